@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
@@ -137,7 +138,7 @@ final class SqlFunctions {
 	private static Object divisor(Object value) throws SQLException {
 		BigDecimal written = (value instanceof String text) ? Decimals.parse(text) : null;
 		if (written != null && written.signum() == 0 || value instanceof Number number && number.doubleValue() == 0) {
-			throw SqlExceptions.data("division by zero", "22012");
+			throw SqlExceptions.data("division by zero", SqlState.DIVISION_BY_ZERO);
 		}
 		return value;
 	}

@@ -2,6 +2,7 @@ package io.github.dqlite4j.flyway;
 
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogFactory;
@@ -21,8 +22,6 @@ import org.flywaydb.core.internal.sqlscript.SqlScriptExecutor;
 final class TransactionControlStatement extends ParsedSqlStatement {
 
 	private static final Log LOG = LogFactory.getLog(TransactionControlStatement.class);
-
-	private static final String SYNTAX_ERROR = "42000";
 
 	private final TransactionControl control;
 
@@ -44,9 +43,11 @@ final class TransactionControlStatement extends ParsedSqlStatement {
 		}
 		Results results = new Results();
 		if (this.control == TransactionControl.ROLLBACK) {
-			results.setException(new SQLException("ROLLBACK in line " + getLineNumber()
-					+ " would undo the whole migration, which runs in a transaction: remove it, or set "
-					+ "executeInTransaction=false in the script's configuration file", SYNTAX_ERROR));
+			results.setException(new SQLException(
+					"ROLLBACK in line " + getLineNumber()
+							+ " would undo the whole migration, which runs in a transaction: remove it, or set "
+							+ "executeInTransaction=false in the script's configuration file",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION));
 		}
 		else {
 			LOG.info(this.control + " in line " + getLineNumber()

@@ -3,6 +3,7 @@ package io.github.dqlite4j.hibernate;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.hibernate.JDBCException;
 import org.hibernate.QueryTimeoutException;
 import org.hibernate.exception.ConstraintViolationException;
@@ -34,19 +35,19 @@ final class DqliteExceptionConversion implements SQLExceptionConversionDelegate 
 			return null;
 		}
 		return switch (state) {
-			case "23505" -> violation(sqlException, message, sql, ConstraintKind.UNIQUE);
-			case "23503" -> violation(sqlException, message, sql, ConstraintKind.FOREIGN_KEY);
-			case "23502" -> violation(sqlException, message, sql, ConstraintKind.NOT_NULL);
-			case "23514" -> violation(sqlException, message, sql, ConstraintKind.CHECK);
-			case "40001" -> new LockAcquisitionException(message, sqlException, sql);
+			case SqlState.UNIQUE_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.UNIQUE);
+			case SqlState.FOREIGN_KEY_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.FOREIGN_KEY);
+			case SqlState.NOT_NULL_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.NOT_NULL);
+			case SqlState.CHECK_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.CHECK);
+			case SqlState.SERIALIZATION_FAILURE -> new LockAcquisitionException(message, sqlException, sql);
 			// the only exceptions of Hibernate that Spring regards as transient are those
 			// of locks and timeouts, and a timeout does not end the transaction
-			case "08001",
-					"53300" ->
+			case SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
+					SqlState.TOO_MANY_CONNECTIONS ->
 				(sqlException instanceof SQLTransientConnectionException)
 						? new LockAcquisitionException(message, sqlException, sql)
 						: new JDBCConnectionException(message, sqlException, sql);
-			case "57014" -> new QueryTimeoutException(message, sqlException, sql);
+			case SqlState.QUERY_CANCELED -> new QueryTimeoutException(message, sqlException, sql);
 			default -> state.startsWith("08") ? new JDBCConnectionException(message, sqlException, sql) : null;
 		};
 	}

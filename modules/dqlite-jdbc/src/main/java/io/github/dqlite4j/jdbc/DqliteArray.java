@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
@@ -106,7 +107,8 @@ final class DqliteArray implements Array {
 		for (int i = 0; i < this.elements.size(); i++) {
 			String element = this.elements.get(i);
 			if (element == null && component.isPrimitive()) {
-				throw SqlExceptions.data("The array has a NULL: read it as " + wanted.getSimpleName() + "[]", "22002");
+				throw SqlExceptions.data("The array has a NULL: read it as " + wanted.getSimpleName() + "[]",
+						SqlState.NULL_VALUE_NO_INDICATOR_PARAMETER);
 			}
 			java.lang.reflect.Array.set(values, i, (element != null) ? read(element, wanted) : null);
 		}
@@ -142,7 +144,8 @@ final class DqliteArray implements Array {
 		}
 		catch (ArithmeticException ex) {
 			throw SqlExceptions.data("The element " + element + " is no " + wanted.getSimpleName()
-					+ ": read the array as " + this.type.javaType().getSimpleName() + "[]", "22003");
+					+ ": read the array as " + this.type.javaType().getSimpleName() + "[]",
+					SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 		}
 	}
 
@@ -205,7 +208,7 @@ final class DqliteArray implements Array {
 	public Object getArray(long index, int count) throws SQLException {
 		if (index < 1 || count < 0 || index - 1 > this.elements.size() - count) {
 			throw SqlExceptions.data("There are no " + count + " elements from " + index + ": the array has "
-					+ this.elements.size() + ", and the first is 1", "2202E");
+					+ this.elements.size() + ", and the first is 1", SqlState.ARRAY_SUBSCRIPT_ERROR);
 		}
 		return Arrays.copyOfRange((Object[]) getArray(), (int) index - 1, (int) index - 1 + count);
 	}

@@ -38,6 +38,7 @@ import io.github.dqlite4j.jdbc.execution.Reading;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
@@ -162,8 +163,9 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		ConnectionOptions plain = options.withoutDataVersion();
 		return ServiceLoader.load(ConnectionExtension.class, DqliteConnection.class.getClassLoader())
 			.findFirst()
-			.orElseThrow(() -> SqlExceptions
-				.state("versions=true needs the module dqlite-versions on the class path: add it", "08001"))
+			.orElseThrow(() -> SqlExceptions.state(
+					"versions=true needs the module dqlite-versions on the class path: add it",
+					SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION))
 			.connect(options, new PlainDatabases(plain));
 	}
 
@@ -208,7 +210,8 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		Runner target = other.unwrap(DqliteConnection.class).runner;
 		locked(() -> {
 			if (this.executor.transaction().isActive()) {
-				throw SqlExceptions.state("The database can't change in a transaction: commit or roll back", "25001");
+				throw SqlExceptions.state("The database can't change in a transaction: commit or roll back",
+						SqlState.ACTIVE_SQL_TRANSACTION);
 			}
 			for (DqliteStatement statement : this.statements) {
 				statement.closeCursors();
@@ -271,7 +274,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	void requireOpen() throws SQLException {
 		if (this.closed.get()) {
-			throw SqlExceptions.state("The connection is closed", "08003");
+			throw SqlExceptions.state("The connection is closed", SqlState.CONNECTION_DOES_NOT_EXIST);
 		}
 	}
 
@@ -475,7 +478,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		List<SqlStatement> parsed = parse(nativeSQL(sql));
 		if (parsed.size() != 1) {
 			throw SqlExceptions.state("prepareStatement accepts one statement, but the text has " + parsed.size()
-					+ ": use Statement.execute for scripts", "42000");
+					+ ": use Statement.execute for scripts", SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		return parsed.get(0);
 	}
@@ -543,7 +546,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	private void requireManualCommit(String call) throws SQLException {
 		if (this.executor.isAutoCommit() && !this.executor.transaction().isActive()) {
 			throw SqlExceptions.state(call + "() is not allowed in auto-commit mode: call setAutoCommit(false) first",
-					"25000");
+					SqlState.INVALID_TRANSACTION_STATE);
 		}
 	}
 
@@ -603,7 +606,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		if (savepoint instanceof DqliteSavepoint own) {
 			return own;
 		}
-		throw SqlExceptions.state("The savepoint belongs to another driver", "3B001");
+		throw SqlExceptions.state("The savepoint belongs to another driver", SqlState.INVALID_SAVEPOINT_SPECIFICATION);
 	}
 
 	/**
@@ -663,7 +666,8 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	@Override
 	public void abort(@Nullable Executor executor) throws SQLException {
 		if (executor == null) {
-			throw SqlExceptions.state("abort needs an executor, such as Runnable::run", "HY024");
+			throw SqlExceptions.state("abort needs an executor, such as Runnable::run",
+					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.closed.set(true);
 		this.sessions.close();
@@ -683,7 +687,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	@Override
 	public boolean isValid(int seconds) throws SQLException {
 		if (seconds < 0) {
-			throw SqlExceptions.state("The timeout " + seconds + " is negative", "HY024");
+			throw SqlExceptions.state("The timeout " + seconds + " is negative", SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		if (this.closed.get()) {
 			return false;
@@ -725,7 +729,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	@Override
 	public void setTransactionIsolation(int level) throws SQLException {
 		if (!ISOLATION_LEVELS.contains(level)) {
-			throw SqlExceptions.state("The isolation level " + level + " is unknown", "HY024");
+			throw SqlExceptions.state("The isolation level " + level + " is unknown", SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		locked(() -> {
 			this.executor.setIsolation(level);
@@ -743,7 +747,8 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	public void setReadOnly(boolean readOnly) throws SQLException {
 		locked(() -> {
 			if (this.executor.transaction().isActive() && readOnly != this.executor.isReadOnly()) {
-				throw SqlExceptions.state("setReadOnly is not allowed inside a transaction", "25001");
+				throw SqlExceptions.state("setReadOnly is not allowed inside a transaction",
+						SqlState.ACTIVE_SQL_TRANSACTION);
 			}
 			this.executor.setReadOnly(readOnly);
 			return true;
@@ -760,7 +765,8 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	public void setNetworkTimeout(@Nullable Executor executor, int milliseconds) throws SQLException {
 		requireOpen();
 		if (milliseconds < 0) {
-			throw SqlExceptions.state("The network timeout " + milliseconds + " is negative", "HY024");
+			throw SqlExceptions.state("The network timeout " + milliseconds + " is negative",
+					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.sessions.setReadTimeout(Duration.ofMillis(milliseconds));
 	}
@@ -896,7 +902,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	private void requireOpenForClientInfo() throws SQLClientInfoException {
 		if (isClosed()) {
-			throw new SQLClientInfoException("The connection is closed", "08003", Map.of());
+			throw new SQLClientInfoException("The connection is closed", SqlState.CONNECTION_DOES_NOT_EXIST, Map.of());
 		}
 	}
 

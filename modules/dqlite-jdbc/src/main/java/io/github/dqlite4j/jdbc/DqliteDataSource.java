@@ -11,6 +11,7 @@ import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -113,13 +114,15 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	public Connection getConnection(@Nullable String username, @Nullable String password) throws SQLException {
 		ConnectionOptions current = this.options;
 		if (current == null) {
-			throw new SQLNonTransientConnectionException("The data source has no URL: call setUrl first", "08001");
+			throw new SQLNonTransientConnectionException("The data source has no URL: call setUrl first",
+					SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION);
 		}
 		try {
 			current = Passwords.apply(withContext(current, this.sslContext), password);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new SQLNonTransientConnectionException("The password can't be used: " + ex.getMessage(), "08001", ex);
+			throw new SQLNonTransientConnectionException("The password can't be used: " + ex.getMessage(),
+					SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION, ex);
 		}
 		return DqliteDriver.connect(current, this.loginTimeout);
 	}
@@ -142,7 +145,8 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	@Override
 	public void setLoginTimeout(int seconds) throws SQLException {
 		if (seconds < 0) {
-			throw SqlExceptions.state("The login timeout " + seconds + " is negative: use 0 for no limit", "HY024");
+			throw SqlExceptions.state("The login timeout " + seconds + " is negative: use 0 for no limit",
+					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.loginTimeout = seconds;
 	}

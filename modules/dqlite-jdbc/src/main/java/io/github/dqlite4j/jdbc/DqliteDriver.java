@@ -19,6 +19,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.internal.ConnectionGate;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,8 @@ public final class DqliteDriver implements Driver {
 			return DqliteUrl.parse(url, (info != null) ? info : new Properties());
 		}
 		catch (IllegalArgumentException ex) {
-			throw new SQLNonTransientConnectionException(ex.getMessage(), "08001", ex);
+			throw new SQLNonTransientConnectionException(ex.getMessage(),
+					SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION, ex);
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.sql.ParameterMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
@@ -19,7 +20,7 @@ record DqliteParameterMetaData(int count) implements ParameterMetaData, DqliteWr
 	private <T> T answer(int parameter, T answer) throws SQLException {
 		if (parameter < 1 || parameter > this.count) {
 			throw SqlExceptions.state("There is no parameter " + parameter + ": the statement has " + this.count,
-					"07009");
+					SqlState.INVALID_DESCRIPTOR_INDEX);
 		}
 		return answer;
 	}

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.NoNamedParameters;
 import io.github.dqlite4j.jdbc.internal.hook.NoOutParameters;
 import io.github.dqlite4j.jdbc.internal.running.Action;
@@ -75,8 +76,9 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	private void set(int parameter, @Nullable Object value) throws SQLException {
 		requireOpen();
 		if (parameter < 1 || parameter > this.values.length) {
-			throw SqlExceptions
-				.state("There is no parameter " + parameter + ": the statement has " + this.values.length, "07009");
+			throw SqlExceptions.state(
+					"There is no parameter " + parameter + ": the statement has " + this.values.length,
+					SqlState.INVALID_DESCRIPTOR_INDEX);
 		}
 		this.values[parameter - 1] = value;
 	}
@@ -85,7 +87,7 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 		for (int i = 0; i < this.values.length; i++) {
 			if (this.values[i] == UNSET) {
 				throw SqlExceptions.state("The parameter " + (i + 1) + " of " + this.values.length + " has no value",
-						"07001");
+						SqlState.WRONG_NUMBER_OF_PARAMETERS);
 			}
 		}
 		return this.values;
@@ -98,7 +100,7 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	@Override
 	List<SqlStatement> parse(String sql) throws SQLException {
 		throw SqlExceptions.state("A prepared statement can't run another SQL text: call the method without an "
-				+ "argument, or use Connection.createStatement()", "HY010");
+				+ "argument, or use Connection.createStatement()", SqlState.FUNCTION_SEQUENCE_ERROR);
 	}
 
 	@Override

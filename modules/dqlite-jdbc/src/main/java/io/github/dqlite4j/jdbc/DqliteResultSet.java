@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
@@ -616,7 +617,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 			if (direction != FETCH_REVERSE && direction != FETCH_UNKNOWN) {
 				throw SqlExceptions.state(
 						"setFetchDirection accepts FETCH_FORWARD, FETCH_REVERSE or FETCH_UNKNOWN, but not " + direction,
-						"HY024");
+						SqlState.INVALID_ATTRIBUTE_VALUE);
 			}
 		}
 		this.fetchDirection = direction;
@@ -630,7 +631,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public void setFetchSize(int rows) throws SQLException {
 		if (rows < 0) {
-			throw SqlExceptions.state("The fetch size " + rows + " is negative", "HY024");
+			throw SqlExceptions.state("The fetch size " + rows + " is negative", SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.fetchSize = rows;
 	}

@@ -7,6 +7,7 @@ import java.sql.Types;
 import java.util.List;
 import java.util.function.IntPredicate;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -48,7 +49,7 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 	private int index(int column) throws SQLException {
 		if (column < 1 || column > this.names.size()) {
 			throw SqlExceptions.state("There is no column " + column + ": the result has " + this.names.size(),
-					"07009");
+					SqlState.INVALID_DESCRIPTOR_INDEX);
 		}
 		return column - 1;
 	}

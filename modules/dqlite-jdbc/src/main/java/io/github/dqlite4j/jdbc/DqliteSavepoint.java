@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,8 @@ record DqliteSavepoint(int id, @Nullable String name) implements Savepoint {
 	@Override
 	public int getSavepointId() throws SQLException {
 		if (this.name != null) {
-			throw SqlExceptions.state("The savepoint '" + this.name + "' has a name but no id", "3B001");
+			throw SqlExceptions.state("The savepoint '" + this.name + "' has a name but no id",
+					SqlState.INVALID_SAVEPOINT_SPECIFICATION);
 		}
 		return this.id;
 	}
@@ -25,7 +27,8 @@ record DqliteSavepoint(int id, @Nullable String name) implements Savepoint {
 	@Override
 	public String getSavepointName() throws SQLException {
 		if (this.name == null) {
-			throw SqlExceptions.state("The savepoint " + this.id + " has an id but no name", "3B001");
+			throw SqlExceptions.state("The savepoint " + this.id + " has an id but no name",
+					SqlState.INVALID_SAVEPOINT_SPECIFICATION);
 		}
 		return this.name;
 	}

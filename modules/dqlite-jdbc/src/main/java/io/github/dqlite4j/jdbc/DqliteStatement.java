@@ -15,6 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.running.Action;
 import io.github.dqlite4j.jdbc.internal.running.Call;
 import io.github.dqlite4j.jdbc.internal.running.Cursors;
@@ -99,7 +100,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	final void requireOpen() throws SQLException {
 		if (this.closed) {
-			throw SqlExceptions.state("The statement is closed", "HY010");
+			throw SqlExceptions.state("The statement is closed", SqlState.FUNCTION_SEQUENCE_ERROR);
 		}
 	}
 
@@ -278,7 +279,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		if (statements.size() != 1 || !this.connection.returnsRows(statements.get(0))) {
 			throw SqlExceptions.state(
 					"executeQuery needs one statement that returns rows: use execute or executeUpdate for others",
-					"07005");
+					SqlState.NOT_A_QUERY);
 		}
 	}
 
@@ -312,8 +313,9 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			if (statements.get(0).kind() == StatementKind.RETURNING && keys.areRequested()) {
 				return keys.fromReturning();
 			}
-			throw SqlExceptions
-				.state("executeUpdate can't run a statement that returns rows: use executeQuery or execute", "07005");
+			throw SqlExceptions.state(
+					"executeUpdate can't run a statement that returns rows: use executeQuery or execute",
+					SqlState.NOT_A_QUERY);
 		}
 		return keys;
 	}
@@ -431,7 +433,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			case KEEP_CURRENT_RESULT -> {
 			}
 			default -> throw SqlExceptions.state("getMoreResults accepts CLOSE_CURRENT_RESULT, KEEP_CURRENT_RESULT or "
-					+ "CLOSE_ALL_RESULTS, but not " + what, "HY024");
+					+ "CLOSE_ALL_RESULTS, but not " + what, SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.currentResult = Math.min(this.currentResult + 1, this.results.size());
 		return current().rows() != null;
@@ -532,7 +534,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	public void setQueryTimeout(int seconds) throws SQLException {
 		requireOpen();
 		if (seconds < 0) {
-			throw SqlExceptions.state("The query timeout " + seconds + " is negative", "HY024");
+			throw SqlExceptions.state("The query timeout " + seconds + " is negative",
+					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.queryTimeout = Duration.ofSeconds(seconds);
 	}
@@ -547,7 +550,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	public void setLargeMaxRows(long max) throws SQLException {
 		requireOpen();
 		if (max < 0) {
-			throw SqlExceptions.state("The maximum number of rows " + max + " is negative", "HY024");
+			throw SqlExceptions.state("The maximum number of rows " + max + " is negative",
+					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.maxRows = max;
 	}
@@ -572,7 +576,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	public void setFetchSize(int rows) throws SQLException {
 		requireOpen();
 		if (rows < 0) {
-			throw SqlExceptions.state("The fetch size " + rows + " is negative", "HY024");
+			throw SqlExceptions.state("The fetch size " + rows + " is negative", SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
 		this.fetchSize = rows;
 	}
@@ -632,7 +636,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		SQLWarning first = null;
 		for (Result result : this.results) {
 			if (result.warning() != null) {
-				SQLWarning warning = new SQLWarning(result.warning(), "01000");
+				SQLWarning warning = new SQLWarning(result.warning(), SqlState.WARNING);
 				if (first == null) {
 					first = warning;
 				}

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc;
 import java.sql.SQLException;
 import java.sql.Wrapper;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
@@ -13,7 +14,8 @@ interface DqliteWrapper extends Wrapper {
 	@Override
 	default <T> T unwrap(Class<T> type) throws SQLException {
 		if (!type.isInstance(this)) {
-			throw SqlExceptions.state(getClass().getName() + " can't be unwrapped as " + type.getName(), "HY000");
+			throw SqlExceptions.state(getClass().getName() + " can't be unwrapped as " + type.getName(),
+					SqlState.GENERAL_ERROR);
 		}
 		return type.cast(this);
 	}

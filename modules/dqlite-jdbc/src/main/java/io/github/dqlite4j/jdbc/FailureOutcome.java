@@ -3,6 +3,8 @@ package io.github.dqlite4j.jdbc;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
+
 /**
  * What an exception of this driver says about the failed transaction, or statement in
  * auto-commit mode. Code that repeats work asks here instead of listing SQLStates.
@@ -40,12 +42,13 @@ public enum FailureOutcome {
 	 */
 	public static FailureOutcome of(SQLException failure) {
 		return switch (String.valueOf(failure.getSQLState())) {
-			case "40001" -> ROLLED_BACK;
-			case "08006", "53300" -> DISCONNECTED;
-			case "08001" -> isPermanent(failure) ? REJECTED : DISCONNECTED;
-			case "08007" -> IN_DOUBT;
+			case SqlState.SERIALIZATION_FAILURE -> ROLLED_BACK;
+			case SqlState.CONNECTION_FAILURE, SqlState.TOO_MANY_CONNECTIONS -> DISCONNECTED;
+			case SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION -> isPermanent(failure) ? REJECTED : DISCONNECTED;
+			case SqlState.TRANSACTION_RESOLUTION_UNKNOWN -> IN_DOUBT;
 			// a statement in a transaction that has failed before
-			case "25P02" -> (failure.getCause() instanceof SQLException earlier) ? of(earlier) : REJECTED;
+			case SqlState.IN_FAILED_SQL_TRANSACTION ->
+				(failure.getCause() instanceof SQLException earlier) ? of(earlier) : REJECTED;
 			default -> REJECTED;
 		};
 	}

@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.DatabaseName;
 
@@ -45,8 +46,10 @@ record PlainDatabases(ConnectionOptions options) implements ConnectionExtension.
 		}
 		catch (EngineException ex) {
 			if (ex.code() == UNKNOWN_REQUEST) {
-				throw SqlExceptions.state("The branch can't be created, because a node runs an engine that can't copy "
-						+ "databases: run the current dqlite-node with its bundled engine everywhere", "55000");
+				throw SqlExceptions.state(
+						"The branch can't be created, because a node runs an engine that can't copy "
+								+ "databases: run the current dqlite-node with its bundled engine everywhere",
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 			throw ex.kind().endsSession() ? lost(source, ex) : SqlExceptions.refused(ex, this.options.busyTimeout());
 		}

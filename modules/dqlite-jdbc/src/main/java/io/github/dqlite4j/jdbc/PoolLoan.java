@@ -12,6 +12,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,8 +78,10 @@ final class PoolLoan {
 			ending.run();
 		}
 		catch (SQLException ex) {
-			if (!this.borrowed && (ex instanceof SQLTransactionRollbackException || "25P02".equals(ex.getSQLState()))) {
-				ex.setNextException(SqlExceptions.state("A pool must not lend this connection again", "08006"));
+			if (!this.borrowed && (ex instanceof SQLTransactionRollbackException
+					|| SqlState.IN_FAILED_SQL_TRANSACTION.equals(ex.getSQLState()))) {
+				ex.setNextException(
+						SqlExceptions.state("A pool must not lend this connection again", SqlState.CONNECTION_FAILURE));
 			}
 			throw ex;
 		}

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -115,11 +116,11 @@ abstract class ResultCursor {
 		RowBatch row = current();
 		if (row == null) {
 			throw SqlExceptions.state("There is no current row: call next() first and check that it returns true",
-					"24000");
+					SqlState.INVALID_CURSOR_STATE);
 		}
 		if (column < 1 || column > this.columnNames.size()) {
 			throw SqlExceptions.state("There is no column " + column + ": the result has " + this.columnNames.size(),
-					"07009");
+					SqlState.INVALID_DESCRIPTOR_INDEX);
 		}
 		return row;
 	}
@@ -157,7 +158,8 @@ abstract class ResultCursor {
 		}
 		Integer column = columns.get(label.toLowerCase(Locale.ROOT));
 		if (column == null) {
-			throw SqlExceptions.state("There is no column '" + label + "': the result has " + labels.get(), "42703");
+			throw SqlExceptions.state("There is no column '" + label + "': the result has " + labels.get(),
+					SqlState.UNDEFINED_COLUMN);
 		}
 		return column;
 	}
@@ -168,7 +170,7 @@ abstract class ResultCursor {
 
 	final void requireOpen() throws SQLException {
 		if (this.closed) {
-			throw SqlExceptions.state("The result set is closed", "24000");
+			throw SqlExceptions.state("The result set is closed", SqlState.INVALID_CURSOR_STATE);
 		}
 	}
 

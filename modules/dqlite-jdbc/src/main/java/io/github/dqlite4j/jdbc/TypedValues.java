@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.UUID;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -116,8 +117,10 @@ final class TypedValues {
 		String text = ColumnReader.getString(row, column);
 		ArrayType array = (type != null) ? type.array() : null;
 		if (text != null && array == null) {
-			throw SqlExceptions.data("The value '" + ColumnReader.shorten(text)
-					+ "' is not an array: declare its column with brackets, like text[]", "42804");
+			throw SqlExceptions.data(
+					"The value '" + ColumnReader.shorten(text)
+							+ "' is not an array: declare its column with brackets, like text[]",
+					SqlState.DATATYPE_MISMATCH);
 		}
 		return (text != null && array != null) ? new DqliteArray(array, text) : null;
 	}

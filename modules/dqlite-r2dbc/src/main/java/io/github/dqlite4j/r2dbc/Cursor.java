@@ -7,6 +7,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,7 +98,7 @@ final class Cursor {
 	private void requireOpen() throws SQLException {
 		if (this.closed) {
 			throw new SQLNonTransientException("The connection was closed or released before all rows were read: "
-					+ "consume each result while its connection is in use", "24000");
+					+ "consume each result while its connection is in use", SqlState.INVALID_CURSOR_STATE);
 		}
 	}
 

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import io.github.dqlite4j.client.DataVersion;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.r2dbc.Transactions.Attributes;
 import io.github.dqlite4j.r2dbc.internal.JdbcAccess;
 import io.r2dbc.spi.Batch;
@@ -97,7 +98,8 @@ final class DqliteConnection implements Connection, Lifecycle, JdbcAccess {
 	private Mono<Void> begin(Attributes attributes) {
 		return Mono.deferContextual((context) -> {
 			if (this.closed) {
-				return Mono.error(new R2dbcNonTransientResourceException("The connection is closed", "08003"));
+				return Mono.error(new R2dbcNonTransientResourceException("The connection is closed",
+						SqlState.CONNECTION_DOES_NOT_EXIST));
 			}
 			this.transactions.announce(attributes, OuterTransactions.scope(context));
 			return Mono.empty();

@@ -8,6 +8,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.r2dbc.spi.R2dbcBadGrammarException;
 import io.r2dbc.spi.R2dbcDataIntegrityViolationException;
 import io.r2dbc.spi.R2dbcException;
@@ -33,7 +34,7 @@ final class Errors {
 		String state = ex.getSQLState();
 		int code = ex.getErrorCode();
 		Throwable kind = (ex instanceof BatchUpdateException && ex.getCause() != null) ? ex.getCause() : ex;
-		if ("08007".equals(state)) {
+		if (SqlState.TRANSACTION_RESOLUTION_UNKNOWN.equals(state)) {
 			return new R2dbcNonTransientResourceException(message, state, code, sql, ex);
 		}
 		if (kind instanceof SQLTransactionRollbackException) {
@@ -45,7 +46,7 @@ final class Errors {
 		if (kind instanceof SQLTransientConnectionException || kind instanceof SQLRecoverableException) {
 			return new R2dbcTransientResourceException(message, state, code, sql, ex);
 		}
-		if ("42501".equals(state)) {
+		if (SqlState.INSUFFICIENT_PRIVILEGE.equals(state)) {
 			return new R2dbcPermissionDeniedException(message, state, code, sql, ex);
 		}
 		return switch ((state != null && state.length() > 2) ? state.substring(0, 2) : "") {

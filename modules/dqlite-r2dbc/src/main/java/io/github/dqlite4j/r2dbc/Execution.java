@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.r2dbc.spi.Result;
@@ -241,7 +242,7 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 
 	private void requireNotCancelled() throws SQLException {
 		if (this.cancellation.isRequested()) {
-			throw new SQLTimeoutException("The statement timed out or was cancelled", "57014");
+			throw new SQLTimeoutException("The statement timed out or was cancelled", SqlState.QUERY_CANCELED);
 		}
 	}
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.r2dbc.spi.IsolationLevel;
@@ -151,7 +152,8 @@ final class Transactions {
 	 */
 	void failedInSilence(Throwable ex) {
 		Throwable cause = (ex instanceof R2dbcException) ? ex.getCause() : ex;
-		if (!commitsEachStatement() && cause instanceof SQLException lost && "40001".equals(lost.getSQLState())) {
+		if (!commitsEachStatement() && cause instanceof SQLException lost
+				&& SqlState.SERIALIZATION_FAILURE.equals(lost.getSQLState())) {
 			this.failure = lost;
 			this.untold = true;
 		}
@@ -324,7 +326,7 @@ final class Transactions {
 		}
 		catch (SQLTransactionRollbackException ex) {
 			this.failure = ex;
-			this.untold = "40001".equals(ex.getSQLState());
+			this.untold = SqlState.SERIALIZATION_FAILURE.equals(ex.getSQLState());
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.internal.text.RowText;
 
 /**
@@ -41,7 +42,7 @@ public class MergeConflictException extends SQLException {
 					.map((conflict) -> RowText.ofConflict(conflict.table(), conflict.columns(), conflict.ours(),
 							conflict.theirs()))
 					.collect(Collectors.joining("; "))
-				+ ((conflicts.size() > MAX_SHOWN) ? "; …. " : ". ") + remedy, "23000");
+				+ ((conflicts.size() > MAX_SHOWN) ? "; …. " : ". ") + remedy, SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
 		this.conflicts = List.copyOf(conflicts);
 	}
 

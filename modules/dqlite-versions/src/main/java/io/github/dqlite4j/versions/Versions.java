@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -298,7 +299,8 @@ public interface Versions {
 	void deleteTag(String name) throws SQLException;
 
 	private SQLException unsupported(String method) {
-		return new SQLFeatureNotSupportedException(getClass().getName() + " does not implement " + method, "0A000");
+		return new SQLFeatureNotSupportedException(getClass().getName() + " does not implement " + method,
+				SqlState.FEATURE_NOT_SUPPORTED);
 	}
 
 }

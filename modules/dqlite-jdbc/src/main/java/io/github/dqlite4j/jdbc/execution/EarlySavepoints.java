@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -32,7 +33,7 @@ final class EarlySavepoints {
 			index--;
 		}
 		if (index < 0) {
-			throw SqlExceptions.state("Unknown savepoint: " + name, "3B001");
+			throw SqlExceptions.state("Unknown savepoint: " + name, SqlState.INVALID_SAVEPOINT_SPECIFICATION);
 		}
 		this.savepoints.subList(verb.equals("RELEASE") ? index : index + 1, this.savepoints.size()).clear();
 	}

@@ -222,7 +222,7 @@ final class Nesting {
 			throw SqlExceptions.state("Can't begin a second write transaction: this thread already has a write "
 					+ "transaction on another connection, which is suspended (REQUIRES_NEW) or was not ended. It can't "
 					+ "step aside, because " + refusal + ". Use one transaction for both, or start the second one "
-					+ "before the first has written or after it has ended", "25001");
+					+ "before the first has written or after it has ended", SqlState.ACTIVE_SQL_TRANSACTION);
 		}
 		for (Nesting outer : outerOnes()) {
 			if (outer != this && outer != leaving) {

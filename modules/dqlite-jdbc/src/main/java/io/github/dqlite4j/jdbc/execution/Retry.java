@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +116,7 @@ final class Retry {
 				if (session != null) {
 					this.transaction.updateFrom(session);
 				}
-				throw SqlExceptions.data(ex.getMessage(), "22021");
+				throw SqlExceptions.data(ex.getMessage(), SqlState.CHARACTER_NOT_IN_REPERTOIRE);
 			}
 			failIfFatal(commits, failure, deadline);
 			if (backoff == null) {

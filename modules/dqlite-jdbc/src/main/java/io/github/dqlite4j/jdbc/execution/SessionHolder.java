@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
 import io.github.dqlite4j.jdbc.internal.nesting.IdentityGaps;
 import io.github.dqlite4j.jdbc.internal.nesting.NotRepeatableException;
@@ -273,7 +274,7 @@ public final class SessionHolder {
 		}
 		discard();
 		if (this.closed) {
-			throw SqlExceptions.state("The connection is closed", "08003");
+			throw SqlExceptions.state("The connection is closed", SqlState.CONNECTION_DOES_NOT_EXIST);
 		}
 		requireNotCancelled();
 		if (this.state.hasTemporaryTables()) {

@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.GroupedWrite;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,8 @@ final class WritePermits {
 			return permit;
 		}
 		catch (WriteQueue.SelfDeadlockException ex) {
-			throw SqlExceptions.state("Can't begin a second write transaction: " + ex.getMessage(), "25001");
+			throw SqlExceptions.state("Can't begin a second write transaction: " + ex.getMessage(),
+					SqlState.ACTIVE_SQL_TRANSACTION);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

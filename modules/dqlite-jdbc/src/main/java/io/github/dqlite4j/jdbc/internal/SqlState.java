@@ -36,8 +36,6 @@ public final class SqlState {
 	 */
 	public static final String NOT_SUPPORTED = "0A500";
 
-	public static final String CARDINALITY_VIOLATION = "21000";
-
 	public static final String STRING_DATA_RIGHT_TRUNCATION = "22001";
 
 	public static final String NULL_VALUE_NO_INDICATOR_PARAMETER = "22002";
@@ -65,10 +63,6 @@ public final class SqlState {
 	public static final String INVALID_CHARACTER_VALUE_FOR_CAST = "22018";
 
 	public static final String INVALID_REGULAR_EXPRESSION = "2201B";
-
-	public static final String INVALID_ARGUMENT_FOR_LOGARITHM = "2201E";
-
-	public static final String INVALID_ARGUMENT_FOR_POWER_FUNCTION = "2201F";
 
 	public static final String CHARACTER_NOT_IN_REPERTOIRE = "22021";
 
@@ -106,8 +100,6 @@ public final class SqlState {
 
 	public static final String READ_ONLY_SQL_TRANSACTION = "25006";
 
-	public static final String NO_ACTIVE_SQL_TRANSACTION = "25P01";
-
 	public static final String IN_FAILED_SQL_TRANSACTION = "25P02";
 
 	public static final String IDLE_IN_TRANSACTION_SESSION_TIMEOUT = "25P03";
@@ -144,17 +136,11 @@ public final class SqlState {
 
 	public static final String DUPLICATE_FUNCTION = "42723";
 
-	public static final String AMBIGUOUS_FUNCTION = "42725";
-
-	public static final String GROUPING_ERROR = "42803";
-
 	public static final String DATATYPE_MISMATCH = "42804";
 
 	public static final String WRONG_OBJECT_TYPE = "42809";
 
 	public static final String INVALID_FOREIGN_KEY = "42830";
-
-	public static final String CANNOT_COERCE = "42846";
 
 	public static final String UNDEFINED_FUNCTION = "42883";
 
@@ -170,10 +156,6 @@ public final class SqlState {
 
 	public static final String INVALID_TABLE_DEFINITION = "42P16";
 
-	public static final String INDETERMINATE_DATATYPE = "42P18";
-
-	public static final String COLLATION_MISMATCH = "42P21";
-
 	public static final String INSUFFICIENT_RESOURCES = "53000";
 
 	public static final String DISK_FULL = "53100";
@@ -187,8 +169,6 @@ public final class SqlState {
 	public static final String OBJECT_NOT_IN_PREREQUISITE_STATE = "55000";
 
 	public static final String OBJECT_IN_USE = "55006";
-
-	public static final String LOCK_NOT_AVAILABLE = "55P03";
 
 	public static final String QUERY_CANCELED = "57014";
 

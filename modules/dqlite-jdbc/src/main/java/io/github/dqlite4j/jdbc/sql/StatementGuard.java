@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
@@ -52,7 +53,7 @@ public final class StatementGuard {
 	public static void check(SqlStatement statement) throws SQLException {
 		if (statement.has(SqlStatement.Trait.UNCLOSED_COMMENT)) {
 			throw SqlExceptions.syntax("A comment begins with /* and hides the rest of the text: close it with */",
-					"42601");
+					SqlState.SYNTAX_ERROR);
 		}
 		if (statement.has(SqlStatement.Trait.INVALID_ESCAPE)) {
 			throw refused(statement, "an escape in E'…' gives NUL or no character of UTF-8; write a backslash as \\\\");

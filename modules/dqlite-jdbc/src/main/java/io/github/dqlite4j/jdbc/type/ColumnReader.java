@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Locale;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,8 @@ public final class ColumnReader {
 		return switch (text.trim().toLowerCase(Locale.ROOT)) {
 			case "true", "1", "t", "y", "yes", "on" -> true;
 			case "false", "0", "f", "n", "no", "off", "" -> false;
-			default -> throw SqlExceptions.data("The text '" + shorten(text) + "' is not a boolean", "22018");
+			default -> throw SqlExceptions.data("The text '" + shorten(text) + "' is not a boolean",
+					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		};
 	}
 
@@ -158,7 +160,8 @@ public final class ColumnReader {
 					return new BigDecimal(text);
 				}
 				catch (NumberFormatException ex) {
-					throw SqlExceptions.data("The text '" + shorten(text) + "' is not a number", "22018");
+					throw SqlExceptions.data("The text '" + shorten(text) + "' is not a number",
+							SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 				}
 			}
 			default -> throw mismatch(row, column, "a number");
@@ -177,11 +180,11 @@ public final class ColumnReader {
 
 	static SQLException mismatch(RowBatch row, int column, String wanted) {
 		return SqlExceptions.data("The column " + row.columnNames().get(column) + " holds a value of the type "
-				+ row.type(column) + ", which can't be read as " + wanted, "22018");
+				+ row.type(column) + ", which can't be read as " + wanted, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 	}
 
 	private static SQLException outOfRange(@Nullable Object value, String type) {
-		return SqlExceptions.data("The number " + value + " does not fit " + type, "22003");
+		return SqlExceptions.data("The number " + value + " does not fit " + type, SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 	}
 
 	public static String shorten(String text) {

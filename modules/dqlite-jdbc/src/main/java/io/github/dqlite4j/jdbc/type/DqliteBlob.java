@@ -8,6 +8,8 @@ import java.sql.Blob;
 import java.sql.SQLException;
 import java.util.Arrays;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
+
 /**
  * A BLOB in memory. Changes only reach the database when the BLOB is bound to a
  * statement.
@@ -24,7 +26,7 @@ public final class DqliteBlob implements Blob {
 
 	private void requireUsable() throws SQLException {
 		if (this.freed) {
-			throw SqlExceptions.state("The BLOB was freed", "HY010");
+			throw SqlExceptions.state("The BLOB was freed", SqlState.FUNCTION_SEQUENCE_ERROR);
 		}
 	}
 
@@ -33,7 +35,8 @@ public final class DqliteBlob implements Blob {
 	 */
 	static int index(long position, long length) throws SQLException {
 		if (position < 1 || position > length + 1) {
-			throw SqlExceptions.data("The position " + position + " is not between 1 and " + (length + 1), "22011");
+			throw SqlExceptions.data("The position " + position + " is not between 1 and " + (length + 1),
+					SqlState.SUBSTRING_ERROR);
 		}
 		return (int) (position - 1);
 	}
@@ -50,7 +53,8 @@ public final class DqliteBlob implements Blob {
 	 */
 	static int truncated(long length, int current) throws SQLException {
 		if (length < 0 || length > current) {
-			throw SqlExceptions.data("The length " + length + " is not between 0 and " + current, "22011");
+			throw SqlExceptions.data("The length " + length + " is not between 0 and " + current,
+					SqlState.SUBSTRING_ERROR);
 		}
 		return (int) length;
 	}
@@ -66,7 +70,7 @@ public final class DqliteBlob implements Blob {
 		requireUsable();
 		int start = index(position, this.bytes.length);
 		if (length < 0) {
-			throw SqlExceptions.data("The length " + length + " is negative", "22011");
+			throw SqlExceptions.data("The length " + length + " is negative", SqlState.SUBSTRING_ERROR);
 		}
 		return Arrays.copyOfRange(this.bytes, start, (int) Math.min((long) start + length, this.bytes.length));
 	}

@@ -12,6 +12,8 @@ import java.sql.Clob;
 import java.sql.NClob;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
+
 /**
  * A CLOB in memory. Changes only reach the database when the CLOB is bound to a
  * statement.
@@ -28,7 +30,7 @@ public final class DqliteClob implements NClob {
 
 	private void requireUsable() throws SQLException {
 		if (this.freed) {
-			throw SqlExceptions.state("The CLOB was freed", "HY010");
+			throw SqlExceptions.state("The CLOB was freed", SqlState.FUNCTION_SEQUENCE_ERROR);
 		}
 	}
 
@@ -43,7 +45,7 @@ public final class DqliteClob implements NClob {
 		requireUsable();
 		int start = DqliteBlob.index(position, this.text.length());
 		if (length < 0) {
-			throw SqlExceptions.data("The length " + length + " is negative", "22011");
+			throw SqlExceptions.data("The length " + length + " is negative", SqlState.SUBSTRING_ERROR);
 		}
 		return this.text.substring(start, (int) Math.min((long) start + length, this.text.length()));
 	}

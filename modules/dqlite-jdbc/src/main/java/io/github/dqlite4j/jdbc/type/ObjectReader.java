@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,8 @@ public final class ObjectReader {
 			return UUID.fromString(text);
 		}
 		catch (IllegalArgumentException ex) {
-			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not a UUID", "22018");
+			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not a UUID",
+					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		}
 	}
 
@@ -149,13 +151,14 @@ public final class ObjectReader {
 		}
 		List<String> names = Arrays.stream(constants).map((constant) -> ((Enum<?>) constant).name()).toList();
 		throw SqlExceptions.data("The text '" + ColumnReader.shorten(name) + "' is not a constant of " + type.getName()
-				+ ", which has " + names, "22018");
+				+ ", which has " + names, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 	}
 
 	private static char character(String text) throws SQLException {
 		if (text.length() != 1) {
 			throw SqlExceptions.data(
-					"The text '" + ColumnReader.shorten(text) + "' is not one character: read it as a String", "22018");
+					"The text '" + ColumnReader.shorten(text) + "' is not one character: read it as a String",
+					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		}
 		return text.charAt(0);
 	}
@@ -183,7 +186,8 @@ public final class ObjectReader {
 			return parser.apply(text);
 		}
 		catch (DateTimeException ex) {
-			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not " + expected, "22007");
+			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not " + expected,
+					SqlState.INVALID_DATETIME_FORMAT);
 		}
 	}
 

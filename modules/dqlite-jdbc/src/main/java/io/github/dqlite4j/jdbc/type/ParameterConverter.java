@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.PgObject;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ public final class ParameterConverter {
 				return TemporalText.of(temporal);
 			}
 			catch (DateTimeException ex) {
-				throw SqlExceptions.data("The time " + value + " is out of range", "22008");
+				throw SqlExceptions.data("The time " + value + " is out of range", SqlState.DATETIME_FIELD_OVERFLOW);
 			}
 		}
 		return convertLarge(value);
@@ -86,7 +87,8 @@ public final class ParameterConverter {
 		}
 		if (number instanceof Double || number instanceof Float) {
 			if (Double.isNaN(number.doubleValue())) {
-				throw SqlExceptions.data("NaN can't be stored: the engine would store NULL", "22003");
+				throw SqlExceptions.data("NaN can't be stored: the engine would store NULL",
+						SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 			}
 			return number.doubleValue();
 		}
@@ -96,7 +98,7 @@ public final class ParameterConverter {
 		if (number instanceof BigInteger integer) {
 			if (integer.compareTo(MIN) < 0 || integer.compareTo(MAX) > 0) {
 				throw SqlExceptions.data("The number " + integer + " has more than 64 bits: bind it as a string",
-						"22003");
+						SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 			}
 			return integer.longValue();
 		}
@@ -171,10 +173,12 @@ public final class ParameterConverter {
 			};
 		}
 		catch (NumberFormatException ex) {
-			throw SqlExceptions.data("The value '" + value + "' is not a number", "22018");
+			throw SqlExceptions.data("The value '" + value + "' is not a number",
+					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		}
 		catch (ArithmeticException ex) {
-			throw SqlExceptions.data("The number " + value + " does not fit in 64 bits", "22003");
+			throw SqlExceptions.data("The number " + value + " does not fit in 64 bits",
+					SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 		}
 	}
 
@@ -237,7 +241,8 @@ public final class ParameterConverter {
 		return switch (value.toString().toLowerCase(Locale.ROOT)) {
 			case "true", "1", "t", "yes", "on" -> true;
 			case "false", "0", "f", "no", "off" -> false;
-			default -> throw SqlExceptions.data("The value '" + value + "' is not a boolean", "22018");
+			default -> throw SqlExceptions.data("The value '" + value + "' is not a boolean",
+					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		};
 	}
 
@@ -282,7 +287,7 @@ public final class ParameterConverter {
 			return bytes;
 		}
 		catch (IOException ex) {
-			throw new SQLException("The stream could not be read: " + ex.getMessage(), "HY000", ex);
+			throw new SQLException("The stream could not be read: " + ex.getMessage(), SqlState.GENERAL_ERROR, ex);
 		}
 	}
 
@@ -306,14 +311,14 @@ public final class ParameterConverter {
 			return text.toString();
 		}
 		catch (IOException ex) {
-			throw new SQLException("The characters could not be read: " + ex.getMessage(), "HY000", ex);
+			throw new SQLException("The characters could not be read: " + ex.getMessage(), SqlState.GENERAL_ERROR, ex);
 		}
 	}
 
 	private static void requireLength(long actual, long expected) throws SQLException {
 		if (expected >= 0 && actual < expected) {
 			throw SqlExceptions.data("The stream ended after " + actual + ", before the given length of " + expected,
-					"22026");
+					SqlState.STRING_DATA_LENGTH_MISMATCH);
 		}
 	}
 

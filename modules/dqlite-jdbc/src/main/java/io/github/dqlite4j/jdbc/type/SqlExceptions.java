@@ -37,24 +37,24 @@ public final class SqlExceptions {
 	/**
 	 * The SQLState of a statement that has ended several nodes.
 	 */
-	public static final String ENDS_NODES = "58000";
+	public static final String ENDS_NODES = SqlState.SYSTEM_ERROR;
 
 	/**
 	 * The SQLState of SQL that is not supported. It has the class of the standard's
 	 * 0A000, by which frameworks translate it, but a subclass of its own: after 0A000,
 	 * HikariCP closes the connection with its transaction.
 	 */
-	public static final String NOT_SUPPORTED = "0A500";
+	public static final String NOT_SUPPORTED = SqlState.NOT_SUPPORTED;
 
 	/**
 	 * The SQLState of what a connection is not allowed to do.
 	 */
-	public static final String DENIED = "42501";
+	public static final String DENIED = SqlState.INSUFFICIENT_PRIVILEGE;
 
 	/**
 	 * The SQLState of a database that does not exist, and that a reader can't create.
 	 */
-	public static final String NO_DATABASE = "3D000";
+	public static final String NO_DATABASE = SqlState.INVALID_CATALOG_NAME;
 
 	/**
 	 * The vendor code of an error that a trigger or a block raises.
@@ -71,39 +71,36 @@ public final class SqlExceptions {
 
 	private static final Logger logger = LoggerFactory.getLogger(SqlExceptions.class);
 
-	private static final String OUTCOME_UNKNOWN = "08007";
-
-	private static final String CONNECTION_LOST = "08006";
-
-	private static final String CANNOT_CONNECT = "08001";
-
 	private static final int CANNOT_OPEN = 14;
 
 	private static final int CONNECTION_LIMIT = 25870;
-
-	private static final String TOO_MANY_CONNECTIONS = "53300";
-
-	private static final String RESTART = "40001";
-
-	private static final String TIMEOUT = "57014";
 
 	/**
 	 * The SQLStates of errors in values, by the beginning of their message. SQLite gives
 	 * them the same code as mistakes in the statement.
 	 */
-	private static final Map<String, String> DATA_ERRORS = Map.ofEntries(Map.entry("integer overflow", "22003"),
-			Map.entry("malformed JSON", "22P02"), Map.entry("JSON cannot hold BLOB values", "22023"),
-			Map.entry("JSON nested too deep", "22023"), Map.entry("JSON path too deep", "22023"),
-			Map.entry("JSON path error near", "22023"), Map.entry("bad JSON path", "22023"),
-			Map.entry("json_object() labels must be TEXT", "22023"),
-			Map.entry("FLAGS parameter to json_valid()", "22023"), Map.entry("invalid Unicode escape", "22025"),
-			Map.entry("ESCAPE expression must be a single character", "22025"),
-			Map.entry("LIKE or GLOB pattern too complex", "22023"), Map.entry("argument of ntile must be", "22014"),
-			Map.entry("second argument to nth_value must be", "22016"),
-			Map.entry("frame starting offset must be", "22013"), Map.entry("frame ending offset must be", "22013"),
-			Map.entry("fts5: syntax error near", "22023"), Map.entry("fts5: parser stack overflow", "22023"),
-			Map.entry("unterminated string", "22023"), Map.entry("unknown special query", "22023"),
-			Map.entry("malformed MATCH expression", "22023"));
+	private static final Map<String, String> DATA_ERRORS = Map.ofEntries(
+			Map.entry("integer overflow", SqlState.NUMERIC_VALUE_OUT_OF_RANGE),
+			Map.entry("malformed JSON", SqlState.INVALID_TEXT_REPRESENTATION),
+			Map.entry("JSON cannot hold BLOB values", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("JSON nested too deep", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("JSON path too deep", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("JSON path error near", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("bad JSON path", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("json_object() labels must be TEXT", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("FLAGS parameter to json_valid()", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("invalid Unicode escape", SqlState.INVALID_ESCAPE_SEQUENCE),
+			Map.entry("ESCAPE expression must be a single character", SqlState.INVALID_ESCAPE_SEQUENCE),
+			Map.entry("LIKE or GLOB pattern too complex", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("argument of ntile must be", SqlState.INVALID_ARGUMENT_FOR_NTILE_FUNCTION),
+			Map.entry("second argument to nth_value must be", SqlState.INVALID_ARGUMENT_FOR_NTH_VALUE_FUNCTION),
+			Map.entry("frame starting offset must be", SqlState.INVALID_PRECEDING_OR_FOLLOWING_SIZE),
+			Map.entry("frame ending offset must be", SqlState.INVALID_PRECEDING_OR_FOLLOWING_SIZE),
+			Map.entry("fts5: syntax error near", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("fts5: parser stack overflow", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("unterminated string", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("unknown special query", SqlState.INVALID_PARAMETER_VALUE),
+			Map.entry("malformed MATCH expression", SqlState.INVALID_PARAMETER_VALUE));
 
 	/**
 	 * The functions of translated statements begin their messages with an SQLState.
@@ -127,21 +124,22 @@ public final class SqlExceptions {
 		String message = ex.getMessage() + " (" + ex.code() + ")";
 		int code = ex.code();
 		return switch (code) {
-			case 275 -> violation(message, "23514", code);
-			case 787 -> violation(message, "23503", code);
-			case 1299 -> violation(message, "23502", code);
-			case 1555, 2067, 2579 -> violation(message, "23505", code);
+			case 275 -> violation(message, SqlState.CHECK_VIOLATION, code);
+			case 787 -> violation(message, SqlState.FOREIGN_KEY_VIOLATION, code);
+			case 1299 -> violation(message, SqlState.NOT_NULL_VIOLATION, code);
+			case 1555, 2067, 2579 -> violation(message, SqlState.UNIQUE_VIOLATION, code);
 			case RAISED -> {
 				Matcher stated = RAISED_STATE.matcher(message);
 				yield stated.lookingAt() ? raised(message.substring(stated.end()), stated.group(1))
-						: violation(message, message.startsWith(FOREIGN_KEY_FAILED) ? "23503" : "23000", code);
+						: violation(message, message.startsWith(FOREIGN_KEY_FAILED) ? SqlState.FOREIGN_KEY_VIOLATION
+								: SqlState.INTEGRITY_CONSTRAINT_VIOLATION, code);
 			}
-			case 3091 -> new SQLDataException(message, "22018", code);
-			case 1001, 1005 -> new SQLNonTransientException(message, "08P01", code);
+			case 3091 -> new SQLDataException(message, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST, code);
+			case 1001, 1005 -> new SQLNonTransientException(message, SqlState.PROTOCOL_VIOLATION, code);
 			case 1002 -> new SQLNonTransientException(message, NO_DATABASE, code);
-			case 25865 -> new SQLNonTransientException(message, "25P03", code);
-			case 26121 -> new SQLTransactionRollbackException(message, RESTART, code);
-			case 26377 -> new SQLNonTransientException(message, "57P01", code);
+			case 25865 -> new SQLNonTransientException(message, SqlState.IDLE_IN_TRANSACTION_SESSION_TIMEOUT, code);
+			case 26121 -> new SQLTransactionRollbackException(message, SqlState.SERIALIZATION_FAILURE, code);
+			case 26377 -> new SQLNonTransientException(message, SqlState.ADMIN_SHUTDOWN, code);
 			case 26381 -> ofError(message, code);
 			default -> ofPrimary(code & 0xff, message, code);
 		};
@@ -150,18 +148,18 @@ public final class SqlExceptions {
 	private static SQLException ofPrimary(int primary, String message, int code) {
 		return switch (primary) {
 			case 1 -> ofError(message, code);
-			case 5, 6 -> new SQLTransactionRollbackException(message, RESTART, code);
-			case 8 -> new SQLNonTransientException(message, "25006", code);
-			case 9 -> new SQLTimeoutException(message, TIMEOUT, code);
-			case 7, 13 -> new SQLNonTransientException(message, "53100", code);
-			case 18 -> new SQLDataException(message, "22001", code);
-			case 19 -> violation(message, "23000", code);
-			case 20 -> new SQLDataException(message, "22018", code);
+			case 5, 6 -> new SQLTransactionRollbackException(message, SqlState.SERIALIZATION_FAILURE, code);
+			case 8 -> new SQLNonTransientException(message, SqlState.READ_ONLY_SQL_TRANSACTION, code);
+			case 9 -> new SQLTimeoutException(message, SqlState.QUERY_CANCELED, code);
+			case 7, 13 -> new SQLNonTransientException(message, SqlState.DISK_FULL, code);
+			case 18 -> new SQLDataException(message, SqlState.STRING_DATA_RIGHT_TRUNCATION, code);
+			case 19 -> violation(message, SqlState.INTEGRITY_CONSTRAINT_VIOLATION, code);
+			case 20 -> new SQLDataException(message, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST, code);
 			// callers take an error of syntax for a missing table
 			case 23 -> message.startsWith("permission denied") ? new SQLNonTransientException(message, DENIED, code)
 					: new SQLSyntaxErrorException(message, DENIED, code);
-			case 25 -> new SQLNonTransientException(message, "07001", code);
-			default -> new SQLNonTransientException(message, "XX000", code);
+			case 25 -> new SQLNonTransientException(message, SqlState.WRONG_NUMBER_OF_PARAMETERS, code);
+			default -> new SQLNonTransientException(message, SqlState.INTERNAL_ERROR, code);
 		};
 	}
 
@@ -180,12 +178,13 @@ public final class SqlExceptions {
 			}
 		}
 		return new SQLSyntaxErrorException(message.startsWith("near \"CALL\"")
-				? message + ": procedures need the URL option versions=true" : message, "42000", code);
+				? message + ": procedures need the URL option versions=true" : message,
+				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION, code);
 	}
 
 	private static SQLException ofState(String message, String state, int code) {
 		return switch (state.substring(0, 2)) {
-			case "23" -> violation(message, state, state.equals("23505") ? 2067 : 1299);
+			case "23" -> violation(message, state, state.equals(SqlState.UNIQUE_VIOLATION) ? 2067 : 1299);
 			case "42" -> new SQLSyntaxErrorException(message, state, code);
 			default -> new SQLDataException(message, state, code);
 		};
@@ -198,7 +197,8 @@ public final class SqlExceptions {
 		return switch (state.substring(0, 2)) {
 			case "22" -> new SQLDataException(message, state, RAISED);
 			case "23" -> violation(message, state, RAISED);
-			default -> new SQLNonTransientException(message, state.equals("0A000") ? NOT_SUPPORTED : state, RAISED);
+			default -> new SQLNonTransientException(message,
+					state.equals(SqlState.FEATURE_NOT_SUPPORTED) ? NOT_SUPPORTED : state, RAISED);
 		};
 	}
 
@@ -212,8 +212,8 @@ public final class SqlExceptions {
 	 * @return the error to report
 	 */
 	public static SQLSyntaxErrorException precise(SQLSyntaxErrorException ex) {
-		return String.valueOf(ex.getMessage()).contains("no such column")
-				? new SQLSyntaxErrorException(ex.getMessage(), "42703", ex.getErrorCode(), ex.getCause()) : ex;
+		return String.valueOf(ex.getMessage()).contains("no such column") ? new SQLSyntaxErrorException(ex.getMessage(),
+				SqlState.UNDEFINED_COLUMN, ex.getErrorCode(), ex.getCause()) : ex;
 	}
 
 	/**
@@ -221,11 +221,12 @@ public final class SqlExceptions {
 	 */
 	public static SQLException outcomeUnknown(String what, Exception cause) {
 		// for the operator, who must learn of it whatever the application does
-		logger.warn("The outcome of {} is unknown (SQLState {}): {}", what, OUTCOME_UNKNOWN, cause.getMessage());
+		logger.warn("The outcome of {} is unknown (SQLState {}): {}", what, SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
+				cause.getMessage());
 		return new SQLNonTransientConnectionException(
 				"The outcome of " + what + " is unknown: " + cause.getMessage()
 						+ ". It may have been applied. Do not simply repeat it: check the data first",
-				OUTCOME_UNKNOWN, vendorCode(cause), visible(cause));
+				SqlState.TRANSACTION_RESOLUTION_UNKNOWN, vendorCode(cause), visible(cause));
 	}
 
 	/**
@@ -242,8 +243,8 @@ public final class SqlExceptions {
 	 */
 	public static SQLException restart(String reason, Exception cause) {
 		return new SQLTransactionRollbackException(
-				"The transaction was rolled back and can be repeated: " + reason + detail(cause), RESTART,
-				vendorCode(cause), visible(cause));
+				"The transaction was rolled back and can be repeated: " + reason + detail(cause),
+				SqlState.SERIALIZATION_FAILURE, vendorCode(cause), visible(cause));
 	}
 
 	/**
@@ -266,8 +267,8 @@ public final class SqlExceptions {
 	private static SQLException afterFailure(String start, @Nullable SQLException cause) {
 		String message = start + ((cause != null) ? cause.getMessage() : "unknown");
 		return (cause instanceof SQLTransactionRollbackException)
-				? new SQLTransactionRollbackException(message, "25P02", cause)
-				: new SQLException(message, "25P02", cause);
+				? new SQLTransactionRollbackException(message, SqlState.IN_FAILED_SQL_TRANSACTION, cause)
+				: new SQLException(message, SqlState.IN_FAILED_SQL_TRANSACTION, cause);
 	}
 
 	/**
@@ -286,14 +287,15 @@ public final class SqlExceptions {
 		return new SQLTransactionRollbackException(
 				"The database is locked: other writers held the write lock for longer than the busyTimeout of "
 						+ waitedMillis + " ms; nothing was executed" + detail(cause),
-				RESTART, vendorCode(cause), visible(cause));
+				SqlState.SERIALIZATION_FAILURE, vendorCode(cause), visible(cause));
 	}
 
 	/**
 	 * Return the exception for a lost connection if nothing was written.
 	 */
 	public static SQLException connectionLost(String what, Exception cause) {
-		return new SQLRecoverableException(what + detail(cause), CONNECTION_LOST, vendorCode(cause), visible(cause));
+		return new SQLRecoverableException(what + detail(cause), SqlState.CONNECTION_FAILURE, vendorCode(cause),
+				visible(cause));
 	}
 
 	/**
@@ -305,19 +307,23 @@ public final class SqlExceptions {
 			return new SQLNonTransientConnectionException(cause.getMessage(), NO_DATABASE, cause);
 		}
 		if (cause.getCause() instanceof EngineException refusal && refusal.code() == CONNECTION_LIMIT) {
-			return new SQLTransientConnectionException(cause.getMessage(), TOO_MANY_CONNECTIONS, CONNECTION_LIMIT);
+			return new SQLTransientConnectionException(cause.getMessage(), SqlState.TOO_MANY_CONNECTIONS,
+					CONNECTION_LIMIT);
 		}
 		if (cause instanceof TlsException || cause instanceof NoLeaderException ex && ex.isPermanent()) {
-			return new SQLNonTransientConnectionException(cause.getMessage(), CANNOT_CONNECT, cause);
+			return new SQLNonTransientConnectionException(cause.getMessage(),
+					SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION, cause);
 		}
-		return new SQLTransientConnectionException(cause.getMessage(), CANNOT_CONNECT, cause);
+		return new SQLTransientConnectionException(cause.getMessage(),
+				SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION, cause);
 	}
 
 	/**
 	 * Return the exception for a timeout if nothing was written.
 	 */
 	public static SQLException timedOut(String what, Exception cause) {
-		return new SQLTimeoutException(what + detail(cause), TIMEOUT, vendorCode(cause), visible(cause));
+		return new SQLTimeoutException(what + detail(cause), SqlState.QUERY_CANCELED, vendorCode(cause),
+				visible(cause));
 	}
 
 	/**

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -36,10 +37,6 @@ import org.jspecify.annotations.Nullable;
  * inserts the missing rows that its own rows refer to.
  */
 final class MissingRows {
-
-	private static final String FOREIGN_KEY_VIOLATION = "23503";
-
-	private static final String UNIQUE_VIOLATION = "23505";
 
 	private static final int MOST_ROWS = 1_000;
 
@@ -299,10 +296,10 @@ final class MissingRows {
 
 	private CommandFailure failure(KeyedTable table, SQLException ex) {
 		String remedy = switch (String.valueOf(ex.getSQLState())) {
-			case FOREIGN_KEY_VIOLATION -> "Add the tables that it refers to, "
+			case SqlState.FOREIGN_KEY_VIOLATION -> "Add the tables that it refers to, "
 					+ table.references().stream().map(KeyedTable.Reference::parent).distinct().toList()
 					+ ", to --missing-rows";
-			case UNIQUE_VIOLATION -> "Change or delete the newer row that has the same value";
+			case SqlState.UNIQUE_VIOLATION -> "Change or delete the newer row that has the same value";
 			default -> "Remove the cause";
 		};
 		boolean inDoubt = FailureReporter.statusOf(ex) == ExitStatus.UNKNOWN_OUTCOME;

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +21,7 @@ final class TableCopy {
 	/**
 	 * A node refuses a transaction or a statement as too large.
 	 */
-	static final String TOO_LARGE = "53100";
-
-	private static final String CHECK_VIOLATED = "23514";
+	static final String TOO_LARGE = SqlState.DISK_FULL;
 
 	/**
 	 * An index on a larger table could be a larger transaction than a batch of rows.
@@ -111,7 +110,8 @@ final class TableCopy {
 			this.target.inTransaction((connection) -> insert(connection, buffer, from, to));
 		}
 		catch (SQLException ex) {
-			if (CHECK_VIOLATED.equals(ex.getSQLState()) && !this.ignoresChecks && !this.source.convertsDates()) {
+			if (SqlState.CHECK_VIOLATION.equals(ex.getSQLState()) && !this.ignoresChecks
+					&& !this.source.convertsDates()) {
 				this.violations.accept("Rows of the table '" + this.table.name()
 						+ "' violate a CHECK constraint as SQLite evaluates it now.");
 				this.ignoresChecks = true;

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
@@ -62,8 +63,8 @@ public final class FailureReporter implements IExecutionExceptionHandler {
 		}
 		if (failure instanceof SQLException ex && ex.getSQLState() != null) {
 			return switch (ex.getSQLState()) {
-				case "08001" -> ExitStatus.UNREACHABLE;
-				case "08007" -> ExitStatus.UNKNOWN_OUTCOME;
+				case SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION -> ExitStatus.UNREACHABLE;
+				case SqlState.TRANSACTION_RESOLUTION_UNKNOWN -> ExitStatus.UNKNOWN_OUTCOME;
 				default -> ExitStatus.FAILED;
 			};
 		}

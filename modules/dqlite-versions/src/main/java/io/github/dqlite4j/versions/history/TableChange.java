@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
@@ -84,7 +85,7 @@ public final class TableChange implements AutoCloseable {
 				throw new SQLException(
 						"VACUUM would mix up the history of " + tables
 								+ ", which have no primary key: add one, or exclude the tables with dolt_ignore",
-						"55000");
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 		}
 	}

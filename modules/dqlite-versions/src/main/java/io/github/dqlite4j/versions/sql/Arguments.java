@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Author;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments of a procedure, which have the form of command-line arguments such as
@@ -61,7 +61,7 @@ record Arguments(String procedure, List<String> names, Map<String, String> optio
 			if (argument == null) {
 				throw new SQLException(
 						"Argument " + (texts.size() + 1) + " of " + procedure + " is NULL: use a text instead",
-						"22004");
+						SqlState.NULL_VALUE_NOT_ALLOWED);
 			}
 			texts.add(argument);
 		}
@@ -74,8 +74,10 @@ record Arguments(String procedure, List<String> names, Map<String, String> optio
 		for (String option : options) {
 			boolean hasValue = known.contains(option + "=");
 			if (!hasValue && (!known.contains(option) || option.endsWith("=")) || hasValue && rest.isEmpty()) {
-				throw new SQLException("The option " + argument
-						+ (hasValue ? " needs a value" : " is unknown: the options are " + known), "42000");
+				throw new SQLException(
+						"The option " + argument
+								+ (hasValue ? " needs a value" : " is unknown: the options are " + known),
+						SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 			}
 			put(option, hasValue ? rest.pop() : "");
 		}
@@ -85,7 +87,7 @@ record Arguments(String procedure, List<String> names, Map<String, String> optio
 		String former = this.options.put(option, value);
 		if (former != null && !former.equals(value)) {
 			throw new SQLException("The option " + spelled(option) + " of " + this.procedure + " has two values: '"
-					+ former + "' and '" + value + "'", "42000");
+					+ former + "' and '" + value + "'", SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 	}
 
@@ -99,7 +101,7 @@ record Arguments(String procedure, List<String> names, Map<String, String> optio
 	Arguments atMost(int count) throws SQLException {
 		if (this.names.size() > count) {
 			throw new SQLException("Nothing was changed: " + this.procedure + " has no use for the argument '"
-					+ this.names.get(count) + "'", "42000");
+					+ this.names.get(count) + "'", SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		return this;
 	}
@@ -116,7 +118,7 @@ record Arguments(String procedure, List<String> names, Map<String, String> optio
 		if (used.size() > 1) {
 			throw new SQLException(
 					"The options " + String.join(" and ", used) + " of " + this.procedure + " exclude each other",
-					"42000");
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		return this;
 	}
@@ -142,7 +144,7 @@ record Arguments(String procedure, List<String> names, Map<String, String> optio
 	 */
 	String name(int index, String what) throws SQLException {
 		if (index >= this.names.size()) {
-			throw new SQLException("An argument is missing: " + what, "42000");
+			throw new SQLException("An argument is missing: " + what, SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		return this.names.get(index);
 	}

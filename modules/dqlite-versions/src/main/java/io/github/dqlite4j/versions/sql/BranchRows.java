@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Branch;
 import io.github.dqlite4j.versions.history.BranchVersions;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ record BranchRows(VersionedConnection connection, Rewriter rewriter) {
 		if (rest.find(UNSUPPORTED) < rest.size()) {
 			throw new SQLFeatureNotSupportedException(
 					"dolt_branches supports neither RETURNING nor ON CONFLICT: query it instead",
-					SqlExceptions.NOT_SUPPORTED);
+					SqlState.NOT_SUPPORTED);
 		}
 		if (text.has(0, "insert")) {
 			return insert(rest);
@@ -67,7 +67,8 @@ record BranchRows(VersionedConnection connection, Rewriter rewriter) {
 		}
 		if (!SystemTables.columns(SystemTables.BRANCHES).containsAll(columns)) {
 			throw new SQLSyntaxErrorException("dolt_branches has the columns "
-					+ SystemTables.columns(SystemTables.BRANCHES) + ", but not all of " + columns, "42703");
+					+ SystemTables.columns(SystemTables.BRANCHES) + ", but not all of " + columns,
+					SqlState.UNDEFINED_COLUMN);
 		}
 		BranchVersions versions = this.connection.versions();
 		List<String> existing = versions.branches().stream().map(Branch::name).toList();
@@ -76,13 +77,15 @@ record BranchRows(VersionedConnection connection, Rewriter rewriter) {
 			Map<String, @Nullable String> row = row(columns, values);
 			String name = row.get("name");
 			if (name == null) {
-				throw new SQLIntegrityConstraintViolationException("A branch needs a name, but it is NULL", "23502");
+				throw new SQLIntegrityConstraintViolationException("A branch needs a name, but it is NULL",
+						SqlState.NOT_NULL_VIOLATION);
 			}
 			String start = Objects.requireNonNullElse(row.get("hash"), "");
 			String hash = versions.resolve(start.isEmpty() ? "HEAD" : start).hash();
 			if (existing.contains(name) || branches.put(name, hash) != null) {
 				throw new SQLIntegrityConstraintViolationException(
-						"The branch '" + name + "' already exists: delete it or choose another name", "23505");
+						"The branch '" + name + "' already exists: delete it or choose another name",
+						SqlState.UNIQUE_VIOLATION);
 			}
 		}
 		versions.branchList().create(branches);
@@ -92,7 +95,8 @@ record BranchRows(VersionedConnection connection, Rewriter rewriter) {
 	private static Map<String, @Nullable String> row(List<String> columns, List<@Nullable String> values)
 			throws SQLException {
 		if (values.size() != columns.size()) {
-			throw new SQLSyntaxErrorException(values.size() + " values were given for the columns " + columns, "42000");
+			throw new SQLSyntaxErrorException(values.size() + " values were given for the columns " + columns,
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		Map<String, @Nullable String> row = new LinkedHashMap<>();
 		for (String column : columns) {
@@ -101,7 +105,7 @@ record BranchRows(VersionedConnection connection, Rewriter rewriter) {
 				throw new SQLException(
 						"The column " + column + " of dolt_branches comes from the last commit and can't "
 								+ "be set to '" + value + "': set only name and hash",
-						"428C9");
+						SqlState.GENERATED_ALWAYS);
 			}
 			row.put(column, value);
 		}

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,12 +60,13 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 	private static Call parseCall(SqlText text) throws SQLException {
 		if (!Procedures.exists(text.name(1))) {
 			throw new SQLSyntaxErrorException(
-					"There is no procedure " + text.token(1).text() + ": only the dolt_… procedures exist", "42000");
+					"There is no procedure " + text.token(1).text() + ": only the dolt_… procedures exist",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		int last = text.has(2, "(") ? text.closing(2) : 1;
 		if (last + 1 < text.size()) {
 			throw new SQLSyntaxErrorException("Nothing was changed: a CALL ends after its arguments, but this one goes "
-					+ "on with " + text.from(last + 1).sql(), "42000");
+					+ "on with " + text.from(last + 1).sql(), SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		return new Call(text.name(1), text.part(3, last), null);
 	}
@@ -118,7 +119,7 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 	static void requireNoBatch(Execution execution) throws SQLException {
 		if (execution.isBatch()) {
 			throw new SQLFeatureNotSupportedException("Procedures can't be batched: call them one by one",
-					SqlExceptions.NOT_SUPPORTED);
+					SqlState.NOT_SUPPORTED);
 		}
 	}
 

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -17,6 +16,7 @@ import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the user's tables from those of the versions, for {@code SHOW TABLES} and the
@@ -65,14 +65,18 @@ record Catalog(VersionedConnection connection) {
 	 */
 	void show(SqlText text, Execution execution) throws SQLException {
 		if (!this.connection.past().isEmpty()) {
-			throw new SQLSyntaxErrorException("SHOW can't list the tables of an earlier state: compare it with "
-					+ "dolt_diff_summary on a connection without at=…", "42000");
+			throw new SQLSyntaxErrorException(
+					"SHOW can't list the tables of an earlier state: compare it with "
+							+ "dolt_diff_summary on a connection without at=…",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		boolean full = text.has(1, "full");
 		int end = full ? 3 : 2;
 		if (!text.has(end - 1, "tables") || end < text.size() && !(text.has(end, "like") && end + 2 == text.size())) {
-			throw new SQLSyntaxErrorException("Of the statements SHOW, only SHOW [FULL] TABLES [LIKE pattern] exists: "
-					+ "query sqlite_schema or pragma_table_info(table) instead of " + text.sql(), "42000");
+			throw new SQLSyntaxErrorException(
+					"Of the statements SHOW, only SHOW [FULL] TABLES [LIKE pattern] exists: "
+							+ "query sqlite_schema or pragma_table_info(table) instead of " + text.sql(),
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		String type = full ? ", iif(type = 'VIEW', type, 'BASE TABLE') AS Table_type" : "";
 		String like = (end < text.size()) ? " AND name " + text.from(end).sql() + " ESCAPE '\\'" : "";

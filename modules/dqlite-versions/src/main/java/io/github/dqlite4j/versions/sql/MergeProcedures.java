@@ -4,8 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeOptions;
@@ -17,6 +16,7 @@ import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures that can have conflicts, and the one that resolves them.
@@ -108,7 +108,8 @@ record MergeProcedures(VersionedConnection connection) {
 
 	Map<String, @Nullable Object> resolve(Arguments arguments) throws SQLException {
 		if (!arguments.exclusive("ours", "theirs").has("ours", "theirs")) {
-			throw new SQLException("dolt_conflicts_resolve needs the option --ours or --theirs", "42000");
+			throw new SQLException("dolt_conflicts_resolve needs the option --ours or --theirs",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		List<String> tables = arguments.names().equals(List.of(".")) ? List.of() : arguments.names();
 		merges().resolve(tables, arguments.has("theirs"), arguments.author())

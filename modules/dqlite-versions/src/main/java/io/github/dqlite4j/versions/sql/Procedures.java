@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Tag;
@@ -112,7 +112,7 @@ final class Procedures {
 					throw new SQLException(
 							"dolt_rm needs the option --cached, with which a table keeps its rows and loses "
 									+ "its history. To delete the table, use DROP TABLE",
-							"55000");
+							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 				this.connection.unversion(given.name(0, "the table"));
 				yield status();
@@ -160,7 +160,8 @@ final class Procedures {
 	private static Instant instant(String text) throws SQLException {
 		Instant instant = References.instant(text);
 		if (instant == null) {
-			throw new SQLException("'" + text + "' is not an instant: use the format 2026-03-01T00:00:00Z", "22007");
+			throw new SQLException("'" + text + "' is not an instant: use the format 2026-03-01T00:00:00Z",
+					SqlState.INVALID_DATETIME_FORMAT);
 		}
 		return instant;
 	}
@@ -190,7 +191,8 @@ final class Procedures {
 		arguments.atMost(0).exclusive("allow-empty", "skip-empty");
 		String message = arguments.value("m", "message");
 		if (message == null) {
-			throw new SQLException("The commit has no message: use dolt_commit('-m', 'message')", "42000");
+			throw new SQLException("The commit has no message: use dolt_commit('-m', 'message')",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		Draft draft = Draft.of(author(arguments), message);
 		String date = arguments.value("date");
@@ -209,7 +211,8 @@ final class Procedures {
 		}
 		Optional<Commit> made = versions().commit(staging, draft);
 		if (made.isEmpty() && !arguments.has("skip-empty")) {
-			throw new SQLException("Nothing to commit: stage changed tables with dolt_add or the option -A", "55000");
+			throw new SQLException("Nothing to commit: stage changed tables with dolt_add or the option -A",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		return row("hash", made.map(Commit::hash).orElse(""));
 	}
@@ -241,7 +244,8 @@ final class Procedures {
 		this.connection.requireCheckoutAllowed();
 		if (this.connection.transaction() != TransactionState.NONE && !name.equals(versions().branch())) {
 			throw new SQLException(
-					"Can't check out '" + name + "' in an open transaction: commit or roll it back first", "25001");
+					"Can't check out '" + name + "' in an open transaction: commit or roll it back first",
+					SqlState.ACTIVE_SQL_TRANSACTION);
 		}
 		if (arguments.has("b")) {
 			versions().createBranch(name, arguments.nameOr(1, "HEAD"));
@@ -268,8 +272,7 @@ final class Procedures {
 		else if (!fromHead && !arguments.has("--")
 				&& versions().branchList().branches().names().contains(names.get(0))) {
 			throw new SQLException("Nothing was changed: dolt_checkout can't take tables from the branch '"
-					+ names.get(0) + "'. Use dolt_cherry_pick, or INSERT … SELECT with AS OF",
-					SqlExceptions.NOT_SUPPORTED);
+					+ names.get(0) + "'. Use dolt_cherry_pick, or INSERT … SELECT with AS OF", SqlState.NOT_SUPPORTED);
 		}
 		versions().restoreTables(tables);
 		return true;
@@ -305,7 +308,7 @@ final class Procedures {
 			List<String> tags = versions.tags().stream().map(Tag::name).toList();
 			for (String tag : arguments.names()) {
 				if (!tags.contains(tag)) {
-					throw new SQLException("There is no tag '" + tag + "'", "55000");
+					throw new SQLException("There is no tag '" + tag + "'", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 			}
 			for (String tag : Set.copyOf(arguments.names())) {

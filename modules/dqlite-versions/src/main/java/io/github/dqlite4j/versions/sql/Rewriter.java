@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.internal.storage.Literals;
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +155,7 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 		String value = evaluate(typed ? expression.from(1) : expression);
 		if (value == null) {
 			throw new SQLException("AS OF has the value NULL: use a hash, a branch, a tag, HEAD or an instant",
-					"22004");
+					SqlState.NULL_VALUE_NOT_ALLOWED);
 		}
 		return value;
 	}
@@ -170,7 +170,7 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 			throw new SQLSyntaxErrorException(
 					"Nothing was changed: " + name + " can't be a part of this statement, which may not call it "
 							+ "exactly once. Use CALL " + name + "(…), and pass its result as a parameter",
-					"42000");
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		requireNotStored(text, name);
 		int last = text.closing(index + 1);
@@ -193,8 +193,10 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 	 */
 	private static void requireNotStored(SqlText text, String what) throws SQLException {
 		if (isStored(text)) {
-			throw new SQLSyntaxErrorException("A view, trigger or other definition can't contain " + what
-					+ ": use it in a query, or in CREATE TABLE … AS SELECT", "42000");
+			throw new SQLSyntaxErrorException(
+					"A view, trigger or other definition can't contain " + what
+							+ ": use it in a query, or in CREATE TABLE … AS SELECT",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 	}
 
@@ -204,7 +206,7 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 			throw new SQLFeatureNotSupportedException(
 					"The system table " + text.name(index)
 							+ " can't be changed by this statement: call a procedure such as dolt_branch or dolt_tag",
-					SqlExceptions.NOT_SUPPORTED);
+					SqlState.NOT_SUPPORTED);
 		}
 	}
 
@@ -261,7 +263,8 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 		if (expression.size() == 1 && expression.parameter(0) > 0) {
 			Object value = this.execution.parameter(expression.parameter(0));
 			if (value instanceof byte[]) {
-				throw new SQLException("The parameter " + expression.parameter(0) + " is binary: use a text", "22023");
+				throw new SQLException("The parameter " + expression.parameter(0) + " is binary: use a text",
+						SqlState.INVALID_PARAMETER_VALUE);
 			}
 			return (value != null) ? value.toString() : null;
 		}

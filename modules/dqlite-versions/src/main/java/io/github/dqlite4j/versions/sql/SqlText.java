@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -35,7 +36,8 @@ record SqlText(String sql, List<SqlToken> tokens, List<Integer> numbers) {
 	 */
 	SqlToken token(int index) throws SQLSyntaxErrorException {
 		if (index >= this.tokens.size()) {
-			throw new SQLSyntaxErrorException("The statement is incomplete: " + this.sql, "42000");
+			throw new SQLSyntaxErrorException("The statement is incomplete: " + this.sql,
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		return this.tokens.get(index);
 	}

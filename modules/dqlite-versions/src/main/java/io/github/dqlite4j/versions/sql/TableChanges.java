@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Affected;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
@@ -37,8 +38,6 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 	private static final String ENUMS = "SELECT t.name, c.type FROM sqlite_schema t CROSS JOIN pragma_table_info(t.name) c "
 			+ "WHERE t.type = 'table' AND instr(t.sql, '%1$s') AND c.type GLOB '%1$s *'".formatted(EnumColumn.TYPE);
 
-	private static final String FULL = "53100";
-
 	static boolean concern(SqlStatement statement) {
 		List<String> words = statement.words();
 		return words.size() > 1 && switch (words.get(0)) {
@@ -55,7 +54,7 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 			run(text, execution, affected);
 		}
 		catch (SQLException ex) {
-			if (!text.has(0, "drop", "table") || !FULL.equals(ex.getSQLState())) {
+			if (!text.has(0, "drop", "table") || !SqlState.DISK_FULL.equals(ex.getSQLState())) {
 				throw ex;
 			}
 			String calls = affected.tables()
@@ -65,7 +64,7 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 			throw new SQLException(
 					"There is no room to keep the dropped rows in the history. To give up their history, first run "
 							+ calls + ". The cause: " + ex.getMessage(),
-					FULL, ex.getErrorCode(), ex);
+					SqlState.DISK_FULL, ex.getErrorCode(), ex);
 		}
 	}
 

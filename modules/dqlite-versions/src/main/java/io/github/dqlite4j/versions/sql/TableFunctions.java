@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Conflict;
@@ -71,7 +72,8 @@ record TableFunctions(BranchVersions versions) {
 						.map((each) -> List.of(each.table(), each.type(), each.description(), RowText.of(each.row())))
 						.toList());
 			default -> throw new SQLSyntaxErrorException(
-					name + " has the arguments " + FORMS.get(name) + ", but got " + arguments, "42883");
+					name + " has the arguments " + FORMS.get(name) + ", but got " + arguments,
+					SqlState.UNDEFINED_FUNCTION);
 		};
 	}
 
@@ -144,7 +146,7 @@ record TableFunctions(BranchVersions versions) {
 			else if (argument.startsWith("-") && !argument.equals("--merges")) {
 				throw new SQLSyntaxErrorException(
 						"The option " + argument + " is unknown: the options of dolt_log are --not and --merges",
-						"42000");
+						SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 			}
 			else if (!argument.equals("--merges")) {
 				revisions.add(excluding ? "^" + argument : argument);
@@ -175,8 +177,10 @@ record TableFunctions(BranchVersions versions) {
 
 	private String conflicts(MergePreview preview, String table) throws SQLException {
 		if (!preview.conflictingDefinitions().isEmpty()) {
-			throw new SQLException("The rows can't be compared, because the definitions of "
-					+ String.join(", ", preview.conflictingDefinitions()) + " are in conflict", "23000");
+			throw new SQLException(
+					"The rows can't be compared, because the definitions of "
+							+ String.join(", ", preview.conflictingDefinitions()) + " are in conflict",
+					SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
 		}
 		Rows rows = new Rows(List.of("base_", "our_", "their_"), List.of("their_diff_type", "our_diff_type"));
 		List<Conflict> conflicts = preview.conflicts()

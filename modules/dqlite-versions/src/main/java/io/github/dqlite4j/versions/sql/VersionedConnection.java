@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
@@ -116,7 +117,8 @@ final class VersionedConnection implements StatementHook {
 	 */
 	void unversion(String table) throws SQLException {
 		if (this.connection.isReadOnly()) {
-			throw new SQLException("The connection is read-only, so it can't delete the history of a table", "25006");
+			throw new SQLException("The connection is read-only, so it can't delete the history of a table",
+					SqlState.READ_ONLY_SQL_TRANSACTION);
 		}
 		new Branches(this.databases, database()).unversion(table);
 	}
@@ -217,8 +219,10 @@ final class VersionedConnection implements StatementHook {
 		if (this.version.branch() != null || this.version.at() != null) {
 			String fixed = (this.version.at() != null) ? "state '" + this.version.at()
 					: "branch '" + this.versions.branch();
-			throw new SQLException("This connection is fixed to the " + fixed
-					+ "' by its URL: open another one with branch=…, or use VersionsTemplate.on", "55000");
+			throw new SQLException(
+					"This connection is fixed to the " + fixed
+							+ "' by its URL: open another one with branch=…, or use VersionsTemplate.on",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.apache.tomcat.jdbc.pool.ConnectionPool;
 import org.apache.tomcat.jdbc.pool.JdbcInterceptor;
 import org.apache.tomcat.jdbc.pool.PoolConfiguration;
@@ -70,7 +71,7 @@ public final class TomcatRequestInterceptor extends JdbcInterceptor {
 		catch (SQLException ex) {
 			logger.warn("Could not end the transaction of a returned connection, which is closed", ex);
 			pooled.setDiscarded(true);
-			failure = "40001".equals(ex.getSQLState()) ? ex : null;
+			failure = SqlState.SERIALIZATION_FAILURE.equals(ex.getSQLState()) ? ex : null;
 		}
 		for (JdbcInterceptor next = getNext(); next != null; next = next.getNext()) {
 			if (next instanceof ConnectionState cache) {

@@ -7,6 +7,7 @@ import java.util.Properties;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteDriver;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.DelegatingDriver;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ final class HiddenOptionsDriver extends DelegatingDriver {
 			return new DqliteDataSource(this.options.complete(url, info)).getConnection();
 		}
 		catch (IllegalArgumentException ex) {
-			throw new SQLNonTransientConnectionException(ex.getMessage(), "08001", ex);
+			throw new SQLNonTransientConnectionException(ex.getMessage(),
+					SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION, ex);
 		}
 	}
 

@@ -11,6 +11,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
@@ -139,7 +140,8 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bou
 	 */
 	private static final class KeepUsableConnections implements SQLExceptionOverride {
 
-		private static final Set<String> STATES = Set.of("08001", "08007", "57P01");
+		private static final Set<String> STATES = Set.of(SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
+				SqlState.TRANSACTION_RESOLUTION_UNKNOWN, SqlState.ADMIN_SHUTDOWN);
 
 		@java.lang.Override
 		public Override adjudicate(SQLException ex) {

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -356,9 +357,11 @@ final class Alteration {
 				continue;
 			}
 			if (!this.cascades) {
-				throw SqlExceptions.state("The key (" + String.join(", ", targets) + ") of " + name()
-						+ " can't be dropped, because the foreign key " + key
-						+ " refers to it. Drop that first, or add CASCADE", "2BP01");
+				throw SqlExceptions.state(
+						"The key (" + String.join(", ", targets) + ") of " + name()
+								+ " can't be dropped, because the foreign key " + key
+								+ " refers to it. Drop that first, or add CASCADE",
+						SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 			}
 			if (key.belongsTo(this.table)) {
 				this.draft.remove(key.clause());

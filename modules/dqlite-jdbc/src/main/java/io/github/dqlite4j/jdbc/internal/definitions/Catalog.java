@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -52,7 +53,7 @@ record Catalog(SchemaSession session) {
 	StoredTable get(Name name) throws SQLException {
 		StoredTable table = find(name);
 		if (table == null) {
-			throw SqlExceptions.syntax("no such table: " + name, "42P01");
+			throw SqlExceptions.syntax("no such table: " + name, SqlState.UNDEFINED_TABLE);
 		}
 		return table;
 	}

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -86,7 +87,7 @@ final class CatalogContent {
 		if (written.isEmpty() && this.path.names().isEmpty() && !schema.startsWith("pg_")
 				&& !this.path.finds(Schemas.PUBLIC, schema)) {
 			throw SqlExceptions.syntax(name.text() + " may or may not mean " + schema + "." + name.text()
-					+ ": write its schema, or set the search_path", "42P09");
+					+ ": write its schema, or set the search_path", SqlState.AMBIGUOUS_ALIAS);
 		}
 		return this.path.finds(written, schema) || written.isEmpty() && schema.startsWith("pg_");
 	}

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.CatalogUse;
@@ -173,7 +174,7 @@ public final class CatalogViews {
 			throw SqlExceptions.syntax(
 					use.place().text() + " does not exist: create it first, or call "
 							+ use.kind().name().toLowerCase(Locale.ROOT),
-					(view == CatalogView.PG_CLASS) ? "42P01" : "42704");
+					(view == CatalogView.PG_CLASS) ? SqlState.UNDEFINED_TABLE : SqlState.UNDEFINED_OBJECT);
 		}
 		return "NULL";
 	}

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -48,7 +49,8 @@ final class ColumnActions {
 			return;
 		}
 		if (alteration.draft().find(name) != null) {
-			throw SqlExceptions.syntax("duplicate column name: " + name + " in " + alteration.name(), "42701");
+			throw SqlExceptions.syntax("duplicate column name: " + name + " in " + alteration.name(),
+					SqlState.DUPLICATE_COLUMN);
 		}
 		if (definition.has(Kind.PRIMARY_KEY)) {
 			ConstraintActions.requireNoPrimaryKey(alteration);
@@ -144,7 +146,7 @@ final class ColumnActions {
 				if (!cascade) {
 					throw SqlExceptions.syntax(
 							"The column " + other + " is generated from " + name + ". Drop that first, or add CASCADE",
-							"2BP01");
+							SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 				}
 				drop(alteration, other, true);
 			}
@@ -169,8 +171,8 @@ final class ColumnActions {
 	private static void dropView(Alteration alteration, SchemaObject view, boolean cascade, SQLException failure)
 			throws SQLException {
 		if (!cascade) {
-			throw new SQLSyntaxErrorException(failure.getMessage() + ". Drop the view first, or add CASCADE", "2BP01",
-					failure);
+			throw new SQLSyntaxErrorException(failure.getMessage() + ". Drop the view first, or add CASCADE",
+					SqlState.DEPENDENT_OBJECTS_STILL_EXIST, failure);
 		}
 		Set<SchemaObject> views = alteration.catalog().viewsOf(view.name());
 		views.add(view);
@@ -375,7 +377,8 @@ final class ColumnActions {
 		Column column = alteration.column(name);
 		if (alteration.session().isStrict() && Name.isAmong(name, alteration.draft().primaryColumns())) {
 			throw SqlExceptions.syntax("The column " + name
-					+ " must stay NOT NULL, because it is in the primary key of " + alteration.name(), "42P16");
+					+ " must stay NOT NULL, because it is in the primary key of " + alteration.name(),
+					SqlState.INVALID_TABLE_DEFINITION);
 		}
 		if (column.has(Kind.NOT_NULL)) {
 			column.set(Kind.NOT_NULL, null);

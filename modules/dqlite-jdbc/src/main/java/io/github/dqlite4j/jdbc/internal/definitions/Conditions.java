@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -77,16 +78,18 @@ final class Conditions {
 			}
 		}
 		if (message.contains(ForeignSql.PREFIX) || CatalogViews.mayBeAsked(statement.sql())
-				|| state.equals("42P07") && !message.contains("already exists")) {
+				|| state.equals(SqlState.DUPLICATE_TABLE) && !message.contains("already exists")) {
 			return null;
 		}
 		if (message.startsWith("no such table") || message.startsWith("no such column")) {
 			// in a query, the name may be that of a function or a variable
-			return statement.kind().countsRows() ? null : message.startsWith("no such table") ? "42P01" : "42703";
+			return statement.kind().countsRows() ? null
+					: message.startsWith("no such table") ? SqlState.UNDEFINED_TABLE : SqlState.UNDEFINED_COLUMN;
 		}
-		if (state.equals("42710") && SqlTokens.all(statement.sql()).stream().anyMatch((token) -> token.is("UNIQUE"))) {
+		if (state.equals(SqlState.DUPLICATE_OBJECT)
+				&& SqlTokens.all(statement.sql()).stream().anyMatch((token) -> token.is("UNIQUE"))) {
 			// PostgreSQL finds the index of the constraint first
-			return "42P07";
+			return SqlState.DUPLICATE_TABLE;
 		}
 		return (CERTAIN.matcher(state).matches() || failure.getErrorCode() == SqlExceptions.RAISED) ? state : null;
 	}

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
@@ -47,7 +48,8 @@ final class ConstraintActions {
 			}
 			if (!clause.name().isEmpty() && isTaken(alteration, clause.name())) {
 				throw SqlExceptions.syntax(
-						"The constraint " + clause.name() + " of " + alteration.name() + " already exists", "42710");
+						"The constraint " + clause.name() + " of " + alteration.name() + " already exists",
+						SqlState.DUPLICATE_OBJECT);
 			}
 			switch (clause.kind()) {
 				case PRIMARY_KEY -> addPrimaryKey(alteration, clause);
@@ -96,7 +98,7 @@ final class ConstraintActions {
 		Clause key = alteration.draft().primaryKey();
 		if (key != null && !Identities.isProvisional(key)) {
 			throw SqlExceptions.syntax("The table " + alteration.name() + " already has a primary key ("
-					+ String.join(", ", key.columns()) + "). Drop that first", "42P16");
+					+ String.join(", ", key.columns()) + "). Drop that first", SqlState.INVALID_TABLE_DEFINITION);
 		}
 	}
 
@@ -172,7 +174,7 @@ final class ConstraintActions {
 		SchemaObject index = uniqueIndex(alteration, indexName);
 		if (index == null || StoredIndex.of(index).keyColumns().isEmpty()) {
 			throw SqlExceptions.syntax("The table " + alteration.name() + " has no index " + indexName
-					+ " that is unique, not partial and without expressions", "42704");
+					+ " that is unique, not partial and without expressions", SqlState.UNDEFINED_OBJECT);
 		}
 		alteration.indexes().remove(index);
 		Clause key = Clause
@@ -224,7 +226,7 @@ final class ConstraintActions {
 		});
 		alteration.indexes().stream().filter(SchemaObject::isUniqueIndex).forEach((index) -> names.add(index.name()));
 		return SqlExceptions.syntax("no such constraint: " + name + ". The table " + alteration.name() + " has "
-				+ (names.isEmpty() ? "none" : String.join(", ", names)), "42704");
+				+ (names.isEmpty() ? "none" : String.join(", ", names)), SqlState.UNDEFINED_OBJECT);
 	}
 
 	static void drop(Alteration alteration, String name, boolean ifExists) throws SQLException {
@@ -305,7 +307,7 @@ final class ConstraintActions {
 		Clause other = ConstraintNames.find(alteration.draft(), newName);
 		if (other != clause && isTaken(alteration, newName) || uniqueIndex(alteration, newName) != null) {
 			throw SqlExceptions.syntax("The constraint " + newName + " of " + alteration.name() + " already exists",
-					"42710");
+					SqlState.DUPLICATE_OBJECT);
 		}
 		if (index != null) {
 			IndexActions.rename(alteration, index, newName);

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -78,8 +79,10 @@ final class Draft {
 	Column column(String name) throws SQLException {
 		Column column = find(name);
 		if (column == null) {
-			throw SqlExceptions.syntax("no such column: " + name + ". The table " + this.table.name() + " has "
-					+ this.columns.stream().map(Column::name).collect(Collectors.joining(", ")), "42703");
+			throw SqlExceptions.syntax(
+					"no such column: " + name + ". The table " + this.table.name() + " has "
+							+ this.columns.stream().map(Column::name).collect(Collectors.joining(", ")),
+					SqlState.UNDEFINED_COLUMN);
 		}
 		return column;
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ record DropTables(List<Name> names, boolean ifExists, boolean cascade) implement
 		for (Name name : this.names) {
 			StoredTable table = this.ifExists ? catalog.find(name) : catalog.get(name);
 			if (table != null && table.object().is("view")) {
-				throw SqlExceptions.syntax("use DROP VIEW to delete view " + name, "42809");
+				throw SqlExceptions.syntax("use DROP VIEW to delete view " + name, SqlState.WRONG_OBJECT_TYPE);
 			}
 			if (table != null) {
 				tables.add(table);
@@ -96,7 +97,7 @@ record DropTables(List<Name> names, boolean ifExists, boolean cascade) implement
 				throw SqlExceptions.state(
 						"The table " + table.name() + " can't be dropped, because the view "
 								+ views.iterator().next().name() + " selects from it. Drop that first, or add CASCADE",
-						"2BP01");
+						SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 			}
 			catalog.session().executeStored(views.stream().map(SchemaObject::drop).toList());
 		}
@@ -116,7 +117,7 @@ record DropTables(List<Name> names, boolean ifExists, boolean cascade) implement
 			throw Violations.ofForeignKey(message);
 		}
 		if (used && key.changesChildren() || catalog.session().isStrict()) {
-			throw SqlExceptions.state(message, "2BP01");
+			throw SqlExceptions.state(message, SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 		}
 		logger.warn("The table {} is dropped although the foreign key {} refers to it. That fails "
 				+ "in a database with such rows. To change a table, use ALTER TABLE", key.parent(), key);

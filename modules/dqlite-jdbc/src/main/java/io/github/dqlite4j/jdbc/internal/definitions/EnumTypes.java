@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -70,14 +71,15 @@ final class EnumTypes {
 	private static void add(List<String> labels, int index, String label, String type) throws SQLException {
 		if (labels.contains(label)) {
 			throw SqlExceptions.syntax("The enum \"" + type + "\" already has the label " + Quoting.literal(label),
-					"42710");
+					SqlState.DUPLICATE_OBJECT);
 		}
 		labels.add(index, label);
 	}
 
 	private static int indexOf(List<String> labels, String label, String type) throws SQLException {
 		if (!labels.contains(label)) {
-			throw SqlExceptions.data("The enum \"" + type + "\" has no label " + Quoting.literal(label), "22023");
+			throw SqlExceptions.data("The enum \"" + type + "\" has no label " + Quoting.literal(label),
+					SqlState.INVALID_PARAMETER_VALUE);
 		}
 		return labels.indexOf(label);
 	}
@@ -95,14 +97,14 @@ final class EnumTypes {
 		List<String> labels = labels(name);
 		if (labels == null) {
 			throw SqlExceptions.syntax("There is no enum \"" + name + "\": create it with CREATE TYPE … AS ENUM",
-					"42704");
+					SqlState.UNDEFINED_OBJECT);
 		}
 		return new ArrayList<>(labels);
 	}
 
 	private void create(String name, List<String> labels) throws SQLException {
 		if (labels(name) != null) {
-			throw SqlExceptions.syntax("The type \"" + name + "\" already exists", "42710");
+			throw SqlExceptions.syntax("The type \"" + name + "\" already exists", SqlState.DUPLICATE_OBJECT);
 		}
 		put(name, labels);
 	}
@@ -182,8 +184,10 @@ final class EnumTypes {
 			}
 			for (Use use : uses(name)) {
 				if (!drop.cascades()) {
-					throw SqlExceptions.syntax("The column " + use.tableName() + "." + use.column() + " has the type \""
-							+ name + "\": change its type first, or drop it with CASCADE", "2BP01");
+					throw SqlExceptions.syntax(
+							"The column " + use.tableName() + "." + use.column() + " has the type \"" + name
+									+ "\": change its type first, or drop it with CASCADE",
+							SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 				}
 				this.session.execute(use.table() + " DROP COLUMN " + Quoting.name(use.column()) + " CASCADE");
 			}

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -110,9 +111,10 @@ final class Identities {
 		remove(alteration, name);
 		Column column = alteration.column(name);
 		if (SqlType.declared(column.type()).kind() != SqlType.Kind.INTEGER) {
-			throw SqlExceptions
-				.syntax("The column " + alteration.name() + "." + name + " can't be an identity, because "
-						+ "its type is " + column.type() + ". Change it to a type of whole numbers first", "42804");
+			throw SqlExceptions.syntax(
+					"The column " + alteration.name() + "." + name + " can't be an identity, because " + "its type is "
+							+ column.type() + ". Change it to a type of whole numbers first",
+					SqlState.DATATYPE_MISMATCH);
 		}
 		Draft draft = alteration.draft();
 		String definition = "BIGINT " + clause;
@@ -182,7 +184,8 @@ final class Identities {
 		Column column = alteration.column(name);
 		String sequence = generator(alteration, column);
 		if (sequence == null) {
-			throw SqlExceptions.state("The column " + alteration.name() + "." + name + " is not an identity", "55000");
+			throw SqlExceptions.state("The column " + alteration.name() + "." + name + " is not an identity",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (!options.isEmpty()) {
 			alteration.apply();

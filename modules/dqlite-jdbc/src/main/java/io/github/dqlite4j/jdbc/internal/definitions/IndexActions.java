@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -172,7 +173,7 @@ final class IndexActions {
 			if (key != null && key.isKey()) {
 				if (!anyKey) {
 					throw SqlExceptions.state("The index " + name + " belongs to a constraint: use ALTER TABLE "
-							+ table.name() + " DROP CONSTRAINT " + name.text(), "2BP01");
+							+ table.name() + " DROP CONSTRAINT " + name.text(), SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 				}
 				return catalog.find(new Name(table.schema(), table.name()));
 			}
@@ -237,7 +238,7 @@ final class IndexActions {
 	}
 
 	private static SQLException missing(String name) {
-		return SqlExceptions.syntax("no such index: " + name, "42704");
+		return SqlExceptions.syntax("no such index: " + name, SqlState.UNDEFINED_OBJECT);
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -99,7 +100,7 @@ final class Indexes {
 					+ " differ only in the case of letters beyond ASCII, which the unique index " + this.name
 					+ " forbids. Change or delete them";
 			if (session.isStrict()) {
-				throw new SQLIntegrityConstraintViolationException(message, "23505");
+				throw new SQLIntegrityConstraintViolationException(message, SqlState.UNIQUE_VIOLATION);
 			}
 			logger.warn("{}. The index is created all the same, which strict=true prevents", message);
 		}

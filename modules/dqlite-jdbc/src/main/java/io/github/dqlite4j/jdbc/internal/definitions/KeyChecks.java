@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,10 @@ record KeyChecks(SchemaSession session, boolean enforced, boolean deferred) {
 		}
 		String pending = pending();
 		if (pending != null) {
-			throw SqlExceptions.state("This change must wait for a deferred foreign key: " + pending
-					+ ". Mend them first, or make the change in a transaction of its own", "55006");
+			throw SqlExceptions.state(
+					"This change must wait for a deferred foreign key: " + pending
+							+ ". Mend them first, or make the change in a transaction of its own",
+					SqlState.OBJECT_IN_USE);
 		}
 		List<String> restore = this.deferred ? List.of(RESET, DEFER) : List.of(RESET);
 		this.session.executeStored(List.of(DEFER));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
@@ -64,7 +65,7 @@ public final class OwnedSequences {
 					.isEmpty()) {
 			throw SqlExceptions.syntax(
 					"OWNED BY names the column " + table + "." + column + ", which does not exist: create it first",
-					"42P01");
+					SqlState.UNDEFINED_TABLE);
 		}
 	}
 
@@ -76,8 +77,10 @@ public final class OwnedSequences {
 			for (String name : drop.texts()) {
 				for (Use use : exists(session, name) ? uses(session, name) : List.<Use>of()) {
 					if (!drop.cascades()) {
-						throw SqlExceptions.syntax("The default of " + use.table() + "." + use.column() + " needs the "
-								+ "sequence \"" + name + "\": drop the default first, or write CASCADE", "2BP01");
+						throw SqlExceptions.syntax(
+								"The default of " + use.table() + "." + use.column() + " needs the " + "sequence \""
+										+ name + "\": drop the default first, or write CASCADE",
+								SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 					}
 					session.execute(use.alter() + " DROP DEFAULT");
 				}

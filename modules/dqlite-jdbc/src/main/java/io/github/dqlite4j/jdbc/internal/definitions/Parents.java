@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -28,24 +29,27 @@ record Parents(Catalog catalog) {
 	private static @Nullable SQLException fault(Reference key, @Nullable Draft parent, List<SchemaObject> indexes) {
 		String start = "The foreign key " + key + " refers to " + key.parent();
 		if (parent == null) {
-			return SqlExceptions
-				.syntax(start + ", but there is no such table. Correct the name, or create that table first", "42P01");
+			return SqlExceptions.syntax(
+					start + ", but there is no such table. Correct the name, or create that table first",
+					SqlState.UNDEFINED_TABLE);
 		}
 		List<String> targets = key.targets(parent);
 		for (String target : targets) {
 			if (parent.find(target) == null) {
-				return SqlExceptions.syntax(start + ", which has no column " + target, "42703");
+				return SqlExceptions.syntax(start + ", which has no column " + target, SqlState.UNDEFINED_COLUMN);
 			}
 		}
 		if (targets.isEmpty()) {
-			return SqlExceptions.syntax(start + ", which has no primary key. Add one, or name unique columns", "42704");
+			return SqlExceptions.syntax(start + ", which has no primary key. Add one, or name unique columns",
+					SqlState.UNDEFINED_OBJECT);
 		}
 		start += " (" + String.join(", ", targets) + ")";
 		if (targets.size() != key.columns().size()) {
-			return SqlExceptions.syntax(start + ", which is another number of columns", "42830");
+			return SqlExceptions.syntax(start + ", which is another number of columns", SqlState.INVALID_FOREIGN_KEY);
 		}
-		return parent.hasKey(targets, indexes) ? null : SqlExceptions
-			.syntax(start + ", which is not unique. Add a primary key or a unique constraint first", "42830");
+		return parent.hasKey(targets, indexes) ? null
+				: SqlExceptions.syntax(start + ", which is not unique. Add a primary key or a unique constraint first",
+						SqlState.INVALID_FOREIGN_KEY);
 	}
 
 	private @Nullable SQLException fault(Reference key) throws SQLException {
@@ -74,7 +78,8 @@ record Parents(Catalog catalog) {
 	void checkDeclared(Reference key) throws SQLException {
 		warnOfFullMatch(key, new Draft(key.child()));
 		SQLException fault = fault(key);
-		if (fault != null && (this.catalog.session().isStrict() || "42703".equals(fault.getSQLState()))) {
+		if (fault != null
+				&& (this.catalog.session().isStrict() || SqlState.UNDEFINED_COLUMN.equals(fault.getSQLState()))) {
 			throw fault;
 		}
 		if (fault != null) {

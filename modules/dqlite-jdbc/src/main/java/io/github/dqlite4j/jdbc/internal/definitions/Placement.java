@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Member;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
@@ -166,7 +167,7 @@ public final class Placement {
 		if (!this.path.finds(this.schema, actual)) {
 			throw SqlExceptions.syntax(wanted + " can't exist beside " + actual + "." + object.name()
 					+ ": a name is unique across the schemas of a database. Rename one, or give each tenant a database of its own. If they are the same, write its schema or set spring.datasource.hikari.schema"
-					+ this.path.earlierRelease(this.schema, actual), "42P07");
+					+ this.path.earlierRelease(this.schema, actual), SqlState.DUPLICATE_TABLE);
 		}
 		this.warnings.accept(wanted + " is taken for " + actual + "." + object.name()
 				+ ", because its schema was chosen before it was created. To keep them apart, run CREATE SCHEMA first");
@@ -179,7 +180,7 @@ public final class Placement {
 	private boolean exists(String written, String actual, String name) throws SQLException {
 		if (written.isEmpty() && this.path.names().isEmpty() && !this.path.finds(Schemas.PUBLIC, actual)) {
 			throw SqlExceptions.syntax("IF EXISTS " + name + " may or may not mean " + actual + "." + name
-					+ ": write that name or public." + name + ", or set the search_path", "42P09");
+					+ ": write that name or public." + name + ", or set the search_path", SqlState.AMBIGUOUS_ALIAS);
 		}
 		for (String asked : written.isEmpty() ? this.path.names() : List.of(written)) {
 			if (!this.path.finds(written, actual) && this.path.unrecorded(asked, Member.table(name)) != null) {
@@ -215,7 +216,7 @@ public final class Placement {
 	private void check(String written, Member object) throws SQLException {
 		if (!written.isEmpty() && !SearchPath.isOfEngine(written) && isTemporary(object)) {
 			throw SqlExceptions.syntax("A temporary table hides " + written + "." + object.name()
-					+ ": give it another name, or write main." + object.name(), "42P09");
+					+ ": give it another name, or write main." + object.name(), SqlState.AMBIGUOUS_ALIAS);
 		}
 		String actual = this.path.schemas().of(object);
 		if (actual != null && !this.path.finds(written, actual) && !(written.isEmpty() && isTemporary(object))) {
@@ -275,7 +276,7 @@ public final class Placement {
 		if (indexes.size() > 1 || !this.path.finds(written, actual) && this.path
 			.unrecorded(written.isEmpty() ? this.schema : written, Member.table(indexes.get(0).table())) == null) {
 			throw SqlExceptions.syntax("The index " + (written.isEmpty() ? this.schema : written) + "." + name
-					+ " does not exist: write " + actual + "." + name + " if that is meant", "42704");
+					+ " does not exist: write " + actual + "." + name + " if that is meant", SqlState.UNDEFINED_OBJECT);
 		}
 		return indexes.get(0).name();
 	}

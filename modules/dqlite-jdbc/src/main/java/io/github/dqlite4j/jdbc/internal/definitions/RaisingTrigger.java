@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -54,8 +55,8 @@ final class RaisingTrigger {
 		Expression when = this.trigger.when();
 		List<String> conditions = (when != null) ? List.of(holds(when)) : List.of();
 		if (!follow(function.steps(), conditions)) {
-			this.endings
-				.add(new Ending(conditions, "2F005", "The function " + origin.function() + " ended without RETURN"));
+			this.endings.add(new Ending(conditions, SqlState.FUNCTION_EXECUTED_NO_RETURN_STATEMENT,
+					"The function " + origin.function() + " ended without RETURN"));
 		}
 	}
 

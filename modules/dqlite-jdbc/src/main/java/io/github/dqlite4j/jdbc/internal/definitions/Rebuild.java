@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -74,15 +75,19 @@ final class Rebuild {
 	 */
 	boolean run() throws SQLException {
 		if (this.table.hidden()) {
-			throw SqlExceptions.state("The table " + this.table.fullName()
-					+ " can't be changed while a temporary table has its name: drop that first", "55006");
+			throw SqlExceptions.state(
+					"The table " + this.table.fullName()
+							+ " can't be changed while a temporary table has its name: drop that first",
+					SqlState.OBJECT_IN_USE);
 		}
 		Catalog.Content content = this.catalog.content(this.table);
 		boolean filled = content.hasRows();
 		List<String> script = new ArrayList<>();
 		if (this.table.triggers().stream().anyMatch(SchemaObject::isOfVersions) && changesRows(filled)) {
-			throw SqlExceptions.state("The table " + this.table.name() + " has versions, whose history would miss "
-					+ "this change: make it on a connection with versions=true", "55000");
+			throw SqlExceptions.state(
+					"The table " + this.table.name() + " has versions, whose history would miss "
+							+ "this change: make it on a connection with versions=true",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		// a wrong conversion is also an error in an empty table
 		if (filled || !this.conversions.isEmpty()) {

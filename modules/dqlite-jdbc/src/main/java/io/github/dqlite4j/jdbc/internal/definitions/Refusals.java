@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
@@ -26,7 +27,8 @@ final class Refusals {
 	 * @param remedy what to write instead
 	 */
 	static SQLException unsupported(String construct, String remedy) {
-		return SqlExceptions.syntax(construct + " is not supported. " + ForeignSql.PREFIX + remedy, "42000");
+		return SqlExceptions.syntax(construct + " is not supported. " + ForeignSql.PREFIX + remedy,
+				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 	}
 
 	/**
@@ -94,12 +96,11 @@ final class Refusals {
 		}
 		if (remedy != null) {
 			return new SQLFeatureNotSupportedException(
-					"ALTER TABLE … " + action.place().text() + " is not supported: " + remedy,
-					SqlExceptions.NOT_SUPPORTED);
+					"ALTER TABLE … " + action.place().text() + " is not supported: " + remedy, SqlState.NOT_SUPPORTED);
 		}
 		return SqlExceptions.syntax("syntax error in the action '" + action.place().text()
 				+ "' of ALTER TABLE. It can ADD, DROP, ALTER, " + "MODIFY, CHANGE and RENAME columns and constraints",
-				"42601");
+				SqlState.SYNTAX_ERROR);
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Member;
@@ -107,7 +108,8 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 			if (move.conditional() || object.kind() == Kind.SEQUENCE && object.name().endsWith("_seq")) {
 				return;
 			}
-			throw SqlExceptions.syntax("no such " + object.kind().word() + ": " + move.name(), "42P01");
+			throw SqlExceptions.syntax("no such " + object.kind().word() + ": " + move.name(),
+					SqlState.UNDEFINED_TABLE);
 		}
 		List<Member> objects = new ArrayList<>(List.of(object));
 		for (String definition : new Remembered(this.session, "owner").all()) {
@@ -152,7 +154,7 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 				throw SqlExceptions.state(
 						"The schema " + name + " can't be dropped, because it has the " + members.get(0).kind().word()
 								+ " " + members.get(0).name() + ". Drop that first, or add CASCADE",
-						"2BP01");
+						SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 			}
 			// a first script may clear its schema, and Flyway then needs its history
 			if (!members.stream().allMatch((member) -> member.name().endsWith("flyway_schema_history"))) {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -125,7 +126,7 @@ final class Settings {
 		}
 		for (String table : session.texts("SELECT \"table\" FROM pragma_foreign_key_check LIMIT 1")) {
 			throw new SQLIntegrityConstraintViolationException(
-					"A row of " + table + " refers to one that does not exist", "23503");
+					"A row of " + table + " refers to one that does not exist", SqlState.FOREIGN_KEY_VIOLATION);
 		}
 	}
 

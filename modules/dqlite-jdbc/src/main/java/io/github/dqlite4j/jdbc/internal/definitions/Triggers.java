@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;
@@ -67,7 +68,7 @@ final class Triggers {
 	private void createFunction(String name, String body, boolean replaces) throws SQLException {
 		if (!replaces && this.functions.find(name) != null) {
 			throw SqlExceptions.syntax("The function \"" + name + "\" already exists: write CREATE OR REPLACE",
-					"42723");
+					SqlState.DUPLICATE_FUNCTION);
 		}
 		this.functions.put(name, "CREATE FUNCTION " + Quoting.name(name) + "() RETURNS trigger LANGUAGE plpgsql AS "
 				+ Quoting.literal(body));
@@ -84,8 +85,10 @@ final class Triggers {
 			}
 			for (Stored trigger : callers(name)) {
 				if (!drop.cascades()) {
-					throw SqlExceptions.syntax("The trigger \"" + trigger.origin().name() + "\" on " + trigger.table()
-							+ " calls the function \"" + name + "\": drop it first, or write CASCADE", "2BP01");
+					throw SqlExceptions.syntax(
+							"The trigger \"" + trigger.origin().name() + "\" on " + trigger.table()
+									+ " calls the function \"" + name + "\": drop it first, or write CASCADE",
+							SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 				}
 				drop(trigger.table(), trigger.origin().name());
 			}
@@ -97,7 +100,8 @@ final class Triggers {
 		String definition = this.functions.find(name);
 		if (definition == null) {
 			throw SqlExceptions.syntax(
-					"There is no function \"" + name + "\". " + ForeignSql.PREFIX + TriggerFunction.REMEDY, "42883");
+					"There is no function \"" + name + "\". " + ForeignSql.PREFIX + TriggerFunction.REMEDY,
+					SqlState.UNDEFINED_FUNCTION);
 		}
 		return Objects.requireNonNull(((Definition.CreateFunction) StatementParser.parse(definition)).body());
 	}
@@ -130,7 +134,8 @@ final class Triggers {
 				triggers.create(table, origin);
 			}
 			else if (!trigger.head().conditional()) {
-				throw SqlExceptions.syntax("The trigger \"" + name + "\" on " + table + " already exists", "42710");
+				throw SqlExceptions.syntax("The trigger \"" + name + "\" on " + table + " already exists",
+						SqlState.DUPLICATE_OBJECT);
 			}
 		};
 	}
@@ -209,7 +214,7 @@ final class Triggers {
 				table, column);
 		if (types.isEmpty()) {
 			throw SqlExceptions.syntax("The trigger \"" + trigger.origin() + "\" needs the column " + table + "."
-					+ column + ", which does not exist: create it first", "42703");
+					+ column + ", which does not exist: create it first", SqlState.UNDEFINED_COLUMN);
 		}
 		return CatalogType.named(TypeName.parse(types.get(0)).name());
 	}
@@ -225,7 +230,8 @@ final class Triggers {
 		return (session) -> {
 			for (String name : drop.texts()) {
 				if (!new Triggers(session).drop(table, name) && !drop.conditional()) {
-					throw SqlExceptions.syntax("There is no trigger \"" + name + "\" on " + table, "42704");
+					throw SqlExceptions.syntax("There is no trigger \"" + name + "\" on " + table,
+							SqlState.UNDEFINED_OBJECT);
 				}
 			}
 		};

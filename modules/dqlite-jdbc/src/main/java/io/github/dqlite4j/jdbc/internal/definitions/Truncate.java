@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
  * A TRUNCATE. As in other databases, it fires no trigger for rows and performs no ON
@@ -58,7 +58,7 @@ record Truncate(List<Name> names, boolean restarts, boolean cascade) implements 
 			if (!this.cascade && KeyChecks.of(catalog.session()).enforced()) {
 				throw new SQLFeatureNotSupportedException("The table " + key.parent() + " can't be truncated, because "
 						+ "the foreign key " + key + " refers to it. Name " + key.child().name()
-						+ " in the same statement, add CASCADE, or use DELETE", SqlExceptions.NOT_SUPPORTED);
+						+ " in the same statement, add CASCADE, or use DELETE", SqlState.NOT_SUPPORTED);
 			}
 			if (!this.cascade) {
 				break;

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -200,8 +201,10 @@ final class Views {
 			if (!dropped.contains(view.name()) && dropped.stream().anyMatch((each) -> Catalog.selectsFrom(view, each))
 					&& !isReadable(session, view)) {
 				if (!cascades) {
-					throw SqlExceptions.syntax("The view \"" + view.name() + "\" depends on a view that would be "
-							+ "dropped: drop it first, or write CASCADE", "2BP01");
+					throw SqlExceptions.syntax(
+							"The view \"" + view.name() + "\" depends on a view that would be "
+									+ "dropped: drop it first, or write CASCADE",
+							SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 				}
 				session.executeWithoutRules(DROP + " " + Quoting.name(view.name()));
 				dropped.add(view.name());

@@ -3,6 +3,8 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
+
 /**
  * The errors for rows that stand in the way of a change. They have the codes that the
  * engine has for such rows.
@@ -21,18 +23,18 @@ final class Violations {
 	static SQLException hasNulls(String table, String column) {
 		return new SQLIntegrityConstraintViolationException("NOT NULL constraint failed: " + table + "." + column
 				+ " would be NULL in rows that the table has. Give them a value first, or the column a DEFAULT when it is added",
-				"23502", NOT_NULL);
+				SqlState.NOT_NULL_VIOLATION, NOT_NULL);
 	}
 
 	static SQLException ofCheck(String table, String check) {
 		return new SQLIntegrityConstraintViolationException(
 				"CHECK constraint failed: rows of " + table + " violate " + check + ". Change or delete them first",
-				"23514", CHECK);
+				SqlState.CHECK_VIOLATION, CHECK);
 	}
 
 	static SQLException ofForeignKey(String message) {
-		return new SQLIntegrityConstraintViolationException("FOREIGN KEY constraint failed: " + message, "23503",
-				FOREIGN_KEY);
+		return new SQLIntegrityConstraintViolationException("FOREIGN KEY constraint failed: " + message,
+				SqlState.FOREIGN_KEY_VIOLATION, FOREIGN_KEY);
 	}
 
 	static SQLException byRows(String table, SQLException ex) {

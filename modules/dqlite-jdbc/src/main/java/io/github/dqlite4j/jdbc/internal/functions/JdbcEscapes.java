@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -205,7 +206,7 @@ public final class JdbcEscapes {
 			throw SqlExceptions.data(
 					"The JDBC escape {" + keyword.toLowerCase(Locale.ROOT) + " '" + literal
 							+ "'} is not valid: write {d '2026-11-21'}, {t '14:30:00'} or {ts '2026-11-21 14:30:00'}",
-					"22007");
+					SqlState.INVALID_DATETIME_FORMAT);
 		}
 	}
 
@@ -276,11 +277,12 @@ public final class JdbcEscapes {
 
 	private static SQLException tooComplex(int brace, String fault) {
 		return SqlExceptions.state("The JDBC escape at index " + brace + " " + fault + ": use SQL functions instead",
-				"54001");
+				SqlState.STATEMENT_TOO_COMPLEX);
 	}
 
 	private static SQLException malformed(int brace, String fault) {
-		return SqlExceptions.state("The JDBC escape at index " + brace + " " + fault, "42000");
+		return SqlExceptions.state("The JDBC escape at index " + brace + " " + fault,
+				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ public record TimeFormat(String text, List<String> fields) {
 		Matcher numbers = Pattern.compile(pattern).matcher(value);
 		if (!numbers.matches()) {
 			throw SqlExceptions.data("The text '" + ColumnReader.shorten(value) + "' does not have the format "
-					+ this.text + ". Correct one of them", "22007");
+					+ this.text + ". Correct one of them", SqlState.INVALID_DATETIME_FORMAT);
 		}
 		return FIELD.matcher(ISO)
 			.replaceAll((field) -> this.fields.contains(field.group())

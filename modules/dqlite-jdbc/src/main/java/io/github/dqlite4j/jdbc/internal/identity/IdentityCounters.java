@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -90,9 +91,11 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 		Long highest = number("SELECT " + Quoting.identifier(counter.column()) + " FROM " + counter.schema() + "."
 				+ Quoting.name(counter.table()) + " ORDER BY 1 DESC LIMIT 1");
 		if (highest != null && highest >= next) {
-			throw SqlExceptions.state("The ids of " + counter.table() + "." + counter.column() + " can't restart with "
-					+ next + ": the table has the id " + highest + ", and dqlite (SQLite) always continues after "
-					+ "the highest one. Restart with a higher value, or delete the rows first", "55000");
+			throw SqlExceptions.state(
+					"The ids of " + counter.table() + "." + counter.column() + " can't restart with " + next
+							+ ": the table has the id " + highest + ", and dqlite (SQLite) always continues after "
+							+ "the highest one. Restart with a higher value, or delete the rows first",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		set(counter.schema(), counter.table(), next);
 	}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
@@ -77,7 +78,8 @@ final class DateStyle {
 		}
 		catch (SQLException ex) {
 			// in one of the orders, there may be no such month
-			if (!Set.of("22007", "22008").contains(String.valueOf(ex.getSQLState()))) {
+			if (!Set.of(SqlState.INVALID_DATETIME_FORMAT, SqlState.DATETIME_FIELD_OVERFLOW)
+				.contains(String.valueOf(ex.getSQLState()))) {
 				throw ex;
 			}
 		}
@@ -96,7 +98,7 @@ final class DateStyle {
 		String date = YEAR_LAST.matcher(statement.sql()).results().findFirst().orElseThrow().group();
 		return SqlExceptions.data("A date such as '" + date
 				+ "' can only be read with its month first, but SET datestyle has chosen another order. Write dates like 2026-11-21",
-				"22007");
+				SqlState.INVALID_DATETIME_FORMAT);
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
@@ -285,13 +286,14 @@ public final class GeneratedKeys {
 				? names(executor, deadline, COLUMNS.formatted("?, ?"), insertion.table(), schema)
 				: names(executor, deadline, COLUMNS.formatted("?"), insertion.table());
 		if (all.isEmpty()) {
-			throw new SQLSyntaxErrorException("no such table: " + insertion.table(), "42000");
+			throw new SQLSyntaxErrorException("no such table: " + insertion.table(),
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		List<String> found = new ArrayList<>();
 		for (int index : this.columnIndexes) {
 			if (index < 1 || index > all.size()) {
 				throw SqlExceptions.state("There is no column " + index + " to return as a generated key: the table "
-						+ insertion.table() + " has the columns 1 to " + all.size(), "42703");
+						+ insertion.table() + " has the columns 1 to " + all.size(), SqlState.UNDEFINED_COLUMN);
 			}
 			found.add(all.get(index - 1));
 		}

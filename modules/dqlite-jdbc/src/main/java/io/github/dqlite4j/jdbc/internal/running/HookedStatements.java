@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
@@ -170,7 +171,8 @@ public final class HookedStatements {
 
 		private @Nullable Object[] arguments(int count) throws SQLException {
 			if (count > this.call.arguments().length) {
-				throw SqlExceptions.state("The parameter " + count + " has no value: use a PreparedStatement", "07001");
+				throw SqlExceptions.state("The parameter " + count + " has no value: use a PreparedStatement",
+						SqlState.WRONG_NUMBER_OF_PARAMETERS);
 			}
 			return Arrays.copyOf(this.call.arguments(), count);
 		}

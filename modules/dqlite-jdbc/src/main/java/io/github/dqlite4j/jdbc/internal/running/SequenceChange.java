@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.github.dqlite4j.client.SequenceDefinition;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Option;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -56,7 +57,8 @@ final class SequenceChange {
 		boolean bound = option == Option.MINVALUE || option == Option.MAXVALUE;
 		BigDecimal value = (bound && number != null) ? number.max(SMALLEST).min(LARGEST) : number;
 		if (value == null || value.compareTo(BigDecimal.valueOf(value.longValue())) != 0) {
-			throw SqlExceptions.syntax("A sequence needs a 64-bit integer, not " + clause.value(), "42601");
+			throw SqlExceptions.syntax("A sequence needs a 64-bit integer, not " + clause.value(),
+					SqlState.SYNTAX_ERROR);
 		}
 		this.values.put(option, value.longValue());
 	}
@@ -131,7 +133,7 @@ final class SequenceChange {
 	private SequenceDefinition apply(SequenceDefinition old, boolean restarts) throws SQLException {
 		long increment = value(Option.INCREMENT, old.increment());
 		if (increment == 0) {
-			throw SqlExceptions.syntax("The increment of a sequence must not be 0", "22023");
+			throw SqlExceptions.syntax("The increment of a sequence must not be 0", SqlState.INVALID_PARAMETER_VALUE);
 		}
 		long start = value(Option.START, old.startValue());
 		long first = restarts ? value(Option.RESTART, start) : old.firstValue();
@@ -205,7 +207,7 @@ final class SequenceChange {
 					"The sequence \"" + sequence.name() + "\" can't " + action + " " + value
 							+ ", which is not between its MINVALUE " + sequence.minimum() + " and its MAXVALUE "
 							+ sequence.maximum() + ": change the bounds, START WITH or RESTART WITH",
-					"23514", CHECK_VIOLATION);
+					SqlState.CHECK_VIOLATION, CHECK_VIOLATION);
 		}
 	}
 

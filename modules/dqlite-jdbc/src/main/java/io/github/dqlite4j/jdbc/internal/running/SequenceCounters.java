@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
@@ -133,8 +134,10 @@ final class SequenceCounters {
 	long next(SequenceDefinition sequence, long count, Deadline deadline) throws SQLException {
 		BigInteger all = BigInteger.valueOf(sequence.increment()).multiply(BigInteger.valueOf(count));
 		if (all.bitLength() >= Long.SIZE) {
-			throw SqlExceptions.data("The sequence \"" + sequence.name() + "\" does not have " + count
-					+ " values: use ALTER SEQUENCE with a smaller INCREMENT", "2200H");
+			throw SqlExceptions.data(
+					"The sequence \"" + sequence.name() + "\" does not have " + count
+							+ " values: use ALTER SEQUENCE with a smaller INCREMENT",
+					SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED);
 		}
 		long increment = all.longValue();
 		boolean up = increment > 0;
@@ -149,7 +152,8 @@ final class SequenceCounters {
 		if (result.rowsAffected() == 0) {
 			throw SqlExceptions.data("The sequence \"" + sequence.name() + "\" has reached its "
 					+ (up ? "maximum of " : "minimum of ") + end + ": use ALTER SEQUENCE with another "
-					+ (up ? "MAXVALUE" : "MINVALUE") + ", with RESTART or with CYCLE", "2200H");
+					+ (up ? "MAXVALUE" : "MINVALUE") + ", with RESTART or with CYCLE",
+					SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED);
 		}
 		long value = result.lastInsertId();
 		if (sequence.isPastItsEnd(value) && this.reported.add(sequence.generation())) {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
@@ -68,7 +69,7 @@ final class SequenceStatements {
 							+ "backup was restored without its sequences. Set the next value: ALTER SEQUENCE \""
 							+ sequence.name()
 							+ "\" RESTART WITH (SELECT coalesce(max(id), 0) + 1 FROM …) with the table that uses it",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
 
@@ -135,10 +136,8 @@ final class SequenceStatements {
 		List<String> ignored = change.ignoredByIdentity(counter.firstId());
 		if (newName != null || !ignored.isEmpty()) {
 			if (parameters.count() > 0 || counter.schema().equals("temp")) {
-				throw new SQLFeatureNotSupportedException(
-						GeneratedIds.ignoredOptions(counter.table(), counter.column(),
-								(newName != null) ? "RENAME" : String.join(", ", ignored)),
-						SqlExceptions.NOT_SUPPORTED);
+				throw new SQLFeatureNotSupportedException(GeneratedIds.ignoredOptions(counter.table(), counter.column(),
+						(newName != null) ? "RENAME" : String.join(", ", ignored)), SqlState.NOT_SUPPORTED);
 			}
 			SchemaStatements.run(this.runner, statement, (session) -> {
 				OwnedSequences.replaceCounter(session, counter.table(), counter.column(), command.name(),
@@ -282,12 +281,12 @@ final class SequenceStatements {
 	}
 
 	private static SQLException exists(String name) {
-		return SqlExceptions.syntax("The sequence \"" + name + "\" already exists", "42P07");
+		return SqlExceptions.syntax("The sequence \"" + name + "\" already exists", SqlState.DUPLICATE_TABLE);
 	}
 
 	static SQLException missing(String name) {
 		return SqlExceptions.syntax("There is no sequence \"" + name + "\": create it with CREATE SEQUENCE " + name
-				+ ", for JPA with INCREMENT BY 50", "42P01");
+				+ ", for JPA with INCREMENT BY 50", SqlState.UNDEFINED_TABLE);
 	}
 
 	/**

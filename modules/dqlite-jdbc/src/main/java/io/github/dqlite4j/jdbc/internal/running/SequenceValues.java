@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -102,7 +103,7 @@ final class SequenceValues {
 		String name = tokens.takeQualifiedName();
 		if (name.isEmpty() || !tokens.isAtEnd()) {
 			throw SqlExceptions.syntax("'" + text + "' is not the name of a sequence: put it in double quotes if it "
-					+ "has other characters than letters, digits and underscores", "42602");
+					+ "has other characters than letters, digits and underscores", SqlState.INVALID_NAME);
 		}
 		return name;
 	}
@@ -271,16 +272,18 @@ final class SequenceValues {
 			if (forEachRow.contains(name) || counter != null && key(counter).equals(table)) {
 				throw SqlExceptions.state("currval of \"" + name
 						+ "\" can't repeat a value that the same statement takes for each row. Use a second statement",
-						SqlExceptions.NOT_SUPPORTED);
+						SqlState.NOT_SUPPORTED);
 			}
 			return current(name, deadline);
 		}
 		Long value = (action == Generation.Action.FIRST_ID) ? firstId()
 				: (this.lastTable != null) ? Long.valueOf(id("main", this.lastTable, deadline)) : this.lastValue;
 		if (value == null) {
-			throw SqlExceptions.state("This connection knows no generated value for "
-					+ ((action == Generation.Action.LAST) ? "lastval" : "LAST_INSERT_ID")
-					+ ": insert a row first, or use the generated keys", "55000");
+			throw SqlExceptions.state(
+					"This connection knows no generated value for "
+							+ ((action == Generation.Action.LAST) ? "lastval" : "LAST_INSERT_ID")
+							+ ": insert a row first, or use the generated keys",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		return value;
 	}
@@ -300,8 +303,10 @@ final class SequenceValues {
 		}
 		Long value = (sequence != null) ? this.taken.get(sequence.generation()) : null;
 		if (value == null) {
-			throw SqlExceptions.state("This connection has not taken a value of the sequence \"" + name
-					+ "\" yet: call nextval before currval, on the same connection", "55000");
+			throw SqlExceptions.state(
+					"This connection has not taken a value of the sequence \"" + name
+							+ "\" yet: call nextval before currval, on the same connection",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		return value;
 	}
@@ -322,7 +327,7 @@ final class SequenceValues {
 		if (id == null && (!transaction.isBegun() || transaction.hasOnlyRead())) {
 			throw SqlExceptions.state("The last id of this connection in " + table
 					+ " is only known in the transaction of its INSERT: use one transaction, or the generated keys",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (id != null) {
 			return id.lastInsertId();

@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -348,8 +349,8 @@ final class Translations {
 
 	private static boolean isRefusal(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
-		return !(failure instanceof BatchUpdateException)
-				&& (state.startsWith("22") || state.startsWith("23") || state.equals("42883") || state.equals("42P01"));
+		return !(failure instanceof BatchUpdateException) && (state.startsWith("22") || state.startsWith("23")
+				|| state.equals(SqlState.UNDEFINED_FUNCTION) || state.equals(SqlState.UNDEFINED_TABLE));
 	}
 
 	/**
@@ -362,8 +363,10 @@ final class Translations {
 		}
 		if ((attempts - ATTEMPTS_WITHOUT_PAUSE)
 				* PAUSE_MILLIS > this.sessions.cluster().options().leaderTimeout().toMillis()) {
-			throw new SQLTransactionRollbackException("The schema was changed again and again while the "
-					+ "statement was prepared; nothing was executed. Repeat it", "40001", failure);
+			throw new SQLTransactionRollbackException(
+					"The schema was changed again and again while the "
+							+ "statement was prepared; nothing was executed. Repeat it",
+					SqlState.SERIALIZATION_FAILURE, failure);
 		}
 		try {
 			Thread.sleep(PAUSE_MILLIS);

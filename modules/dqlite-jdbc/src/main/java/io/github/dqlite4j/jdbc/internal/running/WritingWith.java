@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
@@ -77,7 +78,8 @@ final class WritingWith {
 		}
 		if (statement.parameterCount() > call.arguments().length) {
 			throw SqlExceptions.state(
-					"The parameter " + statement.parameterCount() + " has no value: use a PreparedStatement", "07001");
+					"The parameter " + statement.parameterCount() + " has no value: use a PreparedStatement",
+					SqlState.WRONG_NUMBER_OF_PARAMETERS);
 		}
 		SchemaStatements.run(runner, statement, with::runSteps, call.deadline());
 		return with.result;
@@ -253,7 +255,7 @@ final class WritingWith {
 		if (kept.length() > limit) {
 			throw SqlExceptions.state("The rows of " + step.part.name() + " exceed maxBufferedResult=" + limit
 					+ ". The driver keeps them for a WITH that writes: take fewer rows at a time. Nothing was changed",
-					"54000");
+					SqlState.PROGRAM_LIMIT_EXCEEDED);
 		}
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
@@ -153,8 +154,10 @@ public final class ArrayText {
 
 	private void require(boolean wellFormed) throws SQLException {
 		if (!wellFormed) {
-			throw SqlExceptions.data("The value '" + ColumnReader.shorten(this.text)
-					+ "' is not an array: write it like '{a,\"b c\",NULL}', without bounds", "22P02");
+			throw SqlExceptions.data(
+					"The value '" + ColumnReader.shorten(this.text)
+							+ "' is not an array: write it like '{a,\"b c\",NULL}', without bounds",
+					SqlState.INVALID_TEXT_REPRESENTATION);
 		}
 	}
 

@@ -10,6 +10,7 @@ import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
@@ -85,8 +86,10 @@ public record ArrayType(ElementType element, String size) {
 	 * Return the refusal of an array for a column of another type.
 	 */
 	public static SQLException notAnArray(String name) {
-		return SqlExceptions.syntax("An array can't be stored in " + name
-				+ ", which has another type. Declare it with brackets, like text[]", "42804");
+		return SqlExceptions.syntax(
+				"An array can't be stored in " + name
+						+ ", which has another type. Declare it with brackets, like text[]",
+				SqlState.DATATYPE_MISMATCH);
 	}
 
 	/**
@@ -137,7 +140,8 @@ public record ArrayType(ElementType element, String size) {
 	 */
 	public String stored(Object value, String name) throws SQLException {
 		if (!(TypedText.plain(value) instanceof String text)) {
-			throw SqlExceptions.syntax("The value of " + name + " must be an array. Bind it with setArray", "42804");
+			throw SqlExceptions.syntax("The value of " + name + " must be an array. Bind it with setArray",
+					SqlState.DATATYPE_MISMATCH);
 		}
 		StoredValues conversion = new StoredValues(elements(), name, true);
 		StringJoiner json = new StringJoiner(",", "[", "]");
@@ -166,7 +170,8 @@ public record ArrayType(ElementType element, String size) {
 					: number;
 			if (!Double.isFinite(near) || near == 0 && number != 0) {
 				throw SqlExceptions.data("The number " + ColumnReader.shorten(value.toString())
-						+ " is out of range for an array of " + this.element.typeName() + ": use numeric[]", "22003");
+						+ " is out of range for an array of " + this.element.typeName() + ": use numeric[]",
+						SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 			}
 			return withAllDigits(near).stripTrailingZeros().toPlainString();
 		}

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 			throw SqlExceptions.syntax(
 					"The schema " + schema + " does not exist: run CREATE SCHEMA " + schema
 							+ " first, or name it in spring.flyway.schemas" + earlierRelease(schema, Schemas.PUBLIC),
-					"42000");
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 	}
 
@@ -116,7 +117,7 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 		}
 		throw SqlExceptions.syntax(problem + ": write that name" + (written.isEmpty() ? ", or add " + actual
 				+ " to the search_path. Without search_path and spring.datasource.hikari.schema, all schemas are searched"
-				: "") + earlierRelease(asked, actual), "42P01");
+				: "") + earlierRelease(asked, actual), SqlState.UNDEFINED_TABLE);
 	}
 
 	/**

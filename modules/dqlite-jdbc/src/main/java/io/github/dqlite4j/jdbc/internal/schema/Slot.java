@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.schema;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public record Slot(int source, @Nullable Conversion conversion, @Nullable String
 	 * Return the refusal of NULL in a column of the primary key.
 	 */
 	public static SQLException nullInKey(String name) {
-		return new SQLIntegrityConstraintViolationException(nullMessage(name), "23502");
+		return new SQLIntegrityConstraintViolationException(nullMessage(name), SqlState.NOT_NULL_VIOLATION);
 	}
 
 	/**

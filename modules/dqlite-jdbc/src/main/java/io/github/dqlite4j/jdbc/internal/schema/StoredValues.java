@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -142,8 +143,10 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 			return plain;
 		}
 		if (!isNumber(plain)) {
-			throw SqlExceptions.data("The value '" + ColumnReader.shorten(String.valueOf(plain)) + "' is not a number, "
-					+ "which " + this.name + " needs. Write it with a point, as in 12.50", "22P02");
+			throw SqlExceptions.data(
+					"The value '" + ColumnReader.shorten(String.valueOf(plain)) + "' is not a number, " + "which "
+							+ this.name + " needs. Write it with a point, as in 12.50",
+					SqlState.INVALID_TEXT_REPRESENTATION);
 		}
 		BigDecimal number = Decimals.fit(Decimals.of(plain), this.strict ? Math.max(this.type.size(), 0) : 0,
 				this.type.scale(), asText ? "text" : "exact", this.name);
@@ -171,13 +174,15 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 				throw SqlExceptions.data(
 						"The JSON number " + ColumnReader.shorten(text) + " would be stored as " + number + " in "
 								+ this.name + ". Declare the column as JSON_TEXT, or put the number into an object",
-						"22023");
+						SqlState.INVALID_PARAMETER_VALUE);
 			}
 		}
 		String repeated = (this.strict && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
 		if (repeated != null) {
-			throw SqlExceptions.data("The key " + ColumnReader.shorten(repeated) + " occurs twice in an object of "
-					+ this.name + ". SQLite would read its first value, and PostgreSQL its last: remove one", "22030");
+			throw SqlExceptions.data(
+					"The key " + ColumnReader.shorten(repeated) + " occurs twice in an object of " + this.name
+							+ ". SQLite would read its first value, and PostgreSQL its last: remove one",
+					SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE);
 		}
 		return this.strict ? convert(plain, "json", -1) : plain;
 	}
@@ -197,8 +202,10 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 			return bytes;
 		}
 		if (kind == Kind.BYTEA && literal.contains("\\")) {
-			throw SqlExceptions.data("The literal '" + ColumnReader.shorten(literal) + "' has escapes that are not "
-					+ "supported for bytes. Write all bytes in hexadecimal, as in '\\x00ff'", "22P02");
+			throw SqlExceptions.data(
+					"The literal '" + ColumnReader.shorten(literal) + "' has escapes that are not "
+							+ "supported for bytes. Write all bytes in hexadecimal, as in '\\x00ff'",
+					SqlState.INVALID_TEXT_REPRESENTATION);
 		}
 		return (kind == Kind.BYTEA) ? literal.getBytes(StandardCharsets.UTF_8) : literal;
 	}

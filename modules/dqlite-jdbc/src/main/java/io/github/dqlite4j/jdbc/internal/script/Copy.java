@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.text.Strings;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -22,10 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class Copy {
 
 	private static final String END = "\\.";
-
-	private static final String BAD_FORMAT = "22P04";
-
-	private static final String IN_TRANSACTION = "25001";
 
 	/**
 	 * The length of the text from which an INSERT takes no more rows.
@@ -80,7 +77,7 @@ public final class Copy {
 	public long run(Connection connection, Rows rows, Runnable progress) throws SQLException, IOException {
 		if (!this.options.isBlank() || !SqlTokens.all(rows.restOfStatement).isEmpty()) {
 			throw SqlExceptions.syntax("COPY only reads the text format of pg_dump, with nothing after 'FROM stdin;'."
-					+ " Write these rows as INSERT statements", SqlExceptions.NOT_SUPPORTED);
+					+ " Write these rows as INSERT statements", SqlState.NOT_SUPPORTED);
 		}
 		try (Statement statement = connection.createStatement()) {
 			statement.setEscapeProcessing(false);
@@ -107,7 +104,7 @@ public final class Copy {
 			return true;
 		}
 		catch (SQLException ex) {
-			if (IN_TRANSACTION.equals(ex.getSQLState())) {
+			if (SqlState.ACTIVE_SQL_TRANSACTION.equals(ex.getSQLState())) {
 				return false;
 			}
 			throw ex;
@@ -142,7 +139,7 @@ public final class Copy {
 		}
 		if (!rows.complete) {
 			throw SqlExceptions.data("The rows of COPY do not end with a line " + END
-					+ ", so the script may be cut off. Make the dump again", BAD_FORMAT);
+					+ ", so the script may be cut off. Make the dump again", SqlState.BAD_COPY_FILE_FORMAT);
 		}
 		return count;
 	}
@@ -184,7 +181,7 @@ public final class Copy {
 			if (value == null || end > row.length()) {
 				throw SqlExceptions.data(
 						"The row in line " + line + " has an escape that is no character: write a backslash as \\\\",
-						BAD_FORMAT);
+						SqlState.BAD_COPY_FILE_FORMAT);
 			}
 			values.add(field.equals("\\N") ? "NULL" : Quoting.literal(value));
 			start = end + 1;

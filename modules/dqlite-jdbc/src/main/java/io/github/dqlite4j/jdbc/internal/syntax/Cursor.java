@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -532,7 +533,7 @@ final class Cursor {
 	 */
 	SQLException unexpected(String statement) {
 		return SqlExceptions.syntax(isAtEnd() ? statement + " is incomplete"
-				: statement + " can't continue with " + Place.shown(rest().text()), "42601");
+				: statement + " can't continue with " + Place.shown(rest().text()), SqlState.SYNTAX_ERROR);
 	}
 
 	void expectEnd(String statement) throws SQLException {

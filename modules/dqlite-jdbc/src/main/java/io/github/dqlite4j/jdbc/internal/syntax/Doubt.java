@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
@@ -33,7 +34,7 @@ public record Doubt(String problem, Place place, String remedy) {
 	 * Return the refusal. Its SQLState is one after which pools keep the connection.
 	 */
 	public SQLException refusal() {
-		return SqlExceptions.syntax(message(), "42000");
+		return SqlExceptions.syntax(message(), SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
@@ -44,7 +45,7 @@ public final class Limits {
 	 */
 	public static SQLException exceeded(String how) {
 		return SqlExceptions.state("The statement is too complex: it " + how + ". Divide it, or begin it with "
-				+ SqlParser.VERBATIM + " to run it by the rules of SQLite", "54001");
+				+ SqlParser.VERBATIM + " to run it by the rules of SQLite", SqlState.STATEMENT_TOO_COMPLEX);
 	}
 
 	/**

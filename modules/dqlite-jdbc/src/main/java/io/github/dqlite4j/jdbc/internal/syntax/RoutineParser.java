@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 
 /**
@@ -128,7 +129,7 @@ final class RoutineParser {
 	private Routine.Step raise(Place rest) {
 		boolean again = this.cursor.is(0, ';');
 		String level = this.cursor.isAny(LEVELS) ? this.cursor.name().toUpperCase(Locale.ROOT) : "EXCEPTION";
-		String condition = "P0001";
+		String condition = SqlState.RAISE_EXCEPTION;
 		List<String> texts = new ArrayList<>();
 		List<Expression> values = new ArrayList<>();
 		if (this.cursor.is(0, SqlToken.Type.LITERAL)) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Option;
@@ -183,7 +184,7 @@ final class SequenceParser {
 	}
 
 	private static SQLException malformed(String message) {
-		return SqlExceptions.syntax(message, "42601");
+		return SqlExceptions.syntax(message, SqlState.SYNTAX_ERROR);
 	}
 
 }

@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
  * The refusal of a construct that would not give the answer of its own database.
@@ -19,8 +19,7 @@ public final class Unsupported {
 	 * @param remedy what to do instead, as a sentence without its full stop
 	 */
 	public static SQLException of(String construct, String remedy) {
-		return new SQLFeatureNotSupportedException(construct + " is not supported. " + remedy,
-				SqlExceptions.NOT_SUPPORTED);
+		return new SQLFeatureNotSupportedException(construct + " is not supported. " + remedy, SqlState.NOT_SUPPORTED);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
@@ -28,7 +29,7 @@ public record WithPart(String name, List<String> columns, String sql, boolean re
 			do {
 				WithPart part = read(cursor, recursive);
 				if (parts.stream().anyMatch((other) -> other.name.equalsIgnoreCase(part.name))) {
-					throw SqlExceptions.syntax("WITH has the name " + part.name + " twice", "42712");
+					throw SqlExceptions.syntax("WITH has the name " + part.name + " twice", SqlState.DUPLICATE_ALIAS);
 				}
 				parts.add(part);
 			}

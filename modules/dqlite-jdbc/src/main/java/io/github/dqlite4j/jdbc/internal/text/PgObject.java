@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.text;
 import java.sql.SQLException;
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public record PgObject(String type, @Nullable String value) {
 		catch (ReflectiveOperationException ex) {
 			throw new SQLException(
 					"A " + given.getClass().getName() + " could not be read: call setType, or bind it as a string",
-					"22023", ex);
+					SqlState.INVALID_PARAMETER_VALUE, ex);
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
@@ -80,7 +81,8 @@ final class Arithmetic {
 		}
 		if (!context.hasFunctions()) {
 			return "iif((" + sql + ") = 0 AND (" + left.sql() + ") NOTNULL, "
-					+ context.failure("22012", "Division by zero: use nullif(divisor, 0)") + ", " + sql + ")";
+					+ context.failure(SqlState.DIVISION_BY_ZERO, "Division by zero: use nullif(divisor, 0)") + ", "
+					+ sql + ")";
 		}
 		return "dqlite_divisor(iif((" + left.sql() + ") IS NULL, NULL, " + sql + "))";
 	}
@@ -100,7 +102,7 @@ final class Arithmetic {
 	 * Return a calculated time that the node refuses if it has no year of four digits.
 	 */
 	static String inRange(Context context, String time, List<Value> operands) {
-		return context.checksOnNode() ? orFailure(time, operands, "22008",
+		return context.checksOnNode() ? orFailure(time, operands, SqlState.DATETIME_FIELD_OVERFLOW,
 				"The calculated time is out of range. Keep it in the years 0000 to 9999") : time;
 	}
 
@@ -182,8 +184,10 @@ final class Arithmetic {
 			return DecimalSql.number(context, value);
 		}
 		if (isInHand(value) || context.isStored() && value.column() == null) {
-			throw SqlExceptions.syntax("A time can't be calculated with as a number. Add an interval, as in "
-					+ "now() + interval '1 day' or now() + ?::interval, or whole days to a date", "42883");
+			throw SqlExceptions.syntax(
+					"A time can't be calculated with as a number. Add an interval, as in "
+							+ "now() + interval '1 day' or now() + ?::interval, or whole days to a date",
+					SqlState.UNDEFINED_FUNCTION);
 		}
 		String name = (value.column() != null) ? value.column().fullName() : "a time";
 		return context.hasFunctions()

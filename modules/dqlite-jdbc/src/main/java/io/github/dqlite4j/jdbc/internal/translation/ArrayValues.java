@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
@@ -208,8 +209,10 @@ final class ArrayValues {
 			return ArrayOperations.overElements(value, "NULL",
 					"SELECT json_group_array(" + checked + ") FROM json_each(dqlite_left)");
 		}
-		throw SqlExceptions.syntax("Converting " + (value.is(Kind.ARRAY) ? type(value) : "a value that is no array")
-				+ " to " + type + " for " + name + " is not supported. Bind the whole array with setArray", "42804");
+		throw SqlExceptions.syntax(
+				"Converting " + (value.is(Kind.ARRAY) ? type(value) : "a value that is no array") + " to " + type
+						+ " for " + name + " is not supported. Bind the whole array with setArray",
+				SqlState.DATATYPE_MISMATCH);
 	}
 
 	/**

@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -19,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates one call of a function.
@@ -157,9 +157,9 @@ final class Calls {
 		if (!this.context.checksOnNode() || this.context.isIndexed(this.call)) {
 			return result;
 		}
-		return result
-			.like(Arithmetic.orFailure("nullif(nullif(" + result.sql() + ", 9e999), -9e999)", this.arguments, "22003",
-					name.toLowerCase(Locale.ROOT) + " has no result that a double holds. Check its arguments first"));
+		return result.like(Arithmetic.orFailure("nullif(nullif(" + result.sql() + ", 9e999), -9e999)", this.arguments,
+				SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+				name.toLowerCase(Locale.ROOT) + " has no result that a double holds. Check its arguments first"));
 	}
 
 	private @Nullable Value total(String name) throws SQLException {

@@ -4,15 +4,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code lower} and {@code upper} beyond ASCII. The built-in functions stay as they are,
@@ -115,7 +114,7 @@ final class CaseFolding {
 		String function = lower ? "lower" : "upper";
 		if (!context.isStrictTrigger() || value.origin().isBoundToRows()) {
 			return function + "(iif(" + missesLetter(lower, text) + ", "
-					+ context.failure(SqlExceptions.NOT_SUPPORTED, MISSED) + ", " + text + "))";
+					+ context.failure(SqlState.NOT_SUPPORTED, MISSED) + ", " + text + "))";
 		}
 		String letters = Cases.changedBeyondAscii(!lower);
 		return ("(WITH RECURSIVE dqlite_case(done, rest) AS (SELECT given, given FROM (SELECT %1$s(%2$s) AS given) UNION ALL "
@@ -132,7 +131,7 @@ final class CaseFolding {
 	 * Warn if stored SQL can fail for the letters of a row.
 	 */
 	static void warnOfGuards(String sql) {
-		if (PrintedSql.has(sql, Context.plainFailure(SqlExceptions.NOT_SUPPORTED, MISSED))) {
+		if (PrintedSql.has(sql, Context.plainFailure(SqlState.NOT_SUPPORTED, MISSED))) {
 			Difference.STORED_CASE.appliesTo("lower, upper or ILIKE");
 		}
 	}

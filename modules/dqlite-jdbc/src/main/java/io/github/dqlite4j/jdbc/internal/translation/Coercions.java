@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -119,7 +120,7 @@ final class Coercions {
 				&& Set.of("infinity", "-infinity", "epoch", "today", "tomorrow", "yesterday").contains(word)) {
 			throw SqlExceptions.data(
 					"The time '" + word + "' is not supported. Use current_date, or a date in the years 0000 to 9999",
-					"22007");
+					SqlState.INVALID_DATETIME_FORMAT);
 		}
 		return (word.equals("now") || word.equals("now()")) ? TimeSql.instantNow(context)
 				: (text != null) ? TimeLiterals.standard(value) : value;

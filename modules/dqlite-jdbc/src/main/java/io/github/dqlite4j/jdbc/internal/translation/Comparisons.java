@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -161,7 +162,7 @@ final class Comparisons {
 		if (differ) {
 			throw SqlExceptions
 				.syntax("The columns named " + name + " have different types, whose equal values USING and "
-						+ "NATURAL would not find. Join them with ON", "42804");
+						+ "NATURAL would not find. Join them with ON", SqlState.DATATYPE_MISMATCH);
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
@@ -150,7 +151,7 @@ final class Documents {
 		if (!operator.equals("-") || !left.is(Kind.JSON)) {
 			return null;
 		}
-		String failure = context.failure("22023",
+		String failure = context.failure(SqlState.INVALID_PARAMETER_VALUE,
 				"The operator - removes a key from an object, or an item from an array. Ask jsonb_typeof first");
 		if (right.is(Kind.INTEGER) && context.isStrict()) {
 			return Value.of(JsonSql.withoutItem(operand(left), operand(right), failure), Kind.JSON);
@@ -269,8 +270,8 @@ final class Documents {
 		if (!whole.is(Kind.JSON) && !part.is(Kind.JSON) && !ofParts) {
 			throw Unsupported.of("The operator @> or <@ on anything but JSON", "Cast a document with ::jsonb");
 		}
-		String failure = context.failure("54001", "The operator @> looks for at most " + JsonSql.DEEPEST
-				+ " levels of objects and arrays. Select a part with -> first");
+		String failure = context.failure(SqlState.STATEMENT_TOO_COMPLEX, "The operator @> looks for at most "
+				+ JsonSql.DEEPEST + " levels of objects and arrays. Select a part with -> first");
 		return Value.of(JsonSql.contains(operand(whole), operand(part), failure, context.hasFunctions()), Kind.BOOLEAN);
 	}
 
@@ -280,7 +281,8 @@ final class Documents {
 	static Value length(Context context, String document) {
 		String length = "json_array_length(" + document + ")";
 		return Value.of(context.isStrictStatement() ? "iif(json_type(" + document + ") <> 'array', "
-				+ context.failure("22023", "jsonb_array_length got JSON that is no array. Ask jsonb_typeof first")
+				+ context.failure(SqlState.INVALID_PARAMETER_VALUE,
+						"jsonb_array_length got JSON that is no array. Ask jsonb_typeof first")
 				+ ", " + length + ")" : length, SqlType.INTEGER, Form.STORED);
 	}
 

@@ -6,8 +6,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -15,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts the values of an enum by the order of its labels, although they are stored as
@@ -79,7 +79,7 @@ record EnumOrder(List<String> labels, boolean past) {
 	String position(String label) {
 		String position = SortKeys.ofLabel(label, this.labels);
 		return !this.past ? position : "coalesce(" + position + ", iif((" + label + ") IS NULL, NULL, " + Context
-			.plainFailure("22P02",
+			.plainFailure(SqlState.INVALID_TEXT_REPRESENTATION,
 					"A label that the enum no longer has cannot be sorted. Cast the column to text, or read that version with AS OF")
 				+ "))";
 	}
@@ -117,7 +117,7 @@ record EnumOrder(List<String> labels, boolean past) {
 		String label = TypedText.plain(given).toString();
 		if (!this.labels.contains(label)) {
 			throw SqlExceptions.data("The value '" + ColumnReader.shorten(label) + "' is no label of " + type
-					+ ". Use one of " + this.labels, "22P02");
+					+ ". Use one of " + this.labels, SqlState.INVALID_TEXT_REPRESENTATION);
 		}
 		return label;
 	}

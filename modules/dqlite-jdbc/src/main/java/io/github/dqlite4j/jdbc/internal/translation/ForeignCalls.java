@@ -15,6 +15,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
@@ -421,7 +422,8 @@ final class ForeignCalls {
 	private Value jsonObject() throws SQLException {
 		boolean time = this.arguments.get(0).kind().isTemporal() && this.context.hasFunctions();
 		String key = "coalesce((" + (time ? jsonValue(this.arguments.get(0)) : text(0)) + ") || '', "
-				+ this.context.failure("22023", "A key of " + name() + " is NULL. Add FILTER (WHERE key IS NOT NULL)")
+				+ this.context.failure(SqlState.INVALID_PARAMETER_VALUE,
+						"A key of " + name() + " is NULL. Add FILTER (WHERE key IS NOT NULL)")
 				+ ")";
 		if (this.call.distinct()) {
 			throw Unsupported.of("DISTINCT in " + name(), "Select the distinct rows in a subquery");
@@ -429,7 +431,7 @@ final class ForeignCalls {
 		String keys = renamed("json_group_object", List.of(key, "0"));
 		String object = renamed("json_group_object", List.of(key, jsonValue(this.arguments.get(1))));
 		return result("iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), "
-				+ this.context.failure("22030",
+				+ this.context.failure(SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE,
 						"A key occurs twice in " + name() + ". Select one row for each key first, as with DISTINCT ON")
 				+ ")");
 	}
@@ -473,8 +475,9 @@ final class ForeignCalls {
 			return result(Literals.of(hex ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text)));
 		}
 		catch (IllegalArgumentException ex) {
-			throw SqlExceptions
-				.data("The text '" + ColumnReader.shorten(text) + "' is not " + literal(1) + ". Correct it", "22023");
+			throw SqlExceptions.data(
+					"The text '" + ColumnReader.shorten(text) + "' is not " + literal(1) + ". Correct it",
+					SqlState.INVALID_PARAMETER_VALUE);
 		}
 	}
 

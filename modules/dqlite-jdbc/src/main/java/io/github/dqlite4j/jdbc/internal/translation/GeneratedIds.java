@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -135,8 +136,7 @@ public final class GeneratedIds {
 	 */
 	void requireSupported() throws SQLException {
 		if (!this.shortcomings.isEmpty()) {
-			throw new SQLFeatureNotSupportedException(String.join(". ", this.shortcomings),
-					SqlExceptions.NOT_SUPPORTED);
+			throw new SQLFeatureNotSupportedException(String.join(". ", this.shortcomings), SqlState.NOT_SUPPORTED);
 		}
 	}
 
@@ -152,8 +152,10 @@ public final class GeneratedIds {
 		int end = this.column.place().end();
 		if (key == null || key.columns().size() != 1 || !key.columns().get(0).equalsIgnoreCase(this.column.name())
 				|| key.place().start() < type.end()) {
-			throw SqlExceptions.syntax(notTheKey(this.column) + ". Declare " + this.column.name()
-					+ " as INTEGER PRIMARY KEY AUTOINCREMENT, or set its values in the application", "42000");
+			throw SqlExceptions.syntax(
+					notTheKey(this.column) + ". Declare " + this.column.name()
+							+ " as INTEGER PRIMARY KEY AUTOINCREMENT, or set its values in the application",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		this.shortcomings.forEach(logger::warn);
 		String start = text.text(whole.part(whole.start(), type.start())) + StoredIdentity.type(this.firstId);

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -44,7 +45,7 @@ final class Intervals {
 
 	static void requireNoneLeft(String sql) throws SQLException {
 		if (PrintedSql.has(sql, LEFT_OVER)) {
-			throw SqlExceptions.syntax(NO_VALUE, "42883");
+			throw SqlExceptions.syntax(NO_VALUE, SqlState.UNDEFINED_FUNCTION);
 		}
 	}
 
@@ -91,7 +92,7 @@ final class Intervals {
 			throw SqlExceptions.data(
 					"The text '" + ColumnReader.shorten(text)
 							+ "' is not an interval that the driver reads. Write it like '1 year 2 days 03:00:00'",
-					"22007");
+					SqlState.INVALID_DATETIME_FORMAT);
 		}
 		return interval;
 	}
@@ -191,7 +192,7 @@ final class Intervals {
 			return difference;
 		}
 		String times = "iif('text' IN (typeof(" + from.sql() + "), typeof(" + to.sql() + ")), ";
-		return difference.at(times + context.failure("42883", NO_VALUE) + ", " + sql + ")")
+		return difference.at(times + context.failure(SqlState.UNDEFINED_FUNCTION, NO_VALUE) + ", " + sql + ")")
 			.orNumber(times + "NULL, ifnull(" + sql + ", ''))", Form.STORED);
 	}
 
@@ -282,7 +283,7 @@ final class Intervals {
 			return of(result);
 		}
 		String ofNumbers = call.of(name, "nullif(" + number.sql() + ", '')");
-		String check = "iif(" + ofNumbers + " IS NULL, 0, " + context.failure("22007",
+		String check = "iif(" + ofNumbers + " IS NULL, 0, " + context.failure(SqlState.INVALID_DATETIME_FORMAT,
 				"The difference of two numbers is no interval. Convert them with to_timestamp") + ")";
 		return Value.of(call.of(name, value.sql()), result.plus(new Interval("0", check, check)))
 			.orNumber(ofNumbers, Form.DIFFERENCES);

@@ -6,6 +6,7 @@ import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -60,7 +61,8 @@ final class JsonPaths {
 		if (name.endsWith("array") && KEYS.equals(path.text())) {
 			return Value.of(JsonSql.test(RepeatedOperands.inSubquery(document), "1",
 					"iif(json_type(dqlite_left) = 'object', (SELECT json_group_array(key) FROM (SELECT key FROM json_each(dqlite_left) ORDER BY length(CAST(key AS BLOB)), key)), "
-							+ context.failure("2203C", "keyvalue() got JSON that is no object. Ask jsonb_typeof first")
+							+ context.failure(SqlState.SQL_JSON_OBJECT_NOT_FOUND,
+									"keyvalue() got JSON that is no object. Ask jsonb_typeof first")
 							+ ")"),
 					Kind.JSON);
 		}

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -51,7 +52,8 @@ public final class KeptRows {
 		}
 		int width = results.columns().size() - (withRowid ? 1 : 0);
 		if (names.size() > width) {
-			throw SqlExceptions.syntax("WITH names the columns " + names + ", but there are only " + width, "42P10");
+			throw SqlExceptions.syntax("WITH names the columns " + names + ", but there are only " + width,
+					SqlState.INVALID_COLUMN_REFERENCE);
 		}
 		List<Relation.Output> columns = new ArrayList<>();
 		for (int i = 0; i < width; i++) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
@@ -134,7 +135,7 @@ final class Members {
 				: "dqlite_left";
 		return "json_each(" + JsonSql.test("json(" + this.argument.sql() + ")", "'" + type + "'",
 				"iif(json_type(dqlite_left) = dqlite_right, " + members + ", "
-						+ this.context.failure("22023",
+						+ this.context.failure(SqlState.INVALID_PARAMETER_VALUE,
 								this.function + " got JSON that is no " + type + ". Ask jsonb_typeof first")
 						+ ")")
 				+ ")";

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
@@ -195,7 +196,7 @@ final class RespelledWrites {
 		if (key.isEmpty()) {
 			throw SqlExceptions.syntax("The table " + source.name() + " has no "
 					+ ((name != null) ? "unique constraint " + name : "primary key") + ". Name the columns of the key",
-					"42704");
+					SqlState.UNDEFINED_OBJECT);
 		}
 		return key;
 	}
@@ -203,7 +204,7 @@ final class RespelledWrites {
 	private Table table(Query.Source source) throws SQLException {
 		Table table = this.catalog.table(source.schema(), source.name());
 		if (table == null) {
-			throw SqlExceptions.syntax("no such table: " + source.name(), "42P01");
+			throw SqlExceptions.syntax("no such table: " + source.name(), SqlState.UNDEFINED_TABLE);
 		}
 		return table;
 	}

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -368,7 +369,7 @@ final class Rows {
 				throw SqlExceptions.state(
 						"ORDER BY " + term.place().text() + " can't sort the enum of a UNION, INTERSECT "
 								+ "or EXCEPT: write SELECT * FROM (…) AS u ORDER BY " + term.place().text(),
-						SqlExceptions.NOT_SUPPORTED);
+						SqlState.NOT_SUPPORTED);
 			}
 		}
 	}

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -148,7 +149,7 @@ final class SequenceCalls {
 			throw SqlExceptions.syntax(
 					"There is no column " + tableName + "." + columnName
 							+ " whose sequence pg_get_serial_sequence could name. Correct the names",
-					(table == null) ? "42P01" : "42703");
+					(table == null) ? SqlState.UNDEFINED_TABLE : SqlState.UNDEFINED_COLUMN);
 		}
 		Matcher stored = DEFAULT.matcher(Objects.toString(column.defaultValue(), ""));
 		if (stored.find()) {

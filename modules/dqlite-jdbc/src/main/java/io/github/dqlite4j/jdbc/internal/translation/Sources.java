@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
@@ -83,7 +84,7 @@ final class Sources {
 				throw SqlExceptions.state(
 						"The recursive query " + table.name()
 								+ " has decimals, and a * whose columns are not known: name the columns instead",
-						SqlExceptions.NOT_SUPPORTED);
+						SqlState.NOT_SUPPORTED);
 			}
 			return exact.contains(index)
 					? Comparisons.distinct(this.context, DecimalSql.digits(this.context, value)).sql()

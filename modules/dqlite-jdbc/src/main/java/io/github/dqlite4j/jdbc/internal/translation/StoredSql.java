@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
@@ -513,7 +514,7 @@ final class StoredSql {
 		Doubt found = context.firstDoubt();
 		if (found != null && context.hasArrays()) {
 			// as it is written, it would run on their JSON
-			throw SqlExceptions.state(found.problem() + ": " + found.remedy(), SqlExceptions.NOT_SUPPORTED);
+			throw SqlExceptions.state(found.problem() + ": " + found.remedy(), SqlState.NOT_SUPPORTED);
 		}
 		note(context, part);
 		return needed;

@@ -248,8 +248,10 @@ final class TimeCalls {
 			.findFirst()
 			.orElse(null);
 		if (id == null) {
-			throw SqlExceptions.data("The time zone " + Quoting.literal(zone)
-					+ " is not known. Write 'UTC', or a name such as 'Europe/Berlin'", "22023");
+			throw SqlExceptions.data(
+					"The time zone " + Quoting.literal(zone)
+							+ " is not known. Write 'UTC', or a name such as 'Europe/Berlin'",
+					SqlState.INVALID_PARAMETER_VALUE);
 		}
 		byte[] table = Zones.table(ZoneId.of(id));
 		return this.context.add(new Slot(0, (none) -> table, null));

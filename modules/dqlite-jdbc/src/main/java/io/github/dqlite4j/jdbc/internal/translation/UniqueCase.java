@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -19,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Extends a unique index on {@code lower} or {@code upper} of a column beyond ASCII. A
@@ -128,7 +128,7 @@ final class UniqueCase {
 		}
 		Expression condition = index.where();
 		if (condition == null) {
-			throw new SQLIntegrityConstraintViolationException(message, "23505");
+			throw new SQLIntegrityConstraintViolationException(message, SqlState.UNIQUE_VIOLATION);
 		}
 		this.context.doubt(
 				"Two rows differ only in the case of letters that the index " + index.name() + " does not know",

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.time.LocalDateTime;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
@@ -86,7 +87,8 @@ final class UntypedOperands {
 	}
 
 	private static String failure(Context context, Value value, String condition) {
-		return context.failure("42000", problem(value) + ", unless " + condition + ". " + ForeignSql.PREFIX + REMEDY);
+		return context.failure(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
+				problem(value) + ", unless " + condition + ". " + ForeignSql.PREFIX + REMEDY);
 	}
 
 	/**

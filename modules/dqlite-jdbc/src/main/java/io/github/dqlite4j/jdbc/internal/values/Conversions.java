@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,20 +14,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Conversions {
 
-	private static final Refusal NO_BOOLEAN = new Refusal("22P02", "is not a boolean: use true or false");
+	private static final Refusal NO_BOOLEAN = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
+			"is not a boolean: use true or false");
 
-	private static final Refusal NO_UUID = new Refusal("22P02",
+	private static final Refusal NO_UUID = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
 			"is not a UUID: write 32 hexadecimal digits in groups of 8-4-4-4-12");
 
-	private static final Refusal NO_JSON = new Refusal("22P02",
+	private static final Refusal NO_JSON = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
 			"is not JSON: correct its syntax, and nest it at most 1000 deep");
 
-	private static final Refusal NO_INTEGER = new Refusal("22P02", "is not an integer: write it like -1234");
+	private static final Refusal NO_INTEGER = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
+			"is not an integer: write it like -1234");
 
-	private static final Refusal NO_DOUBLE = new Refusal("22003",
+	private static final Refusal NO_DOUBLE = new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 			"is out of range for a double: use a column of the type DECIMAL_TEXT(p,s)");
 
-	private static final Refusal NO_OPERAND = new Refusal("42883",
+	private static final Refusal NO_OPERAND = new Refusal(SqlState.UNDEFINED_FUNCTION,
 			"can't be calculated with as a number: calculate in the application or with date functions");
 
 	private static final Pattern WORD = Pattern.compile("\\s*+(\\w{1,5}+)\\s*+");
@@ -117,7 +120,8 @@ public final class Conversions {
 		else if (value instanceof byte[] || length(value) <= size) {
 			return value;
 		}
-		return new Refusal("22001", "is longer than " + size + " characters: shorten it or use a wider column");
+		return new Refusal(SqlState.STRING_DATA_RIGHT_TRUNCATION,
+				"is longer than " + size + " characters: shorten it or use a wider column");
 	}
 
 	private static int length(Object number) {
@@ -144,7 +148,7 @@ public final class Conversions {
 		if (whole != null && whole >> (bits - 1) == whole >> 63) {
 			return whole;
 		}
-		return new Refusal("22003",
+		return new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 				"is out of range for an integer of " + bits + " bits: use a smaller number or a wider type");
 	}
 

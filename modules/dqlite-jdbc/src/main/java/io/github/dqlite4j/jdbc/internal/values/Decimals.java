@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +23,13 @@ public final class Decimals {
 	 */
 	public static final int DOUBLE_DIGITS = 15;
 
-	static final Refusal NOT_A_NUMBER = new Refusal("22P02", "is not a number: write it like -1234.56");
+	static final Refusal NOT_A_NUMBER = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
+			"is not a number: write it like -1234.56");
 
-	private static final Refusal TOO_LONG = new Refusal("22003",
+	private static final Refusal TOO_LONG = new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 			"has more than 1000 digits before or after the point: round it or use a smaller number");
 
-	private static final Refusal NOT_KEPT = new Refusal("22003",
+	private static final Refusal NOT_KEPT = new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 			"has more than the 15 digits that its column keeps: round it or declare the column as DECIMAL_TEXT(p,s)");
 
 	private static final int MOST_DIGITS = 1000;
@@ -199,7 +201,7 @@ public final class Decimals {
 		BigDecimal fitted = (scale != -1) ? round(given, scale, RoundingMode.HALF_UP) : given;
 		long before = (long) precision - ((scale != -1) ? scale : 0);
 		if (precision > 0 && fitted.signum() != 0 && magnitude(fitted) > before) {
-			throw new Refusal("22003",
+			throw new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 					"has more than " + before + " digits before the point: use a smaller number or a wider column")
 				.of(given, name);
 		}

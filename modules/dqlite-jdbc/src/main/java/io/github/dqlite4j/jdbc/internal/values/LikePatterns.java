@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.values;
 
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LikePatterns {
 
-	private static final Refusal LONG_ESCAPE = new Refusal("22025",
+	private static final Refusal LONG_ESCAPE = new Refusal(SqlState.INVALID_ESCAPE_SEQUENCE,
 			"is not an escape character: give one character or none");
 
-	private static final Refusal OPEN_ESCAPE = new Refusal("22025",
+	private static final Refusal OPEN_ESCAPE = new Refusal(SqlState.INVALID_ESCAPE_SEQUENCE,
 			"is a LIKE pattern that ends with its escape character: double that character or remove it");
 
 	private LikePatterns() {

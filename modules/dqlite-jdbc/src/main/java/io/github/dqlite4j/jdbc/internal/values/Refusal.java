@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.values;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Refusal(String state, String reason) {
 
-	static final Refusal UNKNOWN_OPTION = new Refusal("22023",
+	static final Refusal UNKNOWN_OPTION = new Refusal(SqlState.INVALID_PARAMETER_VALUE,
 			"is not an option of this function: leave its calls to the driver");
 
 	private static final int SHOWN = 40;

@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
@@ -15,10 +16,10 @@ import io.github.dqlite4j.jdbc.type.TemporalText;
  */
 final class Times {
 
-	private static final Refusal NO_TIME = new Refusal("22007",
+	private static final Refusal NO_TIME = new Refusal(SqlState.INVALID_DATETIME_FORMAT,
 			"is not a date or time of this type: write it like 2026-11-21, 14:30:00 or 2026-11-21 14:30:00+01:00");
 
-	private static final Refusal OUT_OF_RANGE = new Refusal("22008",
+	private static final Refusal OUT_OF_RANGE = new Refusal(SqlState.DATETIME_FIELD_OVERFLOW,
 			"has a field that is out of range: give a date and time that exist, in the years 0000 to 9999");
 
 	private static final Pattern STORED = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d:\\d\\d\\.\\d{9}");

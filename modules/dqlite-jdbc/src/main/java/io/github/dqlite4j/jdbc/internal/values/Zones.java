@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
@@ -25,7 +26,7 @@ import io.github.dqlite4j.jdbc.type.TemporalText;
  */
 public final class Zones {
 
-	private static final Refusal NO_TABLE = new Refusal("22023",
+	private static final Refusal NO_TABLE = new Refusal(SqlState.INVALID_PARAMETER_VALUE,
 			"is not the table of a time zone: leave the calls of this function to the driver");
 
 	private static final int OFFSET_BITS = 20;

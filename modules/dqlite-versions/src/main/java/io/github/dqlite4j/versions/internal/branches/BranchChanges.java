@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.FailureOutcome;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Conflict;
@@ -155,7 +155,7 @@ public record BranchChanges(Branches branches, String branch) {
 			PendingMerge merge = new MergeState(repository.database()).pending();
 			if (merge != null) {
 				throw new SQLException("Nothing was changed: the " + merge.operation().noun() + " of '" + merge.source()
-						+ "' is pending: " + merge.remedy(), "55000");
+						+ "' is pending: " + merge.remedy(), SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 			Set<String> staged = new TreeSet<>(repository.tables(Staging.ADDED));
 			Set<String> unstaged = new TreeSet<>(repository.tables(Staging.ALL));
@@ -212,7 +212,8 @@ public record BranchChanges(Branches branches, String branch) {
 			for (Step step : steps) {
 				new MergeState(repository.database()).begin(step.merge());
 				if (!apply(repository, step, resolver, steps.size() > 1)) {
-					throw new SQLException("Nothing to commit: the branch already has these changes", "55000");
+					throw new SQLException("Nothing to commit: the branch already has these changes",
+							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 			}
 			return repository.log().head();
@@ -333,8 +334,7 @@ public record BranchChanges(Branches branches, String branch) {
 			throw new SQLException("Nothing was changed: the branch '" + other + "' has changed the virtual tables "
 					+ changed
 					+ ", which have no versions. Make the same changes here, or leave them behind by adding the tables to "
-					+ "dolt_ignore. A search index with content='table' follows its table",
-					SqlExceptions.NOT_SUPPORTED);
+					+ "dolt_ignore. A search index with content='table' follows its table", SqlState.NOT_SUPPORTED);
 		}
 	}
 
@@ -392,10 +392,12 @@ public record BranchChanges(Branches branches, String branch) {
 			if (merge != null && merge.isApplied()) {
 				List<String> tables = state.appliedTables();
 				if (!fingerprint(ours, tables).equals(merge.fingerprint())) {
-					throw new SQLException("Nothing was changed: " + tables
-							+ " have been changed or committed since the " + "merge of '" + merge.source()
-							+ "'. Commit the merge and revert it, or discard all "
-							+ "uncommitted changes with dolt_reset('--hard')", "55000");
+					throw new SQLException(
+							"Nothing was changed: " + tables + " have been changed or committed since the "
+									+ "merge of '" + merge.source()
+									+ "'. Commit the merge and revert it, or discard all "
+									+ "uncommitted changes with dolt_reset('--hard')",
+							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 				for (String table : tables) {
 					ours.restore(table);

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
@@ -30,7 +31,8 @@ public record BranchList(Repository present, String branch, Branches branches) {
 		String hash = new References(this.present, this.branch, this.branches).resolve(ref).hash();
 		if (this.present.database().transaction() == TransactionState.WRITING && this.present.log().find(hash) != null
 				&& this.branches.read(this.branch, (repository) -> repository.log().find(hash) == null)) {
-			throw new SQLException("The commit " + hash + " is part of the open transaction: commit it first", "25001");
+			throw new SQLException("The commit " + hash + " is part of the open transaction: commit it first",
+					SqlState.ACTIVE_SQL_TRANSACTION);
 		}
 		return hash;
 	}
@@ -71,9 +73,11 @@ public record BranchList(Repository present, String branch, Branches branches) {
 		this.branches.withSharedRegistry((all) -> {
 			for (String name : names) {
 				if (name.equals(Versions.MAIN) || name.equals(this.branch)) {
-					throw new SQLException("The branch '" + name + "' can't be deleted: it is "
-							+ (name.equals(Versions.MAIN) ? "the main branch" : "the branch of this connection"),
-							"55000");
+					throw new SQLException(
+							"The branch '" + name + "' can't be deleted: it is "
+									+ (name.equals(Versions.MAIN) ? "the main branch"
+											: "the branch of this connection"),
+							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 				if (!force) {
 					requireMerged(name);
@@ -102,12 +106,14 @@ public record BranchList(Repository present, String branch, Branches branches) {
 				throw new SQLException(
 						"The branch '" + name + "' has changes that are not committed or not merged into '"
 								+ this.branch + "': commit and merge them, or delete it with the option -D",
-						"55000");
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 			for (Tag tag : this.branches.tags()) {
 				if (other.hasState(tag.hash()) && !this.present.hasState(tag.hash())) {
-					throw new SQLException("The branch '" + name + "' contains the state of the tag '" + tag.name()
-							+ "': keep it, or delete it with the option -D", "55000");
+					throw new SQLException(
+							"The branch '" + name + "' contains the state of the tag '" + tag.name()
+									+ "': keep it, or delete it with the option -D",
+							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 			}
 			return true;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
@@ -95,7 +96,8 @@ final class BranchMerge {
 
 	MergeResult run(String name, String target, MergeOptions options, Draft draft) throws SQLException {
 		if (this.bases.isEmpty()) {
-			throw new SQLException("The branch '" + name + "' has no common commit with this one", "55000");
+			throw new SQLException("The branch '" + name + "' has no common commit with this one",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (kind() == MergeResult.Kind.UP_TO_DATE) {
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.UP_TO_DATE);
@@ -108,7 +110,7 @@ final class BranchMerge {
 			throw new SQLException(
 					"Nothing was changed: a fast-forward to '" + name + "' is not possible, because this "
 							+ "branch has commits or uncommitted changes of its own. Allow a merge commit",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		Sides sides = incoming.checkedInto(this.ours, target, options);
 		Set<String> missing = this.graph.ancestors(this.commit);

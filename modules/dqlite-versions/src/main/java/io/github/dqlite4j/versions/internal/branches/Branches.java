@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
@@ -146,7 +146,7 @@ public final class Branches {
 			throw new SQLNonTransientConnectionException(
 					"The branch '" + branch
 							+ "' of this connection was deleted. Nothing was executed: open another connection",
-					"08004");
+					SqlState.SQLSERVER_REJECTED_ESTABLISHMENT_OF_SQLCONNECTION);
 		}
 	}
 
@@ -164,7 +164,8 @@ public final class Branches {
 	}
 
 	private SQLException noBranch(String name) throws SQLException {
-		return new SQLException("There is no branch '" + name + "': the branches are " + names(), "55000");
+		return new SQLException("There is no branch '" + name + "': the branches are " + names(),
+				SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 	}
 
 	/**
@@ -312,8 +313,10 @@ public final class Branches {
 	private void requireValid(String name) throws SQLException {
 		if (!NAME.matcher(name).matches() || References.isHash(name)
 				&& readAll((repository) -> repository.log().find(name) != null).containsValue(true)) {
-			throw new SQLException("The name '" + name + "' is invalid: it must not be empty, HEAD, WORKING or the "
-					+ "hash of a commit, begin or end with a space, or contain any of ~ ^ : ? * [ \\", "55000");
+			throw new SQLException(
+					"The name '" + name + "' is invalid: it must not be empty, HEAD, WORKING or the "
+							+ "hash of a commit, begin or end with a space, or contain any of ~ ^ : ? * [ \\",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
 
@@ -321,7 +324,7 @@ public final class Branches {
 		requireValid(name);
 		if (names().contains(name)) {
 			throw new SQLException("The branch '" + name + "' already exists: delete it or choose another name",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (withRegistry((registry) -> registry.exists("SELECT 1 FROM tag WHERE name = ?", name))) {
 			warnOfSharedName(name);
@@ -411,7 +414,8 @@ public final class Branches {
 	public void unversion(String table) throws SQLException {
 		Map<String, Boolean> versioned = readAll((repository) -> new Unversioning(repository).isNeeded(table));
 		if (!versioned.containsValue(true)) {
-			throw new SQLException("There is no table '" + table + "' with versions", "55000");
+			throw new SQLException("There is no table '" + table + "' with versions",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		for (String branch : versioned.keySet()) {
 			try {
@@ -449,7 +453,7 @@ public final class Branches {
 	public void rename(String name, String other) throws SQLException {
 		requireUnused(other);
 		if (name.equals(Versions.MAIN)) {
-			throw new SQLException("The main branch can't be renamed", "55000");
+			throw new SQLException("The main branch can't be renamed", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (withRegistry((registry) -> registry.update("UPDATE branch SET name = ? WHERE name = ? AND ready", other,
 				name)) == 0) {
@@ -479,7 +483,7 @@ public final class Branches {
 		if (withRegistry((registry) -> registry.update("INSERT OR IGNORE INTO tag VALUES (?, ?, ?, ?, ?, ?)",
 				tag.name(), tag.hash(), tag.author().name(), tag.author().email(), tag.date(), tag.message())) == 0) {
 			throw new SQLException("The tag '" + tag.name() + "' already exists: delete it or choose another name",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
 
@@ -488,7 +492,7 @@ public final class Branches {
 	 */
 	public void deleteTag(String name) throws SQLException {
 		if (withRegistry((registry) -> registry.update("DELETE FROM tag WHERE name = ?", name)) == 0) {
-			throw new SQLException("There is no tag '" + name + "'", "55000");
+			throw new SQLException("There is no tag '" + name + "'", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
 
@@ -518,8 +522,8 @@ public final class Branches {
 			return use.apply(opened);
 		}
 		catch (SQLException ex) {
-			if (!exists && (SqlExceptions.NO_DATABASE.equals(ex.getSQLState())
-					|| SqlExceptions.DENIED.equals(ex.getSQLState()))) {
+			if (!exists && (SqlState.INVALID_CATALOG_NAME.equals(ex.getSQLState())
+					|| SqlState.INSUFFICIENT_PRIVILEGE.equals(ex.getSQLState()))) {
 				return ifMissing.apply(ex);
 			}
 			throw ex;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.versions.ConstraintViolation;
@@ -45,7 +46,8 @@ record CaseInsensitiveKeys(Branches branches, String branch) {
 			.limit(Violations.MOST)
 			.toList();
 		if (!rows.isEmpty()) {
-			throw Violations.invalid(new SQLException(rows.get(0).description(), "23505", UNIQUE), rows);
+			throw Violations.invalid(new SQLException(rows.get(0).description(), SqlState.UNIQUE_VIOLATION, UNIQUE),
+					rows);
 		}
 	}
 

@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
@@ -23,6 +22,7 @@ import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tables and views as they were at earlier commits, as queries.
@@ -127,7 +127,8 @@ public record EarlierTables(Branches branches, Repository present) {
 			List<Map<String, MergedTable>> commits = state.changes();
 			SchemaObject former = History.tables(state.schema(commits)).get(table);
 			if (former == null) {
-				throw new SQLException("There was no table '" + table + "' at " + ref, "55000");
+				throw new SQLException("There was no table '" + table + "' at " + ref,
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 			return query(state, commits, former, false);
 		}

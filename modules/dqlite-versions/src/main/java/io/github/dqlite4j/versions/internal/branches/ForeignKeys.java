@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.Versions;
@@ -16,6 +15,7 @@ import io.github.dqlite4j.versions.internal.merging.Violations;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the foreign keys after a change that has run without them.
@@ -51,7 +51,7 @@ record ForeignKeys(Branches branches, String branch) {
 				"Nothing was changed, because rows would be missing that others refer to: "
 						+ broken.keySet().stream().limit(MAX_SHOWN).collect(Collectors.joining(", "))
 						+ ". Correct these rows, and try again",
-				"23000", VIOLATED, violations);
+				SqlState.INTEGRITY_CONSTRAINT_VIOLATION, VIOLATED, violations);
 	}
 
 	private Map<String, Broken> broken(Repository repository) throws SQLException {

@@ -5,15 +5,15 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.IdCounters;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.StoredFormat;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the IDs that a branch generates away from those of all others, however many these
@@ -132,7 +132,7 @@ public record IdRanges(Branches branches, Database database) {
 		if (lacking > 0) {
 			throw new SQLException("Nothing was inserted: " + lacking + " IDs of table " + name
 					+ " would reach those of another branch. This branch has taken a larger range: repeat the statement",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
 

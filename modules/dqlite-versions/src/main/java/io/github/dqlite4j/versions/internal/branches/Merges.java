@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
@@ -28,6 +27,7 @@ import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a merge, revert or cherry-pick from its start, through stored conflicts, to its
@@ -61,7 +61,8 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 		}
 		if (!References.hasAncestor(ref) && references().find(ref) == null) {
 			throw new SQLException(
-					"There is no branch '" + ref + "', and no such tag or commit: the branches are " + names, "55000");
+					"There is no branch '" + ref + "', and no such tag or commit: the branches are " + names,
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		String hash = references().resolve(ref).hash();
 		String message = Objects.requireNonNullElse(options.message(),
@@ -120,7 +121,8 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 	private Step step(Operation operation, Commit commit, @Nullable Author author, MergeOptions options)
 			throws SQLException {
 		if (commit.parents().isEmpty()) {
-			throw new SQLException("The commit " + commit.hash() + " is the first one and has no changes", "55000");
+			throw new SQLException("The commit " + commit.hash() + " is the first one and has no changes",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		PendingMerge merge = new PendingMerge(operation, commit.hash(), commit.hash(), options, null);
 		String parent = commit.parents().get(0);
@@ -158,11 +160,11 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 			throw new SQLException(
 					"There are no conflicts to resolve: no "
 							+ ((operation != null) ? operation.noun() : "merge, revert or cherry-pick") + " is pending",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (operation != null && merge.operation() != operation) {
 			throw new SQLException("A " + merge.operation().noun() + " is pending, not a " + operation.noun()
-					+ ": call " + merge.operation().procedure(), "55000");
+					+ ": call " + merge.operation().procedure(), SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		return merge;
 	}
@@ -178,7 +180,8 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 			throws SQLException {
 		PendingMerge merge = require(null);
 		if (merge.isApplied()) {
-			throw new SQLException("There are no conflicts to resolve: " + merge.remedy(), "55000");
+			throw new SQLException("There are no conflicts to resolve: " + merge.remedy(),
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		boolean resolved = this.changes.change((ours) -> new StoredConflicts(ours.database()).resolve(tables, theirs));
 		return resolved ? Optional.of(finish(merge, author, null, null)) : Optional.empty();
@@ -207,7 +210,8 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 		return database.atomically(() -> {
 			MergeState state = new MergeState(database);
 			if (!merge.committing().equals(require(Operation.MERGE).committing())) {
-				throw new SQLException("Another client has ended the merge of '" + merge.source() + "'", "55000");
+				throw new SQLException("Another client has ended the merge of '" + merge.source() + "'",
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 			state.stageApplied();
 			state.clear();
@@ -233,7 +237,7 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 			throw new SQLException(
 					"Nothing was changed: the " + merge.operation().noun() + " needs a transaction of "
 							+ "its own. Commit the transaction that has resolved its conflicts, and call this again",
-					"25001");
+					SqlState.ACTIVE_SQL_TRANSACTION);
 		}
 		String source = references().resolve(merge.source()).hash();
 		Step usual = (merge.operation() == Operation.MERGE) ? new Step(merge, draft(merge, author), source, source)
@@ -253,7 +257,7 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 		PendingMerge stored = state.pending();
 		if (stored == null || !stored.committing().equals(merge.committing())) {
 			throw new SQLException("Another client has ended or repeated the " + merge.operation().noun() + " of '"
-					+ merge.source() + "': see dolt_merge_status", "55000");
+					+ merge.source() + "': see dolt_merge_status", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		requireResolved(ours, merge);
 		Decisions decisions = new StoredConflicts(ours.database()).decisions(sameSource);
@@ -278,8 +282,10 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 	private static void requireResolved(Repository repository, PendingMerge merge) throws SQLException {
 		List<String> open = new StoredConflicts(repository.database()).open();
 		if (!open.isEmpty()) {
-			throw new SQLException("Nothing was changed: the " + merge.operation().noun() + " of '" + merge.source()
-					+ "' has open conflicts in " + String.join(", ", open) + ": " + merge.remedy(), "55000");
+			throw new SQLException(
+					"Nothing was changed: the " + merge.operation().noun() + " of '" + merge.source()
+							+ "' has open conflicts in " + String.join(", ", open) + ": " + merge.remedy(),
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
 

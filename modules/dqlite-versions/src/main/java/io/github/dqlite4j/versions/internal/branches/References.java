@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves references to commits.
@@ -44,7 +44,7 @@ public record References(Repository present, String branch, Branches branches) {
 				int parent = generations ? 0 : number - 1;
 				if (parent >= commit.parents().size()) {
 					throw new SQLException("There is no commit '" + ref + "': " + commit.hash() + " has "
-							+ commit.parents().size() + " parent(s)", "55000");
+							+ commit.parents().size() + " parent(s)", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 				commit = resolve(commit.parents().get(parent));
 			}
@@ -54,11 +54,11 @@ public record References(Repository present, String branch, Branches branches) {
 		if (found == null && instant(ref) != null) {
 			throw new SQLException(
 					"There is no state at " + ref + ": it is before the first commit, or its history was deleted",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (found == null) {
 			throw new SQLException("There is no commit '" + ref + "': use a hash, a branch, a tag, HEAD or an instant",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		return found;
 	}

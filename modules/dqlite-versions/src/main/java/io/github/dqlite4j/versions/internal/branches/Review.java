@@ -12,8 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.TableDiff;
@@ -21,6 +20,7 @@ import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares states and lines of commits. It changes nothing.
@@ -63,8 +63,10 @@ public record Review(Repository present, String branch, Branches branches) {
 	public Comparison compare(String range) throws SQLException {
 		Range parsed = Range.parse(range);
 		if (parsed == null) {
-			throw new SQLException("'" + range + "' is not a range: use main...branch for the changes of a branch "
-					+ "since the merge base, or a..b for the difference of two commits", "22023");
+			throw new SQLException(
+					"'" + range + "' is not a range: use main...branch for the changes of a branch "
+							+ "since the merge base, or a..b for the difference of two commits",
+					SqlState.INVALID_PARAMETER_VALUE);
 		}
 		if (!parsed.sinceBase()) {
 			return compare(parsed.from(), parsed.to());
@@ -74,7 +76,8 @@ public record Review(Repository present, String branch, Branches branches) {
 		CommitGraph graph = graph();
 		Set<String> bases = graph.bases(resolve(parsed.from()).hash(), end);
 		if (bases.isEmpty()) {
-			throw new SQLException(parsed.from() + " and " + parsed.to() + " have no common commit", "55000");
+			throw new SQLException(parsed.from() + " and " + parsed.to() + " have no common commit",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		String base = bases.iterator().next();
 		if (after.commit() == null) {

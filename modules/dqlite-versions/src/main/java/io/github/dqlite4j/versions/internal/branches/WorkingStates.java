@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.versions.Author;
@@ -79,7 +80,7 @@ record WorkingStates(Repository present, String branch, Branches branches) {
 				throw new SQLException(
 						"The definition of " + table + " is not committed, and " + view + " would have " + "more than "
 								+ MAX_ROWS + " rows: commit first, or use dolt_diff('HEAD', 'WORKING', table)",
-						"54000");
+						SqlState.PROGRAM_LIMIT_EXCEEDED);
 			}
 			for (Row row : rows) {
 				if (!hash.equals(before) && hash.equals(row.get("to_commit"))) {

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Row;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats the change of a column for other rows. It puts them into a table of their own
@@ -47,11 +47,11 @@ final class Converter {
 			List<List<@Nullable Object>> inputs) throws SQLException {
 		Converter converter = new Converter(database, table, change);
 		if (change.value() == null) {
-			converter
-				.fail(inputs,
-						new SQLException("it is not known how to give " + table + "." + change.column()
-								+ " its values as " + change.to() + " in rows that the other side has written",
-								"23000"));
+			converter.fail(inputs,
+					new SQLException(
+							"it is not known how to give " + table + "." + change.column() + " its values as "
+									+ change.to() + " in rows that the other side has written",
+							SqlState.INTEGRITY_CONSTRAINT_VIOLATION));
 		}
 		else if (change.kind() == ColumnChange.Kind.RELABEL) {
 			inputs.forEach((row) -> converter.results.add(change.from().equals(row.get(0)) ? change.to() : row.get(0)));

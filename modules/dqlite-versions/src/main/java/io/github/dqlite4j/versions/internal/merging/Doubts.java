@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Cells;
@@ -110,7 +111,8 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 		}
 		else {
 			SQLException reason = new SQLException(
-					"both sides have updated " + name + ", and its conversion hides one of the updates", "23000");
+					"both sides have updated " + name + ", and its conversion hides one of the updates",
+					SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
 			for (Match match : this.matches.all()) {
 				Cells row = match.of(other);
 				if (row != null && row.isConvertedApart(id) && match.isUpdated(side, id)
@@ -185,7 +187,7 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 	}
 
 	private void refuse(Side side, Predicate<Match> refused, String why) {
-		SQLException reason = new SQLException(why, "23000");
+		SQLException reason = new SQLException(why, SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
 		for (Match match : this.matches.all()) {
 			Cells row = (match.of(side) != null) ? match.of(side) : match.base();
 			if (row != null && refused.test(match)) {
@@ -199,8 +201,10 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 	 * would miss the changes of the other side.
 	 */
 	private void findMoved(Side side, Side other) {
-		SQLException reason = new SQLException("both sides have changed rows of " + this.table
-				+ " that no key identifies before and after its migration", "23000");
+		SQLException reason = new SQLException(
+				"both sides have changed rows of " + this.table
+						+ " that no key identifies before and after its migration",
+				SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
 		for (Match match : this.matches.all()) {
 			Cells base = match.base();
 			if (base != null && match.of(side) == null && (match.of(other) == null

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.ConstraintViolationException;
@@ -277,8 +278,10 @@ public final class Merge {
 		present.forEach((object) -> names.remove(object.name()));
 		for (String name : names) {
 			if (this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", name)) {
-				throw new SQLException("Nothing was changed: the merge would create '" + name
-						+ "', which exists without having been committed. Commit, rename or drop it", "55000");
+				throw new SQLException(
+						"Nothing was changed: the merge would create '" + name
+								+ "', which exists without having been committed. Commit, rename or drop it",
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 		}
 	}

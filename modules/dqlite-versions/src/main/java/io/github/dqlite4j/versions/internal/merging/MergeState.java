@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.MergeOptions;
@@ -107,8 +108,10 @@ public record MergeState(Database database) {
 			return;
 		}
 		if (!isOnlyReported(former)) {
-			throw new SQLException("The " + merge.operation().noun() + " of '" + merge.source() + "' " + why
-					+ ", but those with '" + former.source() + "' are not resolved yet: " + former.remedy(), "55000");
+			throw new SQLException(
+					"The " + merge.operation().noun() + " of '" + merge.source() + "' " + why + ", but those with '"
+							+ former.source() + "' are not resolved yet: " + former.remedy(),
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		clear();
 	}
@@ -135,7 +138,7 @@ public record MergeState(Database database) {
 		PendingMerge former = pending();
 		if (former != null && former.isApplied()) {
 			throw new SQLException("Nothing was changed: the merge of '" + former.source() + "' is not committed yet: "
-					+ former.remedy(), "55000");
+					+ former.remedy(), SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		if (former != null && former.label().equals(merge.label())) {
 			clear();

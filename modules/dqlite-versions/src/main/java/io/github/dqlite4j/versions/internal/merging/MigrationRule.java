@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
 import io.github.dqlite4j.versions.ConstraintViolation;
@@ -194,7 +195,7 @@ public final class MigrationRule {
 		throw new ConstraintViolationException(
 				"Nothing was changed: " + examples.values().stream().limit(MAX_SHOWN).collect(Collectors.joining("; "))
 						+ ". " + remedy + ". The option --force takes the rows as they are",
-				"23000", 0, violations);
+				SqlState.INTEGRITY_CONSTRAINT_VIOLATION, 0, violations);
 	}
 
 	private static Map<String, @Nullable Object> row(Hit hit) {

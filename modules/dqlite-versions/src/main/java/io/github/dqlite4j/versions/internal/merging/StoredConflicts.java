@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.RowChange;
@@ -190,7 +191,7 @@ public record StoredConflicts(Database database) {
 		for (String table : !tables.isEmpty() ? tables : open()) {
 			if (known.stream().noneMatch(table::equalsIgnoreCase)) {
 				throw new SQLException("Table '" + table + "' has no unresolved conflicts: see dolt_conflicts",
-						"55000");
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 			this.database.update("DELETE FROM dolt_conflicts WHERE \"table\" = ? COLLATE NOCASE", table);
 			if (theirs) {

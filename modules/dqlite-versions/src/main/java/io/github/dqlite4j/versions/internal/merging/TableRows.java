@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes rows of a table by their keys, many at a time.
@@ -130,8 +130,10 @@ final class TableRows {
 			}
 		});
 		if (update(changed, updated) < updated.size()) {
-			throw new SQLException("Nothing was changed: table " + this.table
-					+ " has rows whose text contains the character 0, which can't be merged", "22021");
+			throw new SQLException(
+					"Nothing was changed: table " + this.table
+							+ " has rows whose text contains the character 0, which can't be merged",
+					SqlState.CHARACTER_NOT_IN_REPERTOIRE);
 		}
 	}
 

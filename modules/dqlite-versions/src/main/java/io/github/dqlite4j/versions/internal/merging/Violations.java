@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import io.github.dqlite4j.versions.internal.text.RowText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rows for which the engine rejects a merge. The transaction must be rolled
@@ -37,8 +37,6 @@ public final class Violations {
 	 * The parameters that {@link Database#insert} puts into one statement.
 	 */
 	private static final int PARAMETERS = 8000;
-
-	private static final String UNIQUE = "23505";
 
 	private final Database database;
 
@@ -91,7 +89,7 @@ public final class Violations {
 		Map<String, @Nullable Object> row = new LinkedHashMap<>();
 		Iterator<@Nullable Object> each = values.iterator();
 		columns.forEach((column) -> row.put(column, each.next()));
-		if (UNIQUE.equals(failure.getSQLState())) {
+		if (SqlState.UNIQUE_VIOLATION.equals(failure.getSQLState())) {
 			// the engine knows which row is in the way, also for an index on an
 			// expression
 			List<String> all = columns(table);
@@ -116,8 +114,8 @@ public final class Violations {
 
 	private void add(String table, Map<String, @Nullable Object> row, SQLException failure) {
 		String type = switch (String.valueOf(failure.getSQLState())) {
-			case UNIQUE -> "unique index";
-			case "23502" -> "not null";
+			case SqlState.UNIQUE_VIOLATION -> "unique index";
+			case SqlState.NOT_NULL_VIOLATION -> "not null";
 			default -> "check constraint";
 		};
 		ConstraintViolation violation = new ConstraintViolation(table, type, row, String.valueOf(failure.getMessage()));

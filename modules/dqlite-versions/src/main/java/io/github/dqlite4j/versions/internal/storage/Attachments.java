@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -197,7 +198,7 @@ record Attachments(Database database) {
 			throw new SQLException(
 					"Table '" + table.name() + "' can't be versioned, because its key " + shape.key().keySet()
 							+ " is NULL in some rows: set their keys, or exclude the table with dolt_ignore",
-					"23502");
+					SqlState.NOT_NULL_VIOLATION);
 		}
 	}
 

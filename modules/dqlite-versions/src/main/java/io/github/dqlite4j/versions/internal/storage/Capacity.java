@@ -4,8 +4,8 @@ import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 
 import com.sun.management.OperatingSystemMXBean;
-
 import io.github.dqlite4j.client.internal.SettingText;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
  * Limits the size of all branches, because every node keeps them in memory.
@@ -44,8 +44,8 @@ public record Capacity(long limit) {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new SQLException(
-					"The size_limit '" + value + "' in dolt_settings is invalid: set a size such as '2GB'", "22023",
-					ex);
+					"The size_limit '" + value + "' in dolt_settings is invalid: set a size such as '2GB'",
+					SqlState.INVALID_PARAMETER_VALUE, ex);
 		}
 	}
 
@@ -67,7 +67,7 @@ public record Capacity(long limit) {
 					+ "('size_limit', '" + 2 * mebibytes(copy + present)
 					+ "MB'). Otherwise delete branches, delete old "
 					+ "history with dolt_gc, or let a table leave the versions with dolt_rm('--cached', table)",
-					"53000");
+					SqlState.INSUFFICIENT_RESOURCES);
 		}
 	}
 

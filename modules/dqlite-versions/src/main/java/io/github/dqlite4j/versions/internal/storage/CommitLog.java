@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commits in the database of a branch, and its points: the states that it has had,
@@ -148,7 +148,7 @@ public final class CommitLog {
 	 */
 	public static SQLException noState(String hash) {
 		return new SQLException("The state of commit " + hash + " is not available: it is on another branch, or its "
-				+ "branch or history was deleted", "55000");
+				+ "branch or history was deleted", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 	}
 
 	/**

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,7 +144,7 @@ public final class History {
 			throw new SQLException(
 					"The history of table " + table.name() + " is lost: a client without "
 							+ "versions=true has dropped the table. Commit the current state to start a new history",
-					"55000");
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		return "SELECT " + cells + " FROM vc_s_" + table.history() + " s WHERE vc_gen = " + point;
 	}

@@ -24,9 +24,9 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.RowChange;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of a {@link MergedTable}: a compressed sequence of values, each with
@@ -152,8 +152,8 @@ final class MergedTableCodec {
 			return new MergedTable(definitions, redefined, before, after, added, changes, origins);
 		}
 		catch (IOException ex) {
-			throw new SQLException("The stored changes of table " + name + " in vc_merged_table are damaged", "XX001",
-					ex);
+			throw new SQLException("The stored changes of table " + name + " in vc_merged_table are damaged",
+					SqlState.DATA_CORRUPTED, ex);
 		}
 	}
 

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.TableStatus;
@@ -161,7 +162,8 @@ public final class Repository {
 				SELECT table_name FROM dolt_status WHERE table_name = ?1 COLLATE NOCASE
 				UNION ALL SELECT name FROM vc_live WHERE name = ?1 COLLATE NOCASE""", table);
 		if (name == null) {
-			throw new SQLException("There is no table '" + table + "' with versions", "55000");
+			throw new SQLException("There is no table '" + table + "' with versions",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		this.database.update("INSERT OR IGNORE INTO vc_staged VALUES (?)", name);
 	}

@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
+
 /**
  * The number of the format in which a branch stores its versions. Format 1 has no number.
  * Format 2 only adds tables and changes views, so that clients of format 1 keep working
@@ -56,9 +58,11 @@ public final class StoredFormat {
 		int number = Objects.requireNonNullElse(database.value(Integer.class, "SELECT max(number) FROM vc_format"),
 				CURRENT);
 		if (number > CURRENT) {
-			throw new SQLException("The versions of this database have the format " + number
-					+ ", but this dqlite-versions only knows the formats up to " + CURRENT
-					+ ". Nothing was changed: upgrade the application", "55000");
+			throw new SQLException(
+					"The versions of this database have the format " + number
+							+ ", but this dqlite-versions only knows the formats up to " + CURRENT
+							+ ". Nothing was changed: upgrade the application",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		return complete ? number : NONE;
 	}

@@ -3,6 +3,8 @@ package io.github.dqlite4j.versions.internal.storage;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
+
 /**
  * Takes a table out of the versions of a branch, as if it had always been in
  * {@code dolt_ignore}. Its rows stay, and its history is deleted.
@@ -33,7 +35,8 @@ public record Unversioning(Repository repository) {
 			List<String> names = database.strings("SELECT DISTINCT name FROM vc_schema WHERE history = ?", history);
 			if (database.exists("SELECT 1 FROM vc_live WHERE history = ? AND name <> ? COLLATE NOCASE", history,
 					table)) {
-				throw new SQLException("Table '" + table + "' was renamed: commit this, and use its new name", "55000");
+				throw new SQLException("Table '" + table + "' was renamed: commit this, and use its new name",
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 			attachments.drop(history);
 			for (String name : names) {

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 
 import io.github.dqlite4j.client.internal.Sha256;
 import io.github.dqlite4j.jdbc.DqliteResultSet;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
  * Virtual tables have no triggers, and therefore no versions. An index of another table
@@ -58,8 +59,10 @@ public record VirtualTables(Database database) {
 				.run("INSERT INTO " + Database.quote(index) + " (" + Database.quote(index) + ") VALUES ('rebuild')");
 		}
 		catch (SQLSyntaxErrorException ex) {
-			throw new SQLException("Nothing was changed: the search index '" + index + "' would not fit its table: "
-					+ ex.getMessage() + ". Drop the index, and create it again afterwards", "55000", ex);
+			throw new SQLException(
+					"Nothing was changed: the search index '" + index + "' would not fit its table: " + ex.getMessage()
+							+ ". Drop the index, and create it again afterwards",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, ex);
 		}
 	}
 
@@ -101,7 +104,7 @@ public record VirtualTables(Database database) {
 					throw new SQLException("Nothing was changed: the trigger '" + trigger.name() + "' writes to "
 							+ written
 							+ ", so a virtual table could not follow its table. Give it triggers of its own, and commit",
-							"55000");
+							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
 				keepers.add(trigger);
 			}

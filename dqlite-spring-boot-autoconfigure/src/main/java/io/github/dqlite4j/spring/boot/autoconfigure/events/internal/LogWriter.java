@@ -21,6 +21,7 @@ import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +42,6 @@ final class LogWriter implements AutoCloseable {
 
 	private static final String DELETE_OLDER_HALF = "DELETE FROM main.%1$s WHERE rowid < (SELECT (min(rowid) + max(rowid)) / 2 FROM main.%1$s)"
 		.formatted(EventTable.NAME);
-
-	private static final String DATABASE_FULL = "53100";
 
 	private final ConnectionOptions options;
 
@@ -157,7 +156,7 @@ final class LogWriter implements AutoCloseable {
 			insert(connection, type, text);
 		}
 		catch (SQLException ex) {
-			if (!DATABASE_FULL.equals(ex.getSQLState())) {
+			if (!SqlState.DISK_FULL.equals(ex.getSQLState())) {
 				throw ex;
 			}
 			try (Statement statement = connection.createStatement()) {
