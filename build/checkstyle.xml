@@ -30,6 +30,11 @@
 		<property name="checks" value="MissingJavadoc(Type|Method)"/>
 		<property name="files" value="[\\/](?=dqlite-(node|jdbc).src.main.java.io.github.dqlite4j.(node.(directory|engine|membership|tls|transport)|client.(net|leader)|jdbc.(execution|metadata|sql|type))[\\/])(${old-files})\.java$"/>
 	</module>
+	<module name="SuppressionSingleFilter">
+		<!-- public for the other subjects of their layer: documented where the name does not say it -->
+		<property name="checks" value="MissingJavadocMethod"/>
+		<property name="files" value="jdbc.internal.(translation|definitions)[\\/]"/>
+	</module>
 	<module name="JavadocPackage"/>
 	<module name="RegexpSingleline">
 		<property name="id" value="noUnfinishedMarks"/>

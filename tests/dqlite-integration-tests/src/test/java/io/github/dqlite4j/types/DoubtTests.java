@@ -118,7 +118,8 @@ class DoubtTests {
 
 	@Test
 	void theCollationOfALanguageIsWarnedOf() throws SQLException {
-		Logger collations = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.jdbc.internal.definitions.Collations");
+		Logger collations = (Logger) LoggerFactory
+			.getLogger("io.github.dqlite4j.jdbc.internal.definitions.create.Collations");
 		collations.addAppender(this.log);
 		try {
 			Sql.execute(cluster + "collated",

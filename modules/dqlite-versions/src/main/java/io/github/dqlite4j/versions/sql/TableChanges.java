@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.Affected;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.Affected;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;

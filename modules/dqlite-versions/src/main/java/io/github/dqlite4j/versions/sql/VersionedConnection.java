@@ -10,7 +10,7 @@ import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;

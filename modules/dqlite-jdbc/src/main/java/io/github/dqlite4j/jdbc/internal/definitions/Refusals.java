@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.routines.TriggerFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates the errors for definitions. Nothing has changed when one is thrown.
  */
-final class Refusals {
+public final class Refusals {
 
 	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
 
@@ -26,7 +27,7 @@ final class Refusals {
 	 * @param construct its name, or its text
 	 * @param remedy what to write instead
 	 */
-	static SQLException unsupported(String construct, String remedy) {
+	public static SQLException unsupported(String construct, String remedy) {
 		return SqlExceptions.syntax(construct + " is not supported. " + ForeignSql.PREFIX + remedy,
 				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 	}
@@ -36,14 +37,14 @@ final class Refusals {
 	 * {@code strict} refuses it, because a release has accepted it, and an applied script
 	 * can't be edited.
 	 */
-	static void warn(String construct, String remedy) {
+	public static void warn(String construct, String remedy) {
 		logger.warn("{} has another effect than in PostgreSQL. {}{}", construct, ForeignSql.PREFIX, remedy);
 	}
 
 	/**
 	 * Return the error for a statement of which only the first words were read.
 	 */
-	static SQLException of(String command, String sql) {
+	public static SQLException of(String command, String sql) {
 		return switch (command) {
 			case "DO" -> unsupported("A DO block that is not in PL/pgSQL", "write its statements one by one");
 			case "CREATE PROCEDURE", "CREATE ALIAS", "CREATE RULE", "CREATE EVENT", "CREATE AGGREGATE",
@@ -79,7 +80,7 @@ final class Refusals {
 	/**
 	 * Return the error for an action of ALTER TABLE that the driver does not have.
 	 */
-	static SQLException of(TableAction.Unknown action) {
+	public static SQLException of(TableAction.Unknown action) {
 		String words = action.words();
 		String remedy = switch (words) {
 			case "DISABLE TRIGGER" ->

@@ -3,14 +3,29 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.definitions.alter.AlterTable;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.Renaming;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Tables;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
+import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
+import io.github.dqlite4j.jdbc.internal.definitions.drop.Truncate;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexActions;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.Indexes;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.routines.Block;
+import io.github.dqlite4j.jdbc.internal.definitions.routines.Triggers;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
+import io.github.dqlite4j.jdbc.internal.definitions.types.EnumTypes;
+import io.github.dqlite4j.jdbc.internal.definitions.types.Extensions;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the steps for the tree of a statement about the schema.

@@ -1,6 +1,14 @@
 /**
  * Turns the tree of a statement about the schema into steps, with the meaning that it has
  * in PostgreSQL, MySQL or H2. Not for applications.
+ * <p>
+ * {@link SchemaRules} is the entry. It chooses a {@link SchemaChange} without reading the
+ * schema. That then runs on a {@link SchemaSession} with the write lock: it reads the
+ * {@code model}, and sends SQLite's statements.
+ * <p>
+ * Most tests are in the module {@code dqlite-integration-tests}:
+ * {@code DefinitionScriptTests} and {@code AlterTableTests} run the cases in
+ * {@code definitions} and {@code alter} of {@code src/test/resources}.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.definitions;

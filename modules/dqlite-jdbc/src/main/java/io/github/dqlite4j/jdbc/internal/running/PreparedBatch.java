@@ -13,7 +13,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.translation.Generation;
+import io.github.dqlite4j.jdbc.internal.translation.writes.Generation;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;

@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.internal.definitions.CatalogViews;
-import io.github.dqlite4j.jdbc.internal.definitions.Placement;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaCommands;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
+import io.github.dqlite4j.jdbc.internal.definitions.schemas.Placement;
+import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaCommands;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;

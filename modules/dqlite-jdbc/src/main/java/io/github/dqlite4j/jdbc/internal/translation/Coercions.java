@@ -21,6 +21,14 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
@@ -35,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * {@code CAST(dqlite_convert(name, 'integer', 32, 'the cast') AS integer)}, which fails
  * for {@code 'abc'}, where SQLite would return 0.
  */
-final class Coercions {
+public final class Coercions {
 
 	private static final String CAST = "the cast";
 
@@ -52,7 +60,7 @@ final class Coercions {
 	/**
 	 * Convert a parameter or literal in the driver.
 	 */
-	static String known(Context context, Value value, SqlType type, String name) throws SQLException {
+	public static String known(Context context, Value value, SqlType type, String name) throws SQLException {
 		Object literal = Objects.requireNonNull(value.known()).literal();
 		if (literal instanceof String text && (type.kind() == Kind.BINARY || type.kind() == Kind.BYTEA)) {
 			return context.derive(value, (given) -> StoredValues.bytes(text, type.kind()));
@@ -73,7 +81,7 @@ final class Coercions {
 	/**
 	 * Return the SQL that stores a value in a column.
 	 */
-	static String stored(Context context, Value given, SqlType type, String name) throws SQLException {
+	public static String stored(Context context, Value given, SqlType type, String name) throws SQLException {
 		if (given.is(Kind.ARRAY) || type.kind() == Kind.ARRAY) {
 			return ArrayValues.stored(context, given, type, name);
 		}
@@ -230,7 +238,7 @@ final class Coercions {
 	/**
 	 * Translate a cast that is written with {@code ::}, which refuses invalid values.
 	 */
-	static Value exactCast(Context context, Value given, String declared) throws SQLException {
+	public static Value exactCast(Context context, Value given, String declared) throws SQLException {
 		SqlType type = SqlType.declared(declared);
 		FalseFriends.inType(declared);
 		Value value = TimeCalls.precise(context, textOf(context, given));
@@ -334,7 +342,7 @@ final class Coercions {
 	 * Give values that are results of one expression, or of one column, the same type and
 	 * form.
 	 */
-	static List<Value> unify(Context context, List<Value> given) throws SQLException {
+	public static List<Value> unify(Context context, List<Value> given) throws SQLException {
 		if (ArrayValues.occurIn(given)) {
 			return ArrayValues.unify(context, given);
 		}

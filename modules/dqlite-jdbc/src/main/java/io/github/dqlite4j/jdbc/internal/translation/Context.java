@@ -24,6 +24,12 @@ import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
+import io.github.dqlite4j.jdbc.internal.translation.stored.TableCopy;
+import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.SequenceCalls;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
@@ -33,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * What the rules may use while one statement is translated, and a record of what they
  * have used.
  */
-final class Context {
+public final class Context {
 
 	/**
 	 * The engine refuses a tree of expressions that is higher than 1000.
@@ -107,7 +113,7 @@ final class Context {
 	/**
 	 * Create the context of a definition.
 	 */
-	Context(Translator translator) {
+	public Context(Translator translator) {
 		this(translator, new Kind[0], new Object[0]);
 	}
 
@@ -125,15 +131,15 @@ final class Context {
 		}
 	}
 
-	Analysis analysis() {
+	public Analysis analysis() {
 		return this.analysis;
 	}
 
-	Origins origins() {
+	public Origins origins() {
 		return this.origins;
 	}
 
-	Target target() {
+	public Target target() {
 		return this.translator.target();
 	}
 
@@ -141,32 +147,32 @@ final class Context {
 	 * Note that the SQL is stored as it is written, so that the rules only look for
 	 * doubts.
 	 */
-	void leaveAsWritten() {
+	public void leaveAsWritten() {
 		this.asWritten = true;
 	}
 
 	/**
 	 * Note a difference that a rule would mend, if its result were used.
 	 */
-	void doubtIfLeftAsWritten(String problem, String remedy) {
+	public void doubtIfLeftAsWritten(String problem, String remedy) {
 		if (this.asWritten) {
 			doubt(problem, new Place("", 0, 0), remedy);
 		}
 	}
 
-	boolean isStored() {
+	public boolean isStored() {
 		return target().storedClock() != null;
 	}
 
-	FalseFriends falseFriends() {
+	public FalseFriends falseFriends() {
 		return new FalseFriends(this);
 	}
 
-	TextOrder textOrder() {
+	public TextOrder textOrder() {
 		return this.textOrder;
 	}
 
-	SequenceCalls sequences() {
+	public SequenceCalls sequences() {
 		return this.sequences;
 	}
 
@@ -174,7 +180,7 @@ final class Context {
 	 * Apply a rule as if the connection were strict. No older program depends on what
 	 * only another database parses.
 	 */
-	Value strictly(Rule rule) throws SQLException {
+	public Value strictly(Rule rule) throws SQLException {
 		boolean before = this.exact;
 		this.exact = true;
 		try {
@@ -188,13 +194,13 @@ final class Context {
 	/**
 	 * Note a part that is left to the rules of SQLite, although PostgreSQL's may differ.
 	 */
-	void doubt(String problem, Place place, String remedy) {
+	public void doubt(String problem, Place place, String remedy) {
 		if (this.firstDoubt == null) {
 			this.firstDoubt = new Doubt(problem, place, remedy);
 		}
 	}
 
-	@Nullable Doubt firstDoubt() {
+	public @Nullable Doubt firstDoubt() {
 		return this.firstDoubt;
 	}
 
@@ -202,7 +208,7 @@ final class Context {
 	 * Note an expression that SQLite lacks. No older program reads the results of such a
 	 * statement.
 	 */
-	Value foreign(Value value) {
+	public Value foreign(Value value) {
 		this.foreign = true;
 		return value;
 	}
@@ -210,18 +216,18 @@ final class Context {
 	/**
 	 * Note a use of a wide decimal, which must not be left as it is written.
 	 */
-	void noteWideDecimal() {
+	public void noteWideDecimal() {
 		this.wideDecimals++;
 	}
 
-	int wideDecimals() {
+	public int wideDecimals() {
 		return this.wideDecimals;
 	}
 
 	/**
 	 * Note a LATERAL query, whose columns have no type that the engine could tell.
 	 */
-	void noteLateral() {
+	public void noteLateral() {
 		this.lateral = true;
 	}
 
@@ -236,35 +242,35 @@ final class Context {
 		this.original = sql;
 	}
 
-	@Nullable String original() {
+	public @Nullable String original() {
 		return this.original;
 	}
 
-	void noteArray() {
+	public void noteArray() {
 		this.arrays = true;
 	}
 
-	boolean hasArrays() {
+	public boolean hasArrays() {
 		return this.arrays;
 	}
 
-	boolean isForeign() {
+	public boolean isForeign() {
 		return this.foreign;
 	}
 
 	/**
 	 * Note a value that differs each time the engine calculates it.
 	 */
-	Value random(Value value) {
+	public Value random(Value value) {
 		this.randomValues++;
 		return value;
 	}
 
-	int randomValues() {
+	public int randomValues() {
 		return this.randomValues;
 	}
 
-	boolean isStrict() {
+	public boolean isStrict() {
 		return target().isStrict() || this.exact;
 	}
 
@@ -272,25 +278,25 @@ final class Context {
 	 * Return whether this is a query or write of a strict connection, or of a trigger
 	 * that one creates.
 	 */
-	boolean isStrictStatement() {
+	public boolean isStrictStatement() {
 		return target().isStrict() && !isDefinition() || isStrictTrigger();
 	}
 
 	/**
 	 * Return whether the node has the functions whose names begin with {@code dqlite_}.
 	 */
-	boolean hasFunctions() {
+	public boolean hasFunctions() {
 		return target().hasFunctions();
 	}
 
 	/**
 	 * Return whether the node can refuse invalid values, and should.
 	 */
-	boolean checksOnNode() {
+	public boolean checksOnNode() {
 		return isStrict() && hasFunctions();
 	}
 
-	@Nullable Table table(@Nullable String schema, String name) throws SQLException {
+	public @Nullable Table table(@Nullable String schema, String name) throws SQLException {
 		Table table = this.environment.find(schema, name);
 		if (table != null && !isStored()) {
 			if (this.indexedExpressions.addAll(table.indexedExpressions())) {
@@ -309,11 +315,11 @@ final class Context {
 	/**
 	 * Return the names of the tables, views and queries of WITH that were read so far.
 	 */
-	List<String> sources() {
+	public List<String> sources() {
 		return this.sources;
 	}
 
-	@Nullable EarlierParts earlierParts() {
+	public @Nullable EarlierParts earlierParts() {
 		return this.translator.catalog().earlierParts();
 	}
 
@@ -321,31 +327,31 @@ final class Context {
 		return this.translator.catalog().labels(type);
 	}
 
-	boolean mayBeIndexed(Expression expression) {
+	public boolean mayBeIndexed(Expression expression) {
 		return !this.indexedExpressions.isEmpty()
 				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED;
 	}
 
-	boolean isIndexed(Expression expression) {
+	public boolean isIndexed(Expression expression) {
 		return mayBeIndexed(expression) && isIndexed(expression.place().text());
 	}
 
-	List<Expression.Cast> indexedCasts() {
+	public List<Expression.Cast> indexedCasts() {
 		return this.indexedCasts;
 	}
 
-	boolean isIndexed(String sql) {
+	public boolean isIndexed(String sql) {
 		return this.indexedExpressions.contains(Table.signature(sql));
 	}
 
 	/**
 	 * Return a name for an added column that no other has in this statement.
 	 */
-	String newColumnName() {
+	public String newColumnName() {
 		return "dqlite_key" + ++this.addedColumns;
 	}
 
-	boolean isDefinition() {
+	public boolean isDefinition() {
 		return target().isDefinition();
 	}
 
@@ -353,7 +359,7 @@ final class Context {
 	 * Return whether a literal or parameter is a text in another spelling than a column
 	 * of a kind stores.
 	 */
-	boolean isOtherSpelling(Value.Known known, Kind kind) {
+	public boolean isOtherSpelling(Value.Known known, Kind kind) {
 		if (isDefinition() || known.parameter() > this.arguments.length) {
 			return false;
 		}
@@ -370,7 +376,7 @@ final class Context {
 	/**
 	 * Return whether a parameter that begins a pattern gives it a prefix.
 	 */
-	boolean hasPrefix(int parameter) {
+	public boolean hasPrefix(int parameter) {
 		boolean lacks = parameter <= this.arguments.length && LikePatterns.lacksPrefix(this.arguments[parameter - 1]);
 		this.assumptions.add(new OtherSpellings.Assumption(parameter, null, 0, lacks));
 		return !lacks;
@@ -379,7 +385,7 @@ final class Context {
 	/**
 	 * Return whether a literal or parameter does not fill a {@code CHAR(n)}.
 	 */
-	boolean leavesBlanks(Value.Known known, int width) {
+	public boolean leavesBlanks(Value.Known known, int width) {
 		if (known.parameter() == 0 || known.parameter() > this.arguments.length) {
 			return OtherSpellings.leavesBlanks(known.literal(), width);
 		}
@@ -400,7 +406,7 @@ final class Context {
 	/**
 	 * Return the SQL for a value that is derived from a parameter or literal.
 	 */
-	String derive(Value value, Slot.Conversion conversion) throws SQLException {
+	public String derive(Value value, Slot.Conversion conversion) throws SQLException {
 		Value.Known known = Objects.requireNonNull(value.known());
 		if (known.parameter() > 0) {
 			return add(new Slot(known.parameter(), conversion, null));
@@ -418,25 +424,25 @@ final class Context {
 				: Literals.of(derived);
 	}
 
-	String add(Slot slot) {
+	public String add(Slot slot) {
 		this.slots.add(slot);
 		return "?" + this.slots.size();
 	}
 
-	ZoneId zone() {
+	public ZoneId zone() {
 		ZoneId zone = (this.usedZone != null) ? this.usedZone : ZoneId.systemDefault();
 		this.usedZone = zone;
 		return zone;
 	}
 
-	boolean isInUtc() {
+	public boolean isInUtc() {
 		return TimeValue.isUtc(zone());
 	}
 
 	/**
 	 * Return the SQL for the rules of the JVM's zone.
 	 */
-	String zoneRules() {
+	public String zoneRules() {
 		byte[] rules = Zones.table(zone());
 		this.zoneSlot = (this.zoneSlot != null) ? this.zoneSlot : add(new Slot(0, (none) -> rules, null));
 		return this.zoneSlot;
@@ -446,7 +452,7 @@ final class Context {
 	 * Return the SQL for the JVM's offset at the time of an execution, in the form that
 	 * {@code dqlite_shift} takes.
 	 */
-	String currentOffset() {
+	public String currentOffset() {
 		this.offsetSlot = (this.offsetSlot != null) ? this.offsetSlot
 				: add(new Slot(0, (none) -> Zones.table(offset()), null));
 		return this.offsetSlot;
@@ -455,7 +461,7 @@ final class Context {
 	/**
 	 * Like {@link #currentOffset()}, as a modifier of SQLite's date functions.
 	 */
-	String currentOffsetModifier() {
+	public String currentOffsetModifier() {
 		return add(new Slot(0, (none) -> offset().getTotalSeconds() + " seconds", null));
 	}
 
@@ -463,18 +469,18 @@ final class Context {
 		return ZoneId.systemDefault().getRules().getOffset(Instant.now());
 	}
 
-	void descend(int levels) throws SQLException {
+	public void descend(int levels) throws SQLException {
 		this.depth += levels;
 		if (this.depth > MAX_DEPTH) {
 			throw Limits.exceeded("has expressions, queries and views that are nested too deeply");
 		}
 	}
 
-	void ascend(int levels) {
+	public void ascend(int levels) {
 		this.depth -= levels;
 	}
 
-	List<Slot> slots() {
+	public List<Slot> slots() {
 		return this.slots;
 	}
 
@@ -490,12 +496,12 @@ final class Context {
 	 * Return the SQL that fails where the engine calculates it. Plain SQLite reports the
 	 * message as a bad path, which {@link EngineErrors} reads.
 	 */
-	String failure(String state, String message) {
+	public String failure(String state, String message) {
 		return hasFunctions() ? "dqlite_fail('" + state + "', " + Quoting.literal(message) + ")"
 				: plainFailure(state, message);
 	}
 
-	static String plainFailure(String state, String message) {
+	public static String plainFailure(String state, String message) {
 		return "json_extract('0', " + Quoting.literal("!" + state + " " + message) + ")";
 	}
 
@@ -514,18 +520,18 @@ final class Context {
 	 * Return whether stored SQL should refuse a row for which plain SQLite has no right
 	 * answer.
 	 */
-	boolean failsClosed() {
+	public boolean failsClosed() {
 		return target().runsOnWrites() && target().strictness() == Target.Strictness.STRICT;
 	}
 
-	boolean isStrictTrigger() {
+	public boolean isStrictTrigger() {
 		return target().use() == Target.Use.TRIGGER && target().isStrict();
 	}
 
 	/**
 	 * Note that a rule needs the zone of the JVM, which stored SQL does not know.
 	 */
-	void needsZone() {
+	public void needsZone() {
 		if (target().runsOnWrites() && !isInUtc()) {
 			Difference.STORED_ZONE
 				.appliesTo((target().use() == Target.Use.TRIGGER) ? "A trigger" : "A CHECK or a generated column");
@@ -536,7 +542,7 @@ final class Context {
 	 * Return the SQL for the time at which the transaction began, or without one the
 	 * statement.
 	 */
-	String transactionClock() {
+	public String transactionClock() {
 		this.clockSlot = (this.clockSlot != null) ? this.clockSlot : add(Translation.CLOCK);
 		return "coalesce(" + this.clockSlot + ", dqlite_now())";
 	}
@@ -544,7 +550,7 @@ final class Context {
 	/**
 	 * Return the clause COLLATE of a column, or an empty text.
 	 */
-	String collation(Table.Column column) throws SQLException {
+	public String collation(Table.Column column) throws SQLException {
 		Table table = StoredRows.has(column) ? null : table(null, column.table());
 		StoredType type = (table != null) ? table.storedTypes().get(column.name()) : null;
 		return (type != null) ? type.collation() : "";
@@ -573,7 +579,7 @@ final class Context {
 	 * A translation that is put off until the context has changed its mode.
 	 */
 	@FunctionalInterface
-	interface Rule {
+	public interface Rule {
 
 		Value apply() throws SQLException;
 

@@ -12,19 +12,19 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
  * In a comparison, the date {@code due} becomes
  * {@code … iif(julianday(due) IS NOT NULL, substr(due, 1, 10), due) …}.
  */
-final class CopiedValues {
+public final class CopiedValues {
 
 	private CopiedValues() {
 	}
 
-	static boolean occurIn(List<Value> values) {
+	public static boolean occurIn(List<Value> values) {
 		return values.stream().anyMatch((value) -> value.type().copied());
 	}
 
 	/**
 	 * Return the SQL of another form of a value, which applies only if it is of its type.
 	 */
-	static String ifValid(Value value, String form) {
+	public static String ifValid(Value value, String form) {
 		if (!value.type().copied() || form.equals(value.sql())) {
 			return form;
 		}

@@ -24,6 +24,32 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayCalls;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayOperations;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.calls.Calls;
+import io.github.dqlite4j.jdbc.internal.translation.calls.ForeignCalls;
+import io.github.dqlite4j.jdbc.internal.translation.calls.ResultTypes;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EqualSpellings;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.Predicates;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexedExpressions;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.Prefixes;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.Searches;
+import io.github.dqlite4j.jdbc.internal.translation.json.Documents;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonPaths;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.queries.NullOrder;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Walks the expressions of one scope, and asks the rules for their values.
  */
-final class Expressions {
+public final class Expressions {
 
 	private static final Set<String> CALCULATIONS = Set.of("SUM", "AVG", "ROUND", "ABS", "MOD");
 
@@ -47,7 +73,7 @@ final class Expressions {
 
 	private Map<Expression, Searches> searches = Map.of();
 
-	Expressions(Context context, Scope scope) {
+	public Expressions(Context context, Scope scope) {
 		this.context = context;
 		this.scope = scope;
 		this.operands = new RepeatedOperands(context);
@@ -58,7 +84,7 @@ final class Expressions {
 	/**
 	 * Translate an expression for a rule that knows nothing of arrays.
 	 */
-	Value of(Expression expression) throws SQLException {
+	public Value of(Expression expression) throws SQLException {
 		Value value = orArray(expression);
 		if (value.is(Kind.ARRAY)) {
 			throw ArrayValues.refusal("This use of the array " + Place.shown(expression.place().text()));
@@ -66,7 +92,7 @@ final class Expressions {
 		return value;
 	}
 
-	List<Value> orArrays(List<Expression> expressions) throws SQLException {
+	public List<Value> orArrays(List<Expression> expressions) throws SQLException {
 		List<Value> values = new ArrayList<>(expressions.size());
 		for (Expression expression : expressions) {
 			values.add(orArray(expression));
@@ -78,7 +104,7 @@ final class Expressions {
 	 * Translate an expression. A chain such as {@code a OR b OR c} is as deep as it is
 	 * long, so it is done in a loop. Other levels count more, because they need stack.
 	 */
-	Value orArray(Expression expression) throws SQLException {
+	public Value orArray(Expression expression) throws SQLException {
 		this.context.analysis().add(expression, this.scope.names());
 		Deque<Expression.Binary> chain = new ArrayDeque<>();
 		Expression first = expression;
@@ -127,11 +153,11 @@ final class Expressions {
 		return this.guards.apply(expression, this.indexed.withKey(expression, own));
 	}
 
-	Context context() {
+	public Context context() {
 		return this.context;
 	}
 
-	List<Value> of(List<Expression> expressions) throws SQLException {
+	public List<Value> of(List<Expression> expressions) throws SQLException {
 		List<Value> values = new ArrayList<>(expressions.size());
 		for (Expression expression : expressions) {
 			values.add(of(expression));
@@ -142,7 +168,7 @@ final class Expressions {
 	/**
 	 * Translate an expression for which only the engine cares what it is.
 	 */
-	void put(Splice text, @Nullable Expression expression) throws SQLException {
+	public void put(Splice text, @Nullable Expression expression) throws SQLException {
 		if (expression != null) {
 			text.put(expression, DecimalSql.number(this.context, of(expression)));
 		}
@@ -156,7 +182,7 @@ final class Expressions {
 		return DecimalSql.number(this.context, of(condition));
 	}
 
-	void putFilter(Splice text, @Nullable Expression condition) throws SQLException {
+	public void putFilter(Splice text, @Nullable Expression condition) throws SQLException {
 		if (condition != null) {
 			text.put(condition, filter(condition));
 		}
@@ -166,7 +192,7 @@ final class Expressions {
 	 * Return what lets a test use an index, or {@code null} if it does not decide on a
 	 * row.
 	 */
-	@Nullable Searches searches(Expression test) {
+	public @Nullable Searches searches(Expression test) {
 		return this.searches.get(test);
 	}
 
@@ -180,7 +206,7 @@ final class Expressions {
 		}
 	}
 
-	void put(Splice text, Expression.Window window, boolean framedElsewhere) throws SQLException {
+	public void put(Splice text, Expression.Window window, boolean framedElsewhere) throws SQLException {
 		for (Expression term : window.partition()) {
 			text.put(term, Comparisons.group(this.context, of(term)));
 		}
@@ -496,7 +522,7 @@ final class Expressions {
 	 * SQLite's {@code random()} is any integer, which is of no use as a factor. So there
 	 * it is a fraction even without {@code strict}.
 	 */
-	Value fraction(Expression expression, Value value) {
+	public Value fraction(Expression expression, Value value) {
 		boolean random = expression instanceof Expression.Call call && call.name().equals("RANDOM")
 				&& call.arguments().isEmpty();
 		return random

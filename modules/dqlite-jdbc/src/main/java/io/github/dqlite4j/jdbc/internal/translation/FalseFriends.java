@@ -16,6 +16,10 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds what the engine accepts, but with another meaning than PostgreSQL.
  */
-final class FalseFriends {
+public final class FalseFriends {
 
 	private static final String DIFFERS = " means something else in SQLite than in PostgreSQL";
 
@@ -56,7 +60,7 @@ final class FalseFriends {
 		this.context.doubt(construct + DIFFERS, place, remedy);
 	}
 
-	void inQuery(Query query) {
+	public void inQuery(Query query) {
 		if (query.operators().stream().dropWhile("INTERSECT"::equals).anyMatch("INTERSECT"::equals)) {
 			differs("INTERSECT behind UNION or EXCEPT", query.place(),
 					"put parentheses around the queries that belong together");
@@ -74,7 +78,7 @@ final class FalseFriends {
 	/**
 	 * The engine takes a subscript or a literal behind a value for its alias.
 	 */
-	void inItem(Query.Item item, Expression expression) {
+	public void inItem(Query.Item item, Expression expression) {
 		PaddedTexts.noteCast(expression);
 		String alias = new SqlTokens(item.place().sql().substring(expression.place().end(), item.place().end())).text();
 		if (alias.startsWith("[")) {
@@ -90,7 +94,7 @@ final class FalseFriends {
 	/**
 	 * For the engine a comma is a join like any other. In PostgreSQL it binds less.
 	 */
-	void inJoin(Query.Source source, JoinedTables.Join join, Scope scope) throws SQLException {
+	public void inJoin(Query.Source source, JoinedTables.Join join, Scope scope) throws SQLException {
 		if (join.acrossComma()) {
 			differs("This join behind a comma", source.place(), "put the joined tables in parentheses");
 		}
@@ -197,7 +201,7 @@ final class FalseFriends {
 	/**
 	 * Check a value that is sorted, or compared by its size.
 	 */
-	void ordered(Expression term, Value value) {
+	public void ordered(Expression term, Value value) {
 		Table.Column column = value.column();
 		if (this.context.isStrictStatement() && value.is(Kind.TEXT) && value.known() == null
 				&& EnumOrder.forSorting(value) == null && !(term.bare() instanceof Expression.Unary)
@@ -221,7 +225,7 @@ final class FalseFriends {
 	 * Check the operands of a comparison. {@code CREATE TABLE … AS} gives times and
 	 * booleans the type NUM, for which no literal is converted.
 	 */
-	void compared(List<Expression> terms, List<Value> values, boolean orders) {
+	public void compared(List<Expression> terms, List<Value> values, boolean orders) {
 		terms.forEach(PaddedTexts::noteCast);
 		textBesideNumber(values);
 		for (int i = 0; i < values.size(); i++) {
@@ -248,7 +252,7 @@ final class FalseFriends {
 		}
 	}
 
-	void inLike(Expression.Like like, Value value) {
+	public void inLike(Expression.Like like, Value value) {
 		PaddedTexts.noteCast(like.value());
 		if (value.is(Kind.BYTEA)) {
 			differs("LIKE on bytes", like.place(), "compare encode(value, 'hex')");
@@ -295,7 +299,7 @@ final class FalseFriends {
 	/**
 	 * Warn of a type of PostgreSQL whose values are only texts here.
 	 */
-	static void inType(String declared) {
+	public static void inType(String declared) {
 		if (WRITTEN_TYPES.matcher(declared).lookingAt()) {
 			Difference.AS_WRITTEN.appliesTo("The type " + declared);
 		}

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes literals.
  */
-final class Literals {
+public final class Literals {
 
 	private static final Pattern QUOTED = Pattern.compile("-?\\d{1,1000}+(\\.\\d{1,1000}+)?");
 
 	private Literals() {
 	}
 
-	static Value value(Expression.Literal literal) {
+	public static Value value(Expression.Literal literal) {
 		String sql = literal.place().text();
 		return switch (literal.kind()) {
 			case NULL -> Value.of(sql, Kind.NULL).knownAs(new Value.Known(0, null));
@@ -37,14 +37,14 @@ final class Literals {
 		};
 	}
 
-	static Value text(String text) {
+	public static Value text(String text) {
 		return Value.of(Quoting.literal(text), Kind.TEXT).knownAs(new Value.Known(0, text));
 	}
 
 	/**
 	 * Return the value of a number, which may have a minus sign.
 	 */
-	static Value number(String sql, String digits) {
+	public static Value number(String sql, String digits) {
 		Value value = Value.of(sql, NodeTypes.ofNumber(digits), Form.STORED);
 		return switch (value.kind()) {
 			case INTEGER -> value.knownAs(new Value.Known(0, Long.parseLong(digits)));
@@ -58,7 +58,7 @@ final class Literals {
 	 * Return the number in a literal such as {@code '0.10'}, and any other value as it
 	 * is.
 	 */
-	static Value unquoted(Value value) {
+	public static Value unquoted(Value value) {
 		return (value.known() != null && value.known().literal() instanceof String text
 				&& QUOTED.matcher(text).matches()) ? number("(" + text + ")", text) : value;
 	}
@@ -84,7 +84,7 @@ final class Literals {
 		return numbers;
 	}
 
-	static String of(@Nullable Object value) {
+	public static String of(@Nullable Object value) {
 		if (value instanceof String text) {
 			return Quoting.literal(text);
 		}

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param traits what the analysis has found in it
  * @param additions what rules have added to it, also inside its subqueries
  */
-record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> additions) {
+public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> additions) {
 
 	static final Origin NONE = new Origin(null, Set.of(), List.of());
 
@@ -32,30 +32,30 @@ record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> addit
 
 	private static final int MOST_REPEATED = 2;
 
-	boolean has(Trait trait) {
+	public boolean has(Trait trait) {
 		return this.traits.contains(trait);
 	}
 
-	boolean has(Addition addition) {
+	public boolean has(Addition addition) {
 		return this.additions.contains(addition);
 	}
 
 	/**
 	 * Return whether the expression has a part outside of its subqueries.
 	 */
-	boolean hasPart(Predicate<Expression> test) {
+	public boolean hasPart(Predicate<Expression> test) {
 		return this.node != null && this.node.walk().stream().anyMatch(test);
 	}
 
-	boolean isWord(String word) {
+	public boolean isWord(String word) {
 		return this.node instanceof Expression.Name name && name.isWord(word);
 	}
 
-	boolean isConstant() {
+	public boolean isConstant() {
 		return !has(Trait.SUBQUERY) && !hasPart(Expression.Name.class::isInstance);
 	}
 
-	boolean beginsWithMinus() {
+	public boolean beginsWithMinus() {
 		Expression first = this.node;
 		while (first instanceof Expression.Binary binary) {
 			first = binary.left();
@@ -67,12 +67,12 @@ record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> addit
 	 * Return whether it can't move into a subquery. There {@code count(*)} would see
 	 * other rows, and {@code random()} would be calculated once for all rows.
 	 */
-	boolean isBoundToRows() {
+	public boolean isBoundToRows() {
 		return has(Trait.ALIAS) && (has(Trait.AGGREGATE) || has(Trait.WINDOW)) || has(Addition.ROW_NUMBER)
 				|| this.node != null && isBoundToRows(this.node);
 	}
 
-	static boolean isBoundToRows(Expression expression) {
+	public static boolean isBoundToRows(Expression expression) {
 		List<Expression> parts = new ArrayList<>(List.of(expression));
 		for (int i = 0; i < parts.size(); i++) {
 			Expression.Call call = (parts.get(i) instanceof Expression.Call found) ? found : null;
@@ -93,7 +93,7 @@ record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> addit
 	 * Return whether its query may run twice. It must give the same rows again, and
 	 * nested queries must not double with each level.
 	 */
-	boolean isRepeatable() {
+	public boolean isRepeatable() {
 		return !has(Trait.VOLATILE) && repeatedQueries() <= MOST_REPEATED;
 	}
 
@@ -104,7 +104,7 @@ record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> addit
 	/**
 	 * Something that a rule prints, and that other rules must know of.
 	 */
-	enum Addition {
+	public enum Addition {
 
 		/** {@code COLLATE dqlite_decimal}. */
 		DECIMAL_COLLATION,

@@ -13,7 +13,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
  * Gives the nodes of one statement their {@link Origin}. A node has the additions that
  * were noted between the start and the end of its translation.
  */
-final class Origins {
+public final class Origins {
 
 	private final Analysis analysis;
 
@@ -26,14 +26,14 @@ final class Origins {
 	/**
 	 * Return the mark for a node whose translation starts now.
 	 */
-	int mark() {
+	public int mark() {
 		return this.additions.size();
 	}
 
 	/**
 	 * Note an addition, and return its SQL.
 	 */
-	String add(Addition addition, String sql) {
+	public String add(Addition addition, String sql) {
 		this.additions.add(addition);
 		return sql;
 	}
@@ -41,15 +41,15 @@ final class Origins {
 	/**
 	 * Note a copy of a query, which has the copies inside that query again.
 	 */
-	void repeat(Origin query) {
+	public void repeat(Origin query) {
 		this.additions.addAll(Collections.nCopies(query.repeatedQueries() + 1, Addition.REPEATED_QUERY));
 	}
 
-	Origin of(Expression node, int mark) {
+	public Origin of(Expression node, int mark) {
 		return new Origin(node, this.analysis.of(node).traits(), since(mark));
 	}
 
-	Origin of(Query query, int mark) {
+	public Origin of(Query query, int mark) {
 		return new Origin(null, this.analysis.of(query).traits(), since(mark));
 	}
 

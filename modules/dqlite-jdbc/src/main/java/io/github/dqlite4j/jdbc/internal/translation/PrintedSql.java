@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * These methods go by tokens, and so never look into a name, a literal or a comment.
  */
-final class PrintedSql {
+public final class PrintedSql {
 
 	private PrintedSql() {
 	}
@@ -26,7 +26,7 @@ final class PrintedSql {
 	/**
 	 * Return whether SQL has some tokens, in just that spelling.
 	 */
-	static boolean has(String sql, String piece) {
+	public static boolean has(String sql, String piece) {
 		return !find(sql, piece).isEmpty();
 	}
 
@@ -34,7 +34,7 @@ final class PrintedSql {
 		return find(sql, piece).size() > 1;
 	}
 
-	static String replace(String sql, String piece, String replacement) {
+	public static String replace(String sql, String piece, String replacement) {
 		StringBuilder text = new StringBuilder();
 		int copied = 0;
 		for (int start : find(sql, piece)) {
@@ -62,7 +62,7 @@ final class PrintedSql {
 	/**
 	 * Return how often SQL has each name, except as that of a function.
 	 */
-	static Map<String, Integer> names(String sql) {
+	public static Map<String, Integer> names(String sql) {
 		Map<String, Integer> uses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (SqlToken token : SqlTokens.all(sql)) {
 			if ((token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED_NAME)
@@ -88,7 +88,7 @@ final class PrintedSql {
 	 * Return the text that rules have folded an expression to, as for
 	 * {@code '2026-3-1'::date}, or {@code null} if it is no such constant.
 	 */
-	static @Nullable String constant(String sql) {
+	public static @Nullable String constant(String sql) {
 		List<SqlToken> tokens = SqlTokens.all(sql)
 			.stream()
 			.filter((token) -> !token.is('(') && !token.is(')'))

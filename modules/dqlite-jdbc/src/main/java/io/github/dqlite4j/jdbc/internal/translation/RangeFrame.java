@@ -12,6 +12,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 
 /**
@@ -22,7 +23,7 @@ import io.github.dqlite4j.jdbc.internal.values.Decimals;
  *
  * @param offsets none if they stand in another window
  */
-record RangeFrame(Context context, Expressions expressions, List<Expression> offsets) {
+public record RangeFrame(Context context, Expressions expressions, List<Expression> offsets) {
 
 	/** Leaves 12 digits before the point in an integer. */
 	private static final int MOST_PLACES = 6;
@@ -31,7 +32,7 @@ record RangeFrame(Context context, Expressions expressions, List<Expression> off
 	 * Return whether a named window may get its frame elsewhere, as in
 	 * {@code OVER (w RANGE 1 PRECEDING)}.
 	 */
-	static boolean mayExtend(Expression.Window named, Query.Select select, Query query) {
+	public static boolean mayExtend(Expression.Window named, Query.Select select, Query query) {
 		Stream<Expression.Window> inCalls = Stream
 			.concat(select.items().stream().map(Query.Item::expression).filter(Objects::nonNull),
 					query.order().stream())

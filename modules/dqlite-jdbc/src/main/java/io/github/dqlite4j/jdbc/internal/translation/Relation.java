@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param columns those that are known
  * @param complete whether these are all, so that their positions are right
  */
-record Relation(List<Output> columns, boolean complete) {
+public record Relation(List<Output> columns, boolean complete) {
 
-	static final Relation UNKNOWN = new Relation(List.of(), false);
+	public static final Relation UNKNOWN = new Relation(List.of(), false);
 
-	static Relation of(@Nullable Table table) {
+	public static Relation of(@Nullable Table table) {
 		return (table == null || table.columns().isEmpty()) ? UNKNOWN : new Relation(
 				table.columns().stream().map((column) -> new Output(column.name(), Value.of(column))).toList(), true);
 	}
 
-	@Nullable Value find(String name) {
+	public @Nullable Value find(String name) {
 		for (Output column : this.columns) {
 			if (column.name.equalsIgnoreCase(name)) {
 				return column.value;
@@ -45,7 +45,7 @@ record Relation(List<Output> columns, boolean complete) {
 	/**
 	 * Return the value at a position, which has no type if that is not known.
 	 */
-	Value at(int index) {
+	public Value at(int index) {
 		return (this.complete && index < this.columns.size()) ? this.columns.get(index).value : Value.untyped("");
 	}
 
@@ -56,7 +56,7 @@ record Relation(List<Output> columns, boolean complete) {
 	/**
 	 * Return these columns with other numbers of {@link Output#copies()}.
 	 */
-	Relation withCopies(IntUnaryOperator copies) {
+	public Relation withCopies(IntUnaryOperator copies) {
 		return new Relation(IntStream.range(0, this.columns.size())
 			.mapToObj((i) -> new Output(this.columns.get(i).name, this.columns.get(i).value, copies.applyAsInt(i),
 					this.columns.get(i).label))
@@ -66,14 +66,14 @@ record Relation(List<Output> columns, boolean complete) {
 	/**
 	 * Return these columns where each may be NULL.
 	 */
-	Relation optional() {
+	public Relation optional() {
 		return new Relation(this.columns.stream().map(Output::optional).toList(), this.complete);
 	}
 
 	/**
 	 * Give the columns the names of a view or a table of WITH, if it has any.
 	 */
-	Relation named(List<String> names) {
+	public Relation named(List<String> names) {
 		return names.isEmpty() ? this : new Relation(
 				IntStream.range(0, names.size()).mapToObj((i) -> new Output(names.get(i), at(i), copiesAt(i))).toList(),
 				true);
@@ -89,13 +89,13 @@ record Relation(List<Output> columns, boolean complete) {
 	 * @param label what PostgreSQL calls it, if its name is only the text of an
 	 * expression
 	 */
-	record Output(String name, Value value, int copies, @Nullable String label) {
+	public record Output(String name, Value value, int copies, @Nullable String label) {
 
-		Output(String name, Value value, int copies) {
+		public Output(String name, Value value, int copies) {
 			this(name, value, copies, null);
 		}
 
-		Output(String name, Value value) {
+		public Output(String name, Value value) {
 			this(name, value, 1);
 		}
 

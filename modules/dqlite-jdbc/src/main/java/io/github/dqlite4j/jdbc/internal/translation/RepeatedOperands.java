@@ -11,13 +11,14 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
 
 /**
  * Many rules repeat an operand, so nested calls would double with each level. This gives
  * a long operand a name instead: {@code (SELECT f(a, a) FROM (SELECT … AS a))}. The
  * engine never merges a query without FROM into another.
  */
-final class RepeatedOperands {
+public final class RepeatedOperands {
 
 	/**
 	 * A shorter operand is cheaper to repeat.
@@ -122,14 +123,14 @@ final class RepeatedOperands {
 	 * Return the SQL of an operand for a subquery. An aggregate or a window would see
 	 * other rows there, and is refused.
 	 */
-	static String inSubquery(Value operand) throws SQLException {
+	public static String inSubquery(Value operand) throws SQLException {
 		if (operand.origin().isBoundToRows()) {
 			throw boundToRows();
 		}
 		return operand.sql();
 	}
 
-	static SQLException boundToRows() {
+	public static SQLException boundToRows() {
 		return Unsupported.of("This use of JSON or of an array with a random value, an aggregate or a window in it",
 				"Select that value in a subquery first");
 	}

@@ -16,13 +16,14 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Members;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Namespace} while its query is printed. The analysis has decided which column a
  * name means; this gives that column its SQL and the form in which its query delivers it.
  */
-final class Scope {
+public final class Scope {
 
 	private final Namespace names;
 
@@ -55,11 +56,11 @@ final class Scope {
 	 */
 	private @Nullable Expression firstBy;
 
-	Scope() {
+	public Scope() {
 		this(Namespace.empty());
 	}
 
-	Scope(Namespace names) {
+	public Scope(Namespace names) {
 		this(names, null, "");
 	}
 
@@ -70,27 +71,27 @@ final class Scope {
 		this.relations = (outer != null && view.isEmpty()) ? outer.relations : new IdentityHashMap<>(4);
 	}
 
-	Scope enter(Namespace inner) {
+	public Scope enter(Namespace inner) {
 		return (inner == this.names) ? this : new Scope(inner, this, "");
 	}
 
-	Scope ofView(String name) {
+	public Scope ofView(String name) {
 		return new Scope(Namespace.empty(), this, name);
 	}
 
-	Namespace names() {
+	public Namespace names() {
 		return this.names;
 	}
 
-	JoinedTables tables() {
+	public JoinedTables tables() {
 		return this.names.tables();
 	}
 
-	boolean isInView() {
+	public boolean isInView() {
 		return !this.view.isEmpty() || this.outer != null && this.outer.isInView();
 	}
 
-	boolean isInView(String name) {
+	public boolean isInView(String name) {
 		return this.view.equalsIgnoreCase(name) || this.outer != null && this.outer.isInView(name);
 	}
 
@@ -98,43 +99,43 @@ final class Scope {
 	 * Return whether a table of WITH would hide a table of a view that is put into the
 	 * statement.
 	 */
-	boolean hides(String name) {
+	public boolean hides(String name) {
 		return this.names.commonTable(name) != null || this.outer != null && isInView() && this.outer.hides(name);
 	}
 
 	/**
 	 * Return whether an expression may be evaluated for each row of a table.
 	 */
-	boolean hasRows() {
+	public boolean hasRows() {
 		return this.names.hasRows() || isInView();
 	}
 
 	/**
 	 * Note the translated columns of a source or of a table of WITH.
 	 */
-	void define(Object node, Relation relation) {
+	public void define(Object node, Relation relation) {
 		this.relations.put(node, relation);
 	}
 
-	@Nullable Relation defined(Query.CommonTable table) {
+	public @Nullable Relation defined(Query.CommonTable table) {
 		return this.relations.get(table);
 	}
 
-	void declare(List<Value> values) {
+	public void declare(List<Value> values) {
 		this.results = List.copyOf(values);
 	}
 
 	/**
 	 * Return a result column, or {@code null} if it is not translated yet.
 	 */
-	@Nullable Value result(Binding.ResultColumn result) {
+	public @Nullable Value result(Binding.ResultColumn result) {
 		if (result.query() != this.names) {
 			return (this.outer != null) ? this.outer.result(result) : null;
 		}
 		return (result.index() < this.results.size()) ? this.results.get(result.index()) : null;
 	}
 
-	@Nullable Value alias(String name) {
+	public @Nullable Value alias(String name) {
 		Binding.ResultColumn result = this.names.alias(name);
 		return (result != null) ? result(result) : null;
 	}
@@ -160,7 +161,7 @@ final class Scope {
 				|| aliased.interval() != null && aliased.inner() != null) ? aliased : aliased.like(name.place().text());
 	}
 
-	Value value(Binding.Column column) {
+	public Value value(Binding.Column column) {
 		return value(column, Quoting.identifier(column.name()));
 	}
 
@@ -171,7 +172,7 @@ final class Scope {
 				: value.at(column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written);
 	}
 
-	Relation.Output output(Binding.Column column) {
+	public Relation.Output output(Binding.Column column) {
 		Relation relation = this.relations.get(column.table().source());
 		if (relation != null && column.index() < relation.columns().size()) {
 			return relation.columns().get(column.index());
@@ -184,7 +185,7 @@ final class Scope {
 	 * Return the columns of a star.
 	 * @param table the name before it, if any
 	 */
-	Relation star(@Nullable String table) {
+	public Relation star(@Nullable String table) {
 		JoinedTables.Star star = this.names.star(table);
 		return new Relation(star.columns()
 			.stream()
@@ -195,14 +196,14 @@ final class Scope {
 	/**
 	 * Note that a table has added columns, which a star must not show.
 	 */
-	void expectKeys() {
+	public void expectKeys() {
 		this.withKeys = true;
 	}
 
 	/**
 	 * Return whether the engine would not give the columns of {@link #star}.
 	 */
-	boolean mustList(@Nullable String table, boolean strict) {
+	public boolean mustList(@Nullable String table, boolean strict) {
 		return this.withKeys || this.names.isReturned(table) || tables().mustList(table, strict);
 	}
 
@@ -210,7 +211,7 @@ final class Scope {
 	 * Note the call of {@code min} or {@code max} if a query without groups selects
 	 * nothing else of its rows.
 	 */
-	void findOnlyExtreme(Query.Select select, Analysis analysis) {
+	public void findOnlyExtreme(Query.Select select, Analysis analysis) {
 		Expression item = select.items().get(0).expression();
 		if (item == null || select.items().size() > 1 || !select.groups().isEmpty() || select.having() != null) {
 			return;
@@ -229,11 +230,11 @@ final class Scope {
 		}
 	}
 
-	void takeFirstBy(Expression term) {
+	public void takeFirstBy(Expression term) {
 		this.firstBy = term;
 	}
 
-	boolean wantsFirstBy(Expression term) {
+	public boolean wantsFirstBy(Expression term) {
 		return this.firstBy != null && Table.signature(this.firstBy).equals(Table.signature(term));
 	}
 
@@ -241,7 +242,7 @@ final class Scope {
 		return call == this.onlyExtreme;
 	}
 
-	void select(Expression.Call call, Value member) {
+	public void select(Expression.Call call, Value member) {
 		this.selected = Map.of(call.place().text(), member);
 	}
 

@@ -10,6 +10,12 @@ import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Results;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
+import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
+import io.github.dqlite4j.jdbc.internal.translation.stored.WritableView;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.KeptRows;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,11 +17,27 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Results;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
+import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.internal.translation.stored.TableCopy;
+import io.github.dqlite4j.jdbc.internal.translation.stored.WritableView;
+import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.translation.writes.Assignments;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.Inserts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.OwnChanges;
+import io.github.dqlite4j.jdbc.internal.translation.writes.SequenceCalls;
 
 /**
  * Translates a query or a write.
  */
-final class Statements {
+public final class Statements {
 
 	private final Context context;
 
@@ -33,7 +49,7 @@ final class Statements {
 	 * Create the translation.
 	 * @param outermost has the rows of a trigger, and is otherwise empty
 	 */
-	Statements(Context context, Splice text, Scope outermost) {
+	public Statements(Context context, Splice text, Scope outermost) {
 		this.outermost = outermost;
 		this.context = context;
 		this.text = text;
@@ -44,7 +60,7 @@ final class Statements {
 	 * @return the types that the result columns are read as, where the engine can't tell
 	 * them
 	 */
-	List<Translation.Result> translate(Statement statement) throws SQLException {
+	public List<Translation.Result> translate(Statement statement) throws SQLException {
 		this.context.analysis().add(statement, this.outermost.names());
 		if (statement instanceof Query query) {
 			return query(query);

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +55,7 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
 	 * Return whether PostgreSQL's rules apply to all expressions. In a table or index,
 	 * {@link StoredSql} decides that for each one.
 	 */
-	boolean isStrict() {
+	public boolean isStrict() {
 		return this.strictness != Strictness.LENIENT
 				&& (!isDefinition() || this.use == Use.TRIGGER || this.use == Use.LITERAL_DEFAULT);
 	}
@@ -61,14 +63,14 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
 	/**
 	 * Return whether the engine calculates this stored SQL when a row is written.
 	 */
-	boolean runsOnWrites() {
+	public boolean runsOnWrites() {
 		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE || this.use == Use.TRIGGER;
 	}
 
 	/**
 	 * Return the SQL for the current instant, if the schema keeps a full translation.
 	 */
-	@Nullable String storedClock() {
+	public @Nullable String storedClock() {
 		return switch (this.use) {
 			case VIEW, DEFAULT, TRIGGER -> "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')";
 			// SQLite allows no other clock here. The end of its second is not before any

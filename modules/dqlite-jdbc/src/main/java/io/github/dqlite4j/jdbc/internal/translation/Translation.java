@@ -14,6 +14,8 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.translation.stored.TableCopy;
+import io.github.dqlite4j.jdbc.internal.translation.writes.Generation;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +68,7 @@ public final class Translation {
 	/**
 	 * Create a translation that fits all values.
 	 */
-	Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
+	public Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
 		this(statement, slots, doubt, List.of(), false);
 	}
 
@@ -260,7 +262,7 @@ public final class Translation {
 	/**
 	 * How a result column is read.
 	 */
-	record Result(@Nullable SqlType type, boolean time, boolean interval, @Nullable String label) {
+	public record Result(@Nullable SqlType type, boolean time, boolean interval, @Nullable String label) {
 	}
 
 }

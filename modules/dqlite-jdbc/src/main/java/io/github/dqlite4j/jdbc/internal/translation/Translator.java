@@ -16,6 +16,11 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
+import io.github.dqlite4j.jdbc.internal.translation.stored.Definitions;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -47,7 +52,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 * Return the translator of a part of the schema.
 	 * @param strict whether a strict connection defines it
 	 */
-	static Translator forStoredSql(Catalog catalog, Target.Use use, boolean strict) {
+	public static Translator forStoredSql(Catalog catalog, Target.Use use, boolean strict) {
 		return new Translator(catalog, new Target(use, Target.Strictness.of(strict)));
 	}
 

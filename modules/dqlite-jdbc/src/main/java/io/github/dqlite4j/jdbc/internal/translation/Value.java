@@ -1,11 +1,12 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A translated expression.
@@ -24,15 +25,15 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
  * @param labels its order, if it is of a named enum
  * @param origin what it was translated from
  */
-record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column, @Nullable Known known,
-		@Nullable Value inner, @Nullable IndexKey indexed, @Nullable Interval interval, @Nullable EnumOrder labels,
-		Origin origin) {
+public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column,
+		@Nullable Known known, @Nullable Value inner, @Nullable IndexKey indexed, @Nullable Interval interval,
+		@Nullable EnumOrder labels, Origin origin) {
 
-	static Value of(String sql, Kind kind) {
+	public static Value of(String sql, Kind kind) {
 		return of(sql, SqlType.of(kind), Form.STORED);
 	}
 
-	static Value of(String sql, SqlType type, Form form) {
+	public static Value of(String sql, SqlType type, Form form) {
 		return new Value(sql, type, form, false, null, null, null, null, null, null, Origin.NONE);
 	}
 
@@ -40,11 +41,11 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return of(sql, SqlType.INTEGER, Form.STORED);
 	}
 
-	static Value untyped(String sql) {
+	public static Value untyped(String sql) {
 		return of(sql, SqlType.UNKNOWN, Form.UNTYPED);
 	}
 
-	static Value of(Table.Column column) {
+	public static Value of(Table.Column column) {
 		boolean digits = column.type().kind() == Kind.DECIMAL && column.type().keepsText();
 		boolean untyped = column.type().kind() == Kind.UNKNOWN;
 		return new Value("", column.type(), digits ? Form.DIGITS : untyped ? Form.UNTYPED : Form.STORED, false, column,
@@ -52,49 +53,49 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column) : null, Origin.NONE);
 	}
 
-	static Value of(String sql, Interval interval) {
+	public static Value of(String sql, Interval interval) {
 		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval, null, Origin.NONE);
 	}
 
-	Kind kind() {
+	public Kind kind() {
 		return this.type.kind();
 	}
 
-	boolean is(Kind kind) {
+	public boolean is(Kind kind) {
 		return kind() == kind;
 	}
 
-	boolean is(Form other) {
+	public boolean is(Form other) {
 		return this.form == other;
 	}
 
-	boolean isNumber() {
+	public boolean isNumber() {
 		return is(Kind.DECIMAL) || is(Kind.INTEGER) || is(Kind.DOUBLE);
 	}
 
-	boolean isWide() {
+	public boolean isWide() {
 		return is(Form.DIGITS) && this.type.isWide();
 	}
 
-	boolean isBigint() {
+	public boolean isBigint() {
 		return is(Kind.INTEGER) && this.type.size() == Long.SIZE;
 	}
 
 	/**
 	 * Return whether this is an integer that has at most 32 bits in PostgreSQL.
 	 */
-	boolean isInt() {
+	public boolean isInt() {
 		return is(Kind.INTEGER) && this.type.size() > 0 && this.type.size() <= Integer.SIZE;
 	}
 
-	boolean isIndexedColumn() {
+	public boolean isIndexedColumn() {
 		return this.column != null && this.column.use() != Table.Use.NONE;
 	}
 
 	/**
 	 * Return the same value under another text.
 	 */
-	Value at(String text) {
+	public Value at(String text) {
 		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
 				this.interval, this.labels, this.origin);
 	}
@@ -102,7 +103,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	/**
 	 * Return a value of the same type that is calculated from this one.
 	 */
-	Value like(String text) {
+	public Value like(String text) {
 		Form kept = switch (this.form) {
 			case DIGITS, SPELLED, UNTYPED -> this.form;
 			case NOW -> Form.SPELLED;
@@ -115,16 +116,16 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	/**
 	 * Return an expression that picks this value or another one of its type.
 	 */
-	Value picked(String text) {
+	public Value picked(String text) {
 		return like(text).sortedBy(this.labels);
 	}
 
-	Value from(Origin source) {
+	public Value from(Origin source) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
 				this.interval, this.labels, source);
 	}
 
-	Value sortedBy(@Nullable EnumOrder order) {
+	public Value sortedBy(@Nullable EnumOrder order) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
 				this.interval, order, this.origin);
 	}
@@ -132,24 +133,24 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	/**
 	 * Return this value as an outer query sees it.
 	 */
-	Value fromOutside() {
+	public Value fromOutside() {
 		return ((this.column != null) ? indexedAs(null) : picked("")).from(Origin.NONE);
 	}
 
 	/**
 	 * Return this value where NULL may take its place, as in an outer join.
 	 */
-	Value optional() {
+	public Value optional() {
 		return (this.column == null) ? this : new Value(this.sql, this.type, this.form, this.soft,
 				this.column.optional(), this.known, this.inner, this.indexed, this.interval, this.labels, this.origin);
 	}
 
-	Value withType(Kind kind) {
+	public Value withType(Kind kind) {
 		return new Value(this.sql, SqlType.of(kind), Form.STORED, false, this.column, null, null, null, null, null,
 				this.origin);
 	}
 
-	Value softIf(boolean isSoft) {
+	public Value softIf(boolean isSoft) {
 		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed,
 				this.interval, this.labels, this.origin);
 	}
@@ -157,7 +158,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	/**
 	 * Return the text if this is a literal that is one.
 	 */
-	@Nullable String text() {
+	public @Nullable String text() {
 		return (this.known != null && this.known.literal() instanceof String text) ? text : null;
 	}
 
@@ -165,21 +166,21 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 * Return an interval with the number that takes its place where its times are
 	 * numbers.
 	 */
-	Value orNumber(String number, Form held) {
+	public Value orNumber(String number, Form held) {
 		return new Value(this.sql, this.type, held, false, null, null, untyped(number), null, this.interval, null,
 				this.origin);
 	}
 
-	Value knownAs(Known source) {
+	public Value knownAs(Known source) {
 		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null, null, this.origin);
 	}
 
-	Value around(Value argument) {
+	public Value around(Value argument) {
 		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null, null,
 				this.origin);
 	}
 
-	Value indexedAs(@Nullable IndexKey key) {
+	public Value indexedAs(@Nullable IndexKey key) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, key,
 				this.interval, this.labels, this.origin);
 	}
@@ -187,7 +188,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	/**
 	 * How the engine holds values.
 	 */
-	enum Form {
+	public enum Form {
 
 		/** As a column of their type does. */
 		STORED,
@@ -226,7 +227,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 * @param parameter the number of the parameter, or 0
 	 * @param literal otherwise the value, like that of a parameter
 	 */
-	record Known(int parameter, @Nullable Object literal) {
+	public record Known(int parameter, @Nullable Object literal) {
 	}
 
 }

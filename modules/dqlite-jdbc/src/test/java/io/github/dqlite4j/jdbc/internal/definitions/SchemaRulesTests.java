@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
+import io.github.dqlite4j.jdbc.internal.definitions.create.ForeignTable;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Surroundings;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;

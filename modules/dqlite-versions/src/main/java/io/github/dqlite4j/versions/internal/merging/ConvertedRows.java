@@ -12,11 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.versions.internal.merging.Lineage.Step;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the rows of a table at the merge base and on both sides into one form: each gets

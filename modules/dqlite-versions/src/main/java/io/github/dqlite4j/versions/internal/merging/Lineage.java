@@ -12,15 +12,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange.Kind;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange.Kind;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one side of a merge has made of the columns of a table. A column keeps its ID

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.RowChange;

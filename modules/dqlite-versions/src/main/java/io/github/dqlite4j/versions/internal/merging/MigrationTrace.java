@@ -13,8 +13,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;

@@ -3,7 +3,7 @@ package io.github.dqlite4j.versions.internal.storage;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 
 /**
  * An entry of the {@link AlterationLog}.

@@ -13,13 +13,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.jdbc.internal.translation.StoredRows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
 import io.github.dqlite4j.versions.Conflict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the rows of earlier states, diffs and conflicts the types of their table, so that

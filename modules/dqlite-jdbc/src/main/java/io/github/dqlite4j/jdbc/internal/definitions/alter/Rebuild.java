@@ -1,0 +1,289 @@
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
+
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.Children;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.KeyChecks;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.Violations;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.DecimalKeys;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
+import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates a table again with another definition, and with its rows, indexes, triggers and
+ * next id. The rows wait in a copy meanwhile, because SQLite would let views and foreign
+ * keys follow a table that is renamed.
+ * <p>
+ * {@code ALTER TABLE t ALTER c TYPE bigint} becomes
+ * {@code CREATE TABLE main.dqlite_rebuild (…)}, an INSERT into that copy,
+ * {@code DROP TABLE main."t"}, {@code CREATE TABLE t (…, c bigint)}, and an INSERT from
+ * the copy.
+ */
+public final class Rebuild {
+
+	private static final String COPY = "dqlite_rebuild";
+
+	private static final String COPIED_ROWID = "dqlite_rowid";
+
+	private static final List<String> ROWID_NAMES = List.of("rowid", "_rowid_", "oid");
+
+	private final Catalog catalog;
+
+	private final SchemaSession session;
+
+	private final StoredTable table;
+
+	private final Draft old;
+
+	private final Draft draft;
+
+	private final List<SchemaObject> indexes;
+
+	private final Map<Column, String> conversions;
+
+	/**
+	 * Plan a rebuild.
+	 * @param table the table as it is
+	 * @param draft what it becomes; columns that are new get their default
+	 * @param indexes the indexes that it will have
+	 * @param conversions the new values of columns, as expressions over the old row
+	 */
+	public Rebuild(Catalog catalog, StoredTable table, Draft draft, List<SchemaObject> indexes,
+			Map<Column, String> conversions) {
+		this.catalog = catalog;
+		this.session = catalog.session();
+		this.table = table;
+		this.old = new Draft(table.object());
+		this.draft = draft;
+		this.indexes = indexes;
+		this.conversions = conversions;
+	}
+
+	/**
+	 * Rebuild the table.
+	 * @return whether it has rows
+	 */
+	public boolean run() throws SQLException {
+		if (this.table.hidden()) {
+			throw SqlExceptions.state(
+					"The table " + this.table.fullName()
+							+ " can't be changed while a temporary table has its name: drop that first",
+					SqlState.OBJECT_IN_USE);
+		}
+		Catalog.Content content = this.catalog.content(this.table);
+		boolean filled = content.hasRows();
+		List<String> script = new ArrayList<>();
+		if (this.table.triggers().stream().anyMatch(SchemaObject::isOfVersions) && changesRows(filled)) {
+			throw SqlExceptions.state(
+					"The table " + this.table.name() + " has versions, whose history would miss "
+							+ "this change: make it on a connection with versions=true",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+		}
+		// a wrong conversion is also an error in an empty table
+		if (filled || !this.conversions.isEmpty()) {
+			copy();
+			script.add("DROP TABLE " + copyName());
+		}
+		if (filled) {
+			this.session.executeStored(plain(this.table.indexes()).map(SchemaObject::drop).toList());
+			refill();
+		}
+		else {
+			script.addAll(replacement());
+		}
+		plain(this.indexes).forEach((index) -> script.add(index.create()));
+		this.table.triggers().forEach((trigger) -> script.add(trigger.create()));
+		this.session.executeStored(script);
+		TableDefinition definition = TableDefinition.parse(this.draft.toString());
+		if (definition.hasCounter()) {
+			Identities.raise(this.session, this.table, Math.max(content.nextId(), StoredIdentity.firstId(definition)));
+		}
+		return filled;
+	}
+
+	/**
+	 * Return whether the rows get other values, another order of them, or another key.
+	 */
+	private boolean changesRows(boolean filled) {
+		List<String> names = this.old.columns().stream().map(Column::name).toList();
+		List<Column> columns = this.draft.columns();
+		return !this.conversions.isEmpty() || !this.old.primaryColumns().equals(this.draft.primaryColumns())
+				|| !columns.stream().limit(names.size()).map(Column::name).toList().equals(names)
+				|| filled && !columns.stream().skip(names.size()).allMatch(Column::isConstantByDefault);
+	}
+
+	/**
+	 * Return the indexes that check nothing. They are absent while the rows are deleted
+	 * and inserted, because sorting once is much faster than changing them for each row.
+	 */
+	private static Stream<SchemaObject> plain(List<SchemaObject> indexes) {
+		return indexes.stream().filter((index) -> !index.isUniqueIndex());
+	}
+
+	/**
+	 * Unique indexes come before the rows, because a foreign key can refer to one.
+	 */
+	private List<String> replacement() {
+		List<String> script = new ArrayList<>();
+		script.add(this.table.object().drop());
+		script.add(this.table.object().withSql(this.draft.toString()).create());
+		this.indexes.stream().filter(SchemaObject::isUniqueIndex).forEach((index) -> script.add(index.create()));
+		return script;
+	}
+
+	private String copyName() {
+		return this.table.schema() + "." + COPY;
+	}
+
+	private List<Column> storedColumns() {
+		return this.draft.columns().stream().filter((column) -> !column.isGenerated()).toList();
+	}
+
+	/**
+	 * Copy the rows with their new values. The copy has the new types and the defaults of
+	 * new columns, so that they are translated like those of any INSERT.
+	 */
+	private void copy() throws SQLException {
+		Column alias = this.draft.rowidAlias();
+		Column oldAlias = this.old.rowidAlias();
+		List<String> definitions = new ArrayList<>();
+		List<String> targets = new ArrayList<>();
+		List<String> values = new ArrayList<>();
+		boolean calculates = !this.conversions.isEmpty();
+		for (Column column : storedColumns()) {
+			boolean wide = column == alias
+					|| oldAlias != null && oldAlias.is(column.name()) && !this.conversions.containsKey(column);
+			String type = wide ? "BIGINT" : column.type().equalsIgnoreCase("ANY") ? "" : column.type();
+			String name = Quoting.identifier(column.name());
+			if (this.old.find(column.name()) != null) {
+				definitions.add(name + " " + type);
+				targets.add(name);
+				values.add(this.conversions.getOrDefault(column, name));
+			}
+			else {
+				definitions.add(name + " " + type + " " + Objects.toString(column.clause(Kind.DEFAULT), ""));
+				calculates = true;
+			}
+		}
+		String rowid = this.old.hasRowid() ? rowidName(this.old) : null;
+		definitions.add(COPIED_ROWID + " BIGINT");
+		targets.add(COPIED_ROWID);
+		values.add(Objects.requireNonNullElse(rowid, "NULL"));
+		this.session.executeStored(List.of("CREATE TABLE " + copyName() + " (" + String.join(", ", definitions) + ")"));
+		fill("INSERT INTO " + copyName() + " (" + String.join(", ", targets) + ") SELECT " + String.join(", ", values)
+				+ " FROM " + Quoting.name(this.table.name()) + ((rowid != null) ? " ORDER BY " + rowid : ""),
+				calculates);
+	}
+
+	private void fill(String insert, boolean calculates) throws SQLException {
+		try {
+			if (!this.conversions.isEmpty()) {
+				this.session.executeStrictly(insert);
+			}
+			else if (calculates) {
+				this.session.executeWithoutRules(insert);
+			}
+			else {
+				this.session.executeStored(List.of(insert));
+			}
+		}
+		catch (SQLSyntaxErrorException ex) {
+			throw SqlExceptions.precise(ex);
+		}
+		catch (SQLDataException ex) {
+			throw new SQLDataException(
+					"The table " + this.table.name() + " was not changed: "
+							+ String.valueOf(ex.getMessage()).replace(COPY, this.table.name())
+							+ ". Change such values first, or convert them with USING",
+					ex.getSQLState(), ex.getErrorCode(), ex);
+		}
+	}
+
+	private static @Nullable String rowidName(Draft table) {
+		return ROWID_NAMES.stream().filter((name) -> table.find(name) == null).findFirst().orElse(null);
+	}
+
+	private void refill() throws SQLException {
+		requireIds();
+		List<Reference> incoming = this.catalog.referencesTo(this.table);
+		List<Reference> outgoing = this.draft.references();
+		if (incoming.isEmpty() && outgoing.isEmpty() && this.old.references().isEmpty()) {
+			this.session.executeStored(replacement());
+			insert();
+			return;
+		}
+		KeyChecks checks = KeyChecks.of(this.session);
+		Children children = new Children(this.catalog, this.table, checks.enforced() ? incoming : List.of());
+		List<String> before = new ArrayList<>(children.protection());
+		List<String> afterwards = new ArrayList<>(children.release());
+		before.addAll(replacement());
+		for (Reference reference : outgoing) {
+			if (reference.refersTo(this.table)) {
+				SchemaObject index = Children.searchIndex(reference, "own_" + before.size());
+				before.add(index.create());
+				afterwards.add(index.drop());
+			}
+		}
+		checks.suspend((steps) -> {
+			steps.executeStored(before);
+			checks.forget();
+			insert();
+			steps.executeStored(afterwards);
+		});
+	}
+
+	/**
+	 * The engine would make up an id for a NULL.
+	 */
+	private void requireIds() throws SQLException {
+		Column alias = this.draft.rowidAlias();
+		if (alias != null && !alias.isIdentity() && this.old.find(alias.name()) != null && !this.session
+			.rows("SELECT 1 FROM " + copyName() + " WHERE " + Quoting.identifier(alias.name()) + " IS NULL LIMIT 1")
+			.isEmpty()) {
+			throw Violations.hasNulls(this.table.name(), alias.name());
+		}
+	}
+
+	/**
+	 * A conflict clause in the definition must not leave out a row.
+	 */
+	private void insert() throws SQLException {
+		String columns = Name.list(storedColumns().stream().map(Column::name).toList());
+		List<String> values = new ArrayList<>();
+		for (Column column : storedColumns()) {
+			values.add(DecimalKeys.copied(this.draft, column.name()));
+		}
+		String rowid = (this.draft.hasRowid() && this.draft.rowidAlias() == null) ? rowidName(this.draft) : null;
+		try {
+			this.session.executeStored(List.of("INSERT OR ABORT INTO " + this.table.qualified() + " (" + columns
+					+ ((rowid != null) ? ", " + rowid : "") + ") SELECT " + String.join(", ", values)
+					+ ((rowid != null) ? ", " + COPIED_ROWID : "") + " FROM " + copyName()));
+		}
+		catch (SQLIntegrityConstraintViolationException ex) {
+			throw Violations.byRows(this.table.name(), ex);
+		}
+	}
+
+}

@@ -1,0 +1,130 @@
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.KeyChecks;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.Parents;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Renames a table or column. In PostgreSQL, constraints keep the names that they got from
+ * the old one, and later scripts use those. So they are written into the definition.
+ * <p>
+ * After {@code ALTER TABLE u RENAME TO w}, the column {@code a int UNIQUE} is
+ * {@code a int CONSTRAINT "u_a_key" UNIQUE}.
+ */
+public final class Renaming {
+
+	private static final Logger logger = LoggerFactory.getLogger(Renaming.class);
+
+	/**
+	 * The size of a database up to which a rebuild is certain to fit a transaction.
+	 */
+	private static final long MAX_BYTES = 200L * 1024 * 1024;
+
+	private Renaming() {
+	}
+
+	/**
+	 * Run MySQL's RENAME TABLE.
+	 */
+	public static void tables(Definition.RenameTables rename, SchemaSession session) throws SQLException {
+		Catalog catalog = new Catalog(session);
+		for (int i = 0; i < rename.tables().size(); i++) {
+			StoredTable table = catalog.get(Name.of(rename.tables().get(i)));
+			session
+				.execute("ALTER TABLE " + table.qualified() + " RENAME TO " + Quoting.name(rename.newNames().get(i)));
+		}
+	}
+
+	static void table(Alteration alteration, String newName) throws SQLException {
+		alteration.apply();
+		String oldName = alteration.name();
+		List<String> names = names(alteration);
+		alteration.applyAnd("RENAME TO " + Quoting.name(newName));
+		alteration.renamed(newName);
+		OwnedSequences.tableRenamed(alteration.session(), oldName, newName);
+		keep(alteration, names);
+	}
+
+	static void column(Alteration alteration, String name, String newName) throws SQLException {
+		alteration.apply();
+		Column column = alteration.column(name);
+		if (!column.name().equals(newName)) {
+			List<String> names = names(alteration);
+			alteration.applyAnd("RENAME COLUMN " + Quoting.name(name) + " TO " + Quoting.name(newName));
+			keep(alteration, names);
+		}
+	}
+
+	/**
+	 * A program for SQLite renames its copies of tables, and should not pay for the name
+	 * of their primary keys.
+	 */
+	private static List<Clause> constraints(Alteration alteration) throws SQLException {
+		return alteration.draft()
+			.clauses()
+			.stream()
+			.filter((clause) -> clause.is(Kind.UNIQUE) || clause.is(Kind.FOREIGN_KEY) || clause.is(Kind.CHECK)
+					|| clause.is(Kind.PRIMARY_KEY) && alteration.session().isStrict())
+			.toList();
+	}
+
+	private static List<String> names(Alteration alteration) throws SQLException {
+		Map<Clause, String> names = ConstraintNames.of(alteration.draft());
+		return constraints(alteration).stream().map((clause) -> names.getOrDefault(clause, clause.name())).toList();
+	}
+
+	private static void keep(Alteration alteration, List<String> before) throws SQLException {
+		List<String> now = names(alteration);
+		if (now.equals(before)) {
+			return;
+		}
+		if (!mayRebuild(alteration)) {
+			logger.info("The constraints {} of {} are now called {}", before, alteration.name(), now);
+			return;
+		}
+		List<Clause> constraints = constraints(alteration);
+		for (int i = 0; i < constraints.size(); i++) {
+			if (!now.get(i).equals(before.get(i))) {
+				constraints.get(i).rename(before.get(i));
+			}
+		}
+		alteration.needsRebuild();
+		alteration.apply();
+	}
+
+	/**
+	 * Renaming has always worked in a large database, and while an application replaces
+	 * tables by hand and has suspended their keys.
+	 */
+	private static boolean mayRebuild(Alteration alteration) throws SQLException {
+		SchemaSession session = alteration.session();
+		if (alteration.table().hidden()) {
+			return false;
+		}
+		if (!alteration.catalog().hasRows(alteration.table().object())) {
+			return true;
+		}
+		KeyChecks checks = KeyChecks.of(session);
+		long bytes = Long
+			.parseLong(session.texts("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").get(0));
+		return bytes <= MAX_BYTES && !checks.deferred() && checks.pending() == null
+				&& new Parents(alteration.catalog()).allWork(alteration.table());
+	}
+
+}

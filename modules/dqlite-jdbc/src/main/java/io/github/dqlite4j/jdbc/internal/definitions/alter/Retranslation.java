@@ -1,0 +1,262 @@
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
+
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates checks, generated columns and triggers again when a column gets another
+ * scale, or changes between date and timestamp. For example, {@code price * 2} is stored
+ * as {@code round((price) * (2), 2)}, which would go on rounding to two digits.
+ * <p>
+ * The written text is not stored. {@link StoredCalculations} guesses it, and the guess is
+ * only used if the old types translate it to what is stored. Otherwise the definition
+ * stays, with a warning.
+ */
+final class Retranslation {
+
+	private static final List<String> ROUNDS = List.of("round((", "round(round(");
+
+	private static final List<String> CUTS_TIME = List.of("date(", ", 1, 10)");
+
+	private final Alteration alteration;
+
+	private final SchemaSession session;
+
+	private final Column column;
+
+	private final SqlType old;
+
+	private final Map<Clause, String> clauses = new LinkedHashMap<>();
+
+	private final Map<String, String> triggers = new LinkedHashMap<>();
+
+	/** Whether the column becomes a wide decimal, or is no longer one. */
+	private boolean changesWidth;
+
+	private Retranslation(Alteration alteration, Column column) {
+		this.alteration = alteration;
+		this.session = alteration.session();
+		this.column = column;
+		this.old = SqlType.declared(column.type());
+	}
+
+	/**
+	 * Find the written texts, while the column still has its old type.
+	 */
+	static Retranslation before(Alteration alteration, Column column, String newType) throws SQLException {
+		Retranslation result = new Retranslation(alteration, column);
+		SqlType old = result.old;
+		SqlType type = SqlType.declared(newType);
+		boolean decimals = (old.kind() == SqlType.Kind.DECIMAL || type.kind() == SqlType.Kind.DECIMAL)
+				&& (old.kind() != type.kind() || old.scale() != type.scale());
+		boolean days = old.kind().isTemporal() && type.kind().isTemporal()
+				&& (old.kind() == SqlType.Kind.DATE) != (type.kind() == SqlType.Kind.DATE);
+		result.changesWidth = old.isWide() != type.isWide();
+		if (result.changesWidth) {
+			result.replaceIndexes();
+		}
+		if (decimals || days || result.changesWidth) {
+			result.findClauses();
+			result.findTriggers();
+		}
+		return result;
+	}
+
+	/**
+	 * Create the indexes again that calculate with the column, once it has its new type.
+	 */
+	private void replaceIndexes() throws SQLException {
+		for (SchemaObject index : List.copyOf(this.alteration.indexes())) {
+			Statement.Index tree = StoredIndex.of(index).tree();
+			if (!SortIndexes.isSortIndex(index) && Stream.concat(tree.terms().stream(), Stream.ofNullable(tree.where()))
+				.anyMatch((part) -> !(part instanceof Expression.Name) && part.uses(this.column.name()))) {
+				this.alteration.indexes().remove(index);
+				this.alteration.afterwards(
+						(steps) -> steps.executeWithoutRules(StoredCalculations.withoutDecimalTexts(index.sql())));
+			}
+		}
+	}
+
+	private void findClauses() throws SQLException {
+		for (Clause clause : this.alteration.draft().clauses()) {
+			Expression value = clause.is(Constraint.Kind.GENERATED) ? clause.node().expression() : null;
+			boolean own = value != null && this.column.clauses().contains(clause);
+			if (own || value != null && value.uses(this.column.name())
+					|| clause.checks(this.column.name()) && !clause.isOfEnum()) {
+				String written = written(describe(clause), clause.expression(), own, (sql) -> translate(clause, sql));
+				if (written != null) {
+					this.clauses.put(clause, written);
+				}
+			}
+		}
+	}
+
+	private void findTriggers() throws SQLException {
+		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
+			List<String> words = SqlTokens.all(trigger.sql()).stream().map(SqlToken::name).toList();
+			if (trigger.isOfVersions() || trigger.sql().contains(TimeTrigger.MARK)
+					|| !Name.isAmong(this.alteration.name(), words)) {
+				continue;
+			}
+			String written = written("trigger " + trigger.name(), trigger.sql(), true, this.session::translate);
+			if (written != null) {
+				this.triggers.put(trigger.name(), written);
+			}
+		}
+	}
+
+	/**
+	 * Return the text that a definition was translated from, or {@code null}.
+	 * @param stores whether it may round a value only to store it in the column
+	 */
+	private @Nullable String written(String name, String stored, boolean stores, Rule rule) throws SQLException {
+		String plain = StoredCalculations.plainDecimals(StoredCalculations.plainTimes(stored));
+		boolean isDate = this.old.kind() == SqlType.Kind.DATE;
+		if (!isDate || !StoredCalculations.hasAny(plain, CUTS_TIME)) {
+			for (String guess : stores ? List.of(StoredCalculations.withoutRounding(plain, this.old.scale()), plain)
+					: List.of(plain)) {
+				if (yields(rule, guess, stored)) {
+					return guess;
+				}
+			}
+		}
+
+		boolean wide = (this.changesWidth || this.old.isWide()) && (!stored.startsWith("CREATE TRIGGER")
+				|| ColumnChange.mentions(stored, this.column.name()) || ColumnChange.mentions(stored, "INSERT"));
+		if (!stores && !wide || StoredCalculations.hasAny(stored, isDate ? CUTS_TIME : ROUNDS)) {
+			warn(name, "that may keep the rules of the old type: drop it, and define it again");
+		}
+		// as it is stored, it would compare texts with numbers
+		return wide ? StoredCalculations.withoutDecimalTexts(stored) : null;
+	}
+
+	private static boolean yields(Rule rule, String guess, String stored) throws SQLException {
+		try {
+			return Table.signature(StoredCalculations.plainTimes(rule.translate(guess)))
+				.equals(Table.signature(StoredCalculations.plainTimes(stored)));
+		}
+		catch (SQLSyntaxErrorException | SQLDataException | SQLFeatureNotSupportedException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Translate the texts, now that the draft has the new type.
+	 */
+	void run() throws SQLException {
+		for (Map.Entry<Clause, String> each : this.clauses.entrySet()) {
+			Clause clause = each.getKey();
+			String sql = translate(clause, each.getValue());
+			if (this.column.clauses().contains(clause)) {
+				warnOfRounding(describe(clause), clause.expression(), sql);
+			}
+			clause.setExpression(sql);
+		}
+		if (!this.triggers.isEmpty()) {
+			this.alteration.afterwards((steps) -> replaceTriggers());
+		}
+		if (this.changesWidth || this.old.isWide()) {
+			this.alteration.afterwards(Views::translateWritable);
+		}
+	}
+
+	/**
+	 * The triggers of a table fire by their age, so those behind a changed one are
+	 * created again too.
+	 */
+	private void replaceTriggers() throws SQLException {
+		List<String> tables = new ArrayList<>();
+		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
+			String written = this.triggers.get(trigger.name());
+			String sql = (written != null) ? this.session.translate(written) : trigger.sql();
+			if (!Table.signature(sql).equals(Table.signature(trigger.sql()))) {
+				warnOfRounding("trigger " + trigger.name(), trigger.sql(), sql);
+				tables.add(trigger.table());
+			}
+			if (Name.isAmong(trigger.table(), tables) && !trigger.isOfVersions()) {
+				this.session.executeStored(List.of(trigger.drop(),
+						new SchemaObject(trigger.schema(), trigger.type(), trigger.name(), trigger.table(), sql)
+							.create()));
+			}
+		}
+	}
+
+	/**
+	 * For a column with two digits, {@code round(a * b, 2)} and {@code a * b} are stored
+	 * alike.
+	 */
+	private void warnOfRounding(String name, String before, String after) {
+		if (roundsToOldScale(before) && !roundsToOldScale(after)) {
+			warn(name, "that no longer rounds to " + this.old.scale()
+					+ " digits: if it was written with round, drop it and define it again");
+		}
+	}
+
+	private boolean roundsToOldScale(String stored) {
+		String plain = StoredCalculations.plainDecimals(stored);
+		return !StoredCalculations.withoutRounding(plain, this.old.scale()).equals(plain);
+	}
+
+	private String translate(Clause clause, String sql) throws SQLException {
+		if (clause.is(Constraint.Kind.CHECK)) {
+			return new Clause(this.alteration.translate(TableDefinition.Item.read("CHECK (" + sql + ")"), null)
+				.constraints()
+				.get(0)).expression();
+		}
+		Column generated = this.alteration.draft().column(clause.columns().get(0));
+		return Objects
+			.requireNonNull(this.alteration
+				.translateColumn(generated, Conversion.plainType(generated) + " GENERATED ALWAYS AS (" + sql + ")")
+				.clause(Constraint.Kind.GENERATED))
+			.expression();
+	}
+
+	private String describe(Clause clause) throws SQLException {
+		return clause.is(Constraint.Kind.CHECK)
+				? "constraint " + ConstraintNames.of(this.alteration.draft()).get(clause)
+				: "generated column " + clause.columns().get(0);
+	}
+
+	private void warn(String name, String remedy) {
+		Refusals.warn("Changing the type of " + this.alteration.name() + "." + this.column.name() + " while the " + name
+				+ " uses it", remedy);
+	}
+
+	@FunctionalInterface
+	private interface Rule {
+
+		String translate(String sql) throws SQLException;
+
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * Takes out of stored SQL what {@code DecimalSql} and {@code TimeSql} have added for the
+ * types of its columns: {@code round((price) * (qty), 2)} becomes
+ * {@code ((price) * (qty))}. A person may have written the same, so the caller must check
+ * that the result is translated to the stored SQL again.
+ */
+public final class StoredCalculations {
+
+	private static final String FACTOR = "CAST('1e' || (#) AS REAL)";
+
+	/**
+	 * The stored shapes with what they stand for. Each # is a run of tokens with balanced
+	 * parentheses.
+	 */
+	private static final List<Shape> OF_DECIMALS = List.of(
+			new Shape("round(round(round((#) * " + FACTOR + ", 6)) / " + FACTOR + ", #)", "round(%s, %s)"),
+			new Shape("round(trunc(round((#) * " + FACTOR + ", 6)) / " + FACTOR + ", #)", "trunc(%s, %s)"),
+			new Shape("round(#(round((#) * " + FACTOR + ", 6)) / " + FACTOR + ", 0)", "%s(%s)"),
+			new Shape("round((#) + (#), #)", "((%s) + (%s))"), new Shape("round((#) - (#), #)", "((%s) - (%s))"),
+			new Shape("round((#) * (#), #)", "((%s) * (%s))"), new Shape("((#) * 1.0 / (#))", "((%s) / (%s))"),
+			new Shape("iif((#) = 0 AND (#) NOTNULL, json_extract('0', #), #)", "(%s)"));
+
+	private static final List<Shape> OF_TIMES = List.of(
+			new Shape("CASE typeof(#) WHEN 'text' THEN substr(#, 1, 10) ELSE # END", "%s"),
+			new Shape("CASE typeof(#) WHEN 'text' THEN substr(#, 1, 29) ELSE # END", "%s"));
+
+	private static final List<Shape> OF_WIDE_DECIMALS = Stream
+		.of(DecimalTexts.nearest("#"), DecimalTexts.number("#", "#"), DecimalTexts.ofNumber("#"),
+				DecimalTexts.scientific("#"), DecimalTexts.scaled("#", "#"), DecimalTexts.trimmed("#"),
+				DecimalTexts.key("#"), DecimalTexts.unlessRounded("#", "#", "#", "#"),
+				DecimalTexts.keyOfLiteral("#", "#"))
+		.map((stored) -> new Shape(stored, "%s"))
+		.toList();
+
+	private StoredCalculations() {
+	}
+
+	/**
+	 * Return SQL with plain operators for its decimals.
+	 */
+	static String plainDecimals(String sql) {
+		return replace(withoutDecimalTexts(sql), OF_DECIMALS);
+	}
+
+	/**
+	 * Return SQL without the conversions of {@link DecimalTexts}.
+	 */
+	public static String withoutDecimalTexts(String sql) {
+		return replace(sql, OF_WIDE_DECIMALS);
+	}
+
+	/**
+	 * Return SQL that neither pads nor cuts the times that it compares.
+	 */
+	static String plainTimes(String sql) {
+		return replace(sql, OF_TIMES);
+	}
+
+	/**
+	 * Return the result of {@link #plainDecimals} without the rounding to a scale.
+	 */
+	static String withoutRounding(String sql, int scale) {
+		return replace(sql, List.of(new Shape("round(#, " + scale + ")", "(%s)")));
+	}
+
+	/**
+	 * Return whether SQL has one of several runs of tokens.
+	 */
+	static boolean hasAny(String sql, List<String> runs) {
+		return !replace(sql, runs.stream().map((run) -> new Shape(run, "")).toList()).equals(sql);
+	}
+
+	private static String replace(String sql, List<Shape> shapes) {
+		List<SqlToken> tokens = SqlTokens.all(sql);
+		StringBuilder text = new StringBuilder();
+		int copied = 0;
+		for (int i = 0; i < tokens.size(); i++) {
+			for (Shape shape : shapes) {
+				List<String> parts = new ArrayList<>();
+				int end = (tokens.get(i).start() >= copied) ? shape.match(tokens, i, parts) : -1;
+				if (end >= 0) {
+					text.append(sql, copied, tokens.get(i).start())
+						.append(shape.plain.formatted(parts.stream().map((part) -> replace(part, shapes)).toArray()));
+					copied = end;
+				}
+			}
+		}
+		return text.append(sql, copied, sql.length()).toString();
+	}
+
+	private record Shape(List<String> words, String plain) {
+
+		Shape(String stored, String plain) {
+			this(SqlTokens.all(stored.replace("#", " _ ")).stream().map(SqlToken::text).toList(), plain);
+		}
+
+		/**
+		 * Return where this shape ends in the text if it begins at a token, otherwise -1.
+		 */
+		int match(List<SqlToken> tokens, int first, List<String> parts) {
+			int at = first;
+			for (int i = 0; i < this.words.size(); i++) {
+				boolean gap = this.words.get(i).equals("_");
+				int end = gap ? find(tokens, at, this.words.get(i + 1)) : at + 1;
+				if (end <= at || end > tokens.size() || !gap && !tokens.get(at).text().equals(this.words.get(i))) {
+					return -1;
+				}
+				if (gap) {
+					parts.add(tokens.get(at).sql().substring(tokens.get(at).start(), tokens.get(end - 1).end()));
+				}
+				at = end;
+			}
+			return tokens.get(at - 1).end();
+		}
+
+		private static int find(List<SqlToken> tokens, int from, String word) {
+			int depth = 0;
+			for (int i = from; i < tokens.size() && depth >= 0; i++) {
+				if (depth == 0 && tokens.get(i).text().equals(word)) {
+					return i;
+				}
+				depth += tokens.get(i).is('(') ? 1 : tokens.get(i).is(')') ? -1 : 0;
+			}
+			return -1;
+		}
+
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.github.dqlite4j.jdbc.internal.definitions.create;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Translates the names of collations. Those of PostgreSQL only sort: equal texts are the
+ * same under each. Those of MySQL that end with {@code _ci} ignore the case.
+ * <p>
+ * {@code COLLATE utf8mb4_general_ci} becomes {@code COLLATE NOCASE}.
+ */
+public final class Collations {
+
+	static final String IGNORING_CASE = "COLLATE NOCASE";
+
+	private static final Set<String> NATIVE = Set.of("BINARY", "NOCASE", "RTRIM");
+
+	private static final Pattern FOREIGN = Pattern.compile("DEFAULT|C|POSIX|UNICODE|.*[-_.].*");
+
+	private static final Pattern BY_CODE_POINT = Pattern.compile("DEFAULT|POSIX|UCS_BASIC|PG_C_UTF8|C(\\..*)?|.*_BIN");
+
+	private static final Logger logger = LoggerFactory.getLogger(Collations.class);
+
+	private static final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+	private Collations() {
+	}
+
+	/**
+	 * Warn once of a collation of a language, whose order is lost.
+	 */
+	static void warnOfOrder(String column, Constraint.Collation collation) {
+		if (stored(collation).isEmpty() && !BY_CODE_POINT.matcher(collation.name().toUpperCase(Locale.ROOT)).matches()
+				&& warned.add(collation.name())) {
+			logger.warn(
+					"The collation {} of the column {} has no effect: texts are sorted by code point, so Z comes "
+							+ "before a. With unicodeOrder=true, all are in one alphabetical order",
+					collation.name(), column);
+		}
+	}
+
+	/**
+	 * Warn once of a table of MySQL whose texts would ignore the case there, but not
+	 * here.
+	 */
+	static void warnOfCase(TableDefinition table) {
+		boolean ofMySql = table.options()
+			.stream()
+			.anyMatch((option) -> option.place().text().matches("(?is)(DEFAULT\\s+)?(ENGINE|CHAR).*"))
+				|| table.columns()
+					.stream()
+					.map(TableDefinition.Column::identity)
+					.anyMatch((identity) -> identity != null
+							&& identity.place().text().equalsIgnoreCase("AUTO_INCREMENT"));
+		if (ofMySql && !table.has(TableDefinition.Option.Kind.COLLATE)
+				&& table.columns()
+					.stream()
+					.anyMatch((column) -> ForeignColumn.isText(column.type()) && !column.has(Constraint.Kind.COLLATE))
+				&& warned.add("case of MySQL")) {
+			logger.warn(
+					"Unlike in MySQL, texts such as those of {} are case-sensitive, and a backslash in a literal is no escape. {}",
+					table.name(), ForeignSql.MYSQL_SCRIPTS);
+		}
+	}
+
+	/**
+	 * Return the clause for SQLite; empty if the collation changes nothing.
+	 */
+	public static String stored(Constraint.Collation collation) {
+		String name = collation.name().toUpperCase(Locale.ROOT);
+		if (NATIVE.contains(name) || !FOREIGN.matcher(name).matches()) {
+			return collation.place().text();
+		}
+		return name.endsWith("_CI") ? IGNORING_CASE : "";
+	}
+
+	/**
+	 * Like {@link #stored}, for a column of texts. {@code COLLATE "C"} becomes
+	 * {@code COLLATE BINARY}. That is SQLite's default, but it exempts the column from
+	 * {@code unicodeOrder}.
+	 */
+	static String ofColumn(Constraint.Collation collation) {
+		return Set.of("C", "POSIX", "ucs_basic").contains(collation.name()) ? "COLLATE BINARY" : stored(collation);
+	}
+
+}

@@ -1,0 +1,204 @@
+package io.github.dqlite4j.jdbc.internal.definitions.create;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
+import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates default values. SQLite needs parentheses around all but literals, and takes
+ * a word that it does not know for a text.
+ * <p>
+ * {@code DEFAULT 1 + 2} becomes {@code DEFAULT (1 + 2)}, and {@code DEFAULT 'a'::text}
+ * becomes {@code DEFAULT 'a'}.
+ */
+public final class Defaults {
+
+	private static final Set<String> NATIVE_CLOCKS = Set.of("CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
+
+	/**
+	 * The types whose literals the column reads in the same way without their name.
+	 */
+	private static final Set<String> LITERAL_TYPES = Set.of("DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID");
+
+	private Defaults() {
+	}
+
+	/**
+	 * Return what follows DEFAULT in the schema.
+	 */
+	static String stored(Expression value, TypeName type) {
+		String written = value.place().text();
+		Expression bare = value.bare();
+		if (NATIVE_CLOCKS.contains(bare.place().text().toUpperCase(Locale.ROOT))) {
+			return written;
+		}
+		Clock clock = Clock.of(bare);
+		if (clock != null) {
+			return StoredDefault.of(clock.original(), clock.portable(CatalogType.named(type.name())));
+		}
+		String simple = simple(bare, true);
+		if (simple != null) {
+			return simple.equals(bare.place().text()) ? written : simple;
+		}
+		return (value instanceof Expression.Group || SqlTokens.all(written).size() == 1) ? written
+				: "(" + written + ")";
+	}
+
+	/**
+	 * Translate a literal, or a function that gives a value by itself.
+	 */
+	private static @Nullable String simple(Expression expression, boolean mayNest) {
+		if (expression instanceof Expression.Group group) {
+			return (mayNest && group.items().size() == 1) ? simple(group.items().get(0), false) : null;
+		}
+		if (expression instanceof ForeignExpression.Typed typed) {
+			String value = simple(typed.operand(), mayNest);
+			boolean before = typed.type().place().start() == typed.place().start();
+			return (value != null
+					&& (before ? LITERAL_TYPES.contains(typed.type().name()) : keepsValue(typed.type(), value))) ? value
+							: null;
+		}
+		if (expression instanceof Expression.Unary signed
+				&& (signed.operator().equals("-") || signed.operator().equals("+"))) {
+			String number = (withoutCasts(signed.operand()) instanceof Expression.Literal)
+					? simple(signed.operand(), false) : null;
+			return (number != null)
+					? signed.place().part(signed.place().start(), signed.operand().place().start()).text() + number
+					: null;
+		}
+		if (expression instanceof ForeignExpression.Introduced introduced) {
+			return introduced.text().place().text();
+		}
+		if (expression instanceof ForeignExpression.Interval interval) {
+			return (interval.unit() == null) ? interval.amount().text() : null;
+		}
+		return (expression instanceof Expression.Literal) ? expression.place().text() : generated(expression);
+	}
+
+	/**
+	 * Return whether the column makes of a value what the cast would.
+	 */
+	private static boolean keepsValue(TypeName cast, String value) {
+		boolean fraction = !value.startsWith("'") && !value.startsWith("(") && value.contains(".");
+		return value.equalsIgnoreCase("NULL") || !cast.hasSize() && !(fraction && cast.name().contains("INT"));
+	}
+
+	private static @Nullable String generated(Expression expression) {
+		if (expression instanceof ForeignExpression.SequenceValue next) {
+			return next.label().equals("nextval") ? nextValue(next.sequence().name()) : null;
+		}
+		if (expression instanceof Expression.Name name && name.qualifier() != null) {
+			return name.name().equalsIgnoreCase("NEXTVAL") ? nextValue(name.qualifier()) : null;
+		}
+		Use use = Use.of(expression);
+		if (use == null || use.arguments.isEmpty()) {
+			return (use == null) ? null : (!use.called && Set.of("TRUE", "FALSE").contains(use.name))
+					? expression.place().text() : of(use.value());
+		}
+		String sequence = (use.name.equals("NEXTVAL") && use.arguments.size() == 1) ? text(use.arguments.get(0)) : null;
+		if (sequence != null) {
+			return nextValue(Identifier.parse(sequence).text());
+		}
+		Use inner = use.name.equals("UUID_TO_BIN") ? Use.of(use.arguments.get(0)) : null;
+		return (inner != null && inner.name.equals("UUID")) ? of(inner.value()) : null;
+	}
+
+	private static @Nullable String of(@Nullable SystemValue value) {
+		return (value == SystemValue.RANDOM_UUID) ? StoredDefault.of("gen_random_uuid()", TextSql.RANDOM_UUID)
+				: (value == SystemValue.ORDERED_UUID) ? "(" + TextSql.ORDERED_UUID + ")"
+						: (value == SystemValue.USER) ? SystemValue.USER_NAME : null;
+	}
+
+	/**
+	 * Return the default that takes a value of a sequence.
+	 */
+	public static String nextValue(String sequence) {
+		String name = sequence.matches("[A-Za-z_][A-Za-z_0-9]*") ? sequence : Quoting.name(sequence);
+		return "(nextval(" + Quoting.literal(name) + "))";
+	}
+
+	/**
+	 * Return the sequence whose next value a stored expression takes, or {@code null} for
+	 * any other.
+	 */
+	public static @Nullable String sequence(Expression expression) {
+		String name = (expression instanceof Expression.Call call && call.name().equals("NEXTVAL")
+				&& !call.arguments().isEmpty()) ? text(call.arguments().get(0)) : null;
+		return (name != null) ? Identifier.parse(name).text() : null;
+	}
+
+	/**
+	 * Return whether a default gives all rows the same value without calculating it.
+	 */
+	public static boolean isConstant(@Nullable Expression value) {
+		Expression unsigned = (value instanceof Expression.Unary sign
+				&& (sign.operator().equals("-") || sign.operator().equals("+"))) ? sign.operand() : value;
+		return unsigned == null || withoutCasts(unsigned) instanceof Expression.Literal
+				|| unsigned instanceof Expression.Name name && (name.isWord("TRUE") || name.isWord("FALSE")
+						|| !name.isWord(name.name()) && name.qualifier() == null);
+	}
+
+	/**
+	 * Return whether a stored default calls a function, which SQLite only looks for when
+	 * a row is inserted.
+	 */
+	static boolean isCalculated(String stored) {
+		return stored.startsWith("(") && stored.indexOf('(', 1) > 0 && StoredDefault.original(stored) == null
+				&& SqlTokens.all(stored).stream().noneMatch((token) -> token.is("NEXTVAL"));
+	}
+
+	public static Expression withoutCasts(Expression expression) {
+		return (expression instanceof ForeignExpression.Typed typed) ? withoutCasts(typed.operand()) : expression;
+	}
+
+	/**
+	 * Return the content of a text literal that may have casts, or {@code null} for any
+	 * other expression.
+	 */
+	public static @Nullable String text(Expression expression) {
+		return (withoutCasts(expression.bare()) instanceof Expression.Literal literal
+				&& literal.kind() == Expression.Literal.Kind.TEXT) ? literal.value() : null;
+	}
+
+	/**
+	 * A word or the call of a function, without quotes. Dumps name the schema of an
+	 * extension before its functions.
+	 *
+	 * @param name its name in upper case
+	 * @param called whether it has parentheses
+	 * @param arguments what stands in them
+	 */
+	record Use(String name, boolean called, List<Expression> arguments) {
+
+		static @Nullable Use of(Expression expression) {
+			if (!Character.isLetter(expression.place().isEmpty() ? ' ' : expression.place().text().charAt(0))) {
+				return null;
+			}
+			Expression plain = (expression instanceof ForeignExpression.Qualified qualified) ? qualified.call()
+					: expression;
+			if (plain instanceof Expression.Call call) {
+				return new Use(call.name(), true, call.arguments());
+			}
+			return (plain instanceof Expression.Name word)
+					? new Use(word.name().toUpperCase(Locale.ROOT), false, List.of()) : null;
+		}
+
+		@Nullable SystemValue value() {
+			return SystemValue.named(this.name, this.called);
+		}
+
+	}
+
+}

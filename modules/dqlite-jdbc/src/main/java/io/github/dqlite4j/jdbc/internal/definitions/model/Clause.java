@@ -1,0 +1,165 @@
+package io.github.dqlite4j.jdbc.internal.definitions.model;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * A constraint of a {@link Draft}, or another clause of a column such as its default. It
+ * is the same clause after it has got another name or text.
+ */
+public final class Clause {
+
+	private Constraint node;
+
+	private String name;
+
+	public Clause(Constraint node) {
+		this.node = node;
+		this.name = Objects.requireNonNullElse(node.name(), "");
+	}
+
+	/**
+	 * Read one clause of a column.
+	 */
+	public static Clause of(String column, String text) {
+		return new Clause(TableDefinition.Item.parseClause(column, text));
+	}
+
+	/**
+	 * Read one constraint of a table.
+	 */
+	public static Clause ofTable(String text) {
+		return new Clause(TableDefinition.Item.parse(text).constraints().get(0));
+	}
+
+	/**
+	 * Return a constraint of a table as ADD CONSTRAINT stores it, with one blank between
+	 * its words and lists.
+	 */
+	public static Clause spaced(Constraint constraint) {
+		SqlTokens tokens = new SqlTokens(constraint.body().text());
+		List<String> words = new ArrayList<>();
+		while (!tokens.isAtEnd()) {
+			int start = tokens.start();
+			tokens.skipOne();
+			words.add(tokens.since(start));
+		}
+		Clause clause = ofTable(String.join(" ", words));
+		clause.rename(Objects.requireNonNullElse(constraint.name(), ""));
+		return clause;
+	}
+
+	/**
+	 * Return the tree, whose label may be outdated.
+	 */
+	public Constraint node() {
+		return this.node;
+	}
+
+	public Kind kind() {
+		return this.node.kind();
+	}
+
+	public boolean is(Kind other) {
+		return kind() == other;
+	}
+
+	public boolean isKey() {
+		return this.node.isKey();
+	}
+
+	/**
+	 * Return whether it lists the labels of an enum, and so is a part of the type.
+	 */
+	public boolean isOfEnum() {
+		return EnumColumn.isCheck(this.node);
+	}
+
+	/**
+	 * Return the column that has it, or the columns of a key of the table.
+	 */
+	public List<String> columns() {
+		return this.node.columns();
+	}
+
+	/**
+	 * Return the condition of a CHECK, or the value of a DEFAULT.
+	 */
+	public String expression() {
+		Expression expression = this.node.expression();
+		return (expression != null) ? expression.place().text() : "";
+	}
+
+	public boolean uses(String column) {
+		return Name.isAmong(column, columns()) || checks(column);
+	}
+
+	/**
+	 * Return whether it is a CHECK whose condition has a column.
+	 */
+	public boolean checks(String column) {
+		Expression condition = this.node.expression();
+		return is(Kind.CHECK) && condition != null && condition.uses(column);
+	}
+
+	/**
+	 * Replace the expression of a CHECK or a generated column.
+	 */
+	public void setExpression(String sql) throws SQLException {
+		String text = new Splice(this.node.body()).put(Objects.requireNonNull(this.node.expression()), sql).text();
+		this.node = (columns().isEmpty() ? ofTable(text) : of(columns().get(0), text)).node;
+	}
+
+	/**
+	 * Return the name that it declares; empty if there is none.
+	 */
+	public String name() {
+		return this.name;
+	}
+
+	public void rename(String newName) {
+		this.name = newName;
+	}
+
+	/**
+	 * Return the text behind the name.
+	 */
+	public String body() {
+		return this.node.body().text();
+	}
+
+	/**
+	 * Say when a foreign key is checked.
+	 * @param timing the words, with a blank before them; empty for at once
+	 */
+	public void setTiming(String timing) {
+		Place main = this.node.main();
+		this.node = this.node.reference().columns().isEmpty() ? of(columns().get(0), main.text() + timing).node
+				: ofTable(main.text() + timing).node;
+	}
+
+	/**
+	 * Let the primary key of a column no longer count.
+	 */
+	public void dropCounter() {
+		this.node = of(columns().get(0), "PRIMARY KEY").node;
+	}
+
+	@Override
+	public String toString() {
+		return this.name.isEmpty() ? body() : "CONSTRAINT " + Quoting.name(this.name) + " " + body();
+	}
+
+}

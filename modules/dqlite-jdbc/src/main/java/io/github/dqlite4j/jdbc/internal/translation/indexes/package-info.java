@@ -1,0 +1,13 @@
+/**
+ * Adds conditions that let a translated comparison use an index. {@link Searches} is the
+ * entry. {@link IndexedExpressions} first finds what an index holds for an operand. Then
+ * {@link KeyConditions} writes the condition for one value, {@link KeySets} for many, and
+ * {@link Prefixes} for a pattern.
+ * <p>
+ * Tests, in {@code dqlite-integration-tests}: {@code IndexUseTests}, and the second run
+ * of each case in {@code answers}.
+ */
+@NullMarked
+package io.github.dqlite4j.jdbc.internal.translation.indexes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,198 @@
+package io.github.dqlite4j.jdbc.internal.translation.numbers;
+
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.Target;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for wide decimals in a CHECK, generated column, index or trigger. Left as it
+ * is written, {@code amount > 9} would compare texts, and be false for 10.
+ * <p>
+ * Stored SQL lacks the node's functions. It compares, chooses and copies all digits, but
+ * calculates with doubles, and then refuses an operand that no double holds.
+ */
+public final class StoredDecimals {
+
+	private static final int SCALE_OF_MONEY = 4;
+
+	private StoredDecimals() {
+	}
+
+	public static boolean apply(Context context, Value value) {
+		return value.isWide() && (context.target().runsOnWrites() || context.target().use() == Target.Use.INDEX);
+	}
+
+	public static boolean occurIn(Expression expression, Table table) {
+		return table.columns().stream().anyMatch((column) -> column.type().isWide() && expression.uses(column.name()));
+	}
+
+	/**
+	 * Return a wide value as an operand of SQLite's arithmetic.
+	 */
+	static String number(Context context, Value value) {
+		context.noteWideDecimal();
+		String name = (value.column() != null) ? " of " + value.column().fullName().replace("'", "") : "";
+		return !context.target().runsOnWrites() ? DecimalTexts.nearest(value.sql())
+				: DecimalTexts.number(value.sql(), context.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "A value" + name
+						+ " has more than the 15 digits with which a CHECK, generated column or trigger calculates: "
+						+ "round it, or calculate in the statement"));
+	}
+
+	/**
+	 * Cut off the digits that can't affect the nearest value of a scale, so that
+	 * {@code round(average, 2)} calculates with {@code 1.333}.
+	 */
+	static Value beforeRounding(Value value, int scale) {
+		return value.at(scaled(value.sql(), scale + 1));
+	}
+
+	/**
+	 * Return the operands of an exact comparison: {@code a < b} becomes
+	 * {@code key(a) < key(b)}. For the usual {@code a >= 0}, the nearest number will do.
+	 * @return {@code null} if they are compared as numbers
+	 */
+	public static @Nullable List<String> forms(Context context, List<Value> operands) {
+		context.noteWideDecimal();
+		if (operands.stream()
+			.skip(1)
+			.map(StoredDecimals::literal)
+			.allMatch((each) -> each != null && each.signum() == 0)) {
+			return operands.stream().map((each) -> each.isWide() ? DecimalTexts.nearest(each.sql()) : "0").toList();
+		}
+		List<String> keys = new ArrayList<>();
+		for (Value value : operands) {
+			BigDecimal literal = literal(value);
+			boolean searched = context.target().use() == Target.Use.TRIGGER && value.isIndexedColumn();
+			if (literal != null) {
+				keys.add(DecimalTexts.keyOfLiteral(value.sql(), Quoting.literal(SortKeys.of(literal))));
+			}
+			else if (value.is(Form.DIGITS) || value.is(Kind.NULL)) {
+				keys.add(DecimalTexts.key(value.sql()));
+			}
+			else if (value.column() != null && value.isNumber() && !searched) {
+				keys.add(DecimalTexts.key(DecimalTexts.scientific(value.sql())));
+			}
+			else {
+				return null;
+			}
+		}
+		return keys;
+	}
+
+	/**
+	 * Let a cast still count as a literal if it keeps the value of one. PostgreSQL prints
+	 * {@code a > -1} as {@code a > ('-1'::integer)::numeric}.
+	 */
+	public static Value castOf(Context context, Value operand, Value cast) {
+		BigDecimal literal = (context.isDefinition() && (cast.is(Kind.DECIMAL) || cast.is(Kind.INTEGER)))
+				? literal(operand) : null;
+		int scale = DecimalSql.scale(cast);
+		return (literal != null && (scale < 0 || scale >= literal.scale())) ? cast.around(operand) : cast;
+	}
+
+	private static @Nullable BigDecimal literal(Value value) {
+		if (value.isNumber() && value.inner() != null) {
+			return literal(value.inner());
+		}
+		Object literal = (value.known() != null) ? value.known().literal() : null;
+		return (literal != null) ? Decimals.parse(TypedText.plain(literal).toString()) : null;
+	}
+
+	/**
+	 * Return one of the results of an expression as a wide value: {@code coalesce(a, 0)}
+	 * becomes {@code coalesce(a, '0')}.
+	 */
+	public static Value result(Context context, Value value, int scale) {
+		context.noteWideDecimal();
+		return Value.of(text(value), SqlType.decimal(scale).withWidth(SqlType.Width.WIDE), Form.DIGITS);
+	}
+
+	private static String text(Value value) {
+		BigDecimal literal = literal(value);
+		if (literal != null) {
+			return Quoting.literal(literal.toPlainString());
+		}
+		return (value.is(Form.DIGITS) || value.is(Kind.NULL)) ? value.sql() : DecimalTexts.ofNumber(value.sql());
+	}
+
+	/**
+	 * Return a value as a statement would store it in a wide column, because keys compare
+	 * the texts: for the scale 2, {@code 1 + 2} gives {@code '3.00'}.
+	 */
+	public static String stored(Context context, Value given, SqlType type) throws SQLException {
+		int scale = DecimalSql.scale(given);
+		boolean rounds = type.scale() >= 0 && (scale < 0 || scale > type.scale());
+		Value value = rounds ? DecimalSql.round(context, given, Integer.toString(type.scale()), type.scale(), "nearest")
+				: given;
+		int digits = (type.scale() >= 0) ? type.scale() : scale;
+		String text = text(value);
+		if (context.target().runsOnWrites() && value.is(Kind.DECIMAL) && !value.is(Form.DIGITS)
+				&& given.column() == null && literal(given) == null) {
+			Difference.STORED_DIGITS
+				.appliesTo((context.target().use() == Target.Use.TRIGGER) ? "A trigger" : "A generated column");
+			text = unlessRounded(context, value, text);
+		}
+		return (digits > 0) ? scaled(text, digits) : text;
+	}
+
+	/**
+	 * Refuse an amount that visibly loses digits, such as {@code 9999999999999.99 * 7}.
+	 * With a larger scale, the 16th digit of a double may be mere noise.
+	 */
+	private static String unlessRounded(Context context, Value value, String text) {
+		int scale = DecimalSql.scale(value);
+		return (scale < 0 || scale > SCALE_OF_MONEY) ? text : DecimalTexts
+			.unlessRounded(text, value.sql(), "1e" + (Decimals.DOUBLE_DIGITS - scale), context.failure(
+					SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+					"A result has more than the 15 digits with which a generated column or trigger calculates: calculate in the statement"));
+	}
+
+	private static String scaled(String text, int scale) {
+		return DecimalTexts.scaled(text, Quoting.literal("0".repeat(scale)));
+	}
+
+	/**
+	 * Let a test of a query select a partial index, whose condition the engine only finds
+	 * by its text. {@code a > 0} becomes {@code (test AND CAST(+(a) AS NUMERIC) > 0)}.
+	 */
+	public static String withIndexCondition(Context context, Scope scope, Expression written, List<Value> operands,
+			String test) throws SQLException {
+		Table.Column column = operands.get(0).isWide() ? operands.get(0).column() : null;
+		boolean exact = column != null
+				&& operands.stream().allMatch((value) -> value.isWide() || literal(value) != null);
+		Table table = (column != null && exact) ? context.table(null, column.table()) : null;
+		List<String> conditions = (table == null) ? List.of()
+				: table.indexes()
+					.stream()
+					.flatMap((index) -> Stream.ofNullable(index.where()))
+					.flatMap((where) -> where.walk().stream())
+					.filter(written.getClass()::isInstance)
+					.map(Table::signature)
+					.toList();
+		String stored = conditions.isEmpty() ? null : StoredSql.asInIndex(written, scope);
+		return (stored != null && conditions.contains(Table.signature(stored))) ? "(" + test + " AND " + stored + ")"
+				: test;
+	}
+
+}

@@ -1,0 +1,12 @@
+/**
+ * Translates the clauses of a query. {@link Rows} is the entry. {@link Sources}
+ * translates WITH and FROM, then come {@link Results} and the other clauses. The result
+ * columns are written last, when it is known where they go.
+ * <p>
+ * Tests, in {@code dqlite-integration-tests}: {@code answers/results.txt} and
+ * {@code answers/order.txt}.
+ */
+@NullMarked
+package io.github.dqlite4j.jdbc.internal.translation.queries;
+
+import org.jspecify.annotations.NullMarked;

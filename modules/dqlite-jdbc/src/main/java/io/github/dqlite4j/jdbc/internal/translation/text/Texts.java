@@ -1,0 +1,179 @@
+package io.github.dqlite4j.jdbc.internal.translation.text;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredMeaning;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Cases;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values as text, parts of JSON, and patterns.
+ * <p>
+ * For a {@code NUMERIC(9,2)}, {@code 'EUR ' || price} becomes
+ * {@code 'EUR ' || dqlite_decimal(price, 2)}, which writes 1.50 and not 1.5.
+ */
+public final class Texts {
+
+	private static final String BACKSLASH = "\\";
+
+	private static final String QUOTED_FIELD = "iif(%1$s = '' OR %1$s GLOB '*[ \",()\\' || char(9, 45, 13) || ']*', '\"' || replace(replace(%1$s, '\\', '\\\\'), '\"', '\"\"') || '\"', %1$s)";
+
+	/**
+	 * The fewest digits that give the same double. The engine writes 1 / 73 with 17,
+	 * where 15 do.
+	 */
+	private static final String SHORTEST = "CASE %1$s WHEN printf('%%!.15g', %1$s) + 0 THEN printf('%%!.15g', %1$s) "
+			+ "WHEN printf('%%!.16g', %1$s) + 0 THEN printf('%%!.16g', %1$s) ELSE %1$s END";
+
+	private Texts() {
+	}
+
+	/**
+	 * Return a value as PostgreSQL writes it. A time loses the zeros at its end.
+	 */
+	public static String text(Context context, Value value) throws SQLException {
+		if (!value.kind().isTemporal() || value.is(Kind.DATE) || !value.is(Form.STORED) || context.isDefinition()) {
+			return stored(context, value);
+		}
+		return ("CASE WHEN %1$s GLOB '*:??.???[0-9]????[0-9]' THEN rtrim(rtrim(%1$s, '0'), '.') WHEN %1$s GLOB '*:??.?????????Z' "
+				+ "THEN rtrim(rtrim(%1$s, '0Z'), '.') || 'Z' ELSE %1$s END")
+			.formatted(value.sql());
+	}
+
+	/**
+	 * Like {@link #text}, but a time stays as a parameter would be stored.
+	 */
+	public static String stored(Context context, Value value) throws SQLException {
+		return CopiedValues.ifValid(value, written(context, value));
+	}
+
+	private static String written(Context context, Value value) throws SQLException {
+		if (value.is(Form.JSON_PART) && !context.isStrict() && value.inner() != null) {
+			return value.inner().sql();
+		}
+		if (value.is(Kind.BYTEA)) {
+			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
+		}
+		if (value.is(Kind.DOUBLE) && context.isStrictStatement()) {
+			return "rtrim(replace((" + (context.isDefinition() ? value.sql() : SHORTEST.formatted(value.sql()))
+					+ ") || 'e', '.0e', 'e'), 'e')";
+		}
+		if (value.is(Kind.BOOLEAN)) {
+			String other = (value.column() != null || value.type().copied()) ? " ELSE " + value.sql() : "";
+			return "CASE " + value.sql() + " WHEN 1 THEN 'true' WHEN 0 THEN 'false'" + other + " END";
+		}
+		if (!value.is(Kind.DECIMAL) || !context.hasFunctions()) {
+			return value.sql();
+		}
+		String digits = DecimalSql.digits(context, value).sql();
+		return (value.column() != null && DecimalSql.mayBeText(context, value))
+				? "iif(typeof(%1$s) = 'text', %1$s, %2$s)".formatted(value.sql(), digits) : digits;
+	}
+
+	/**
+	 * Return whether {@code ||} joins bytes. A literal beside bytes is bytes too.
+	 */
+	public static boolean areBytes(Context context, Value left, Value right) {
+		return !context.isDefinition() && (left.is(Kind.BYTEA) || right.is(Kind.BYTEA))
+				&& Stream.of(left, right)
+					.allMatch((value) -> value.is(Kind.BYTEA) || value.is(Kind.BINARY) || value.is(Kind.NULL)
+							|| value.text() != null);
+	}
+
+	/**
+	 * Translate {@code ->>}. With a key instead of a path of SQLite, it returns a text in
+	 * PostgreSQL.
+	 */
+	public static Value jsonPart(Context context, Value document, Value key, String plain) {
+		if (key.known() != null && key.known().literal() instanceof String path && path.startsWith("$")) {
+			return Value.of(plain, Kind.UNKNOWN);
+		}
+		String json = document.sql() + " -> " + key.sql();
+		String text = "CASE WHEN typeof(" + plain + ") IN ('integer', 'real') THEN " + json + " ELSE " + plain + " END";
+		return context.isStrict()
+				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
+				: Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
+	}
+
+	/**
+	 * Return a part of JSON as a number if it is one.
+	 */
+	public static String jsonValue(Context context, Value part) {
+		return (context.isStrict() && part.inner() != null) ? part.inner().sql() : part.sql();
+	}
+
+	/**
+	 * Return the SQL of a test with a pattern, or {@code null} if the engine's is right.
+	 */
+	public static @Nullable String like(Context context, Expression.Like like, Value value, Value pattern,
+			@Nullable Value escape) throws SQLException {
+		String start = "(("
+				+ text(context,
+						(context.failsClosed() && pattern.text() != null)
+								? value.at(CaseFolding.among(context, value, List.of(pattern))) : value)
+				+ ")" + (like.negated() ? " NOT" : "");
+		if (like.operator().equals("ILIKE")) {
+			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
+			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
+			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
+			String literal = pattern.text();
+			Function<Value, String> folded = (text) -> !context.failsClosed() ? fold + text.sql() + ")"
+					: (literal != null) ? CaseFolding.beside(context, true, text, Cases.lower(literal))
+							: CaseFolding.stored(context, true, text);
+			return "(" + folded.apply(value.at(text(context, value))) + (like.negated() ? " NOT" : "") + " LIKE "
+					+ folded.apply(pattern) + (none ? "" : " ESCAPE " + character) + ")";
+		}
+		if (!like.operator().equals("LIKE") || !context.isStrict()) {
+			if (StoredMeaning.hasOtherPattern(like)) {
+				context.doubtIfLeftAsWritten(StoredMeaning.LIKE, StoredMeaning.FOR_LIKE);
+			}
+			return null;
+		}
+		Object character = (escape == null) ? BACKSLASH : (escape.known() != null) ? escape.known().literal() : null;
+		if (pattern.known() != null && character instanceof String given) {
+			return start + " GLOB "
+					+ context.derive(pattern, (text) -> LikePatterns.glob(TypedText.plain(text).toString(), given))
+					+ ")";
+		}
+		if (context.failsClosed()) {
+			context.doubt(StoredMeaning.LIKE + " if its pattern is calculated", like.place(), StoredMeaning.FOR_LIKE);
+		}
+		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
+				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
+	}
+
+	/**
+	 * Return the text of a row as PostgreSQL writes it, such as {@code (1,,"a b")}.
+	 */
+	public static Value row(Context context, List<Value> fields) throws SQLException {
+		StringJoiner row = new StringJoiner(" || ',' || ", "('(' || ", " || ')')");
+		for (Value field : fields) {
+			String text = (field.is(Form.ROW) && field.inner() != null) ? field.inner().sql()
+					: field.kind().isTemporal() ? TimeSql.text(context, TimeCalls.precise(context, field))
+							: text(context, field.is(Kind.BINARY) ? field.withType(Kind.BYTEA) : field);
+			String form = field.is(Kind.BOOLEAN) ? "substr(%s, 1, 1)" : field.isNumber() ? "%s" : QUOTED_FIELD;
+			row.add("ifnull(" + form.formatted("(" + text + ")") + ", '')");
+			Limits.requireProportion(row.length(), field.sql());
+		}
+		return Value.of(row.toString(), Kind.TEXT);
+	}
+
+}

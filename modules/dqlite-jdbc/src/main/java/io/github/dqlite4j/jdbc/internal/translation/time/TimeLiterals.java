@@ -1,0 +1,152 @@
+package io.github.dqlite4j.jdbc.internal.translation.time;
+
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.Month;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.translation.Coercions;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.Literals;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
+import io.github.dqlite4j.jdbc.internal.values.Zones;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the spellings of dates and times that PostgreSQL accepts in a literal. The month
+ * comes first, unless the year does or the month has a name.
+ * <p>
+ * {@code DATE 'March 9, 2024'} becomes {@code '2024-03-09'}.
+ */
+public final class TimeLiterals {
+
+	private static final String TIME = "(?<hour>\\d\\d?):(?<minute>\\d\\d?)(?::(?<second>\\d\\d?)(?<fraction>\\.\\d{1,9})?)? ?(?<half>[AP]M)? ?(?<zone>Z|UTC|GMT|[-+]\\d\\d?(?::?\\d\\d)?|[A-Z]++/[A-Z_/]++)?";
+
+	private static final Pattern TIME_ALONE = Pattern.compile(TIME, Pattern.CASE_INSENSITIVE);
+
+	private static final List<Pattern> DATES = Stream
+		.of("(?<year>\\d{4})([-./])(?<month>\\d\\d?|[A-Z]{3,9})\\2(?<day>\\d\\d?)",
+				"(?<year>\\d{4})(?<month>\\d\\d)(?<day>\\d\\d)",
+				"(?<month>\\d\\d?)([-./])(?<day>\\d\\d?)\\2(?<year>\\d{4})",
+				"(?<month>[A-Z]{3,9})[- ](?<day>\\d\\d?),?[- ](?<year>\\d{4})",
+				"(?<day>\\d\\d?)[-/ ](?<month>[A-Z]{3,9}),?[-/ ](?<year>\\d{4})")
+		.map((date) -> Pattern.compile(date + "(?:[ T]" + TIME + ")?", Pattern.CASE_INSENSITIVE))
+		.toList();
+
+	private TimeLiterals() {
+	}
+
+	/**
+	 * Return a literal in the spelling of ISO 8601 if it is a time, and any other value
+	 * as it is.
+	 */
+	public static Value standard(Value value) {
+		String text = value.text();
+		if (text == null || isReadable(text)) {
+			return value;
+		}
+		try {
+			String standard = standard(text.strip().replaceAll("\\s++", " "));
+			return isReadable(standard) ? Literals.text(standard) : value;
+		}
+		catch (DateTimeException ex) {
+			return value;
+		}
+	}
+
+	/**
+	 * Like {@link #standard}, but warn of a literal that could not be read from a column
+	 * of times. A number can, and words are left to {@link Coercions}.
+	 */
+	public static Value forColumn(Context context, Value given, Table.Column column) throws SQLException {
+		Value value = standard(given);
+		String text = value.text();
+		// an earlier release may have stored such a default
+		if (text != null && !isReadable(text) && !column.type().copied()
+				&& !text.strip()
+					.matches("(?i)-?infinity|epoch|today|tomorrow|yesterday|now(\\(\\))?|-?\\d++(\\.\\d++)?")
+				&& !isDefault(text, column)) {
+			if (context.isStrict()) {
+				new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
+			}
+			context.doubt("A text that is no valid date or time is stored in " + column.fullName(), new Place("", 0, 0),
+					"write NULL, or a date such as 2026-11-21");
+		}
+		return value;
+	}
+
+	private static boolean isDefault(String text, Table.Column column) throws SQLException {
+		Expression stored = StatementParser.expression(Respelling.expression(String.valueOf(column.defaultValue())));
+		return stored != null && stored.walk()
+			.stream()
+			.anyMatch((part) -> part instanceof Expression.Literal literal && literal.value().equals(text));
+	}
+
+	private static boolean isReadable(String text) {
+		return TimeValue.parse(new TimeValue(text).value()) != null;
+	}
+
+	private static String standard(String text) {
+		for (Pattern spelling : DATES) {
+			Matcher parts = spelling.matcher(text);
+			if (parts.matches()) {
+				String date = LocalDate.of(number(parts, "year"), month(parts.group("month")), number(parts, "day"))
+					.toString();
+				return (parts.group("hour") != null) ? withZone(date + "T" + time(parts), parts.group("zone")) : date;
+			}
+		}
+		Matcher parts = TIME_ALONE.matcher(text);
+		return (parts.matches() && parts.group("zone") == null) ? time(parts) : text;
+	}
+
+	private static int number(Matcher parts, String name) {
+		return Integer.parseInt(Objects.requireNonNullElse(parts.group(name), "0"));
+	}
+
+	private static int month(String text) {
+		for (Month month : Month.values()) {
+			if (text.equalsIgnoreCase(month.name()) || text.equalsIgnoreCase(month.name().substring(0, 3))) {
+				return month.getValue();
+			}
+		}
+		return (text.length() > 2) ? 0 : Integer.parseInt(text);
+	}
+
+	private static String time(Matcher parts) {
+		int hour = number(parts, "hour");
+		String half = parts.group("half");
+		if (half != null) {
+			hour = (hour > 12) ? -1 : hour % 12 + (half.equalsIgnoreCase("PM") ? 12 : 0);
+		}
+		return String.format(Locale.ROOT, "%02d:%02d:%02d%s", hour, number(parts, "minute"), number(parts, "second"),
+				Objects.requireNonNullElse(parts.group("fraction"), ""));
+	}
+
+	private static String withZone(String time, @Nullable String zone) {
+		if (zone == null) {
+			return time;
+		}
+		ZoneId id = ZoneId
+			.of(zone.contains("/") ? zone : zone.toUpperCase(Locale.ROOT).replaceFirst("^([-+])(\\d:)", "$10$2"));
+		LocalDateTime local = LocalDateTime.parse(time);
+		long seconds = local.toEpochSecond(ZoneOffset.UTC) - Zones.instant(local, id).getEpochSecond();
+		// a Z would be kept in a column without a zone
+		return time + ZoneOffset.ofTotalSeconds((int) seconds).getId().replace("Z", "+00:00");
+	}
+
+}

@@ -1,0 +1,244 @@
+package io.github.dqlite4j.jdbc.internal.translation.writes;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Coercions;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.Expressions;
+import io.github.dqlite4j.jdbc.internal.translation.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores values in the columns of a table.
+ * <p>
+ * SQLite ignores the scale and length of a column. So for a {@code NUMERIC(9,2)},
+ * {@code SET price = 1.005} becomes {@code SET price = 1.01}.
+ */
+public final class Assignments {
+
+	private final Context context;
+
+	private final @Nullable Table table;
+
+	private final KeptSpellings spellings;
+
+	public Assignments(Context context, @Nullable Table table) {
+		this.context = context;
+		this.table = table;
+		this.spellings = new KeptSpellings(context, table);
+	}
+
+	KeptSpellings spellings() {
+		return this.spellings;
+	}
+
+	Table.@Nullable Column column(String name) {
+		return (this.table != null) ? this.table.column(name) : null;
+	}
+
+	/**
+	 * Return the SQL that stores an expression. A bare parameter is converted when it is
+	 * bound, so that one translation serves values of all types.
+	 */
+	String sql(Table.@Nullable Column column, Expression expression, Expressions expressions) throws SQLException {
+		if (column != null && isDefault(expression)) {
+			return defaultSql(column);
+		}
+		if (!(expression instanceof Expression.Parameter parameter)) {
+			return sql(column, expressions.orArray(expression));
+		}
+		if (column == null) {
+			return parameter.place().text();
+		}
+		Value given = Value.of(parameter.place().text(), Kind.UNKNOWN)
+			.knownAs(new Value.Known(parameter.number(), null));
+		return this.spellings.note(column, given, this.context
+			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null)));
+	}
+
+	String sql(Table.@Nullable Column column, Value given) throws SQLException {
+		Value value = (column != null && column.type().kind().isTemporal())
+				? TimeLiterals.forColumn(this.context, given, column) : given;
+		if (column == null) {
+			ArrayValues.refuse(value, "A view or an unknown column that is given");
+			return DecimalSql.loose(this.context, value);
+		}
+		if (value.known() != null && PaddedTexts.isPadded(column)) {
+			notePadding(column, value.known().literal());
+		}
+		if (value.known() == null || value.known().parameter() > 0) {
+			PaddedTexts.noteUnseenValues(column);
+		}
+		if (value.is(Kind.NULL)) {
+			noteMissingValue(column);
+		}
+		if (value.column() == null && column.declaredType().equalsIgnoreCase("BINARY(16)")
+				&& (value.origin().node() instanceof Expression.Literal && value.is(Kind.BINARY)
+						|| value.origin().node() instanceof Expression.Call call && call.name().equals("UNHEX"))) {
+			Difference.UUID_AS_BYTES.appliesTo(column.fullName());
+		}
+		// a key may hold the literal as it is written
+		Value written = (value != given && given.known() != null) ? value.knownAs(given.known()) : value;
+		String sql = this.spellings.note(column, written,
+				Coercions.stored(this.context, value, column.type(), column.fullName()));
+		if (!needsValue(column) || value.known() != null && value.known().literal() != null) {
+			return sql;
+		}
+		if (value.is(Kind.NULL) && value.known() != null && value.known().parameter() == 0) {
+			throw Slot.nullInKey(column.fullName());
+		}
+		return !this.context.hasFunctions() ? sql : "coalesce(" + sql + ", dqlite_fail('23502', "
+				+ Quoting.literal(Slot.nullMessage(column.fullName())) + "))";
+	}
+
+	private Slot.Conversion conversion(Table.Column column) {
+		StoredValues stored = new StoredValues(column.type(), column.fullName(), this.context.isStrict());
+		if (numbersNull(column)) {
+			return new NumberedKey(stored);
+		}
+		if (IpAddresses.isType(column.declaredType())) {
+			return (value) -> {
+				if (value instanceof byte[]) {
+					Difference.ADDRESS_AS_BYTES.appliesTo(column.fullName());
+				}
+				return stored.ofParameter(value);
+			};
+		}
+		return !PaddedTexts.isPadded(column) ? stored::ofParameter : (value) -> {
+			notePadding(column, value);
+			return stored.ofParameter(value);
+		};
+	}
+
+	private static void notePadding(Table.Column column, @Nullable Object value) {
+		if (value instanceof String text && (text.length() < column.type().size() || text.endsWith(" "))) {
+			Difference.PADDING.appliesTo(column.fullName());
+		}
+	}
+
+	static boolean isDefault(Expression expression) {
+		return expression instanceof Expression.Name name && name.isWord("DEFAULT");
+	}
+
+	/**
+	 * Return the value of a column's default, or {@code null} if the parser can't read
+	 * it.
+	 */
+	@Nullable Value defaultValue(Table.Column column) throws SQLException {
+		String sql = Objects.requireNonNullElse(column.defaultValue(), "NULL");
+		Expression expression = StatementParser.expression(Respelling.expression(sql));
+		return (expression != null) ? new Expressions(this.context, new Scope()).orArray(expression) : null;
+	}
+
+	String defaultSql(Table.Column column) throws SQLException {
+		Value value = defaultValue(column);
+		if (value != null && value.is(Kind.NULL) && this.table != null && column.equals(this.table.counted())) {
+			return value.sql();
+		}
+		return (value != null) ? sql(column, value) : String.valueOf(column.defaultValue());
+	}
+
+	/**
+	 * Warn if the engine will number a row that PostgreSQL would refuse.
+	 */
+	void noteMissingValue(Table.Column column) {
+		if (numbersNull(column)) {
+			Difference.NULL_AS_ID.appliesTo(column.fullName());
+		}
+	}
+
+	private boolean numbersNull(Table.Column column) {
+		return this.context.isStrictStatement() && this.table != null && column.name().equals(this.table.rowidAlias());
+	}
+
+	boolean needsValue(Table.Column column) {
+		return column.nullableKey() && this.context.isStrict();
+	}
+
+	/**
+	 * Translate the assignments of an UPDATE.
+	 * @param target the name of the changed table in the statement
+	 */
+	public void put(Splice text, List<Statement.Assignment> assignments, String target, Scope scope)
+			throws SQLException {
+		Expressions expressions = new Expressions(this.context, scope);
+		Map<String, Expression> places = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		for (Statement.Assignment assignment : assignments) {
+			List<String> names = assignment.columns();
+			this.spellings.warnOfComparedTexts(names);
+			List<Expression> items = (names.size() > 1 && assignment.value() instanceof Expression.Group row)
+					? row.items() : List.of(assignment.value());
+			if (items.size() == names.size()) {
+				for (int i = 0; i < items.size(); i++) {
+					Expression earlier = places.put(names.get(i), items.get(i));
+					String replaced = values.put(names.get(i), sql(column(names.get(i)), items.get(i), expressions));
+					if (earlier != null && replaced != null) {
+						text.put(earlier, replaced);
+					}
+				}
+			}
+			else if (assignment.value() instanceof Expression.Subquery subquery) {
+				text.put(subquery.query().place(), Rows.of(this.context, subquery.query(), scope)
+					.write((index, value) -> sql((index >= 0 && index < names.size()) ? column(names.get(index)) : null,
+							value)));
+			}
+			else {
+				expressions.put(text, assignment.value());
+			}
+		}
+		this.spellings.adopt(values, this.spellings.takeNotes(), target);
+		new UniqueCase(this.context, this.table).guard(values, target);
+		for (TimeTrigger trigger : (this.table != null) ? this.table.timeTriggers() : List.<TimeTrigger>of()) {
+			values.computeIfPresent(trigger.column(), (name, sql) -> TimeSql.ofStatement(this.context, sql));
+		}
+		values.forEach((name, sql) -> text.put(Objects.requireNonNull(places.get(name)), sql));
+		if (!assignments.isEmpty() && this.table != null && !this.table.timeTriggers().isEmpty()) {
+			Set<String> assigned = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+			assignments.forEach((assignment) -> assigned.addAll(assignment.columns()));
+			text.put(assignments.get(assignments.size() - 1).value().place().behind(),
+					new TimeColumns(this.context, this.table).assignments(assigned, values, target));
+		}
+	}
+
+	private record NumberedKey(StoredValues stored) implements Slot.Conversion {
+
+		@Override
+		public @Nullable Object apply(Object value) throws SQLException {
+			return this.stored.ofParameter(value);
+		}
+
+		@Override
+		public void noteNull() {
+			Difference.NULL_AS_ID.appliesTo(this.stored.name());
+		}
+
+	}
+
+}
