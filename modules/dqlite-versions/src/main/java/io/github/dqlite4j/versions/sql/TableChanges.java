@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.changes.Affected;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.AffectedTables;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
@@ -49,7 +49,7 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 	}
 
 	void run(SqlText text, Execution execution) throws SQLException {
-		Affected affected = Affected.of(execution.statement());
+		AffectedTables affected = AffectedTables.of(execution.statement());
 		try {
 			run(text, execution, affected);
 		}
@@ -68,7 +68,7 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 		}
 	}
 
-	private void run(SqlText text, Execution execution, Affected affected) throws SQLException {
+	private void run(SqlText text, Execution execution, AffectedTables affected) throws SQLException {
 		try (TableChange change = new TableChange(this.connection)) {
 			Database database = new Database(this.connection);
 			AlterationLog log = ((text.has(0, "alter") || text.has(0, "drop", "table"))

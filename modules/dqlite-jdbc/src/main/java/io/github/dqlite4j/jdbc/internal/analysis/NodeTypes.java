@@ -14,8 +14,8 @@ import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 
 /**
  * Finds the type of one node. That of an operation comes from the {@link Signatures}.
@@ -74,7 +74,7 @@ public final class NodeTypes {
 	static Facts of(Expression expression, List<Facts> given) {
 		List<Operand> operands = operands(given);
 		if (expression instanceof Expression.Call call) {
-			if (ForeignClause.Members.isFunction(call.name()) && given.size() == 1) {
+			if (DialectClause.Members.isFunction(call.name()) && given.size() == 1) {
 				return SetReturningCalls.member(call.name(), given.get(0));
 			}
 			return of(Signatures.call(call.name(), operands), call.window() != null);

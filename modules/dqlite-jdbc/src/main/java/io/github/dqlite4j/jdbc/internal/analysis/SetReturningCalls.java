@@ -8,8 +8,8 @@ import java.util.Set;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +84,7 @@ public final class SetReturningCalls {
 			Expression expression = item.expression();
 			for (Expression part : (expression == null || expression instanceof Expression.Name) ? List.<Expression>of()
 					: expression.walk()) {
-				if (part instanceof Expression.Call call && ForeignClause.Members.isFunction(call.name())
+				if (part instanceof Expression.Call call && DialectClause.Members.isFunction(call.name())
 						&& !call.name().contains("EACH") && call.arguments().size() == 1) {
 					return call;
 				}

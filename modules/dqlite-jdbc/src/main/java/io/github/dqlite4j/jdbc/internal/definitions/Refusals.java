@@ -7,7 +7,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.TriggerFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,7 @@ public final class Refusals {
 	 * @param remedy what to write instead
 	 */
 	public static SQLException unsupported(String construct, String remedy) {
-		return SqlExceptions.syntax(construct + " is not supported. " + ForeignSql.PREFIX + remedy,
+		return SqlExceptions.syntax(construct + " is not supported. " + DialectAdvice.PREFIX + remedy,
 				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 	}
 
@@ -38,7 +38,7 @@ public final class Refusals {
 	 * can't be edited.
 	 */
 	public static void warn(String construct, String remedy) {
-		logger.warn("{} has another effect than in PostgreSQL. {}{}", construct, ForeignSql.PREFIX, remedy);
+		logger.warn("{} has another effect than in PostgreSQL. {}{}", construct, DialectAdvice.PREFIX, remedy);
 	}
 
 	/**

@@ -5,16 +5,16 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.definitions.alter.AlterTable;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.Renaming;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Tables;
+import io.github.dqlite4j.jdbc.internal.definitions.create.CreateTable;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.Truncate;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.CreateIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexActions;
-import io.github.dqlite4j.jdbc.internal.definitions.indexes.Indexes;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.routines.Block;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.routines.DoBlock;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.Triggers;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.definitions.types.EnumTypes;
@@ -59,10 +59,10 @@ public final class SchemaRules {
 			return null;
 		}
 		if (tree instanceof TableDefinition table) {
-			return Tables.plan(table);
+			return CreateTable.plan(table);
 		}
 		if (tree instanceof Statement.Index index) {
-			return Indexes.plan(index, sql);
+			return CreateIndex.plan(index, sql);
 		}
 		if (tree instanceof Statement.Derived derived) {
 			return Views.planCreate(derived, sql);
@@ -88,10 +88,10 @@ public final class SchemaRules {
 			return (session) -> Renaming.tables(rename, session);
 		}
 		if (tree instanceof Definition.Truncate truncate) {
-			return new Truncate(Name.of(truncate.tables()), truncate.restarts(), truncate.cascades());
+			return new Truncate(ObjectName.of(truncate.tables()), truncate.restarts(), truncate.cascades());
 		}
 		if (tree instanceof Definition.RenameIndex rename) {
-			return (session) -> IndexActions.rename(rename, new Catalog(session));
+			return (session) -> IndexActions.rename(rename, new StoredSchema(session));
 		}
 		if (tree instanceof Definition.Drop drop) {
 			return drop(drop);
@@ -112,7 +112,7 @@ public final class SchemaRules {
 			return Extensions.planCreate(extension.name());
 		}
 		if (tree instanceof Definition.Do block) {
-			return Block.plan(block);
+			return DoBlock.plan(block);
 		}
 		return (tree instanceof Definition.Other other) ? other(other.command(), sql) : EnumTypes.plan(tree);
 	}
@@ -120,7 +120,7 @@ public final class SchemaRules {
 	private static @Nullable SchemaChange drop(Definition.Drop drop) {
 		return switch (drop.object()) {
 			case "TABLE" -> DropTables.of(drop);
-			case "INDEX" -> (session) -> IndexActions.drop(drop, new Catalog(session));
+			case "INDEX" -> (session) -> IndexActions.drop(drop, new StoredSchema(session));
 			case "VIEW" -> Views.planDrop(drop);
 			case "TRIGGER" -> Triggers.planDrop(drop);
 			case "EXTENSION" -> (session) -> Extensions.drop(drop, session);
@@ -146,7 +146,7 @@ public final class SchemaRules {
 	 * It is not known whether the name means this database.
 	 */
 	private static void requireEmpty(SchemaSession session, String sql) throws SQLException {
-		if (!new Catalog(session)
+		if (!new StoredSchema(session)
 			.objects("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' "
 					+ "AND name NOT GLOB 'dqlite_*' AND name NOT IN ('flyway_schema_history', 'vc_dqlite_event')")
 			.isEmpty()) {

@@ -13,7 +13,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.translation.writes.Generation;
+import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -72,7 +72,7 @@ final class PreparedBatch {
 
 	private long[] bindAndRun(Translations.Translated translated, List<@Nullable Object[]> executions,
 			Deadline deadline) throws SQLException {
-		Generation generation = translated.translation().generation();
+		GeneratedValues generation = translated.translation().generation();
 		if (executions.size() > 1 && (generation.asksDatabase()
 				|| !executions.stream().allMatch(translated.translation()::fitsSpellings))) {
 			// they count their rows for a sequence, or need different translations

@@ -19,7 +19,7 @@ import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.internal.translation.writes.Generation;
+import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -377,7 +377,7 @@ public final class Runner {
 		SqlStatement statement = translated.statement();
 		GeneratedKeys keys = call.keys();
 		// the rows that a step copies are not the last ones that the application inserted
-		Generation generation = call.isStep() ? Generation.NONE : translated.translation().generation();
+		GeneratedValues generation = call.isStep() ? GeneratedValues.NONE : translated.translation().generation();
 		this.sequences.values().inserted(generation, null);
 		this.slow.sending(statement, parameters);
 		if (statement.kind().returnsRows() && !(keys.areReturned() && statement.kind().writes())) {

@@ -14,8 +14,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
-import io.github.dqlite4j.jdbc.internal.definitions.schemas.Placement;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaCommands;
+import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaPlacement;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -173,7 +173,7 @@ public final class SchemaScope {
 	}
 
 	private void check(SqlStatement statement, SearchPath in, Deadline deadline) throws SQLException {
-		new Placement(new SchemaStatements(this.runner, deadline), in, statement, SqlLog::once)
+		new SchemaPlacement(new SchemaStatements(this.runner, deadline), in, statement, SqlLog::once)
 			.checkTables((name) -> true);
 	}
 
@@ -257,7 +257,7 @@ public final class SchemaScope {
 	private void define(SqlStatement statement, Parsed<Statement> parsed, SchemaSession session, Call call)
 			throws SQLException {
 		SearchPath before = read(call.deadline());
-		Placement placement = new Placement(session, before, statement, SqlLog::once);
+		SchemaPlacement placement = new SchemaPlacement(session, before, statement, SqlLog::once);
 		String sql = placement.check(parsed);
 		if (sql == null) {
 			return;

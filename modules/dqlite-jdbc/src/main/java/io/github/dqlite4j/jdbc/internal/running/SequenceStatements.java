@@ -18,7 +18,7 @@ import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Verb;
-import io.github.dqlite4j.jdbc.internal.translation.stored.GeneratedIds;
+import io.github.dqlite4j.jdbc.internal.translation.stored.SerialKeys;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -136,7 +136,7 @@ final class SequenceStatements {
 		List<String> ignored = change.ignoredByIdentity(counter.firstId());
 		if (newName != null || !ignored.isEmpty()) {
 			if (parameters.count() > 0 || counter.schema().equals("temp")) {
-				throw new SQLFeatureNotSupportedException(GeneratedIds.ignoredOptions(counter.table(), counter.column(),
+				throw new SQLFeatureNotSupportedException(SerialKeys.ignoredOptions(counter.table(), counter.column(),
 						(newName != null) ? "RENAME" : String.join(", ", ignored)), SqlState.NOT_SUPPORTED);
 			}
 			SchemaStatements.run(this.runner, statement, (session) -> {

@@ -22,7 +22,7 @@ import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
-import io.github.dqlite4j.jdbc.internal.translation.writes.Generation;
+import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
 import io.github.dqlite4j.jdbc.sql.NextValue;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -113,25 +113,25 @@ final class SequenceValues {
 	 */
 	Parameters bind(Translations.Translated translated, @Nullable Object[] given, Deadline deadline)
 			throws SQLException {
-		Generation generation = translated.translation().generation();
-		List<Generation.Step> steps = generation.steps();
+		GeneratedValues generation = translated.translation().generation();
+		List<GeneratedValues.Step> steps = generation.steps();
 		if (steps.isEmpty()) {
 			return translated.bind(given, time(translated, deadline));
 		}
 		@Nullable Object[] arguments = withStandIns(translated, given);
 		Set<String> forEachRow = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		for (int i = 0; i < steps.size(); i++) {
-			Generation.Step step = steps.get(i);
+			GeneratedValues.Step step = steps.get(i);
 			Object name = step.name().value(arguments);
 			Translation query = step.query();
 			List<@Nullable Object[]> rows = (query != null) ? rows(query, translated, arguments, deadline) : List.of();
 			if (name == null) {
 				arguments[step.argument()] = null;
 			}
-			else if (step.action() == Generation.Action.SET) {
+			else if (step.action() == GeneratedValues.Action.SET) {
 				set(rows, deadline);
 			}
-			else if (step.action() != Generation.Action.NEXT) {
+			else if (step.action() != GeneratedValues.Action.NEXT) {
 				arguments[step.argument()] = repeat(step.action(), name.toString(), generation, forEachRow, deadline);
 			}
 			else if (query != null) {
@@ -151,18 +151,19 @@ final class SequenceValues {
 	 * are counted and plans are made.
 	 */
 	static @Nullable Object[] withStandIns(Translations.Translated translated, @Nullable Object[] given) {
-		List<Generation.Step> steps = translated.translation().generation().steps();
+		List<GeneratedValues.Step> steps = translated.translation().generation().steps();
 		if (steps.isEmpty()) {
 			return given;
 		}
-		@Nullable Object[] arguments = Arrays.copyOf(given, steps.get(0).argument() + steps.size() * Generation.Step.RESULTS);
-		for (Generation.Step step : steps) {
+		@Nullable Object[] arguments = Arrays.copyOf(given,
+				steps.get(0).argument() + steps.size() * GeneratedValues.Step.RESULTS);
+		for (GeneratedValues.Step step : steps) {
 			put(arguments, step, new Block(1, 1), Long.MAX_VALUE);
 		}
 		return arguments;
 	}
 
-	private static void put(@Nullable Object[] arguments, Generation.Step step, Block values, long count) {
+	private static void put(@Nullable Object[] arguments, GeneratedValues.Step step, Block values, long count) {
 		arguments[step.argument()] = values.first();
 		arguments[step.argument() + 1] = values.increment();
 		arguments[step.argument() + 2] = count;
@@ -172,13 +173,13 @@ final class SequenceValues {
 	 * Take the values at once for the first steps that each ask one sequence for one.
 	 * @return their number
 	 */
-	private int nextForSteps(List<Generation.Step> steps, Object name, @Nullable Object[] arguments, Deadline deadline)
-			throws SQLException {
+	private int nextForSteps(List<GeneratedValues.Step> steps, Object name, @Nullable Object[] arguments,
+			Deadline deadline) throws SQLException {
 		String sequence = name(name.toString());
 		SequenceDefinition definition = this.definitions.find(sequence, deadline);
 		int count = 1;
 		while (count < steps.size() && (definition == null || !definition.cycles())
-				&& steps.get(count).action() == Generation.Action.NEXT && steps.get(count).query() == null
+				&& steps.get(count).action() == GeneratedValues.Action.NEXT && steps.get(count).query() == null
 				&& name.equals(steps.get(count).name().value(arguments))) {
 			count++;
 		}
@@ -262,9 +263,9 @@ final class SequenceValues {
 		return counter.table().toLowerCase(Locale.ROOT);
 	}
 
-	private long repeat(Generation.Action action, String text, Generation statement, Set<String> forEachRow,
+	private long repeat(GeneratedValues.Action action, String text, GeneratedValues statement, Set<String> forEachRow,
 			Deadline deadline) throws SQLException {
-		if (action == Generation.Action.CURRENT) {
+		if (action == GeneratedValues.Action.CURRENT) {
 			String name = name(text);
 			String table = statement.countedTable();
 			IdentityCounters.Counter counter = (table != null && this.definitions.find(name, deadline) == null)
@@ -276,12 +277,12 @@ final class SequenceValues {
 			}
 			return current(name, deadline);
 		}
-		Long value = (action == Generation.Action.FIRST_ID) ? firstId()
+		Long value = (action == GeneratedValues.Action.FIRST_ID) ? firstId()
 				: (this.lastTable != null) ? Long.valueOf(id("main", this.lastTable, deadline)) : this.lastValue;
 		if (value == null) {
 			throw SqlExceptions.state(
 					"This connection knows no generated value for "
-							+ ((action == Generation.Action.LAST) ? "lastval" : "LAST_INSERT_ID")
+							+ ((action == GeneratedValues.Action.LAST) ? "lastval" : "LAST_INSERT_ID")
 							+ ": insert a row first, or use the generated keys",
 					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
@@ -362,7 +363,7 @@ final class SequenceValues {
 	 * Note an INSERT that may take ids from the counter of its table.
 	 * @param result its result, or {@code null} if that is not known
 	 */
-	void inserted(Generation statement, Response.@Nullable Result result) {
+	void inserted(GeneratedValues statement, Response.@Nullable Result result) {
 		String table = statement.countedTable();
 		if (table != null) {
 			Response.Result known = (result != null && statement.onlyInserts() && result.rowsAffected() > 0) ? result

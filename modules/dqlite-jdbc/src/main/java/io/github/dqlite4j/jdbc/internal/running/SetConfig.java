@@ -4,8 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -64,7 +64,7 @@ final class SetConfig {
 		if (argument instanceof Expression.Cast cast) {
 			return constant(cast.operand(), call);
 		}
-		if (argument instanceof ForeignExpression.Typed cast) {
+		if (argument instanceof DialectExpression.Typed cast) {
 			return constant(cast.operand(), call);
 		}
 		if (argument instanceof Expression.Name word && (word.isWord("TRUE") || word.isWord("FALSE"))) {

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -34,7 +34,7 @@ final class SqlLog {
 
 	static String warning(Doubt doubt, SqlStatement statement) {
 		String sql = SqlTokens.withoutValues(statement.sql());
-		return doubt.problem() + ". " + ForeignSql.PREFIX + doubt.remedy()
+		return doubt.problem() + ". " + DialectAdvice.PREFIX + doubt.remedy()
 				+ (Translator.isStored(statement) ? ". This definition follows the rules of SQLite: "
 						: ". The statement ran by the rules of SQLite, which strict=true prevents: ")
 				+ ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);

@@ -3,12 +3,12 @@ package io.github.dqlite4j.jdbc.internal.running;
 import java.sql.SQLException;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.translation.stored.TableCopy;
+import io.github.dqlite4j.jdbc.internal.translation.stored.CreateTableAs;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 
 /**
- * Runs the steps of a {@link TableCopy}: both, or none.
+ * Runs the steps of a {@link CreateTableAs}: both, or none.
  */
 final class TableCopies {
 
@@ -21,7 +21,7 @@ final class TableCopies {
 			// it
 			runner.translations().checkSchema(call.deadline());
 			Translations.Translated translated = runner.translations().of(statement, call.arguments(), call.deadline());
-			TableCopy copy = translated.translation().copy();
+			CreateTableAs copy = translated.translation().copy();
 			if (copy == null
 					|| !session.rows("SELECT 1 FROM pragma_table_info(?, ?)", copy.name(), copy.schema()).isEmpty()) {
 				runner.bindAndSend(translated, call);

@@ -28,7 +28,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Target;
 import io.github.dqlite4j.jdbc.internal.translation.Target.Strictness;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -116,7 +116,7 @@ final class Translations {
 	 * Run a part of a WITH that writes. Its translation has the rows of earlier parts,
 	 * and is not kept.
 	 */
-	<T> T runPart(SqlStatement part, Call call, EarlierParts earlier, Execution<T> execution) throws SQLException {
+	<T> T runPart(SqlStatement part, Call call, EarlierCtes earlier, Execution<T> execution) throws SQLException {
 		return run(part, () -> {
 			refresh(call.deadline());
 			Reading catalog = new Reading(this.tables, call.deadline());
@@ -397,7 +397,7 @@ final class Translations {
 
 		private boolean cacheable = true;
 
-		private @Nullable EarlierParts earlier;
+		private @Nullable EarlierCtes earlier;
 
 		Reading(KnownTables tables, Deadline deadline) {
 			this.tables = tables;
@@ -422,7 +422,7 @@ final class Translations {
 		}
 
 		@Override
-		public @Nullable EarlierParts earlierParts() {
+		public @Nullable EarlierCtes earlierParts() {
 			return this.earlier;
 		}
 

@@ -24,8 +24,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WithPart;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
-import io.github.dqlite4j.jdbc.internal.translation.writes.KeptRows;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.writes.MaterializedCte;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -49,9 +49,9 @@ final class WritingWith {
 
 	private final List<Step> steps = new ArrayList<>();
 
-	private final Map<String, KeptRows> results = byName();
+	private final Map<String, MaterializedCte> results = byName();
 
-	private final Map<String, List<KeptRows>> inserted = byName();
+	private final Map<String, List<MaterializedCte>> inserted = byName();
 
 	/**
 	 * The tables whose former rows can't be read any more.
@@ -196,7 +196,7 @@ final class WritingWith {
 		boolean hides = adds && table != null && table.hasRowid() && !table.columns().isEmpty() && isRead(name, later);
 		if (hides) {
 			String rowid = step.statement.kind().returnsRows() ? ", _rowid_" : " RETURNING _rowid_";
-			KeptRows rows = send(step, SqlParser.parse(step.statement.sql() + rowid).get(0), true);
+			MaterializedCte rows = send(step, SqlParser.parse(step.statement.sql() + rowid).get(0), true);
 			this.inserted.computeIfAbsent(name, (key) -> new ArrayList<>()).add(Objects.requireNonNull(rows));
 		}
 		else {
@@ -216,12 +216,12 @@ final class WritingWith {
 		}
 	}
 
-	private @Nullable KeptRows send(Step step, SqlStatement statement, boolean withRowid) throws SQLException {
-		Map<String, KeptRows> visible = byName();
+	private @Nullable MaterializedCte send(Step step, SqlStatement statement, boolean withRowid) throws SQLException {
+		Map<String, MaterializedCte> visible = byName();
 		visible.putAll(this.results);
 		this.steps.subList(this.steps.indexOf(step), this.steps.size())
 			.forEach((other) -> visible.remove(other.part.name()));
-		EarlierParts earlier = new EarlierParts(visible, this.inserted, this.changed, step.isLast());
+		EarlierCtes earlier = new EarlierCtes(visible, this.inserted, this.changed, step.isLast());
 		Call own = this.call.with(Arrays.copyOf(this.call.arguments(), statement.parameterCount()));
 		Translations translations = this.runner.translations();
 		if (step.isLast()) {
@@ -229,8 +229,8 @@ final class WritingWith {
 					(translated) -> this.runner.bindAndSend(translated, own.from(Call.Origin.END_OF_WITH)));
 			return null;
 		}
-		KeptRows rows = translations.runPart(statement, own, earlier, (translated) -> {
-			KeptRows kept = earlier.newRows(step.part.columns(), withRowid);
+		MaterializedCte rows = translations.runPart(statement, own, earlier, (translated) -> {
+			MaterializedCte kept = earlier.newRows(step.part.columns(), withRowid);
 			if (statement.kind().returnsRows()) {
 				keep(step, this.runner.rows(translated, own), kept);
 			}
@@ -243,7 +243,7 @@ final class WritingWith {
 		return rows;
 	}
 
-	private void keep(Step step, RowStream rows, KeptRows kept) throws SQLException {
+	private void keep(Step step, RowStream rows, MaterializedCte kept) throws SQLException {
 		int limit = this.runner.options().maxBufferedResult();
 		this.runner.executor().reading(() -> {
 			while (kept.length() <= limit && rows.next()) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokenizer;
@@ -355,7 +355,7 @@ public final class StatementSplitter {
 			}
 			return this.text.startsWith("/*") ? "The comment " + shown + " is never closed: end it with */"
 					: "The quote at " + shown + " is never closed. Within a string, write an apostrophe as ''. "
-							+ ForeignSql.MYSQL_SCRIPTS;
+							+ DialectAdvice.MYSQL_SCRIPTS;
 		}
 
 	}

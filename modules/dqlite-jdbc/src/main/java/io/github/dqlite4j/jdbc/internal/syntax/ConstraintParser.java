@@ -56,7 +56,7 @@ final class ConstraintParser {
 		if (this.cursor.is(0, "CONSTRAINT") || this.cursor.isAny(KINDS)) {
 			return true;
 		}
-		if (!this.cursor.readsForeign()) {
+		if (!this.cursor.readsDialects()) {
 			return false;
 		}
 		Cursor.Mark start = this.cursor.mark();
@@ -198,7 +198,7 @@ final class ConstraintParser {
 		int cases = 0;
 		boolean needsOperand = true;
 		while (!this.cursor.isAtEnd() && (needsOperand || cases > 0 || this.cursor.is(0, '(')
-				|| this.cursor.readsForeign() && !this.types.isAtClause())) {
+				|| this.cursor.readsDialects() && !this.types.isAtClause())) {
 			cases += this.cursor.is(0, "CASE") ? 1 : (cases > 0 && this.cursor.is(0, "END")) ? -1 : 0;
 			needsOperand = this.cursor.is(0, SqlToken.Type.SYMBOL) && !this.cursor.is(0, '(')
 					&& this.cursor.length(0) == 1;
@@ -292,7 +292,7 @@ final class ConstraintParser {
 	 * In a stored definition, the words of a COMMENT go on with the type.
 	 */
 	private void skipValue() {
-		if (this.cursor.readsForeign()) {
+		if (this.cursor.readsDialects()) {
 			this.cursor.skip('=');
 			this.cursor.skipOne();
 		}

@@ -412,7 +412,7 @@ final class Cursor {
 	/**
 	 * Return whether the text may have spellings of other databases.
 	 */
-	boolean readsForeign() {
+	boolean readsDialects() {
 		return this.readsForeign;
 	}
 

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
@@ -58,7 +58,7 @@ public record Doubt(String problem, Place place, String remedy) {
 		long line = 1 + sql.chars().limit(start).filter((c) -> c == '\n').count();
 		String shown = excerpt(sql.substring(start));
 		return this.problem + " (line " + line + " of the statement, at "
-				+ (shown.isEmpty() ? "its end" : shown.replaceAll("\\s+", " ")) + "). " + ForeignSql.PREFIX
+				+ (shown.isEmpty() ? "its end" : shown.replaceAll("\\s+", " ")) + "). " + DialectAdvice.PREFIX
 				+ this.remedy;
 	}
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Expression permits Expression.Literal, Expression.Parameter, Expression.Name, Expression.Unary,
 		Expression.Binary, Expression.Like, Expression.Between, Expression.In, Expression.Call, Expression.Cast,
-		Expression.Case, Expression.Group, Expression.Subquery, Expression.Unread, ForeignExpression {
+		Expression.Case, Expression.Group, Expression.Subquery, Expression.Unread, DialectExpression {
 
 	/**
 	 * Return where the expression stands.

@@ -30,17 +30,17 @@ final class ExpressionParser {
 
 	private final QueryParser queries;
 
-	private final ForeignExpressions foreign;
+	private final DialectExpressionParser foreign;
 
 	private boolean allowsRows;
 
 	ExpressionParser(Cursor cursor, QueryParser queries) {
 		this.cursor = cursor;
 		this.queries = queries;
-		this.foreign = new ForeignExpressions(cursor, this, queries);
+		this.foreign = new DialectExpressionParser(cursor, this, queries);
 	}
 
-	ForeignExpressions foreign() {
+	DialectExpressionParser foreign() {
 		return this.foreign;
 	}
 
@@ -172,7 +172,7 @@ final class ExpressionParser {
 			int precedence = precedence(next);
 			this.cursor.skipOperator(next);
 			left = (precedence == EQUALITY) ? test(left, next) : operation(left, next, precedence);
-			if (left instanceof ForeignExpression) {
+			if (left instanceof DialectExpression) {
 				// it becomes a call around its operand
 				this.cursor.descend();
 				calls++;
@@ -201,7 +201,7 @@ final class ExpressionParser {
 		}
 		if (operator.equals("#")) {
 			Expression right = above(precedence);
-			return this.cursor.foreign(new ForeignExpression.BitXor(from(left), left, right));
+			return this.cursor.foreign(new DialectExpression.BitXor(from(left), left, right));
 		}
 		if (operator.contains("@") || operator.contains("#") || operator.contains("?") || operator.equals("&&")) {
 			return this.foreign.json(left, operator, above(precedence));
@@ -252,7 +252,7 @@ final class ExpressionParser {
 				this.cursor.expect("AND");
 				Expression high = above(EQUALITY);
 				Expression.Between between = new Expression.Between(from(left), left, negated, low, high);
-				yield symmetric ? this.cursor.foreign(new ForeignExpression.Symmetric(between.place(), between))
+				yield symmetric ? this.cursor.foreign(new DialectExpression.Symmetric(between.place(), between))
 						: between;
 			}
 			case "SIMILAR" -> {
@@ -372,9 +372,9 @@ final class ExpressionParser {
 			boolean called = this.cursor.is(0, '(') || qualifier.equalsIgnoreCase("pg_catalog");
 			this.cursor.note(called ? Role.OTHER : Role.COLUMN);
 		}
-		if (this.cursor.readsForeign() && this.cursor.skip('(')) {
+		if (this.cursor.readsDialects() && this.cursor.skip('(')) {
 			Expression call = call(this.cursor.previous().start(), name.toUpperCase(Locale.ROOT));
-			return this.cursor.foreign(new ForeignExpression.Qualified(this.cursor.since(start), call));
+			return this.cursor.foreign(new DialectExpression.Qualified(this.cursor.since(start), call));
 		}
 		return new Expression.Name(this.cursor.since(start), qualifier, name);
 	}

@@ -40,7 +40,7 @@ final class IndexParser {
 			this.method = this.cursor.take().text().toUpperCase(Locale.ROOT);
 		}
 		this.cursor.expect("INDEX");
-		note(this.cursor.readsForeign() && this.cursor.skip("CONCURRENTLY"));
+		note(this.cursor.readsDialects() && this.cursor.skip("CONCURRENTLY"));
 		boolean conditional = this.cursor.skip("IF", "NOT", "EXISTS");
 		Identifier name = note(this.cursor.is(0, "ON")) ? null : this.cursor.identifier(Role.OTHER);
 		method();

@@ -23,16 +23,16 @@ final class QueryParser {
 
 	private final ExpressionParser expressions;
 
-	private final ForeignQueries foreign;
+	private final DialectQueryParser foreign;
 
 	/**
 	 * The part that was read last, if it has DISTINCT ON.
 	 */
-	private ForeignClause.@Nullable DistinctOn distinctOn;
+	private DialectClause.@Nullable DistinctOn distinctOn;
 
 	QueryParser(Cursor cursor) {
 		this.cursor = cursor;
-		this.foreign = new ForeignQueries(cursor);
+		this.foreign = new DialectQueryParser(cursor);
 		this.expressions = new ExpressionParser(cursor, this);
 	}
 
@@ -52,13 +52,13 @@ final class QueryParser {
 		this.cursor.descend();
 		int startOfRows = this.cursor.start();
 		List<Query.Part> parts = new ArrayList<>(List.of(part(with.isEmpty())));
-		ForeignClause.DistinctOn first = takeDistinctOn();
+		DialectClause.DistinctOn first = takeDistinctOn();
 		List<String> operators = new ArrayList<>();
 		while (Set.of("UNION", "INTERSECT", "EXCEPT").contains(this.cursor.operator())) {
 			operators.add(this.cursor.skip("UNION", "ALL") ? "UNION ALL"
 					: this.cursor.take().text().toUpperCase(Locale.ROOT));
 			if (this.cursor.is(0, "DISTINCT")) {
-				this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(this.cursor.take().start())));
+				this.cursor.foreign(new DialectClause.Redundant(this.cursor.since(this.cursor.take().start())));
 			}
 			parts.add(part(false));
 			if (first != null || takeDistinctOn() != null) {
@@ -71,7 +71,7 @@ final class QueryParser {
 			this.foreign.withTies(this.expressions, rows, parts, order);
 		}
 		if (first != null) {
-			this.cursor.foreign(new ForeignClause.DistinctOn(this.cursor.since(first.place().start()), first.select(),
+			this.cursor.foreign(new DialectClause.DistinctOn(this.cursor.since(first.place().start()), first.select(),
 					first.keys(), first.rest(), order));
 			parts.set(0, new Query.Values(List.of()));
 		}
@@ -80,8 +80,8 @@ final class QueryParser {
 		return new Query(this.cursor.since(start), with, parts, operators, order, limit);
 	}
 
-	private ForeignClause.@Nullable DistinctOn takeDistinctOn() {
-		ForeignClause.DistinctOn last = this.distinctOn;
+	private DialectClause.@Nullable DistinctOn takeDistinctOn() {
+		DialectClause.DistinctOn last = this.distinctOn;
 		this.distinctOn = null;
 		return last;
 	}
@@ -91,14 +91,14 @@ final class QueryParser {
 			int start = this.cursor.take().start();
 			this.cursor.take();
 			Place place = this.cursor.since(start);
-			this.cursor.foreign(this.cursor.isAtOffset() ? new ForeignClause.Redundant(place)
-					: new ForeignClause.Limit(place, null, null));
+			this.cursor.foreign(this.cursor.isAtOffset() ? new DialectClause.Redundant(place)
+					: new DialectClause.Limit(place, null, null));
 		}
 		if (this.cursor.isAtOffset()) {
 			int start = this.cursor.take().start();
 			Expression offset = this.expressions.expression();
 			Expression count = condition("LIMIT");
-			this.cursor.foreign(new ForeignClause.Limit(this.cursor.since(start), count, offset));
+			this.cursor.foreign(new DialectClause.Limit(this.cursor.since(start), count, offset));
 			return List.of(offset);
 		}
 		List<Expression> limit = this.cursor.skip("LIMIT") ? this.expressions.expressions() : List.of();
@@ -142,7 +142,7 @@ final class QueryParser {
 			return this.foreign.parentheses(start, query, first && last);
 		}
 		if (this.cursor.is(0, "VALUE") && this.cursor.is(1, '(')) {
-			this.cursor.foreign(new ForeignClause.Value(this.cursor.since(this.cursor.take().start())));
+			this.cursor.foreign(new DialectClause.Value(this.cursor.since(this.cursor.take().start())));
 			this.expressions.expressions();
 			return new Query.Values(List.of());
 		}
@@ -174,7 +174,7 @@ final class QueryParser {
 		Expression having = condition("HAVING");
 		Query.Select select = new Query.Select(distinct, items, from, behindFrom, where, groups, having, windows());
 		Cursor.require(keys.isEmpty() || !from.sources().isEmpty());
-		this.distinctOn = keys.isEmpty() ? null : new ForeignClause.DistinctOn(this.cursor.since(start), select, keys,
+		this.distinctOn = keys.isEmpty() ? null : new DialectClause.DistinctOn(this.cursor.since(start), select, keys,
 				this.cursor.since(rest), List.of());
 		return select;
 	}

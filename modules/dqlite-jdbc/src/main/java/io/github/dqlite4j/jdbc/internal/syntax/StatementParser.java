@@ -23,7 +23,7 @@ public final class StatementParser {
 
 	private final ExpressionParser expressions;
 
-	private final ForeignWrites foreign;
+	private final DialectWriteParser foreign;
 
 	private StatementParser(String sql, boolean readsForeign) {
 		this(new Cursor(sql, readsForeign));
@@ -33,7 +33,7 @@ public final class StatementParser {
 		this.cursor = cursor;
 		this.queries = new QueryParser(this.cursor);
 		this.expressions = this.queries.expressions();
-		this.foreign = new ForeignWrites(this.cursor, this.queries);
+		this.foreign = new DialectWriteParser(this.cursor, this.queries);
 	}
 
 	/**
@@ -193,7 +193,7 @@ public final class StatementParser {
 			this.cursor.expect('=');
 			this.cursor.skip('=');
 			if (row && this.cursor.is(0, "ROW") && this.cursor.is(1, '(')) {
-				this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(this.cursor.take().start())));
+				this.cursor.foreign(new DialectClause.Redundant(this.cursor.since(this.cursor.take().start())));
 			}
 			assignments.add(new Statement.Assignment(columns, this.expressions.expression()));
 		}
@@ -204,7 +204,7 @@ public final class StatementParser {
 	private Statement insert(List<Query.CommonTable> with) throws SQLException {
 		boolean ignores = this.cursor.is(0, "IGNORE");
 		if (ignores) {
-			this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(this.cursor.take().start())));
+			this.cursor.foreign(new DialectClause.Redundant(this.cursor.since(this.cursor.take().start())));
 		}
 		this.cursor.expect("INTO");
 		Query.Source target = this.queries.table(false);
@@ -220,7 +220,7 @@ public final class StatementParser {
 		Query query = null;
 		if (this.cursor.skip("SET")) {
 			List<Statement.Assignment> row = assignments();
-			this.cursor.foreign(new ForeignClause.AssignedRow(this.cursor.since(start), row));
+			this.cursor.foreign(new DialectClause.AssignedRow(this.cursor.since(start), row));
 		}
 		else {
 			query = this.queries.query();
@@ -229,7 +229,7 @@ public final class StatementParser {
 			}
 		}
 		if (ignores && !this.cursor.is(0, "ON")) {
-			this.cursor.foreign(new ForeignClause.IgnoredDuplicates(this.cursor.previous()));
+			this.cursor.foreign(new DialectClause.IgnoredDuplicates(this.cursor.previous()));
 		}
 		return new Statement.Insert(with, target, columns, names, query, upserts(target), returning());
 	}
@@ -245,7 +245,7 @@ public final class StatementParser {
 			String alias = this.cursor.alias();
 			this.cursor.expect("ON", "DUPLICATE", "KEY", "UPDATE");
 			List<Statement.Assignment> assignments = assignments();
-			this.cursor.foreign(new ForeignClause.DuplicateKey(this.cursor.since(start), alias, assignments));
+			this.cursor.foreign(new DialectClause.DuplicateKey(this.cursor.since(start), alias, assignments));
 		}
 		return upserts;
 	}

@@ -88,7 +88,7 @@ final class TermParser {
 
 	private boolean isOperatorClass(int ahead) {
 		SqlToken name = this.cursor.peek(this.cursor.is(ahead + 1, '.') ? ahead + 2 : ahead);
-		return this.cursor.readsForeign() && name != null && name.name().toLowerCase(Locale.ROOT).endsWith("_ops");
+		return this.cursor.readsDialects() && name != null && name.name().toLowerCase(Locale.ROOT).endsWith("_ops");
 	}
 
 	/**

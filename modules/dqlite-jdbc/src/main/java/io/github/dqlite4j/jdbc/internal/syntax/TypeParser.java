@@ -36,7 +36,7 @@ final class TypeParser {
 	boolean isAtClause() {
 		return this.cursor.isAny(CLAUSES) || this.cursor.isAt("GENERATED", "ALWAYS")
 				|| this.cursor.isAt("GENERATED", "BY") || this.cursor.isAt("GENERATED", "AS")
-				|| this.cursor.readsForeign()
+				|| this.cursor.readsDialects()
 						&& (this.cursor.isAny(FOREIGN_CLAUSES) || this.cursor.isAt("CHARACTER", "SET"));
 	}
 
@@ -92,7 +92,7 @@ final class TypeParser {
 	 * values.
 	 */
 	private boolean endsColumnType(boolean first) {
-		if (!this.cursor.readsForeign()) {
+		if (!this.cursor.readsDialects()) {
 			return isAtClause() || this.cursor.is(0, "COMMENT");
 		}
 		boolean mayBeType = this.cursor.isAny(FOREIGN_CLAUSES) && !this.cursor.is(0, "AUTO_INCREMENT")

@@ -73,7 +73,7 @@ public final class Coercions {
 			// the engine reads a literal with a point as a double
 			boolean changes = converted instanceof Long whole && Math.abs(whole) > EXACT_IN_A_DOUBLE;
 			return (changes || converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0)
-					? Literals.of(converted) : value.sql();
+					? SqlLiterals.of(converted) : value.sql();
 		}
 		return context.derive(value, (literal != null || name.equals(CAST)) ? stored : stored::ofParameter);
 	}
@@ -196,7 +196,7 @@ public final class Coercions {
 				default -> local;
 			};
 		}
-		return converted(context, DecimalSql.number(context, value.at(local)), type, digits, name);
+		return converted(context, DecimalSql.number(context, value.withSql(local)), type, digits, name);
 	}
 
 	/**
@@ -240,7 +240,7 @@ public final class Coercions {
 	 */
 	public static Value exactCast(Context context, Value given, String declared) throws SQLException {
 		SqlType type = SqlType.declared(declared);
-		FalseFriends.inType(declared);
+		SemanticDifferences.inType(declared);
 		Value value = TimeCalls.precise(context, textOf(context, given));
 		if (isOfOtherDatabase(declared, type)) {
 			return unchanged(context, value, declared);
@@ -258,7 +258,7 @@ public final class Coercions {
 			if (type.kind() == Kind.DOUBLE || type.kind() == Kind.INTEGER && !value.is(Kind.DECIMAL)) {
 				String sql = (value.known() != null && !number) ? known(context, value, type, CAST)
 						: (type.kind() == Kind.DOUBLE && (number || value.is(Kind.DOUBLE))) ? value.sql()
-								: stored(context, value.like(value.sql()), type, CAST);
+								: stored(context, value.derived(value.sql()), type, CAST);
 				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE) && !context.hasFunctions();
 				return StoredDecimals.castOf(context, value,
 						Value.of(
@@ -290,13 +290,13 @@ public final class Coercions {
 			throw Unsupported.of("The type " + declared,
 					"Keep such values as TEXT or JSON, and calculate in the application");
 		}
-		Value same = (value.known() != null || value.column() != null) ? value : value.at("(" + value.sql() + ")");
+		Value same = (value.known() != null || value.column() != null) ? value : value.withSql("(" + value.sql() + ")");
 		List<String> labels = context.labels(new SqlTokens(declared).takeQualifiedName());
 		if (labels.isEmpty() && !context.isDefinition()) {
 			Difference.AS_WRITTEN.appliesTo("A cast to " + declared);
 		}
 		else if (context.isStrictStatement() && value.known() != null && !labels.isEmpty()) {
-			same = same.at(context.derive(value, (given) -> new EnumOrder(labels).checked(given, declared)));
+			same = same.withSql(context.derive(value, (given) -> new EnumOrder(labels).checked(given, declared)));
 		}
 		return labels.isEmpty() ? same : same.sortedBy(new EnumOrder(labels));
 	}
@@ -313,7 +313,7 @@ public final class Coercions {
 				return DecimalSql.digits(context, value).softIf(false);
 			}
 			return (value.column() != null) ? value
-					: value.like(value.is(Form.DIGITS) ? value.sql() : plain.of(value.sql())).softIf(false);
+					: value.derived(value.is(Form.DIGITS) ? value.sql() : plain.of(value.sql())).softIf(false);
 		}
 		if (type.scale() < 0 && value.is(Kind.INTEGER)) {
 			return Value.of(plain.of(value.sql()), SqlType.decimal(0), Form.STORED);
@@ -349,10 +349,10 @@ public final class Coercions {
 		given.stream()
 			.map(Value::column)
 			.filter(Objects::nonNull)
-			.forEach((column) -> FalseFriends.inType(column.declaredType()));
-		List<Value> values = (context.isStrict() && !context.isDefinition()) ? Literals.besideNumbers(given) : given;
+			.forEach((column) -> SemanticDifferences.inType(column.declaredType()));
+		List<Value> values = (context.isStrict() && !context.isDefinition()) ? SqlLiterals.besideNumbers(given) : given;
 		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
-			return unifyNumbers(context, values.stream().map(Literals::unquoted).toList());
+			return unifyNumbers(context, values.stream().map(SqlLiterals::unquoted).toList());
 		}
 		List<Value> typed = typed(values);
 		boolean soft = hasSoftDouble(typed);
@@ -370,9 +370,9 @@ public final class Coercions {
 		List<Value> fixed = typed.stream().filter((value) -> value.known() == null && !value.is(Form.NOW)).toList();
 		List<Value> leading = fixed.isEmpty() ? typed : fixed;
 		Value widest = leading.stream()
-			.max(Comparator.comparing((value) -> value.like("").kind()))
+			.max(Comparator.comparing((value) -> value.derived("").kind()))
 			.orElse(Value.of("", Kind.NULL))
-			.like("");
+			.derived("");
 		boolean times = widest.kind().isTemporal();
 		boolean converts = times || StoredValues.hasSpellings(widest.kind());
 		boolean alike = typed.stream()
@@ -390,7 +390,7 @@ public final class Coercions {
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
 			boolean other = value.kind() != widest.kind() || value.is(Form.NOW);
-			unified.add(common.at((alike && converts && other && !widest.is(Form.SPELLED))
+			unified.add(common.withSql((alike && converts && other && !widest.is(Form.SPELLED))
 					? stored(context, value, common.type(), "the expression") : value.sql()));
 		}
 		return unified;
@@ -438,8 +438,8 @@ public final class Coercions {
 		for (Value value : values) {
 			String sql = CopiedValues.ifValid(value,
 					asDigits ? DecimalSql.digits(context, value).sql() : DecimalSql.number(context, value));
-			unified.add(exact ? Value.of(sql, type, asDigits ? Form.DIGITS : Form.STORED).softIf(soft)
-					: approximate ? Value.of(sql, Kind.DOUBLE).softIf(hasSoftDouble(typed)) : mixed(typed).at(sql));
+			unified.add(exact ? Value.of(sql, type, asDigits ? Form.DIGITS : Form.STORED).softIf(soft) : approximate
+					? Value.of(sql, Kind.DOUBLE).softIf(hasSoftDouble(typed)) : mixed(typed).withSql(sql));
 		}
 		return unified;
 	}

@@ -25,10 +25,10 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
-import io.github.dqlite4j.jdbc.internal.translation.stored.TableCopy;
+import io.github.dqlite4j.jdbc.internal.translation.stored.CreateTableAs;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
 import io.github.dqlite4j.jdbc.internal.translation.writes.SequenceCalls;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
@@ -106,7 +106,7 @@ public final class Context {
 
 	private int addedColumns;
 
-	private @Nullable TableCopy copy;
+	private @Nullable CreateTableAs copy;
 
 	private final List<Query> testedForRows = new ArrayList<>();
 
@@ -164,8 +164,8 @@ public final class Context {
 		return target().storedClock() != null;
 	}
 
-	public FalseFriends falseFriends() {
-		return new FalseFriends(this);
+	public SemanticDifferences semanticDifferences() {
+		return new SemanticDifferences(this);
 	}
 
 	public TextOrder textOrder() {
@@ -319,7 +319,7 @@ public final class Context {
 		return this.sources;
 	}
 
-	public @Nullable EarlierParts earlierParts() {
+	public @Nullable EarlierCtes earlierParts() {
 		return this.translator.catalog().earlierParts();
 	}
 
@@ -366,7 +366,7 @@ public final class Context {
 		if (known.parameter() == 0) {
 			return OtherSpellings.isOther(known.literal(), kind)
 					|| kind.isTemporal() && known.literal() instanceof String text
-							&& !text.equals(TimeLiterals.standard(Literals.text(text)).text());
+							&& !text.equals(TimeLiterals.standard(SqlLiterals.text(text)).text());
 		}
 		boolean other = OtherSpellings.isOther(this.arguments[known.parameter() - 1], kind);
 		this.assumptions.add(new OtherSpellings.Assumption(known.parameter(), kind, 0, other));
@@ -421,7 +421,7 @@ public final class Context {
 		}
 		Object derived = conversion.apply(literal);
 		return (derived == literal || literal instanceof String && literal.equals(derived)) ? value.sql()
-				: Literals.of(derived);
+				: SqlLiterals.of(derived);
 	}
 
 	public String add(Slot slot) {
@@ -556,11 +556,11 @@ public final class Context {
 		return (type != null) ? type.collation() : "";
 	}
 
-	void runAs(@Nullable TableCopy steps) {
+	void runAs(@Nullable CreateTableAs steps) {
 		this.copy = steps;
 	}
 
-	@Nullable TableCopy copy() {
+	@Nullable CreateTableAs copy() {
 		return this.copy;
 	}
 

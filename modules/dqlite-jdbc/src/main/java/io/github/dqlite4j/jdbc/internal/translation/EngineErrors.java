@@ -12,10 +12,10 @@ import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.text.Remedies;
-import io.github.dqlite4j.jdbc.internal.translation.calls.ForeignCalls;
+import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -116,7 +116,7 @@ public final class EngineErrors {
 					failure.getSQLState(), failure.getErrorCode(), failure.getCause());
 		}
 		if (!data && !(failure instanceof SQLSyntaxErrorException) || failure.getErrorCode() == 0
-				|| message.contains(ForeignSql.PREFIX)) {
+				|| message.contains(DialectAdvice.PREFIX)) {
 			return failure;
 		}
 		String explained = SYNTAX.matcher(message).lookingAt() ? ofSyntax(message, statement)
@@ -148,9 +148,9 @@ public final class EngineErrors {
 	}
 
 	private static String withAdvice(String message, SqlStatement statement) {
-		String start = message + ". " + ForeignSql.PREFIX;
+		String start = message + ". " + DialectAdvice.PREFIX;
 		Matcher function = FUNCTION.matcher(message);
-		String arity = function.lookingAt() ? ForeignCalls.arity(function.group(1).toUpperCase(Locale.ROOT)) : null;
+		String arity = function.lookingAt() ? DialectCalls.arity(function.group(1).toUpperCase(Locale.ROOT)) : null;
 		if (arity != null) {
 			return start + (statement.has(SqlStatement.Trait.VERBATIM) ? "only a statement that is not verbatim has it"
 					: "it is only known with " + arity + " argument(s): see docs/functions.md");

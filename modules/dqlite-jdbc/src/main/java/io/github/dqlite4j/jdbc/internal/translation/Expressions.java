@@ -15,9 +15,9 @@ import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -27,24 +27,24 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayCalls;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayOperations;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.calls.Calls;
-import io.github.dqlite4j.jdbc.internal.translation.calls.ForeignCalls;
+import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.calls.ResultTypes;
+import io.github.dqlite4j.jdbc.internal.translation.calls.SqliteCalls;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Predicates;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexedExpressions;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Prefixes;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Searches;
-import io.github.dqlite4j.jdbc.internal.translation.json.Documents;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.PrefixRanges;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonPaths;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.queries.NullOrder;
-import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
@@ -71,7 +71,7 @@ public final class Expressions {
 
 	private final TypeGuards guards;
 
-	private Map<Expression, Searches> searches = Map.of();
+	private Map<Expression, IndexConditions> searches = Map.of();
 
 	public Expressions(Context context, Scope scope) {
 		this.context = context;
@@ -137,7 +137,7 @@ public final class Expressions {
 	}
 
 	private Value checked(Expression expression, int mark, int start, Value translated) throws SQLException {
-		this.context.falseFriends().inExpression(expression);
+		this.context.semanticDifferences().inExpression(expression);
 		if (translated.is(Kind.ARRAY)) {
 			this.context.noteArray();
 		}
@@ -148,7 +148,7 @@ public final class Expressions {
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
 				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))
 				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.PADDED_COLLATION));
-		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
+		Value own = inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
 		return this.guards.apply(expression, this.indexed.withKey(expression, own));
 	}
@@ -178,7 +178,7 @@ public final class Expressions {
 	 * Translate the condition of WHERE, ON or HAVING.
 	 */
 	String filter(Expression condition) throws SQLException {
-		this.searches = Searches.in(this.context, this.scope, condition);
+		this.searches = IndexConditions.in(this.context, this.scope, condition);
 		return DecimalSql.number(this.context, of(condition));
 	}
 
@@ -192,14 +192,14 @@ public final class Expressions {
 	 * Return what lets a test use an index, or {@code null} if it does not decide on a
 	 * row.
 	 */
-	public @Nullable Searches searches(Expression test) {
+	public @Nullable IndexConditions searches(Expression test) {
 		return this.searches.get(test);
 	}
 
 	void putOrder(Splice text, List<Expression> order) throws SQLException {
 		for (Expression term : order) {
 			Value value = of(term);
-			this.context.falseFriends().ordered(term, value);
+			this.context.semanticDifferences().ordered(term, value);
 			text.put(term, Comparisons.noPosition(term, value,
 					Comparisons.order(this.context, term, value, term == order.get(order.size() - 1))));
 			NullOrder.put(this.context, text, term, value);
@@ -212,7 +212,7 @@ public final class Expressions {
 		}
 		for (Expression term : window.order()) {
 			Value value = of(term);
-			this.context.falseFriends().ordered(term, value);
+			this.context.semanticDifferences().ordered(term, value);
 			text.put(term, (!window.rangeOffsets().isEmpty() || framedElsewhere && value.is(Form.DIGITS))
 					? new RangeFrame(this.context, this, window.rangeOffsets()).key(text, term, value)
 					: (EnumOrder.forSorting(value) != null || !this.context.textOrder().ofTerm(term, value).isEmpty())
@@ -227,7 +227,7 @@ public final class Expressions {
 			return name(name);
 		}
 		if (expression instanceof Expression.Literal literal) {
-			return Literals.value(literal);
+			return SqlLiterals.value(literal);
 		}
 		if (expression instanceof Expression.Parameter parameter) {
 			return parameter(parameter);
@@ -274,7 +274,8 @@ public final class Expressions {
 			return ArrayValues.cast(this.context, given, type);
 		}
 		Value value = this.context.foreign(Coercions.exactCast(this.context, fraction(operand, given), type));
-		return (value.known() != null && given.origin().beginsWithMinus()) ? value.at("(" + value.sql() + ")") : value;
+		return (value.known() != null && given.origin().beginsWithMinus()) ? value.withSql("(" + value.sql() + ")")
+				: value;
 	}
 
 	private Value cast(Expression.Cast cast) throws SQLException {
@@ -305,7 +306,7 @@ public final class Expressions {
 		value = (value != null) ? value : this.scope.value(name, binding);
 		boolean free = value == null && binding != Binding.Unresolved.UNCERTAIN;
 		if (free && name.qualifier() != null && name.name().equalsIgnoreCase("nextval")) {
-			return this.context.sequences().next(Literals.text(Quoting.name(name.qualifier())));
+			return this.context.sequences().next(SqlLiterals.text(Quoting.name(name.qualifier())));
 		}
 		if (value == null || value.is(Kind.UNKNOWN) && value.column() == null) {
 			if (name.isWord("TRUE") || name.isWord("FALSE")) {
@@ -350,7 +351,7 @@ public final class Expressions {
 					&& group.place().sql().startsWith(JdbcEscapes.LOCAL_TIME, group.place().start())) {
 				value = Value.of(TimeSql.local(this.context, value), Kind.TIMESTAMP);
 			}
-			return value.at(text.put(group.items().get(0), value.sql()).text());
+			return value.withSql(text.put(group.items().get(0), value.sql()).text());
 		}
 		for (Expression item : group.items()) {
 			put(text, item);
@@ -367,12 +368,12 @@ public final class Expressions {
 		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
 		return switch (unary.operator()) {
 			case "-" -> Arithmetic.negated(this.context, Intervals.inCalculation(value), sql);
-			case "+" -> value.like(sql);
+			case "+" -> value.derived(sql);
 			case "IN" ->
 				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
 						Kind.BOOLEAN);
 			case "COLLATE" -> value.is(Form.DIGITS) ? value : (value.is(Kind.TEXT) || value.is(Kind.ARRAY))
-					? value.like(collated(unary, value)) : Value.of(sql, Kind.UNKNOWN);
+					? value.derived(collated(unary, value)) : Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
 		};
 	}
@@ -393,8 +394,8 @@ public final class Expressions {
 	private Value binary(Expression.Binary binary, Value left) throws SQLException {
 		String operator = binary.operator();
 		Value right = orArray(binary.right());
-		Value document = Documents.change(this.context, Documents.asOperand(binary.left(), left, right), operator,
-				Documents.asOperand(binary.right(), right, left));
+		Value document = JsonOperators.change(this.context, JsonOperators.asOperand(binary.left(), left, right),
+				operator, JsonOperators.asOperand(binary.right(), right, left));
 		if (document != null) {
 			return this.context.respelled(document);
 		}
@@ -404,7 +405,7 @@ public final class Expressions {
 			}
 			throw ArrayValues.refusal("The operator " + operator + " with an array");
 		}
-		this.context.falseFriends().inOperation(binary, left, right);
+		this.context.semanticDifferences().inOperation(binary, left, right);
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
 		if (Arithmetic.isOperator(operator)) {
@@ -426,7 +427,7 @@ public final class Expressions {
 		String sql = plain.with(left.sql(), right.sql());
 		return switch (operator) {
 			case "->>" -> Texts.jsonPart(this.context, left, right, sql);
-			case "->" -> Documents.part(this.context, right, sql);
+			case "->" -> JsonOperators.part(this.context, right, sql);
 			case "AND", "OR" -> Value.of(sql, Kind.BOOLEAN);
 			default -> (left.isInt() && right.isInt()) ? Value.ofInt(sql) : Value.of(sql, Kind.INTEGER);
 		};
@@ -452,7 +453,7 @@ public final class Expressions {
 	}
 
 	private Value call(Expression.Call call) throws SQLException {
-		if (ForeignClause.Members.isFunction(call.name())) {
+		if (DialectClause.Members.isFunction(call.name())) {
 			return this.scope.selected(call);
 		}
 		if (SqlParser.isAdvisoryLock(call.name()) && !this.context.isDefinition() && !this.scope.isInView()) {
@@ -481,18 +482,18 @@ public final class Expressions {
 	private Value call(Expression.Call call, List<Value> given, Splice text) throws SQLException {
 		List<Value> arguments = given;
 		SqlType result = ResultTypes.ofCall(this.context, call, arguments);
-		Searches search = searches(call);
+		IndexConditions search = searches(call);
 		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, result, search);
 		if (ofArrays != null) {
 			return this.context.foreign(ofArrays);
 		}
-		this.context.falseFriends().inCall(call, arguments);
+		this.context.semanticDifferences().inCall(call, arguments);
 		arguments = this.context.textOrder().arguments(call, arguments);
-		ForeignCalls calls = new ForeignCalls(this.context, call, arguments, text, result);
+		DialectCalls calls = new DialectCalls(this.context, call, arguments, text, result);
 		Value foreign = calls.translate();
 		if (foreign != null && search != null && call.name().equals("STARTS_WITH")) {
-			foreign = foreign.at(search.and(arguments.get(0),
-					Prefixes.ofStart(this.context, arguments.get(0), call.arguments().get(1), arguments.get(1)),
+			foreign = foreign.withSql(search.and(arguments.get(0),
+					PrefixRanges.ofStart(this.context, arguments.get(0), call.arguments().get(1), arguments.get(1)),
 					foreign.sql()));
 		}
 		if (foreign != null) {
@@ -506,15 +507,15 @@ public final class Expressions {
 		if (key != null && key.sorts() && arguments.get(0).isNumber()) {
 			// the engine takes other columns from the row of the extreme
 			return arguments.get(0)
-				.like("iif(" + call.name() + "(" + key.sql() + ") IS NULL, NULL, " + arguments.get(0).sql() + ")");
+				.derived("iif(" + call.name() + "(" + key.sql() + ") IS NULL, NULL, " + arguments.get(0).sql() + ")");
 		}
 		if (!arguments.isEmpty() && CALCULATIONS.contains(call.name())) {
 			arguments.set(0, UntypedOperands.checked(this.context, call.arguments().get(0), arguments.get(0),
 					call.name().equals("MOD")));
-			return UntypedOperands.result(new Calls(this.context, call, arguments, text, result).translate(),
+			return UntypedOperands.result(new SqliteCalls(this.context, call, arguments, text, result).translate(),
 					arguments);
 		}
-		Value value = new Calls(this.context, call, arguments, text, result).translate();
+		Value value = new SqliteCalls(this.context, call, arguments, text, result).translate();
 		return this.context.isStrict() ? fraction(call, value) : value;
 	}
 
@@ -557,7 +558,7 @@ public final class Expressions {
 		if (subquery.exists()) {
 			this.context.testForRows(subquery.query());
 		}
-		Rows rows = Rows.of(this.context, subquery.query(), this.scope);
+		TranslatedQuery rows = TranslatedQuery.of(this.context, subquery.query(), this.scope);
 		boolean single = rows.relation().complete() && rows.relation().columns().size() == 1;
 		String sql = rows.write((index, value) -> single ? value.sql() : DecimalSql.number(this.context, value));
 		if (single && !subquery.exists() && this.context.checksOnNode() && rows.mayBeSeveral()) {

@@ -16,7 +16,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.queries.Members;
+import io.github.dqlite4j.jdbc.internal.translation.queries.SetReturningFunctions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +44,8 @@ public final class Scope {
 	private boolean withKeys;
 
 	/**
-	 * The text of the call of {@link Members} in the columns of this query, and its
-	 * value.
+	 * The text of the call of {@link SetReturningFunctions} in the columns of this query,
+	 * and its value.
 	 */
 	private Map<String, Value> selected = Map.of();
 
@@ -158,7 +158,8 @@ public final class Scope {
 		Value aliased = (binding instanceof Binding.ResultColumn result) ? result(result) : null;
 		// the result column may be delivered in another form
 		return (aliased == null || aliased.is(Form.DIGITS) || aliased.is(Form.ROW)
-				|| aliased.interval() != null && aliased.inner() != null) ? aliased : aliased.like(name.place().text());
+				|| aliased.interval() != null && aliased.inner() != null) ? aliased
+						: aliased.derived(name.place().text());
 	}
 
 	public Value value(Binding.Column column) {
@@ -169,7 +170,7 @@ public final class Scope {
 		FromItem table = column.table();
 		Value value = table.nullable() ? output(column).value().optional() : output(column).value();
 		return table.isSetReturning() ? value
-				: value.at(column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written);
+				: value.withSql(column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written);
 	}
 
 	public Relation.Output output(Binding.Column column) {
@@ -247,13 +248,13 @@ public final class Scope {
 	}
 
 	/**
-	 * Return the value of a call of {@link Members}, which only the columns of a query
-	 * can have.
+	 * Return the value of a call of {@link SetReturningFunctions}, which only the columns
+	 * of a query can have.
 	 */
 	Value selected(Expression.Call call) throws SQLException {
 		Value member = this.selected.get(call.place().text());
 		if (member == null) {
-			throw Members.misplaced(call);
+			throw SetReturningFunctions.misplaced(call);
 		}
 		return member;
 	}

@@ -10,12 +10,12 @@ import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.translation.queries.Results;
+import io.github.dqlite4j.jdbc.internal.translation.queries.SelectList;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
 import io.github.dqlite4j.jdbc.internal.translation.stored.WritableView;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
-import io.github.dqlite4j.jdbc.internal.translation.writes.KeptRows;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.writes.MaterializedCte;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +31,8 @@ record StatementEnvironment(Context context, Translator.Catalog catalog, Kind[] 
 
 	@Override
 	public @Nullable RowType supplied(Query.Source source, boolean inView) throws SQLException {
-		EarlierParts earlier = this.catalog.earlierParts();
-		KeptRows rows = (earlier != null) ? earlier.results(source, inView) : null;
+		EarlierCtes earlier = this.catalog.earlierParts();
+		MaterializedCte rows = (earlier != null) ? earlier.results(source, inView) : null;
 		if (rows != null) {
 			return rows.relation().rowType();
 		}
@@ -55,7 +55,7 @@ record StatementEnvironment(Context context, Translator.Catalog catalog, Kind[] 
 
 	@Override
 	public String nameOf(Query.Item item) {
-		return Results.name(item, Objects.requireNonNull(item.expression()));
+		return SelectList.name(item, Objects.requireNonNull(item.expression()));
 	}
 
 	@Override

@@ -14,8 +14,8 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
-import io.github.dqlite4j.jdbc.internal.translation.stored.TableCopy;
-import io.github.dqlite4j.jdbc.internal.translation.writes.Generation;
+import io.github.dqlite4j.jdbc.internal.translation.stored.CreateTableAs;
+import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +43,11 @@ public final class Translation {
 
 	private final @Nullable ZoneId zone;
 
-	private final Generation generation;
+	private final GeneratedValues generation;
 
 	private final @Nullable Doubt doubt;
 
-	private final @Nullable TableCopy copy;
+	private final @Nullable CreateTableAs copy;
 
 	private final List<OtherSpellings.Assumption> assumptions;
 
@@ -81,7 +81,7 @@ public final class Translation {
 		this.relabels = false;
 		this.kinds = new Kind[0];
 		this.zone = null;
-		this.generation = Generation.NONE;
+		this.generation = GeneratedValues.NONE;
 		this.copy = null;
 		this.doubt = doubt;
 		this.assumptions = List.of();
@@ -133,7 +133,7 @@ public final class Translation {
 	/**
 	 * Return what is generated for each execution.
 	 */
-	public Generation generation() {
+	public GeneratedValues generation() {
 		return this.generation;
 	}
 
@@ -248,7 +248,7 @@ public final class Translation {
 	/**
 	 * Return the steps to run in place of a {@code CREATE TABLE … AS}, if it needs any.
 	 */
-	public @Nullable TableCopy copy() {
+	public @Nullable CreateTableAs copy() {
 		return this.copy;
 	}
 

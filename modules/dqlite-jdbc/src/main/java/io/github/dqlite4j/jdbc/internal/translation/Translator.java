@@ -16,11 +16,11 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
-import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
-import io.github.dqlite4j.jdbc.internal.translation.stored.Definitions;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.stored.DdlTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -109,7 +109,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	public Translation translate(SqlStatement statement, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
 		if (isStored(statement)) {
-			Definitions definitions = new Definitions(this);
+			DdlTranslator definitions = new DdlTranslator(this);
 			return new Translation(statement.withSql(definitions.translate(statement)),
 					Translation.slots(arguments.length), definitions.doubt());
 		}
@@ -120,7 +120,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		if (hasParameterZero(sql)) {
 			return Translation.none(unchanged(statement), arguments.length);
 		}
-		Parsed<Statement> parsed = Respelling.statement(sql, this.catalog);
+		Parsed<Statement> parsed = DialectRewriter.statement(sql, this.catalog);
 		if (parsed.tree() instanceof Statement.Unknown unknown) {
 			return new Translation(unchanged(statement), Translation.slots(arguments.length), unknown.doubt());
 		}
@@ -128,7 +128,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 				arguments);
 		context.original(statement.sql());
 		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
-		List<Translation.Result> types = new Statements(context, text, new Scope()).translate(parsed.tree());
+		List<Translation.Result> types = new StatementTranslator(context, text, new Scope()).translate(parsed.tree());
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots(), slots);
 		Intervals.requireNoneLeft(translated);
@@ -145,7 +145,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 */
 	public Translation translate(SqlStatement written, TableDefinition part, Map<String, String> others)
 			throws SQLException {
-		Definitions definitions = new Definitions(this);
+		DdlTranslator definitions = new DdlTranslator(this);
 		return new Translation(written.withSql(definitions.table(part, others, true)), List.of(), definitions.doubt());
 	}
 
@@ -190,7 +190,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		 * Return what has run before the statement, if it is a part of a WITH that
 		 * writes.
 		 */
-		default @Nullable EarlierParts earlierParts() {
+		default @Nullable EarlierCtes earlierParts() {
 			return null;
 		}
 

@@ -57,7 +57,7 @@ final class TypeGuards {
 		Kind kind = this.context.analysis().of(expression).type().kind();
 		String test = (kind == Kind.TEXT || kind == Kind.JSON) ? "ltrim(%s, ' +-.') GLOB '[^0-9]*'"
 				: "typeof(%s) IN ('text', 'blob')";
-		return value.at("iif(" + test.formatted(value.sql()) + ", " + failure + ", " + value.sql() + ")");
+		return value.withSql("iif(" + test.formatted(value.sql()) + ", " + failure + ", " + value.sql() + ")");
 	}
 
 	/**
@@ -69,7 +69,7 @@ final class TypeGuards {
 		if (time == null || !time.leads() || StoredRows.has(time) || number.column() != null) {
 			return number;
 		}
-		return number.at("iif((SELECT typeof(min(%s)) FROM %s) = 'text' AND (%s) NOTNULL, %s, %3$s)".formatted(
+		return number.withSql("iif((SELECT typeof(min(%s)) FROM %s) = 'text' AND (%s) NOTNULL, %s, %3$s)".formatted(
 				Quoting.identifier(time.name()), Quoting.identifier(time.table()), number.sql(),
 				"(SELECT " + this.context.failure(guard.state(), guard.message()) + ")"));
 	}
@@ -84,9 +84,9 @@ final class TypeGuards {
 		Table.Column column = time.column();
 		if (column == null || !test.is(Kind.BOOLEAN)
 				|| !time.isIndexedColumn() && (number == null || number.column() == null)) {
-			return test.at(unlessText + test.sql() + ")");
+			return test.withSql(unlessText + test.sql() + ")");
 		}
-		return test.at("(" + unlessText + "1) AND " + test.sql() + ")");
+		return test.withSql("(" + unlessText + "1) AND " + test.sql() + ")");
 	}
 
 }

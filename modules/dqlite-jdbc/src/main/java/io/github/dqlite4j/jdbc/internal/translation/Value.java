@@ -95,7 +95,7 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 	/**
 	 * Return the same value under another text.
 	 */
-	public Value at(String text) {
+	public Value withSql(String text) {
 		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
 				this.interval, this.labels, this.origin);
 	}
@@ -103,7 +103,7 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 	/**
 	 * Return a value of the same type that is calculated from this one.
 	 */
-	public Value like(String text) {
+	public Value derived(String text) {
 		Form kept = switch (this.form) {
 			case DIGITS, SPELLED, UNTYPED -> this.form;
 			case NOW -> Form.SPELLED;
@@ -117,7 +117,7 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 	 * Return an expression that picks this value or another one of its type.
 	 */
 	public Value picked(String text) {
-		return like(text).sortedBy(this.labels);
+		return derived(text).sortedBy(this.labels);
 	}
 
 	public Value from(Origin source) {

@@ -3,11 +3,11 @@
  * the entry. Expressions become typed values, and a small class for each rule decides on
  * their SQL. What no rule concerns keeps its text.
  * <p>
- * The order is: {@code Respelling} replaces syntax that SQLite lacks, the package
- * {@code analysis} resolves names and types, {@link Statements} takes the statement
- * apart, and {@link Expressions} asks a rule for the {@link Value} of each node. The
- * result is a {@link Translation}. The rules are in a package for each subject, and call
- * each other as SQL nests.
+ * The order is: {@code DialectRewriter} replaces syntax that SQLite lacks, the package
+ * {@code analysis} resolves names and types, {@link StatementTranslator} takes the
+ * statement apart, and {@link Expressions} asks a rule for the {@link Value} of each
+ * node. The result is a {@link Translation}. The rules are in a package for each subject,
+ * and call each other as SQL nests.
  * <p>
  * Most tests are in the module {@code dqlite-integration-tests}: {@code AnswerTests} runs
  * the cases in {@code src/test/resources/answers}, and {@code src/test/record} has the

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-import io.github.dqlite4j.jdbc.internal.definitions.create.ForeignTable;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Surroundings;
+import io.github.dqlite4j.jdbc.internal.definitions.create.DialectTable;
+import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -100,7 +100,7 @@ class SchemaRulesTests {
 	void foreignKeyOfSqliteStaysAsItIs() throws SQLException {
 		String sql = "create table t (a int references p(id) on update set default deferrable initially deferred not null)";
 		assertThat(
-				ForeignTable.of((TableDefinition) StatementParser.read(sql).tree(), new Surroundings.Unknown()).sql())
+				DialectTable.of((TableDefinition) StatementParser.read(sql).tree(), new SchemaLookup.Unknown()).sql())
 			.isEqualTo(sql);
 	}
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.translation.calls.ForeignCalls;
+import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,10 +29,10 @@ class FunctionReferenceTests {
 			.flatMap((cells) -> Stream.of(cells[1].split(", "))
 				.map((name) -> name.toUpperCase(Locale.ROOT) + " " + cells[2]))
 			.toList();
-		assertThat(listed).containsExactlyInAnyOrderElementsOf(ForeignCalls.names()
+		assertThat(listed).containsExactlyInAnyOrderElementsOf(DialectCalls.names()
 			.stream()
 			.filter((name) -> !RESPELLED.contains(name))
-			.map((name) -> name + " " + ForeignCalls.arity(name))
+			.map((name) -> name + " " + DialectCalls.arity(name))
 			.toList());
 	}
 

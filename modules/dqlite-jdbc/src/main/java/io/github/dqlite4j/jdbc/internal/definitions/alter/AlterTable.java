@@ -12,8 +12,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexActions;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
@@ -46,8 +46,8 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 
 	@Override
 	public void run(SchemaSession session) throws SQLException {
-		Catalog catalog = new Catalog(session);
-		StoredTable table = catalog.find(Name.of(this.tree.table()));
+		StoredSchema catalog = new StoredSchema(session);
+		StoredTable table = catalog.find(ObjectName.of(this.tree.table()));
 		if (table == null) {
 			runWithoutTable(catalog);
 		}
@@ -59,7 +59,7 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 		}
 		else {
 			Map<String, List<String>> views = Views.columnsOfViews(session, table.name());
-			Alteration alteration = new Alteration(catalog, table);
+			TableAlteration alteration = new TableAlteration(catalog, table);
 			for (TableAction action : this.tree.actions()
 				.stream()
 				.sorted(Comparator.comparingInt(AlterTable::turn))
@@ -81,8 +81,8 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 	 * PostgreSQL also renames a sequence with ALTER TABLE. A name such as
 	 * {@code t_id_seq} may mean the counter of a serial key.
 	 */
-	private void runWithoutTable(Catalog catalog) throws SQLException {
-		Name name = Name.of(this.tree.table());
+	private void runWithoutTable(StoredSchema catalog) throws SQLException {
+		ObjectName name = ObjectName.of(this.tree.table());
 		if (this.tree.actions().size() == 1 && this.tree.actions().get(0) instanceof TableAction.RenameTable rename
 				&& (name.text().toLowerCase(Locale.ROOT).endsWith("_seq")
 						|| OwnedSequences.exists(catalog.session(), name.text()))) {
@@ -107,7 +107,7 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 				: (action instanceof TableAction.AddUsingIndex || action instanceof TableAction.SetNextId) ? 1 : 0;
 	}
 
-	private static void run(TableAction action, Alteration alteration) throws SQLException {
+	private static void run(TableAction action, TableAlteration alteration) throws SQLException {
 		if (action instanceof TableAction.AddColumn add) {
 			ColumnActions.add(alteration, add);
 		}
@@ -148,7 +148,7 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 		}
 	}
 
-	private static void drop(TableAction.DropConstraint drop, Alteration alteration) throws SQLException {
+	private static void drop(TableAction.DropConstraint drop, TableAlteration alteration) throws SQLException {
 		if (drop.cascades()) {
 			alteration.cascade();
 		}
@@ -162,7 +162,8 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 		}
 	}
 
-	private static void change(String column, TableAction.Change change, Alteration alteration) throws SQLException {
+	private static void change(String column, TableAction.Change change, TableAlteration alteration)
+			throws SQLException {
 		if (change instanceof TableAction.Drop drop) {
 			ColumnActions.drop(alteration, column, drop.cascades());
 		}

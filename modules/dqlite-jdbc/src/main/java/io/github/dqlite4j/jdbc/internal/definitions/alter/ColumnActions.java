@@ -12,17 +12,17 @@ import java.util.regex.Pattern;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Parents;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Violations;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
@@ -55,7 +55,7 @@ final class ColumnActions {
 	/**
 	 * Add a column.
 	 */
-	static void add(Alteration alteration, TableAction.AddColumn action) throws SQLException {
+	static void add(TableAlteration alteration, TableAction.AddColumn action) throws SQLException {
 		TableDefinition.Column definition = Objects.requireNonNull(action.item().column());
 		String name = definition.name();
 		if (action.conditional() && alteration.draft().find(name) != null) {
@@ -69,8 +69,8 @@ final class ColumnActions {
 			ConstraintActions.requireNoPrimaryKey(alteration);
 			Identities.moveToSequence(alteration);
 		}
-		Column column = alteration.translateColumn(action.item(), null);
-		Draft draft = alteration.draft();
+		ColumnDraft column = alteration.translateColumn(action.item(), null);
+		TableDraft draft = alteration.draft();
 		draft.add((action.position() != null) ? index(action.position(), draft) : draft.columns().size(), column);
 		alteration.added(column);
 		if (column.has(Kind.PRIMARY_KEY)) {
@@ -78,10 +78,11 @@ final class ColumnActions {
 		}
 		if (column.has(Kind.NOT_NULL) && !hasValue(column)
 				&& alteration.catalog().hasRows(alteration.table().object())) {
-			throw Violations.hasNulls(alteration.name(), name);
+			throw ExistingRowErrors.hasNulls(alteration.name(), name);
 		}
 		if (isAddable(column) && draft.columns().indexOf(column) == draft.columns().size() - 1) {
-			alteration.shortcut("ADD COLUMN " + column, () -> Violations.ofCheck(alteration.name(), column.toString()));
+			alteration.shortcut("ADD COLUMN " + column,
+					() -> ExistingRowErrors.ofCheck(alteration.name(), column.toString()));
 		}
 		else {
 			alteration.needsRebuild();
@@ -89,7 +90,7 @@ final class ColumnActions {
 		checkKeys(alteration, column, hasValue(column));
 	}
 
-	private static boolean hasValue(Column column) {
+	private static boolean hasValue(ColumnDraft column) {
 		String value = column.defaultValue();
 		return value != null && !value.equalsIgnoreCase("NULL") || column.isGenerated() || column.has(Kind.PRIMARY_KEY);
 	}
@@ -97,7 +98,7 @@ final class ColumnActions {
 	/**
 	 * Return whether SQLite can add a column to a table with rows.
 	 */
-	private static boolean isAddable(Column column) {
+	private static boolean isAddable(ColumnDraft column) {
 		if (column.clauses().stream().anyMatch(Clause::isKey) || column.isGenerated()) {
 			Clause generated = column.clause(Kind.GENERATED);
 			return generated != null && !generated.node().has(Constraint.Option.Kind.STORED)
@@ -106,9 +107,10 @@ final class ColumnActions {
 		return !hasValue(column) || column.isConstantByDefault() && !column.has(Kind.FOREIGN_KEY);
 	}
 
-	private static void checkKeys(Alteration alteration, Column column, boolean hasValues) throws SQLException {
-		Parents parents = new Parents(alteration.catalog());
-		for (Reference key : alteration.draft().references()) {
+	private static void checkKeys(TableAlteration alteration, ColumnDraft column, boolean hasValues)
+			throws SQLException {
+		ParentKeys parents = new ParentKeys(alteration.catalog());
+		for (ForeignKey key : alteration.draft().references()) {
 			if (column.clauses().contains(key.clause())) {
 				alteration.afterwards((session) -> {
 					parents.checkDeclared(key);
@@ -124,10 +126,10 @@ final class ColumnActions {
 	 * Drop a column with the constraints and indexes that use it. SQLite does the last
 	 * step, because it knows whether a view or trigger needs the column.
 	 */
-	static void drop(Alteration alteration, String name, boolean cascade) throws SQLException {
+	static void drop(TableAlteration alteration, String name, boolean cascade) throws SQLException {
 		dropGeneratedFrom(alteration, name, cascade);
-		Column column = alteration.column(name);
-		Draft draft = alteration.draft();
+		ColumnDraft column = alteration.column(name);
+		TableDraft draft = alteration.draft();
 		if (draft.columns().size() == 1) {
 			throw Refusals.unsupported("Dropping the last column of " + alteration.name(),
 					"a table needs a column: add the new one first, or drop the table");
@@ -151,7 +153,8 @@ final class ColumnActions {
 		Identities.dropSequence(alteration, column);
 	}
 
-	private static void dropGeneratedFrom(Alteration alteration, String name, boolean cascade) throws SQLException {
+	private static void dropGeneratedFrom(TableAlteration alteration, String name, boolean cascade)
+			throws SQLException {
 		for (Clause clause : alteration.draft().clauses()) {
 			Expression value = clause.is(Kind.GENERATED) ? clause.node().expression() : null;
 			String other = (value != null && value.uses(name)) ? clause.columns().get(0) : name;
@@ -166,13 +169,14 @@ final class ColumnActions {
 		}
 	}
 
-	private static void dropItself(Alteration alteration, Column column, boolean cascade) throws SQLException {
+	private static void dropItself(TableAlteration alteration, ColumnDraft column, boolean cascade)
+			throws SQLException {
 		try {
 			alteration.applyAnd("DROP COLUMN " + Quoting.name(column.name()));
 		}
 		catch (SQLSyntaxErrorException ex) {
 			Matcher broken = BROKEN_VIEW.matcher(String.valueOf(ex.getMessage()));
-			SchemaObject view = broken.find() ? alteration.catalog().named(new Name("", broken.group(1))) : null;
+			SchemaObject view = broken.find() ? alteration.catalog().named(new ObjectName("", broken.group(1))) : null;
 			if (view == null) {
 				throw ex;
 			}
@@ -181,7 +185,7 @@ final class ColumnActions {
 		}
 	}
 
-	private static void dropView(Alteration alteration, SchemaObject view, boolean cascade, SQLException failure)
+	private static void dropView(TableAlteration alteration, SchemaObject view, boolean cascade, SQLException failure)
 			throws SQLException {
 		if (!cascade) {
 			throw new SQLSyntaxErrorException(failure.getMessage() + ". Drop the view first, or add CASCADE",
@@ -196,10 +200,11 @@ final class ColumnActions {
 	 * A view may have the name of a dropped column in double quotes, as after RENAME
 	 * COLUMN. The engine accepts that, and takes it for a text from then on.
 	 */
-	private static void dropViewsThatQuote(Alteration alteration, String column, boolean cascade) throws SQLException {
+	private static void dropViewsThatQuote(TableAlteration alteration, String column, boolean cascade)
+			throws SQLException {
 		for (SchemaObject view : alteration.catalog().viewsOf(alteration.name())) {
 			if (view.sql().toLowerCase(Locale.ROOT).contains(Quoting.name(column).toLowerCase(Locale.ROOT))
-					&& alteration.catalog().named(new Name(view.schema(), view.name())) != null
+					&& alteration.catalog().named(new ObjectName(view.schema(), view.name())) != null
 					&& StatementParser.parse(view.sql()) instanceof Statement.Derived tree) {
 				try {
 					alteration.session()
@@ -222,7 +227,7 @@ final class ColumnActions {
 	 * Drop the triggers that set a column to the current time.
 	 * @param all whether also those that the application has created by name
 	 */
-	private static void dropTimeTriggers(Alteration alteration, String column, boolean all) throws SQLException {
+	private static void dropTimeTriggers(TableAlteration alteration, String column, boolean all) throws SQLException {
 		for (SchemaObject trigger : alteration.table().triggers()) {
 			TimeTrigger time = TimeTrigger.parse(trigger.sql());
 			if (time != null && time.column().equalsIgnoreCase(column) && (all || time.isOfColumn())) {
@@ -234,17 +239,17 @@ final class ColumnActions {
 	/**
 	 * Change the type of a column, and keep its clauses.
 	 */
-	static void setType(Alteration alteration, String name, TableAction.SetType change) throws SQLException {
-		Column column = alteration.columnToConvert(name);
+	static void setType(TableAlteration alteration, String name, TableAction.SetType change) throws SQLException {
+		ColumnDraft column = alteration.columnToConvert(name);
 		String value = column.defaultValue();
 		if (value != null && SqlType.declared(column.type()).kind() == SqlType.Kind.BOOLEAN
-				&& Conversion.isText(change.type().text())) {
+				&& TypeConversion.isText(change.type().text())) {
 			value = value.matches("(?i)true|1") ? "'true'" : value.matches("(?i)false|0") ? "'false'" : value;
 		}
 		if (value != null && SqlType.declared(column.type()).isWide()) {
 			value = value.replaceFirst("^'(-?[\\d.]+)'$", "$1");
 		}
-		Column translated = alteration.translateColumn(column,
+		ColumnDraft translated = alteration.translateColumn(column,
 				change.type().text() + ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
@@ -257,9 +262,9 @@ final class ColumnActions {
 	 * A text keeps its collation unless the new type names one. In MySQL, it is that of
 	 * the table.
 	 */
-	private static void keepCollation(Column column, Column translated, boolean collated) {
+	private static void keepCollation(ColumnDraft column, ColumnDraft translated, boolean collated) {
 		if (!translated.has(Kind.COLLATE) && !collated && !column.type().equalsIgnoreCase("citext")
-				&& Conversion.isText(translated.type())) {
+				&& TypeConversion.isText(translated.type())) {
 			translated.set(Kind.COLLATE, column.clause(Kind.COLLATE));
 		}
 	}
@@ -268,18 +273,18 @@ final class ColumnActions {
 	 * Give all texts a collation, as MySQL's CONVERT TO does.
 	 * @param collation the clause
 	 */
-	static void setCollations(Alteration alteration, Constraint.Collation collation) throws SQLException {
+	static void setCollations(TableAlteration alteration, Constraint.Collation collation) throws SQLException {
 		String clause = Collations.stored(collation);
-		for (Column column : alteration.draft().columns()) {
-			if (Conversion.isText(column.type()) && (!clause.isEmpty() || column.has(Kind.COLLATE))) {
+		for (ColumnDraft column : alteration.draft().columns()) {
+			if (TypeConversion.isText(column.type()) && (!clause.isEmpty() || column.has(Kind.COLLATE))) {
 				column.set(Kind.COLLATE, clause.isEmpty() ? null : Clause.of(column.name(), clause));
 				alteration.needsRebuild();
 			}
 		}
 	}
 
-	private static void takeType(Alteration alteration, Column column, Column translated, @Nullable String using)
-			throws SQLException {
+	private static void takeType(TableAlteration alteration, ColumnDraft column, ColumnDraft translated,
+			@Nullable String using) throws SQLException {
 		boolean staysRowid = column == alteration.draft().rowidAlias()
 				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
 		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type());
@@ -292,7 +297,7 @@ final class ColumnActions {
 		}
 		Retranslation dependents = Retranslation.before(alteration, column, translated.type());
 		if (converts && !column.isGenerated()) {
-			alteration.convert(column, (using != null) ? using : Conversion.value(column, translated.type()));
+			alteration.convert(column, (using != null) ? using : TypeConversion.value(column, translated.type()));
 		}
 		if (!staysRowid) {
 			if (column == alteration.draft().rowidAlias()) {
@@ -308,19 +313,19 @@ final class ColumnActions {
 	/**
 	 * Give a column another definition. Its keys and checks stay.
 	 */
-	static void redefine(Alteration alteration, String name, TableAction.Redefine change) throws SQLException {
-		Column column = alteration.columnToConvert(name);
+	static void redefine(TableAlteration alteration, String name, TableAction.Redefine change) throws SQLException {
+		ColumnDraft column = alteration.columnToConvert(name);
 		dropTimeTriggers(alteration, name, false);
-		Draft draft = alteration.draft();
+		TableDraft draft = alteration.draft();
 		TableDefinition.Column definition = change.definition();
 		String rest = definition.place().part(definition.type().place().start(), definition.place().end()).text();
 		boolean addsKey = definition.has(Kind.PRIMARY_KEY);
-		boolean isKey = Name.areSame(draft.primaryColumns(), List.of(name));
+		boolean isKey = ObjectName.areSame(draft.primaryColumns(), List.of(name));
 		if (addsKey && !isKey) {
 			ConstraintActions.requireNoPrimaryKey(alteration);
 		}
-		Column translated = alteration.translateColumn(column, rest + ((isKey && !addsKey) ? " PRIMARY KEY" : ""));
-		boolean notNull = translated.has(Kind.NOT_NULL) || addsKey || Name.isAmong(name, draft.primaryColumns())
+		ColumnDraft translated = alteration.translateColumn(column, rest + ((isKey && !addsKey) ? " PRIMARY KEY" : ""));
+		boolean notNull = translated.has(Kind.NOT_NULL) || addsKey || ObjectName.isAmong(name, draft.primaryColumns())
 				|| change.keepsNotNull() && column.has(Kind.NOT_NULL) && !translated.has(Kind.NULL);
 		if (translated.isIdentity()) {
 			Identities.count(draft, column, translated);
@@ -351,7 +356,7 @@ final class ColumnActions {
 		alteration.needsRebuild();
 	}
 
-	private static boolean isNew(Clause clause, Draft draft) {
+	private static boolean isNew(Clause clause, TableDraft draft) {
 		return clause.is(Kind.CHECK) && !clause.isOfEnum() || clause.is(Kind.FOREIGN_KEY)
 				|| clause.is(Kind.PRIMARY_KEY) && draft.primaryKey() == null
 				|| clause.is(Kind.UNIQUE) && !draft.hasKey(clause.columns(), List.of());
@@ -360,11 +365,12 @@ final class ColumnActions {
 	/**
 	 * Set or drop the default of a column. That of a serial column is its counter.
 	 */
-	static void setDefault(Alteration alteration, String name, @Nullable Expression value) throws SQLException {
-		Column column = alteration.column(name);
+	static void setDefault(TableAlteration alteration, String name, @Nullable Expression value) throws SQLException {
+		ColumnDraft column = alteration.column(name);
 		Identities.release(alteration, column);
 		Clause clause = (value == null) ? null
-				: alteration.translateColumn(column, Conversion.plainType(column) + " DEFAULT " + value.place().text())
+				: alteration
+					.translateColumn(column, TypeConversion.plainType(column) + " DEFAULT " + value.place().text())
 					.clause(Kind.DEFAULT);
 		if (clause != null || column.has(Kind.DEFAULT)) {
 			column.set(Kind.DEFAULT, clause);
@@ -376,19 +382,19 @@ final class ColumnActions {
 	 * Make a column NOT NULL.
 	 * @param conflict SQLite's conflict clause, or an empty text
 	 */
-	static void setNotNull(Alteration alteration, String name, String conflict) throws SQLException {
-		Column column = alteration.column(name);
+	static void setNotNull(TableAlteration alteration, String name, String conflict) throws SQLException {
+		ColumnDraft column = alteration.column(name);
 		if (!column.has(Kind.NOT_NULL) || !conflict.isEmpty()) {
 			column.set(Kind.NULL, null);
 			column.set(Kind.NOT_NULL, Clause.of(name, "NOT NULL " + conflict));
 			alteration.shortcut("ALTER COLUMN " + Quoting.name(column.name()) + " SET NOT NULL " + conflict,
-					() -> Violations.hasNulls(alteration.name(), name));
+					() -> ExistingRowErrors.hasNulls(alteration.name(), name));
 		}
 	}
 
-	static void dropNotNull(Alteration alteration, String name) throws SQLException {
-		Column column = alteration.column(name);
-		if (alteration.session().isStrict() && Name.isAmong(name, alteration.draft().primaryColumns())) {
+	static void dropNotNull(TableAlteration alteration, String name) throws SQLException {
+		ColumnDraft column = alteration.column(name);
+		if (alteration.session().isStrict() && ObjectName.isAmong(name, alteration.draft().primaryColumns())) {
 			throw SqlExceptions.syntax("The column " + name
 					+ " must stay NOT NULL, because it is in the primary key of " + alteration.name(),
 					SqlState.INVALID_TABLE_DEFINITION);
@@ -399,7 +405,7 @@ final class ColumnActions {
 		}
 	}
 
-	private static int index(TableAction.Position position, Draft draft) throws SQLException {
+	private static int index(TableAction.Position position, TableDraft draft) throws SQLException {
 		return position.other().isEmpty() ? 0
 				: draft.columns().indexOf(draft.column(position.other())) + (position.behind() ? 1 : 0);
 	}

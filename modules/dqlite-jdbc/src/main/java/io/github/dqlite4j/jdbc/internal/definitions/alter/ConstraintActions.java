@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Parents;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Violations;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexActions;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -44,7 +44,7 @@ public final class ConstraintActions {
 	 * Add a constraint, or an index in MySQL's spelling. With NOT VALID, the rows must
 	 * still fit a CHECK, because a node does not start with rows that violate one.
 	 */
-	static void add(Alteration alteration, TableAction.AddConstraint action) throws SQLException {
+	static void add(TableAlteration alteration, TableAction.AddConstraint action) throws SQLException {
 		Constraint written = action.item().constraints().get(0);
 		if (action.conditional()
 				&& ((written.kind() == Kind.INDEX) ? IndexActions.find(alteration, written.key().name()) != null
@@ -74,7 +74,7 @@ public final class ConstraintActions {
 	/**
 	 * SQLite's own statement would also refuse a row for which the condition is NULL.
 	 */
-	private static void addCheck(Alteration alteration, Clause check) throws SQLException {
+	private static void addCheck(TableAlteration alteration, Clause check) throws SQLException {
 		boolean sharesName = ConstraintNames.find(alteration.draft(), check.name()) != null;
 		alteration.draft().constraints().add(check);
 		if (!sharesName && alteration.hasStoredColumns()
@@ -82,30 +82,30 @@ public final class ConstraintActions {
 					.rows("SELECT 1 FROM " + alteration.table().qualified() + " WHERE (" + check.expression()
 							+ ") IS NULL LIMIT 1")
 					.isEmpty()) {
-			alteration.shortcut("ADD " + check, () -> Violations.ofCheck(alteration.name(), check.toString()));
+			alteration.shortcut("ADD " + check, () -> ExistingRowErrors.ofCheck(alteration.name(), check.toString()));
 		}
 		else {
 			alteration.needsRebuild();
 		}
 	}
 
-	private static boolean isTaken(Alteration alteration, String name) throws SQLException {
+	private static boolean isTaken(TableAlteration alteration, String name) throws SQLException {
 		Clause holder = ConstraintNames.find(alteration.draft(), name);
 		return holder != null && !alteration.draft().repeatsKey(holder, false) || uniqueIndex(alteration, name) != null;
 	}
 
-	private static boolean exists(Alteration alteration, String name) throws SQLException {
+	private static boolean exists(TableAlteration alteration, String name) throws SQLException {
 		return ConstraintNames.find(alteration.draft(), name) != null || uniqueIndex(alteration, name) != null;
 	}
 
-	private static @Nullable SchemaObject uniqueIndex(Alteration alteration, String name) throws SQLException {
+	private static @Nullable SchemaObject uniqueIndex(TableAlteration alteration, String name) throws SQLException {
 		SchemaObject index = IndexActions.find(alteration, name);
 		return (index != null && index.isUniqueIndex()
 				&& (!StoredIndex.of(index).keyColumns().isEmpty() || StoredIndex.of(index).treatsNullsAsEqual()))
 						? index : null;
 	}
 
-	static void requireNoPrimaryKey(Alteration alteration) throws SQLException {
+	static void requireNoPrimaryKey(TableAlteration alteration) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
 		if (key != null && !Identities.isProvisional(key)) {
 			throw SqlExceptions.syntax("The table " + alteration.name() + " already has a primary key ("
@@ -113,16 +113,16 @@ public final class ConstraintActions {
 		}
 	}
 
-	private static void addPrimaryKey(Alteration alteration, Clause key) throws SQLException {
+	private static void addPrimaryKey(TableAlteration alteration, Clause key) throws SQLException {
 		requireNoPrimaryKey(alteration);
 		Clause counter = alteration.draft().primaryKey();
-		if (counter != null && Name.areSame(counter.columns(), key.columns())) {
+		if (counter != null && ObjectName.areSame(counter.columns(), key.columns())) {
 			counter.rename(key.name());
 		}
 		else {
 			Identities.moveToSequence(alteration);
 			for (String name : key.columns()) {
-				Column column = alteration.draft().column(name);
+				ColumnDraft column = alteration.draft().column(name);
 				column.setNotNull();
 				if (key.columns().size() == 1 && column.type().equalsIgnoreCase("INTEGER")) {
 					// as the alias of the rowid, it would get values that nobody asked
@@ -135,7 +135,7 @@ public final class ConstraintActions {
 		alteration.needsRebuild();
 	}
 
-	private static void addUnique(Alteration alteration, Clause key) throws SQLException {
+	private static void addUnique(TableAlteration alteration, Clause key) throws SQLException {
 		String name = key.name();
 		if (name.isEmpty()) {
 			List<String> taken = new ArrayList<>(ConstraintNames.of(alteration.draft()).values());
@@ -150,7 +150,7 @@ public final class ConstraintActions {
 			.collect(Collectors.joining(", "));
 		String schema = alteration.table().schema();
 		// in MySQL, each table has its own names of indexes
-		SchemaObject other = alteration.catalog().named(new Name(schema, name));
+		SchemaObject other = alteration.catalog().named(new ObjectName(schema, name));
 		boolean dropped = other != null && alteration.table().indexes().contains(other)
 				&& !alteration.indexes().contains(other);
 		if (!key.node().options().isEmpty() || other != null && !dropped) {
@@ -163,9 +163,10 @@ public final class ConstraintActions {
 					+ SchemaObject.CONSTRAINT + " ON " + Quoting.name(alteration.name()) + " (" + terms + ")"));
 	}
 
-	private static void addForeignKey(Alteration alteration, Clause clause, boolean checksRows) throws SQLException {
-		Parents parents = new Parents(alteration.catalog());
-		Reference key = Reference.of(alteration.table().object(), clause);
+	private static void addForeignKey(TableAlteration alteration, Clause clause, boolean checksRows)
+			throws SQLException {
+		ParentKeys parents = new ParentKeys(alteration.catalog());
+		ForeignKey key = ForeignKey.of(alteration.table().object(), clause);
 		parents.require(key, alteration.draft(), alteration.indexes());
 		alteration.draft().constraints().add(clause);
 		alteration.needsRebuild();
@@ -180,7 +181,7 @@ public final class ConstraintActions {
 	 * Turn a unique index into a constraint.
 	 * @param name the name of the constraint; empty for that of the index
 	 */
-	static void addUsingIndex(Alteration alteration, String name, boolean primary, String indexName)
+	static void addUsingIndex(TableAlteration alteration, String name, boolean primary, String indexName)
 			throws SQLException {
 		SchemaObject index = uniqueIndex(alteration, indexName);
 		if (index == null || StoredIndex.of(index).keyColumns().isEmpty()) {
@@ -188,8 +189,8 @@ public final class ConstraintActions {
 					+ " that is unique, not partial and without expressions", SqlState.UNDEFINED_OBJECT);
 		}
 		alteration.indexes().remove(index);
-		Clause key = Clause
-			.ofTable((primary ? "PRIMARY KEY (" : "UNIQUE (") + Name.list(StoredIndex.of(index).keyColumns()) + ")");
+		Clause key = Clause.ofTable(
+				(primary ? "PRIMARY KEY (" : "UNIQUE (") + ObjectName.list(StoredIndex.of(index).keyColumns()) + ")");
 		key.rename(name.isEmpty() ? indexName : name);
 		if (primary) {
 			addPrimaryKey(alteration, key);
@@ -199,8 +200,8 @@ public final class ConstraintActions {
 		}
 	}
 
-	public static @Nullable Clause find(Alteration alteration, String name) throws SQLException {
-		Draft draft = alteration.draft();
+	public static @Nullable Clause find(TableAlteration alteration, String name) throws SQLException {
+		TableDraft draft = alteration.draft();
 		Clause clause = ConstraintNames.find(draft, name);
 		if (clause == null) {
 			clause = ConstraintNames.findNumbered(draft, name);
@@ -218,17 +219,18 @@ public final class ConstraintActions {
 	/**
 	 * In PostgreSQL, the primary key is called after the first name of its table.
 	 */
-	private static @Nullable Clause renamedPrimaryKey(Alteration alteration, String name) throws SQLException {
+	private static @Nullable Clause renamedPrimaryKey(TableAlteration alteration, String name) throws SQLException {
 		String suffix = "_pkey";
 		Clause key = alteration.draft().primaryKey();
 		if (key == null || !key.name().isEmpty() || !name.toLowerCase(Locale.ROOT).endsWith(suffix)) {
 			return null;
 		}
-		Name former = new Name(alteration.table().schema(), name.substring(0, name.length() - suffix.length()));
+		ObjectName former = new ObjectName(alteration.table().schema(),
+				name.substring(0, name.length() - suffix.length()));
 		return (alteration.catalog().named(former) == null) ? key : null;
 	}
 
-	private static SQLException missing(Alteration alteration, String name) throws SQLException {
+	private static SQLException missing(TableAlteration alteration, String name) throws SQLException {
 		List<String> names = new ArrayList<>();
 		ConstraintNames.of(alteration.draft()).forEach((clause, each) -> {
 			if (!clause.is(Kind.NOT_NULL)) {
@@ -240,7 +242,7 @@ public final class ConstraintActions {
 				+ (names.isEmpty() ? "none" : String.join(", ", names)), SqlState.UNDEFINED_OBJECT);
 	}
 
-	static void drop(Alteration alteration, String name, boolean ifExists) throws SQLException {
+	static void drop(TableAlteration alteration, String name, boolean ifExists) throws SQLException {
 		SchemaObject index = uniqueIndex(alteration, name);
 		Clause clause = (index == null) ? find(alteration, name) : null;
 		if (index != null) {
@@ -264,14 +266,14 @@ public final class ConstraintActions {
 	 * {@code b_pkey1} in PostgreSQL, if the table that had the plain name is gone or has
 	 * lost it.
 	 */
-	private static @Nullable Clause underOtherName(Alteration alteration, String name) throws SQLException {
+	private static @Nullable Clause underOtherName(TableAlteration alteration, String name) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
 		return (key != null && !Identities.isProvisional(key) && (key.name().isEmpty() || key.name().endsWith("_pkey"))
 				&& name.replaceFirst("\\d+$", "")
 					.equalsIgnoreCase(ConstraintNames.choose(alteration.draft(), key, List.of()))) ? key : null;
 	}
 
-	static void dropPrimaryKey(Alteration alteration) throws SQLException {
+	static void dropPrimaryKey(TableAlteration alteration) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
 		if (key == null) {
 			throw missing(alteration, "PRIMARY KEY");
@@ -279,8 +281,8 @@ public final class ConstraintActions {
 		drop(alteration, key);
 	}
 
-	public static void drop(Alteration alteration, Clause clause) throws SQLException {
-		Draft draft = alteration.draft();
+	public static void drop(TableAlteration alteration, Clause clause) throws SQLException {
+		TableDraft draft = alteration.draft();
 		if (clause.is(Kind.PRIMARY_KEY)) {
 			for (String name : clause.columns()) {
 				draft.column(name).setNotNull();
@@ -292,12 +294,12 @@ public final class ConstraintActions {
 				return;
 			}
 		}
-		boolean known = !clause.name().isEmpty() && new Draft(alteration.table().object()).clauses()
+		boolean known = !clause.name().isEmpty() && new TableDraft(alteration.table().object()).clauses()
 			.stream()
 			.anyMatch((old) -> old.name().equals(clause.name()));
 		List<String> others = draft.clauses().stream().filter((other) -> other != clause).map(Clause::name).toList();
 		draft.remove(clause);
-		if (known && !Name.isAmong(clause.name(), others) && (clause.is(Kind.CHECK) || clause.is(Kind.NOT_NULL))
+		if (known && !ObjectName.isAmong(clause.name(), others) && (clause.is(Kind.CHECK) || clause.is(Kind.NOT_NULL))
 				&& others.equals(draft.clauses().stream().map(Clause::name).toList())) {
 			alteration.shortcut("DROP CONSTRAINT " + Quoting.name(clause.name()), null);
 		}
@@ -306,7 +308,7 @@ public final class ConstraintActions {
 		}
 	}
 
-	public static void rename(Alteration alteration, String name, String newName) throws SQLException {
+	public static void rename(TableAlteration alteration, String name, String newName) throws SQLException {
 		SchemaObject index = uniqueIndex(alteration, name);
 		Clause clause = (index == null) ? find(alteration, name) : null;
 		if (index == null && clause == null) {
@@ -339,21 +341,21 @@ public final class ConstraintActions {
 	/**
 	 * Check the rows against a constraint that was added as NOT VALID.
 	 */
-	static void validate(Alteration alteration, String name) throws SQLException {
+	static void validate(TableAlteration alteration, String name) throws SQLException {
 		Clause clause = find(alteration, name);
 		if (clause == null) {
 			throw missing(alteration, name);
 		}
 		if (clause.is(Kind.FOREIGN_KEY)) {
-			Reference key = Reference.of(alteration.table().object(), clause);
-			alteration.afterwards((session) -> new Parents(alteration.catalog()).requireRows(key, 0));
+			ForeignKey key = ForeignKey.of(alteration.table().object(), clause);
+			alteration.afterwards((session) -> new ParentKeys(alteration.catalog()).requireRows(key, 0));
 		}
 	}
 
 	/**
 	 * Change when a foreign key is checked.
 	 */
-	static void setDeferred(Alteration alteration, String name, boolean deferrable, boolean deferred)
+	static void setDeferred(TableAlteration alteration, String name, boolean deferrable, boolean deferred)
 			throws SQLException {
 		Clause clause = find(alteration, name);
 		if (clause == null || !clause.is(Kind.FOREIGN_KEY)) {

@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Children;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.KeyChecks;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Violations;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ChildRows;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.DecimalKeys;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -49,19 +49,19 @@ public final class Rebuild {
 
 	private static final List<String> ROWID_NAMES = List.of("rowid", "_rowid_", "oid");
 
-	private final Catalog catalog;
+	private final StoredSchema catalog;
 
 	private final SchemaSession session;
 
 	private final StoredTable table;
 
-	private final Draft old;
+	private final TableDraft old;
 
-	private final Draft draft;
+	private final TableDraft draft;
 
 	private final List<SchemaObject> indexes;
 
-	private final Map<Column, String> conversions;
+	private final Map<ColumnDraft, String> conversions;
 
 	/**
 	 * Plan a rebuild.
@@ -70,12 +70,12 @@ public final class Rebuild {
 	 * @param indexes the indexes that it will have
 	 * @param conversions the new values of columns, as expressions over the old row
 	 */
-	public Rebuild(Catalog catalog, StoredTable table, Draft draft, List<SchemaObject> indexes,
-			Map<Column, String> conversions) {
+	public Rebuild(StoredSchema catalog, StoredTable table, TableDraft draft, List<SchemaObject> indexes,
+			Map<ColumnDraft, String> conversions) {
 		this.catalog = catalog;
 		this.session = catalog.session();
 		this.table = table;
-		this.old = new Draft(table.object());
+		this.old = new TableDraft(table.object());
 		this.draft = draft;
 		this.indexes = indexes;
 		this.conversions = conversions;
@@ -92,7 +92,7 @@ public final class Rebuild {
 							+ " can't be changed while a temporary table has its name: drop that first",
 					SqlState.OBJECT_IN_USE);
 		}
-		Catalog.Content content = this.catalog.content(this.table);
+		StoredSchema.Content content = this.catalog.content(this.table);
 		boolean filled = content.hasRows();
 		List<String> script = new ArrayList<>();
 		if (this.table.triggers().stream().anyMatch(SchemaObject::isOfVersions) && changesRows(filled)) {
@@ -127,11 +127,11 @@ public final class Rebuild {
 	 * Return whether the rows get other values, another order of them, or another key.
 	 */
 	private boolean changesRows(boolean filled) {
-		List<String> names = this.old.columns().stream().map(Column::name).toList();
-		List<Column> columns = this.draft.columns();
+		List<String> names = this.old.columns().stream().map(ColumnDraft::name).toList();
+		List<ColumnDraft> columns = this.draft.columns();
 		return !this.conversions.isEmpty() || !this.old.primaryColumns().equals(this.draft.primaryColumns())
-				|| !columns.stream().limit(names.size()).map(Column::name).toList().equals(names)
-				|| filled && !columns.stream().skip(names.size()).allMatch(Column::isConstantByDefault);
+				|| !columns.stream().limit(names.size()).map(ColumnDraft::name).toList().equals(names)
+				|| filled && !columns.stream().skip(names.size()).allMatch(ColumnDraft::isConstantByDefault);
 	}
 
 	/**
@@ -157,7 +157,7 @@ public final class Rebuild {
 		return this.table.schema() + "." + COPY;
 	}
 
-	private List<Column> storedColumns() {
+	private List<ColumnDraft> storedColumns() {
 		return this.draft.columns().stream().filter((column) -> !column.isGenerated()).toList();
 	}
 
@@ -166,13 +166,13 @@ public final class Rebuild {
 	 * new columns, so that they are translated like those of any INSERT.
 	 */
 	private void copy() throws SQLException {
-		Column alias = this.draft.rowidAlias();
-		Column oldAlias = this.old.rowidAlias();
+		ColumnDraft alias = this.draft.rowidAlias();
+		ColumnDraft oldAlias = this.old.rowidAlias();
 		List<String> definitions = new ArrayList<>();
 		List<String> targets = new ArrayList<>();
 		List<String> values = new ArrayList<>();
 		boolean calculates = !this.conversions.isEmpty();
-		for (Column column : storedColumns()) {
+		for (ColumnDraft column : storedColumns()) {
 			boolean wide = column == alias
 					|| oldAlias != null && oldAlias.is(column.name()) && !this.conversions.containsKey(column);
 			String type = wide ? "BIGINT" : column.type().equalsIgnoreCase("ANY") ? "" : column.type();
@@ -221,27 +221,27 @@ public final class Rebuild {
 		}
 	}
 
-	private static @Nullable String rowidName(Draft table) {
+	private static @Nullable String rowidName(TableDraft table) {
 		return ROWID_NAMES.stream().filter((name) -> table.find(name) == null).findFirst().orElse(null);
 	}
 
 	private void refill() throws SQLException {
 		requireIds();
-		List<Reference> incoming = this.catalog.referencesTo(this.table);
-		List<Reference> outgoing = this.draft.references();
+		List<ForeignKey> incoming = this.catalog.referencesTo(this.table);
+		List<ForeignKey> outgoing = this.draft.references();
 		if (incoming.isEmpty() && outgoing.isEmpty() && this.old.references().isEmpty()) {
 			this.session.executeStored(replacement());
 			insert();
 			return;
 		}
-		KeyChecks checks = KeyChecks.of(this.session);
-		Children children = new Children(this.catalog, this.table, checks.enforced() ? incoming : List.of());
+		ForeignKeyChecks checks = ForeignKeyChecks.of(this.session);
+		ChildRows children = new ChildRows(this.catalog, this.table, checks.enforced() ? incoming : List.of());
 		List<String> before = new ArrayList<>(children.protection());
 		List<String> afterwards = new ArrayList<>(children.release());
 		before.addAll(replacement());
-		for (Reference reference : outgoing) {
+		for (ForeignKey reference : outgoing) {
 			if (reference.refersTo(this.table)) {
-				SchemaObject index = Children.searchIndex(reference, "own_" + before.size());
+				SchemaObject index = ChildRows.searchIndex(reference, "own_" + before.size());
 				before.add(index.create());
 				afterwards.add(index.drop());
 			}
@@ -258,11 +258,11 @@ public final class Rebuild {
 	 * The engine would make up an id for a NULL.
 	 */
 	private void requireIds() throws SQLException {
-		Column alias = this.draft.rowidAlias();
+		ColumnDraft alias = this.draft.rowidAlias();
 		if (alias != null && !alias.isIdentity() && this.old.find(alias.name()) != null && !this.session
 			.rows("SELECT 1 FROM " + copyName() + " WHERE " + Quoting.identifier(alias.name()) + " IS NULL LIMIT 1")
 			.isEmpty()) {
-			throw Violations.hasNulls(this.table.name(), alias.name());
+			throw ExistingRowErrors.hasNulls(this.table.name(), alias.name());
 		}
 	}
 
@@ -270,9 +270,9 @@ public final class Rebuild {
 	 * A conflict clause in the definition must not leave out a row.
 	 */
 	private void insert() throws SQLException {
-		String columns = Name.list(storedColumns().stream().map(Column::name).toList());
+		String columns = ObjectName.list(storedColumns().stream().map(ColumnDraft::name).toList());
 		List<String> values = new ArrayList<>();
-		for (Column column : storedColumns()) {
+		for (ColumnDraft column : storedColumns()) {
 			values.add(DecimalKeys.copied(this.draft, column.name()));
 		}
 		String rowid = (this.draft.hasRowid() && this.draft.rowidAlias() == null) ? rowidName(this.draft) : null;
@@ -282,7 +282,7 @@ public final class Rebuild {
 					+ ((rowid != null) ? ", " + COPIED_ROWID : "") + " FROM " + copyName()));
 		}
 		catch (SQLIntegrityConstraintViolationException ex) {
-			throw Violations.byRows(this.table.name(), ex);
+			throw ExistingRowErrors.byRows(this.table.name(), ex);
 		}
 	}
 

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.KeyChecks;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Parents;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -43,15 +43,15 @@ public final class Renaming {
 	 * Run MySQL's RENAME TABLE.
 	 */
 	public static void tables(Definition.RenameTables rename, SchemaSession session) throws SQLException {
-		Catalog catalog = new Catalog(session);
+		StoredSchema catalog = new StoredSchema(session);
 		for (int i = 0; i < rename.tables().size(); i++) {
-			StoredTable table = catalog.get(Name.of(rename.tables().get(i)));
+			StoredTable table = catalog.get(ObjectName.of(rename.tables().get(i)));
 			session
 				.execute("ALTER TABLE " + table.qualified() + " RENAME TO " + Quoting.name(rename.newNames().get(i)));
 		}
 	}
 
-	static void table(Alteration alteration, String newName) throws SQLException {
+	static void table(TableAlteration alteration, String newName) throws SQLException {
 		alteration.apply();
 		String oldName = alteration.name();
 		List<String> names = names(alteration);
@@ -61,9 +61,9 @@ public final class Renaming {
 		keep(alteration, names);
 	}
 
-	static void column(Alteration alteration, String name, String newName) throws SQLException {
+	static void column(TableAlteration alteration, String name, String newName) throws SQLException {
 		alteration.apply();
-		Column column = alteration.column(name);
+		ColumnDraft column = alteration.column(name);
 		if (!column.name().equals(newName)) {
 			List<String> names = names(alteration);
 			alteration.applyAnd("RENAME COLUMN " + Quoting.name(name) + " TO " + Quoting.name(newName));
@@ -75,7 +75,7 @@ public final class Renaming {
 	 * A program for SQLite renames its copies of tables, and should not pay for the name
 	 * of their primary keys.
 	 */
-	private static List<Clause> constraints(Alteration alteration) throws SQLException {
+	private static List<Clause> constraints(TableAlteration alteration) throws SQLException {
 		return alteration.draft()
 			.clauses()
 			.stream()
@@ -84,12 +84,12 @@ public final class Renaming {
 			.toList();
 	}
 
-	private static List<String> names(Alteration alteration) throws SQLException {
+	private static List<String> names(TableAlteration alteration) throws SQLException {
 		Map<Clause, String> names = ConstraintNames.of(alteration.draft());
 		return constraints(alteration).stream().map((clause) -> names.getOrDefault(clause, clause.name())).toList();
 	}
 
-	private static void keep(Alteration alteration, List<String> before) throws SQLException {
+	private static void keep(TableAlteration alteration, List<String> before) throws SQLException {
 		List<String> now = names(alteration);
 		if (now.equals(before)) {
 			return;
@@ -112,7 +112,7 @@ public final class Renaming {
 	 * Renaming has always worked in a large database, and while an application replaces
 	 * tables by hand and has suspended their keys.
 	 */
-	private static boolean mayRebuild(Alteration alteration) throws SQLException {
+	private static boolean mayRebuild(TableAlteration alteration) throws SQLException {
 		SchemaSession session = alteration.session();
 		if (alteration.table().hidden()) {
 			return false;
@@ -120,11 +120,11 @@ public final class Renaming {
 		if (!alteration.catalog().hasRows(alteration.table().object())) {
 			return true;
 		}
-		KeyChecks checks = KeyChecks.of(session);
+		ForeignKeyChecks checks = ForeignKeyChecks.of(session);
 		long bytes = Long
 			.parseLong(session.texts("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").get(0));
 		return bytes <= MAX_BYTES && !checks.deferred() && checks.pending() == null
-				&& new Parents(alteration.catalog()).allWork(alteration.table());
+				&& new ParentKeys(alteration.catalog()).allWork(alteration.table());
 	}
 
 }

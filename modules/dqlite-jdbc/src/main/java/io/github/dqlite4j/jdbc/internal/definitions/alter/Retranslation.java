@@ -18,9 +18,9 @@ import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -48,11 +48,11 @@ final class Retranslation {
 
 	private static final List<String> CUTS_TIME = List.of("date(", ", 1, 10)");
 
-	private final Alteration alteration;
+	private final TableAlteration alteration;
 
 	private final SchemaSession session;
 
-	private final Column column;
+	private final ColumnDraft column;
 
 	private final SqlType old;
 
@@ -63,7 +63,7 @@ final class Retranslation {
 	/** Whether the column becomes a wide decimal, or is no longer one. */
 	private boolean changesWidth;
 
-	private Retranslation(Alteration alteration, Column column) {
+	private Retranslation(TableAlteration alteration, ColumnDraft column) {
 		this.alteration = alteration;
 		this.session = alteration.session();
 		this.column = column;
@@ -73,7 +73,7 @@ final class Retranslation {
 	/**
 	 * Find the written texts, while the column still has its old type.
 	 */
-	static Retranslation before(Alteration alteration, Column column, String newType) throws SQLException {
+	static Retranslation before(TableAlteration alteration, ColumnDraft column, String newType) throws SQLException {
 		Retranslation result = new Retranslation(alteration, column);
 		SqlType old = result.old;
 		SqlType type = SqlType.declared(newType);
@@ -125,7 +125,7 @@ final class Retranslation {
 		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
 			List<String> words = SqlTokens.all(trigger.sql()).stream().map(SqlToken::name).toList();
 			if (trigger.isOfVersions() || trigger.sql().contains(TimeTrigger.MARK)
-					|| !Name.isAmong(this.alteration.name(), words)) {
+					|| !ObjectName.isAmong(this.alteration.name(), words)) {
 				continue;
 			}
 			String written = written("trigger " + trigger.name(), trigger.sql(), true, this.session::translate);
@@ -203,7 +203,7 @@ final class Retranslation {
 				warnOfRounding("trigger " + trigger.name(), trigger.sql(), sql);
 				tables.add(trigger.table());
 			}
-			if (Name.isAmong(trigger.table(), tables) && !trigger.isOfVersions()) {
+			if (ObjectName.isAmong(trigger.table(), tables) && !trigger.isOfVersions()) {
 				this.session.executeStored(List.of(trigger.drop(),
 						new SchemaObject(trigger.schema(), trigger.type(), trigger.name(), trigger.table(), sql)
 							.create()));
@@ -233,10 +233,10 @@ final class Retranslation {
 				.constraints()
 				.get(0)).expression();
 		}
-		Column generated = this.alteration.draft().column(clause.columns().get(0));
+		ColumnDraft generated = this.alteration.draft().column(clause.columns().get(0));
 		return Objects
 			.requireNonNull(this.alteration
-				.translateColumn(generated, Conversion.plainType(generated) + " GENERATED ALWAYS AS (" + sql + ")")
+				.translateColumn(generated, TypeConversion.plainType(generated) + " GENERATED ALWAYS AS (" + sql + ")")
 				.clause(Constraint.Kind.GENERATED))
 			.expression();
 	}

@@ -1,7 +1,7 @@
 /**
  * Runs ALTER TABLE. {@link AlterTable} is the entry. {@link ColumnActions} and
- * {@link ConstraintActions} change the draft of one {@link Alteration}, which ends with
- * SQLite's own statements or a {@link Rebuild}.
+ * {@link ConstraintActions} change the draft of one {@link TableAlteration}, which ends
+ * with SQLite's own statements or a {@link Rebuild}.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: the cases in {@code alter}, and
  * {@code InterruptedRebuildTests}.

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.definitions.alter.Conversion;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -124,8 +124,8 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 	 */
 	public String action() {
 		String name = Quoting.name(this.column);
-		String type = this.to.isEmpty() ? "" : Conversion
-			.plainType(new Column(Objects.requireNonNull(TableDefinition.Item.parse("c " + this.to).column())));
+		String type = this.to.isEmpty() ? "" : TypeConversion
+			.plainType(new ColumnDraft(Objects.requireNonNull(TableDefinition.Item.parse("c " + this.to).column())));
 		boolean plain = Objects.requireNonNull(this.value).isEmpty();
 		return (this.kind == Kind.ADD) ? "ADD COLUMN " + name + " " + type + (plain ? "" : " DEFAULT " + this.value)
 				: "ALTER COLUMN " + name + " TYPE " + type + (plain ? "" : " USING " + this.value);

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange.Kind;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ColumnChanges {
 
-	private final Draft before;
+	private final TableDraft before;
 
-	private final Draft after;
+	private final TableDraft after;
 
 	private final List<TableAction> actions;
 
@@ -41,8 +41,8 @@ public final class ColumnChanges {
 		this.actions = actions;
 	}
 
-	private static Draft draft(String sql) {
-		return new Draft(new SchemaObject("main", "table", "", "", sql));
+	private static TableDraft draft(String sql) {
+		return new TableDraft(new SchemaObject("main", "table", "", "", sql));
 	}
 
 	/**
@@ -79,15 +79,15 @@ public final class ColumnChanges {
 	 * Return the changes that would add the columns of a stored definition.
 	 */
 	public static List<ColumnChange> creating(String sql) {
-		Draft table = draft(sql);
+		TableDraft table = draft(sql);
 		return stored(table).map((column) -> adding(table, column)).toList();
 	}
 
-	private static Stream<Column> stored(Draft table) {
+	private static Stream<ColumnDraft> stored(TableDraft table) {
 		return table.columns().stream().filter((column) -> !column.isGenerated());
 	}
 
-	private static ColumnChange adding(Draft table, Column column) {
+	private static ColumnChange adding(TableDraft table, ColumnDraft column) {
 		return new ColumnChange(Kind.ADD, column.name(), "", type(table, column),
 				Objects.requireNonNullElse(column.defaultValue(), ""), "");
 	}
@@ -95,18 +95,18 @@ public final class ColumnChanges {
 	/**
 	 * The alias of the rowid has 64 bits.
 	 */
-	private static String type(Draft table, Column column) {
-		return (Name.isAmong(column.name(), table.primaryColumns()) && column == table.rowidAlias()) ? "BIGINT"
+	private static String type(TableDraft table, ColumnDraft column) {
+		return (ObjectName.isAmong(column.name(), table.primaryColumns()) && column == table.rowidAlias()) ? "BIGINT"
 				: column.type();
 	}
 
 	private List<ColumnChange> all() {
 		List<ColumnChange> conversions = new ArrayList<>();
 		List<ColumnChange> others = new ArrayList<>();
-		List<Column> added = new ArrayList<>(stored(this.after).toList());
-		for (Column old : stored(this.before).toList()) {
+		List<ColumnDraft> added = new ArrayList<>(stored(this.after).toList());
+		for (ColumnDraft old : stored(this.before).toList()) {
 			List<TableAction.Change> changes = new ArrayList<>();
-			Column column = follow(old.name(), changes);
+			ColumnDraft column = follow(old.name(), changes);
 			if (column == null || !added.remove(column)) {
 				others.add(0, adding(this.before, old).inverse());
 				continue;
@@ -124,7 +124,7 @@ public final class ColumnChanges {
 	 * Return what has become of a column, or {@code null} if it is dropped.
 	 * @param changes receives its actions
 	 */
-	private @Nullable Column follow(String column, List<TableAction.Change> changes) {
+	private @Nullable ColumnDraft follow(String column, List<TableAction.Change> changes) {
 		String name = column;
 		for (TableAction action : this.actions) {
 			if (action instanceof TableAction.OfColumn own && own.column().equalsIgnoreCase(name)) {
@@ -139,7 +139,7 @@ public final class ColumnChanges {
 		return change instanceof TableAction.SetType || change instanceof TableAction.Redefine;
 	}
 
-	private Optional<ColumnChange> conversion(Column old, Column column, List<TableAction.Change> changes) {
+	private Optional<ColumnChange> conversion(ColumnDraft old, ColumnDraft column, List<TableAction.Change> changes) {
 		String from = type(this.before, old);
 		String to = type(this.after, column);
 		List<TableAction.Change> types = changes.stream().filter(ColumnChanges::setsType).toList();
@@ -148,7 +148,7 @@ public final class ColumnChanges {
 		if (using == null && types.size() < 2 && ColumnChange.areAlike(from, to)) {
 			return Optional.empty();
 		}
-		List<Column> inputs = Stream
+		List<ColumnDraft> inputs = Stream
 			.concat(Stream.of(old),
 					this.before.columns()
 						.stream()
@@ -156,7 +156,7 @@ public final class ColumnChanges {
 								&& ColumnChange.mentions(using.place().text(), other.name())))
 			.toList();
 		String value = (using != null) ? unqualified(using.place().text()) : "";
-		if (types.size() > 1 || inputs.stream().anyMatch(Column::isGenerated)
+		if (types.size() > 1 || inputs.stream().anyMatch(ColumnDraft::isGenerated)
 				|| SqlTokens.all(value).stream().anyMatch(ColumnChanges::leavesTheRow)) {
 			return Optional.of(ColumnChange.unknown(old.name(), from, to));
 		}
@@ -171,7 +171,7 @@ public final class ColumnChanges {
 	/**
 	 * Return the definition of a column with all that an expression depends on.
 	 */
-	private String input(Column column) {
+	private String input(ColumnDraft column) {
 		return Quoting.name(column.name()) + " " + type(this.before, column)
 				+ column.clauses()
 					.stream()
@@ -222,7 +222,7 @@ public final class ColumnChanges {
 	 * The rows get the default with which a column is added, whatever the statement makes
 	 * of it afterwards.
 	 */
-	private ColumnChange addition(Column column) {
+	private ColumnChange addition(ColumnDraft column) {
 		ColumnChange plain = adding(this.after, column);
 		List<TableAction.Change> changes = new ArrayList<>();
 		follow(column.name(), changes);

@@ -1,6 +1,6 @@
 /**
- * Tells the versions module what DDL has changed. {@link Affected} is the entry before a
- * statement runs, and {@link ColumnChanges} compares the columns afterwards.
+ * Tells the versions module what DDL has changed. {@link AffectedTables} is the entry
+ * before a statement runs, and {@link ColumnChanges} compares the columns afterwards.
  * <p>
  * Tests: {@code MergedMigrationTests} in {@code tests/oracle}.
  */

@@ -13,12 +13,12 @@ import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.StoredCalculations;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -47,13 +47,13 @@ public final class ViolatedConstraints {
 
 	private static final int MAX_LENGTH = 63;
 
-	private final Catalog catalog;
+	private final StoredSchema catalog;
 
 	/**
 	 * Create a search in the schema of a connection.
 	 */
 	public ViolatedConstraints(SchemaSession session) {
-		this.catalog = new Catalog(session);
+		this.catalog = new StoredSchema(session);
 	}
 
 	/**
@@ -96,9 +96,10 @@ public final class ViolatedConstraints {
 	private @Nullable String ofKey(String subject) throws SQLException {
 		Matcher named = INDEX.matcher(subject);
 		if (named.matches()) {
-			SchemaObject index = this.catalog.named(new Name("", named.group(1).replace("''", "'")));
+			SchemaObject index = this.catalog.named(new ObjectName("", named.group(1).replace("''", "'")));
 			if (index != null && SortIndexes.isSortIndex(index)) {
-				String key = SortIndexes.keyOf(this.catalog.get(new Name(index.schema(), index.table())), index.name())
+				String key = SortIndexes
+					.keyOf(this.catalog.get(new ObjectName(index.schema(), index.table())), index.name())
 					.orElse(null);
 				return (key != null) ? ofKey(key) : null;
 			}
@@ -107,7 +108,7 @@ public final class ViolatedConstraints {
 		List<SchemaObject> partial = new ArrayList<>();
 		for (SchemaObject object : this.catalog.objects("instr(?, tbl_name || '.') = 1", subject)) {
 			if (object.isPlainTable()) {
-				for (Map.Entry<Clause, String> each : names(this.catalog, new Draft(object)).entrySet()) {
+				for (Map.Entry<Clause, String> each : names(this.catalog, new TableDraft(object)).entrySet()) {
 					if (each.getKey().isKey() && lists(subject, object, each.getKey().columns())) {
 						return DUPLICATE + name(each.getValue());
 					}
@@ -155,7 +156,7 @@ public final class ViolatedConstraints {
 		List<String> found = new ArrayList<>();
 		String relation = "";
 		for (SchemaObject table : tables.stream().filter(SchemaObject::isPlainTable).toList()) {
-			Draft draft = new Draft(table);
+			TableDraft draft = new TableDraft(table);
 			Map<Clause, String> names = names(this.catalog, draft);
 			List<Clause> checks = checksReportedAs(subject, draft);
 			if (checks.stream().anyMatch(names::containsKey)) {
@@ -172,7 +173,7 @@ public final class ViolatedConstraints {
 	 * {@code a INT CONSTRAINT uq UNIQUE CHECK (a > 0)} as {@code uq}. The first
 	 * constraint of the table counts as a part of the last column.
 	 */
-	private static List<Clause> checksReportedAs(String subject, Draft table) {
+	private static List<Clause> checksReportedAs(String subject, TableDraft table) {
 		List<List<Clause>> groups = new ArrayList<>();
 		table.columns().forEach((column) -> groups.add(new ArrayList<>(column.clauses())));
 		for (Clause constraint : table.constraints()) {
@@ -202,7 +203,7 @@ public final class ViolatedConstraints {
 		return ("\"'`[".indexOf(condition.charAt(0)) >= 0) ? new SqlTokens(condition).takeName() : condition;
 	}
 
-	static Map<Clause, String> names(Catalog catalog, Draft table) throws SQLException {
+	static Map<Clause, String> names(StoredSchema catalog, TableDraft table) throws SQLException {
 		return ConstraintNames.among(table,
 				catalog.objects("type = 'table' AND instr(sql, ?)", "CONSTRAINT \"" + table.table().name()));
 	}

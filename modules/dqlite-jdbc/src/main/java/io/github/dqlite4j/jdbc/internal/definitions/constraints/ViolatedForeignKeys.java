@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public final class ViolatedForeignKeys {
 
 	private final SchemaSession session;
 
-	private final Catalog catalog;
+	private final StoredSchema catalog;
 
 	private final Map<String, Suspect> suspects = new LinkedHashMap<>();
 
@@ -44,7 +44,7 @@ public final class ViolatedForeignKeys {
 	 */
 	public ViolatedForeignKeys(SchemaSession session) {
 		this.session = session;
-		this.catalog = new Catalog(session);
+		this.catalog = new StoredSchema(session);
 	}
 
 	/**
@@ -53,17 +53,17 @@ public final class ViolatedForeignKeys {
 	 * @param changes what it may have done to the rows
 	 */
 	public void suspect(String schema, String name, Set<Change> changes) throws SQLException {
-		StoredTable table = this.catalog.find(new Name(schema, name));
+		StoredTable table = this.catalog.find(new ObjectName(schema, name));
 		if (table == null || !table.object().isPlainTable()) {
 			return;
 		}
 		if (changes.contains(Change.REMOVES)) {
-			for (Reference key : this.catalog.referencesTo(table)) {
+			for (ForeignKey key : this.catalog.referencesTo(table)) {
 				add(new Suspect(key, Change.REMOVES));
 			}
 		}
 		if (changes.contains(Change.ADDS)) {
-			new Draft(table.object()).references().forEach((key) -> add(new Suspect(key, Change.ADDS)));
+			new TableDraft(table.object()).references().forEach((key) -> add(new Suspect(key, Change.ADDS)));
 		}
 	}
 
@@ -82,16 +82,16 @@ public final class ViolatedForeignKeys {
 			.stream()
 			.sorted(Comparator.comparing((suspect) -> suspect.key.deferred()))
 			.toList();
-		if (all.size() < 2 || KeyChecks.of(this.session).deferred()) {
+		if (all.size() < 2 || ForeignKeyChecks.of(this.session).deferred()) {
 			return describe(all);
 		}
 		int width = all.stream().mapToInt((suspect) -> suspect.key.columns().size()).max().orElse(1);
 		List<String> before = new ArrayList<>(List.of("PRAGMA defer_foreign_keys = ON",
-				"CREATE TEMP TABLE " + NOTES + " (suspect, " + Name.list(noted(width)) + ")"));
+				"CREATE TEMP TABLE " + NOTES + " (suspect, " + ObjectName.list(noted(width)) + ")"));
 		StringBuilder orphaned = new StringBuilder("CASE suspect");
 		for (int i = 0; i < all.size(); i++) {
 			Suspect suspect = all.get(i);
-			Draft parent = parent(suspect.key);
+			TableDraft parent = parent(suspect.key);
 			before.addAll(suspect.triggers(i, parent));
 			orphaned.append(" WHEN " + i + " THEN " + suspect.isOrphan(parent));
 		}
@@ -106,16 +106,16 @@ public final class ViolatedForeignKeys {
 	 * open.
 	 */
 	public @Nullable String describeDeferred() throws SQLException {
-		boolean all = KeyChecks.of(this.session).deferred();
-		List<Reference> keys = this.catalog
+		boolean all = ForeignKeyChecks.of(this.session).deferred();
+		List<ForeignKey> keys = this.catalog
 			.objects("type = 'table' AND sql LIKE ?", all ? "%REFERENCES%" : "%DEFERRED%")
 			.stream()
 			.filter(SchemaObject::isPlainTable)
-			.flatMap((table) -> new Draft(table).references().stream())
+			.flatMap((table) -> new TableDraft(table).references().stream())
 			.filter((key) -> all || key.deferred())
 			.toList();
 		List<Suspect> violated = new ArrayList<>();
-		for (Reference key : keys) {
+		for (ForeignKey key : keys) {
 			if (keys.size() == 1
 					|| !this.session.rows("SELECT 1" + key.rows(parent(key), false) + " LIMIT 1").isEmpty()) {
 				violated.add(new Suspect(key, Change.ADDS));
@@ -147,7 +147,7 @@ public final class ViolatedForeignKeys {
 		if (!suspect.key.clause().name().isEmpty()) {
 			return suspect.key.clause().name();
 		}
-		return ViolatedConstraints.names(this.catalog, new Draft(suspect.key.child()))
+		return ViolatedConstraints.names(this.catalog, new TableDraft(suspect.key.child()))
 			.entrySet()
 			.stream()
 			.filter((each) -> each.getKey().node().place().start() == suspect.position())
@@ -156,8 +156,8 @@ public final class ViolatedForeignKeys {
 			.orElseThrow();
 	}
 
-	private Draft parent(Reference key) throws SQLException {
-		return new Draft(this.catalog.get(key.parentName()).object());
+	private TableDraft parent(ForeignKey key) throws SQLException {
+		return new TableDraft(this.catalog.get(key.parentName()).object());
 	}
 
 	private static List<String> noted(int count) {
@@ -190,7 +190,7 @@ public final class ViolatedForeignKeys {
 	/**
 	 * A key that is violated if a child is added, or one that is if a parent is removed.
 	 */
-	private record Suspect(Reference key, Change change) {
+	private record Suspect(ForeignKey key, Change change) {
 
 		int position() {
 			return this.key.clause().node().place().start();
@@ -204,7 +204,7 @@ public final class ViolatedForeignKeys {
 					&& SqlTokens.all(this.key.clause().body()).stream().anyMatch((token) -> token.is("RESTRICT"));
 		}
 
-		List<String> triggers(int number, Draft parent) {
+		List<String> triggers(int number, TableDraft parent) {
 			boolean adds = this.change == Change.ADDS;
 			List<String> columns = adds ? this.key.columns() : this.key.targets(parent);
 			List<String> values = of(adds ? "new" : "old", columns);
@@ -213,7 +213,7 @@ public final class ViolatedForeignKeys {
 					: hasChild(values);
 			String head = "CREATE TEMP TRIGGER " + NOTES + "_" + number;
 			String rest = " ON " + (adds ? this.key.child() : parent.table()).qualified() + " WHEN " + condition;
-			String body = " BEGIN INSERT INTO " + NOTES + " (suspect, " + Name.list(noted(columns.size()))
+			String body = " BEGIN INSERT INTO " + NOTES + " (suspect, " + ObjectName.list(noted(columns.size()))
 					+ ") VALUES (" + number + ", " + String.join(", ", values) + "); END";
 			String changed = " AND (" + String.join(", ", of("old", columns)) + ") IS NOT ("
 					+ String.join(", ", of("new", columns)) + ")";
@@ -224,12 +224,12 @@ public final class ViolatedForeignKeys {
 		/**
 		 * Return the condition that a noted value is a violation at the end of the write.
 		 */
-		String isOrphan(Draft parent) {
+		String isOrphan(TableDraft parent) {
 			List<String> values = of("o", noted(this.key.columns().size()));
 			return lacksParent(parent, values) + ((this.change == Change.ADDS) ? "" : " AND " + hasChild(values));
 		}
 
-		private String lacksParent(Draft parent, List<String> values) {
+		private String lacksParent(TableDraft parent, List<String> values) {
 			return "NOT " + exists(parent.table(), this.key.targets(parent), values);
 		}
 

@@ -1,6 +1,6 @@
 /**
- * Keeps foreign keys whole during DDL, and names violated constraints. {@link Parents} is
- * the entry for checking a key, and {@link Children} keeps its rows during a rebuild.
+ * Keeps foreign keys whole during DDL, and names violated constraints. {@link ParentKeys}
+ * is the entry for checking a key, and {@link ChildRows} keeps its rows during a rebuild.
  * After a write has failed, {@link ViolatedConstraints} or {@link ViolatedForeignKeys}
  * finds the name.
  * <p>

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +63,11 @@ public final class Collations {
 		if (ofMySql && !table.has(TableDefinition.Option.Kind.COLLATE)
 				&& table.columns()
 					.stream()
-					.anyMatch((column) -> ForeignColumn.isText(column.type()) && !column.has(Constraint.Kind.COLLATE))
+					.anyMatch((column) -> DialectColumn.isText(column.type()) && !column.has(Constraint.Kind.COLLATE))
 				&& warned.add("case of MySQL")) {
 			logger.warn(
 					"Unlike in MySQL, texts such as those of {} are case-sensitive, and a backslash in a literal is no escape. {}",
-					table.name(), ForeignSql.MYSQL_SCRIPTS);
+					table.name(), DialectAdvice.MYSQL_SCRIPTS);
 		}
 	}
 

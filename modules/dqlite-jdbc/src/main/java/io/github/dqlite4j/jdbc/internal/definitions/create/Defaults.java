@@ -8,8 +8,8 @@ import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -44,7 +44,7 @@ public final class Defaults {
 		if (NATIVE_CLOCKS.contains(bare.place().text().toUpperCase(Locale.ROOT))) {
 			return written;
 		}
-		Clock clock = Clock.of(bare);
+		CurrentTime clock = CurrentTime.of(bare);
 		if (clock != null) {
 			return StoredDefault.of(clock.original(), clock.portable(CatalogType.named(type.name())));
 		}
@@ -63,7 +63,7 @@ public final class Defaults {
 		if (expression instanceof Expression.Group group) {
 			return (mayNest && group.items().size() == 1) ? simple(group.items().get(0), false) : null;
 		}
-		if (expression instanceof ForeignExpression.Typed typed) {
+		if (expression instanceof DialectExpression.Typed typed) {
 			String value = simple(typed.operand(), mayNest);
 			boolean before = typed.type().place().start() == typed.place().start();
 			return (value != null
@@ -78,10 +78,10 @@ public final class Defaults {
 					? signed.place().part(signed.place().start(), signed.operand().place().start()).text() + number
 					: null;
 		}
-		if (expression instanceof ForeignExpression.Introduced introduced) {
+		if (expression instanceof DialectExpression.Introduced introduced) {
 			return introduced.text().place().text();
 		}
-		if (expression instanceof ForeignExpression.Interval interval) {
+		if (expression instanceof DialectExpression.Interval interval) {
 			return (interval.unit() == null) ? interval.amount().text() : null;
 		}
 		return (expression instanceof Expression.Literal) ? expression.place().text() : generated(expression);
@@ -96,7 +96,7 @@ public final class Defaults {
 	}
 
 	private static @Nullable String generated(Expression expression) {
-		if (expression instanceof ForeignExpression.SequenceValue next) {
+		if (expression instanceof DialectExpression.SequenceValue next) {
 			return next.label().equals("nextval") ? nextValue(next.sequence().name()) : null;
 		}
 		if (expression instanceof Expression.Name name && name.qualifier() != null) {
@@ -160,7 +160,7 @@ public final class Defaults {
 	}
 
 	public static Expression withoutCasts(Expression expression) {
-		return (expression instanceof ForeignExpression.Typed typed) ? withoutCasts(typed.operand()) : expression;
+		return (expression instanceof DialectExpression.Typed typed) ? withoutCasts(typed.operand()) : expression;
 	}
 
 	/**
@@ -186,7 +186,7 @@ public final class Defaults {
 			if (!Character.isLetter(expression.place().isEmpty() ? ' ' : expression.place().text().charAt(0))) {
 				return null;
 			}
-			Expression plain = (expression instanceof ForeignExpression.Qualified qualified) ? qualified.call()
+			Expression plain = (expression instanceof DialectExpression.Qualified qualified) ? qualified.call()
 					: expression;
 			if (plain instanceof Expression.Call call) {
 				return new Use(call.name(), true, call.arguments());

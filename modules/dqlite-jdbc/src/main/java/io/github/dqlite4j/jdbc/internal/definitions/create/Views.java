@@ -14,8 +14,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.StoredCalculations;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -24,7 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -87,8 +87,8 @@ public final class Views {
 			String reason = String.valueOf(ex.getMessage());
 			String message = "The view " + name + " can't run: " + reason;
 			boolean comesLater = (reason.startsWith("no such table") || reason.startsWith("no such column"))
-					&& !reason.contains(ForeignSql.PREFIX) && !CatalogViews.mayBeAsked(reason);
-			SchemaObject view = new Catalog(session).named(new Name("", name));
+					&& !reason.contains(DialectAdvice.PREFIX) && !CatalogViews.mayBeAsked(reason);
+			SchemaObject view = new StoredSchema(session).named(new ObjectName("", name));
 			if (!comesLater && !(session.isStrict() && view != null && isReadable(session, view))) {
 				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);
 			}
@@ -101,8 +101,8 @@ public final class Views {
 	 * wrong one would take the place of the working one.
 	 */
 	private static void replace(SchemaSession session, String name, String create) throws SQLException {
-		List<SchemaObject> triggers = new Catalog(session).objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE",
-				name);
+		List<SchemaObject> triggers = new StoredSchema(session)
+			.objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE", name);
 		session.executeWithoutRules("DROP VIEW IF EXISTS " + Quoting.name(name));
 		session.executeWithoutRules(create);
 		session.rows("SELECT 1 FROM pragma_table_info(?)", name);
@@ -123,11 +123,11 @@ public final class Views {
 	 * Store the views with such triggers so that they compare wide decimals by value.
 	 */
 	public static void translateWritable(SchemaSession session) throws SQLException {
-		Catalog catalog = new Catalog(session);
+		StoredSchema catalog = new StoredSchema(session);
 		for (SchemaObject trigger : catalog.objects("type = 'trigger' AND instr(upper(sql), 'INSTEAD')")) {
 			SchemaObject view = (!trigger.isOfVersions()
 					&& StatementParser.read(trigger.sql()).tree() instanceof Definition.Trigger tree && readsRows(tree))
-							? catalog.named(new Name("", trigger.table())) : null;
+							? catalog.named(new ObjectName("", trigger.table())) : null;
 			if (view == null || !view.type().equals("view") || view.name().startsWith("dolt_")) {
 				continue;
 			}
@@ -138,7 +138,7 @@ public final class Views {
 				sql = written.equals(view.sql()) ? written : session.translate(written);
 			}
 			if (!sql.equals(view.sql())) {
-				List<SchemaObject> triggers = catalog.get(new Name(view.schema(), view.name())).triggers();
+				List<SchemaObject> triggers = catalog.get(new ObjectName(view.schema(), view.name())).triggers();
 				session.executeStored(List.of(view.drop(), view.withSql(sql).create()));
 				session.executeStored(triggers.stream().map(SchemaObject::create).toList());
 			}
@@ -177,7 +177,7 @@ public final class Views {
 		return (session) -> {
 			Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 			for (String name : drop.texts()) {
-				if (!new Catalog(session).objects("name = ? COLLATE NOCASE", name).isEmpty()) {
+				if (!new StoredSchema(session).objects("name = ? COLLATE NOCASE", name).isEmpty()) {
 					names.add(name);
 				}
 				session.executeWithoutRules(DROP + (drop.conditional() ? " IF EXISTS " : " ") + Quoting.name(name));
@@ -191,7 +191,7 @@ public final class Views {
 	 */
 	public static Map<String, List<String>> columnsOfViews(SchemaSession session, String name) throws SQLException {
 		Map<String, List<String>> columns = new TreeMap<>();
-		for (SchemaObject view : new Catalog(session).viewsOf(name)) {
+		for (SchemaObject view : new StoredSchema(session).viewsOf(name)) {
 			if (!view.name().startsWith("dolt_") && !view.name().startsWith("vc_")
 					&& !view.name().equalsIgnoreCase(name) && isReadable(session, view)) {
 				columns.put(view.name(), session.texts("SELECT name FROM pragma_table_info(?)", view.name()));
@@ -205,8 +205,9 @@ public final class Views {
 	 */
 	private static void dropDependents(SchemaSession session, Set<String> dropped, boolean cascades)
 			throws SQLException {
-		for (SchemaObject view : new Catalog(session).objects("type = 'view'")) {
-			if (!dropped.contains(view.name()) && dropped.stream().anyMatch((each) -> Catalog.selectsFrom(view, each))
+		for (SchemaObject view : new StoredSchema(session).objects("type = 'view'")) {
+			if (!dropped.contains(view.name())
+					&& dropped.stream().anyMatch((each) -> StoredSchema.selectsFrom(view, each))
 					&& !isReadable(session, view)) {
 				if (!cascades) {
 					throw SqlExceptions.syntax(
@@ -225,7 +226,7 @@ public final class Views {
 	 * Run an ALTER TABLE of SQLite, which fails for any view that can't be read. One that
 	 * has nothing to do with the table is absent meanwhile.
 	 */
-	public static void alterBesideBroken(Catalog catalog, StoredTable table, String action) throws SQLException {
+	public static void alterBesideBroken(StoredSchema catalog, StoredTable table, String action) throws SQLException {
 		SchemaSession session = catalog.session();
 		try {
 			session.executeStored(List.of("ALTER TABLE " + table.qualified() + " " + action));
@@ -236,10 +237,10 @@ public final class Views {
 			SchemaObject broken = (message.startsWith("error in view ") ? catalog.all("view") : List.<SchemaObject>of())
 				.stream()
 				.filter((view) -> message.startsWith("error in view " + view.name() + ": ")
-						&& !Catalog.selectsFrom(view, table.name()))
+						&& !StoredSchema.selectsFrom(view, table.name()))
 				.findFirst()
 				.orElseThrow(() -> ex);
-			List<SchemaObject> triggers = catalog.get(new Name(broken.schema(), broken.name())).triggers();
+			List<SchemaObject> triggers = catalog.get(new ObjectName(broken.schema(), broken.name())).triggers();
 			if (!triggers.isEmpty()) {
 				throw ex;
 			}

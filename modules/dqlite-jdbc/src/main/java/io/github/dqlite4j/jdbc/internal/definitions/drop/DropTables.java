@@ -9,15 +9,15 @@ import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.Alteration;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Children;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.KeyChecks;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.Violations;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.TableAlteration;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ChildRows;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * @param ifExists whether some may be missing
  * @param cascade whether to drop the foreign keys and views that depend on them
  */
-public record DropTables(List<Name> names, boolean ifExists, boolean cascade) implements SchemaChange {
+public record DropTables(List<ObjectName> names, boolean ifExists, boolean cascade) implements SchemaChange {
 
 	private static final Logger logger = LoggerFactory.getLogger(DropTables.class);
 
@@ -45,18 +45,18 @@ public record DropTables(List<Name> names, boolean ifExists, boolean cascade) im
 	 * @return the statement, or {@code null} if it is malformed
 	 */
 	public static DropTables of(Definition.Drop drop) {
-		List<Name> names = drop.names()
+		List<ObjectName> names = drop.names()
 			.stream()
-			.map((name) -> drop.temporary() ? new Name("temp", name.text()) : Name.of(name))
+			.map((name) -> drop.temporary() ? new ObjectName("temp", name.text()) : ObjectName.of(name))
 			.toList();
 		return new DropTables(names, drop.conditional(), drop.cascades());
 	}
 
 	@Override
 	public void run(SchemaSession session) throws SQLException {
-		Catalog catalog = new Catalog(session);
+		StoredSchema catalog = new StoredSchema(session);
 		List<StoredTable> tables = new ArrayList<>();
-		for (Name name : this.names) {
+		for (ObjectName name : this.names) {
 			StoredTable table = this.ifExists ? catalog.find(name) : catalog.get(name);
 			if (table != null && table.object().is("view")) {
 				throw SqlExceptions.syntax("use DROP VIEW to delete view " + name, SqlState.WRONG_OBJECT_TYPE);
@@ -65,26 +65,26 @@ public record DropTables(List<Name> names, boolean ifExists, boolean cascade) im
 				tables.add(table);
 			}
 		}
-		Family family = new Family(catalog, tables);
+		TableGroup family = new TableGroup(catalog, tables);
 		for (StoredTable table : family.tables()) {
 			dropViews(catalog, table);
 		}
 		if (this.cascade) {
-			for (Name child : family.outsideKeys().stream().map(Reference::childName).distinct().toList()) {
-				Alteration.dropKeys(catalog, child, (key) -> tables.stream().anyMatch(key::refersTo));
+			for (ObjectName child : family.outsideKeys().stream().map(ForeignKey::childName).distinct().toList()) {
+				TableAlteration.dropKeys(catalog, child, (key) -> tables.stream().anyMatch(key::refersTo));
 			}
 		}
-		List<Reference> outside = this.cascade ? List.of() : family.outsideKeys();
-		KeyChecks checks = outside.isEmpty() ? null : KeyChecks.of(session);
+		List<ForeignKey> outside = this.cascade ? List.of() : family.outsideKeys();
+		ForeignKeyChecks checks = outside.isEmpty() ? null : ForeignKeyChecks.of(session);
 		if (checks != null && checks.enforced() && !checks.deferred()) {
-			for (Reference key : outside) {
+			for (ForeignKey key : outside) {
 				requireUnused(catalog, key);
 			}
 		}
 		// the commit checks that the children have a parent again, or are gone
 		boolean keepsChildren = checks != null && checks.enforced() && checks.deferred();
 		family.remove((table) -> {
-			Children children = new Children(catalog, table,
+			ChildRows children = new ChildRows(catalog, table,
 					keepsChildren ? outside.stream().filter((key) -> key.refersTo(table)).toList() : List.of());
 			List<String> script = new ArrayList<>(children.protection());
 			script.add(table.object().drop());
@@ -102,8 +102,8 @@ public record DropTables(List<Name> names, boolean ifExists, boolean cascade) im
 	 * A view stays unless the statement says CASCADE, because SQLite lets it wait for a
 	 * new table of the name.
 	 */
-	private void dropViews(Catalog catalog, StoredTable table) throws SQLException {
-		if (this.cascade || catalog.session().isStrict() && KeyChecks.of(catalog.session()).enforced()) {
+	private void dropViews(StoredSchema catalog, StoredTable table) throws SQLException {
+		if (this.cascade || catalog.session().isStrict() && ForeignKeyChecks.of(catalog.session()).enforced()) {
 			Set<SchemaObject> views = catalog.viewsOf(table.name());
 			if (!this.cascade && !views.isEmpty()) {
 				throw SqlExceptions.state(
@@ -119,14 +119,14 @@ public record DropTables(List<Name> names, boolean ifExists, boolean cascade) im
 	 * Refuse to drop a table that rows refer to. A strict connection also refuses it
 	 * without rows.
 	 */
-	private static void requireUnused(Catalog catalog, Reference key) throws SQLException {
-		Draft parent = new Draft(catalog.get(key.parentName()).object());
+	private static void requireUnused(StoredSchema catalog, ForeignKey key) throws SQLException {
+		TableDraft parent = new TableDraft(catalog.get(key.parentName()).object());
 		boolean used = key.fits(parent)
 				&& !catalog.session().rows("SELECT 1" + key.rows(parent, true) + " LIMIT 1").isEmpty();
 		String message = "The table " + key.parent() + " can't be dropped, because the foreign key " + key
 				+ " refers to it. To change the table, use ALTER TABLE. To drop it with such keys, add CASCADE";
 		if (used && !key.changesChildren() && !key.deferred()) {
-			throw Violations.ofForeignKey(message);
+			throw ExistingRowErrors.ofForeignKey(message);
 		}
 		if (used && key.changesChildren() || catalog.session().isStrict()) {
 			throw SqlExceptions.state(message, SqlState.DEPENDENT_OBJECTS_STILL_EXIST);

@@ -9,10 +9,10 @@ import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.KeyChecks;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.Triggers;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
@@ -28,11 +28,12 @@ import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
  * @param restarts whether their ids start again
  * @param cascade whether the tables that refer to them are emptied too
  */
-public record Truncate(List<Name> names, boolean restarts, boolean cascade) implements SchemaChange, Family.Removal {
+public record Truncate(List<ObjectName> names, boolean restarts,
+		boolean cascade) implements SchemaChange, TableGroup.Removal {
 
 	@Override
 	public void run(SchemaSession session) throws SQLException {
-		Family family = family(new Catalog(session));
+		TableGroup family = family(new StoredSchema(session));
 		List<String> silence = new ArrayList<>();
 		List<String> restore = new ArrayList<>();
 		for (StoredTable table : family.tables()) {
@@ -56,15 +57,15 @@ public record Truncate(List<Name> names, boolean restarts, boolean cascade) impl
 		}
 	}
 
-	private Family family(Catalog catalog) throws SQLException {
+	private TableGroup family(StoredSchema catalog) throws SQLException {
 		List<StoredTable> tables = new ArrayList<>();
-		for (Name name : this.names) {
+		for (ObjectName name : this.names) {
 			tables.add(catalog.get(name));
 		}
-		Family family = new Family(catalog, tables);
+		TableGroup family = new TableGroup(catalog, tables);
 		while (!family.outsideKeys().isEmpty()) {
-			Reference key = family.outsideKeys().get(0);
-			if (!this.cascade && KeyChecks.of(catalog.session()).enforced()) {
+			ForeignKey key = family.outsideKeys().get(0);
+			if (!this.cascade && ForeignKeyChecks.of(catalog.session()).enforced()) {
 				throw new SQLFeatureNotSupportedException("The table " + key.parent() + " can't be truncated, because "
 						+ "the foreign key " + key + " refers to it. Name " + key.child().name()
 						+ " in the same statement, add CASCADE, or use DELETE", SqlState.NOT_SUPPORTED);
@@ -73,7 +74,7 @@ public record Truncate(List<Name> names, boolean restarts, boolean cascade) impl
 				break;
 			}
 			tables.add(catalog.get(key.childName()));
-			family = new Family(catalog, tables);
+			family = new TableGroup(catalog, tables);
 		}
 		return family;
 	}

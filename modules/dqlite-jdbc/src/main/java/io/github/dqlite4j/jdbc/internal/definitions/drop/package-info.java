@@ -1,6 +1,6 @@
 /**
  * Drops and empties tables. {@link DropTables} and {@link Truncate} are the entries. They
- * first look at what refers to the tables, and then treat them as one {@link Family}.
+ * first look at what refers to the tables, and then treat them as one {@link TableGroup}.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: the cases in {@code alter}.
  */

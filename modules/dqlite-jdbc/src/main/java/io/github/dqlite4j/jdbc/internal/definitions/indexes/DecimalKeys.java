@@ -6,12 +6,12 @@ import java.util.Map;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.Rebuild;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Reference;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -25,22 +25,22 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
  *
  * @param catalog the tables
  */
-public record DecimalKeys(Catalog catalog) {
+public record DecimalKeys(StoredSchema catalog) {
 
 	/**
 	 * Trim the columns of keys that are new or have a new type.
 	 */
-	public void align(List<Reference> keys) throws SQLException {
-		for (Reference key : keys) {
+	public void align(List<ForeignKey> keys) throws SQLException {
+		for (ForeignKey key : keys) {
 			StoredTable table = this.catalog.find(key.parentName());
 			if (table != null && table.object().isPlainTable()) {
-				align(key, new Draft(table.object()));
+				align(key, new TableDraft(table.object()));
 			}
 		}
 	}
 
-	private void align(Reference key, Draft parent) throws SQLException {
-		Draft child = new Draft(this.catalog.get(key.childName()).object());
+	private void align(ForeignKey key, TableDraft parent) throws SQLException {
+		TableDraft child = new TableDraft(this.catalog.get(key.childName()).object());
 		for (int i = 0; key.fits(parent) && i < key.columns().size(); i++) {
 			String column = key.columns().get(i);
 			String target = key.targets(parent).get(i);
@@ -54,9 +54,9 @@ public record DecimalKeys(Catalog catalog) {
 		}
 	}
 
-	private void trim(Name name, String column) throws SQLException {
+	private void trim(ObjectName name, String column) throws SQLException {
 		StoredTable table = this.catalog.get(name);
-		Draft draft = new Draft(table.object());
+		TableDraft draft = new TableDraft(table.object());
 		SqlType type = type(draft, column);
 		if (!type.isWide() || WideDecimals.lacksTrailingZeros(type) || draft.column(column).isGenerated()) {
 			return;
@@ -81,12 +81,12 @@ public record DecimalKeys(Catalog catalog) {
 	/**
 	 * Return the SQL that copies a column into its rebuilt table.
 	 */
-	public static String copied(Draft table, String column) throws SQLException {
-		String name = Name.list(List.of(column));
+	public static String copied(TableDraft table, String column) throws SQLException {
+		String name = ObjectName.list(List.of(column));
 		return type(table, column).isTrimmed() ? DecimalTexts.trimmed(name) : name;
 	}
 
-	private static SqlType type(Draft table, String column) throws SQLException {
+	private static SqlType type(TableDraft table, String column) throws SQLException {
 		SqlType type = SqlType.declared(table.column(column).type());
 		return table.constraints().stream().anyMatch((clause) -> WideDecimals.isTrimCheck(clause.node(), column))
 				? type.withWidth(SqlType.Width.TRIMMED) : type;

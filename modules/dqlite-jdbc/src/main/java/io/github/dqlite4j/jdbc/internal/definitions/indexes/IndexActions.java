@@ -7,15 +7,15 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.Alteration;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.ConstraintActions;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.TableAlteration;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -36,27 +36,27 @@ public final class IndexActions {
 	/**
 	 * Run a DROP INDEX.
 	 */
-	public static void drop(Definition.Drop drop, Catalog catalog) throws SQLException {
-		Name table = (drop.table() != null) ? Name.of(drop.table()) : null;
-		for (Name name : Name.of(drop.names())) {
+	public static void drop(Definition.Drop drop, StoredSchema catalog) throws SQLException {
+		ObjectName table = (drop.table() != null) ? ObjectName.of(drop.table()) : null;
+		for (ObjectName name : ObjectName.of(drop.names())) {
 			drop(catalog, name, table, drop.conditional(), drop.cascades());
 		}
 	}
 
-	private static void drop(Catalog catalog, Name name, @Nullable Name table, boolean ifExists, boolean cascade)
-			throws SQLException {
+	private static void drop(StoredSchema catalog, ObjectName name, @Nullable ObjectName table, boolean ifExists,
+			boolean cascade) throws SQLException {
 		SchemaObject index = catalog.named(name);
 		if (table == null && index != null && index.is("index") && !cascade && !catalog.session().isStrict()) {
 			// also if a foreign key needs it, because the script may create it again
 			catalog.session().executeStored(List.of(index.drop()));
 			if (!SortIndexes.isSortIndex(index)) {
-				SortIndexes.align(catalog, new Name(index.schema(), index.table()));
+				SortIndexes.align(catalog, new ObjectName(index.schema(), index.table()));
 			}
 			return;
 		}
 		StoredTable owner = (table != null) ? catalog.find(table) : owner(catalog, name, false);
 		if (owner != null) {
-			Alteration alteration = new Alteration(catalog, owner);
+			TableAlteration alteration = new TableAlteration(catalog, owner);
 			if (cascade) {
 				alteration.cascade();
 			}
@@ -71,7 +71,7 @@ public final class IndexActions {
 	/**
 	 * Drop an index or a key of a table.
 	 */
-	public static void drop(Alteration alteration, String name, boolean ifExists) throws SQLException {
+	public static void drop(TableAlteration alteration, String name, boolean ifExists) throws SQLException {
 		SchemaObject index = findAsInMySql(alteration, name);
 		Clause key = findKey(alteration.draft(), name);
 		if (index != null) {
@@ -89,7 +89,7 @@ public final class IndexActions {
 	 * MySQL creates an index for a foreign key unless there is one. It stays when the key
 	 * is dropped, and scripts drop it next.
 	 */
-	public static void keepOfForeignKey(Alteration alteration, String name) throws SQLException {
+	public static void keepOfForeignKey(TableAlteration alteration, String name) throws SQLException {
 		Clause key = ConstraintActions.find(alteration, name);
 		if (key == null || !key.is(Kind.FOREIGN_KEY)) {
 			return;
@@ -99,20 +99,20 @@ public final class IndexActions {
 		boolean indexed = Stream
 			.concat(alteration.indexes().stream().map((each) -> StoredIndex.of(each).columns()),
 					alteration.draft().clauses().stream().filter(Clause::isKey).map(Clause::columns))
-			.anyMatch((terms) -> Name.areSame(terms.stream().limit(columns.size()).toList(), columns));
+			.anyMatch((terms) -> ObjectName.areSame(terms.stream().limit(columns.size()).toList(), columns));
 		if (!indexed && find(alteration, index) == null) {
 			String stored = alteration.name() + "." + index;
 			alteration.indexes()
 				.add(new SchemaObject(alteration.table().schema(), "index", stored, alteration.name(),
 						"CREATE INDEX " + Quoting.name(stored) + " ON " + Quoting.name(alteration.name()) + " ("
-								+ Name.list(columns) + ")"));
+								+ ObjectName.list(columns) + ")"));
 		}
 	}
 
 	/**
 	 * A script may also drop the index of a foreign key first.
 	 */
-	private static boolean isOfForeignKey(Draft draft, String name) {
+	private static boolean isOfForeignKey(TableDraft draft, String name) {
 		return draft.references()
 			.stream()
 			.anyMatch(
@@ -123,7 +123,7 @@ public final class IndexActions {
 	 * Find an index of a table. It has the name of the table before its own if another
 	 * table had an index of that name.
 	 */
-	public static @Nullable SchemaObject find(Alteration alteration, String name) throws SQLException {
+	public static @Nullable SchemaObject find(TableAlteration alteration, String name) throws SQLException {
 		return alteration.indexes().stream().filter((index) -> isNamed(index, name)).findFirst().orElse(null);
 	}
 
@@ -135,7 +135,7 @@ public final class IndexActions {
 	/**
 	 * In MySQL, an index without a name has that of its first column.
 	 */
-	private static @Nullable SchemaObject findAsInMySql(Alteration alteration, String name) throws SQLException {
+	private static @Nullable SchemaObject findAsInMySql(TableAlteration alteration, String name) throws SQLException {
 		SchemaObject named = find(alteration, name);
 		if (named != null || ConstraintNames.find(alteration.draft(), name) != null) {
 			return named;
@@ -151,7 +151,7 @@ public final class IndexActions {
 		return null;
 	}
 
-	private static @Nullable Clause findKey(Draft draft, String name) {
+	private static @Nullable Clause findKey(TableDraft draft, String name) {
 		Clause named = name.equalsIgnoreCase("PRIMARY") ? draft.primaryKey() : ConstraintNames.find(draft, name);
 		if (named != null) {
 			return named.isKey() ? named : null;
@@ -166,7 +166,8 @@ public final class IndexActions {
 	/**
 	 * Find the table that has an index or key of some name.
 	 */
-	private static @Nullable StoredTable owner(Catalog catalog, Name name, boolean anyKey) throws SQLException {
+	private static @Nullable StoredTable owner(StoredSchema catalog, ObjectName name, boolean anyKey)
+			throws SQLException {
 		List<SchemaObject> indexes = catalog.all("index").stream().filter((each) -> name.isIn(each.schema())).toList();
 		SchemaObject owned = Stream
 			.concat(indexes.stream().filter((index) -> index.name().equalsIgnoreCase(name.text())),
@@ -174,17 +175,17 @@ public final class IndexActions {
 			.findFirst()
 			.orElse(null);
 		if (owned != null) {
-			return catalog.find(new Name(owned.schema(), owned.table()));
+			return catalog.find(new ObjectName(owned.schema(), owned.table()));
 		}
 		for (SchemaObject table : catalog.all("table")) {
 			Clause key = (table.isPlainTable() && name.isIn(table.schema()))
-					? ConstraintNames.find(new Draft(table), name.text()) : null;
+					? ConstraintNames.find(new TableDraft(table), name.text()) : null;
 			if (key != null && key.isKey()) {
 				if (!anyKey) {
 					throw SqlExceptions.state("The index " + name + " belongs to a constraint: use ALTER TABLE "
 							+ table.name() + " DROP CONSTRAINT " + name.text(), SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 				}
-				return catalog.find(new Name(table.schema(), table.name()));
+				return catalog.find(new ObjectName(table.schema(), table.name()));
 			}
 		}
 		return null;
@@ -193,11 +194,11 @@ public final class IndexActions {
 	/**
 	 * Run an ALTER INDEX.
 	 */
-	public static void rename(Definition.RenameIndex rename, Catalog catalog) throws SQLException {
-		Name name = Name.of(rename.index());
+	public static void rename(Definition.RenameIndex rename, StoredSchema catalog) throws SQLException {
+		ObjectName name = ObjectName.of(rename.index());
 		StoredTable owner = owner(catalog, name, true);
 		if (owner != null) {
-			Alteration alteration = new Alteration(catalog, owner);
+			TableAlteration alteration = new TableAlteration(catalog, owner);
 			rename(alteration, name.text(), rename.newName());
 			alteration.finish();
 		}
@@ -210,15 +211,16 @@ public final class IndexActions {
 	 * A script that has renamed a table often gives its primary key the name that it has
 	 * here already.
 	 */
-	private static boolean isRenamedPrimaryKey(Catalog catalog, Name name, String newName) throws SQLException {
+	private static boolean isRenamedPrimaryKey(StoredSchema catalog, ObjectName name, String newName)
+			throws SQLException {
 		return Stream.of(name.text(), newName).allMatch((each) -> each.toLowerCase(Locale.ROOT).endsWith("_pkey"))
-				&& owner(catalog, new Name(name.schema(), newName), true) != null;
+				&& owner(catalog, new ObjectName(name.schema(), newName), true) != null;
 	}
 
 	/**
 	 * Rename an index or a key of a table.
 	 */
-	public static void rename(Alteration alteration, String name, String newName) throws SQLException {
+	public static void rename(TableAlteration alteration, String name, String newName) throws SQLException {
 		SchemaObject index = findAsInMySql(alteration, name);
 		Clause key = findKey(alteration.draft(), name);
 		if (index != null) {
@@ -233,8 +235,8 @@ public final class IndexActions {
 		}
 	}
 
-	public static void rename(Alteration alteration, SchemaObject index, String newName) throws SQLException {
-		SchemaObject other = alteration.catalog().named(new Name(index.schema(), newName));
+	public static void rename(TableAlteration alteration, SchemaObject index, String newName) throws SQLException {
+		SchemaObject other = alteration.catalog().named(new ObjectName(index.schema(), newName));
 		boolean ofOtherTable = other != null && !other.table().equalsIgnoreCase(index.table());
 		String stored = ofOtherTable ? index.table() + "." + newName : newName;
 		alteration.indexes().remove(index);

@@ -3,8 +3,8 @@ package io.github.dqlite4j.jdbc.internal.definitions.indexes;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Edits;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
@@ -51,9 +51,9 @@ public record IndexTerm(Term term) {
 	public String label() {
 		Expression value = this.term.value().bare();
 		boolean named = value instanceof Expression.Name || value instanceof Expression.Call
-				|| value instanceof Expression.Cast || value instanceof ForeignExpression.Extract
-				|| value instanceof ForeignExpression.Trim || value instanceof ForeignExpression.Substring
-				|| value instanceof ForeignExpression.Position;
+				|| value instanceof Expression.Cast || value instanceof DialectExpression.Extract
+				|| value instanceof DialectExpression.Trim || value instanceof DialectExpression.Substring
+				|| value instanceof DialectExpression.Position;
 		return named ? Identifier.parse(value.place().text()).text() : "expr";
 	}
 

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Trait;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.slf4j.Logger;
@@ -44,7 +44,7 @@ final class PlatformDependence {
 						call.name().toLowerCase(Locale.ROOT), (index.name() + " on " + index.table()).strip());
 				return;
 			}
-			open.addAll((part instanceof ForeignExpression.Typed cast) ? List.of(cast.operand())
+			open.addAll((part instanceof DialectExpression.Typed cast) ? List.of(cast.operand())
 					: Expression.operands(part));
 			for (TableDefinition.Column column : List.copyOf(virtual)) {
 				if (part instanceof Expression.Name name && name.name().equalsIgnoreCase(column.name())) {

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -55,11 +55,11 @@ public final class SortIndexes {
 	 * Create and drop what is due. A name follows from the definition, so branches agree
 	 * on it.
 	 */
-	public static void align(Catalog catalog, Name name) throws SQLException {
+	public static void align(StoredSchema catalog, ObjectName name) throws SQLException {
 		align(catalog, catalog.find(name));
 	}
 
-	static void align(Catalog catalog, @Nullable StoredTable table) throws SQLException {
+	static void align(StoredSchema catalog, @Nullable StoredTable table) throws SQLException {
 		if (table == null || table.hidden() || !table.object().isPlainTable()) {
 			return;
 		}
@@ -92,11 +92,11 @@ public final class SortIndexes {
 	public static void reindex(String sql, SchemaSession session) throws SQLException {
 		session.executeWithoutRules(sql);
 		List<SqlToken> words = SqlTokens.all(sql);
-		Catalog catalog = new Catalog(session);
+		StoredSchema catalog = new StoredSchema(session);
 		for (SchemaObject table : catalog.all("table")) {
 			if ((words.size() == 1) ? !table.name().matches("(vc|sqlite|dqlite)_.*")
 					: table.name().equalsIgnoreCase(words.get(words.size() - 1).name())) {
-				align(catalog, new Name(table.schema(), table.name()));
+				align(catalog, new ObjectName(table.schema(), table.name()));
 			}
 		}
 	}
@@ -157,7 +157,7 @@ public final class SortIndexes {
 	private static boolean hasFreeScale(TableDefinition table, List<String> columns) {
 		return table.columns()
 			.stream()
-			.filter((column) -> Name.isAmong(column.name(), columns))
+			.filter((column) -> ObjectName.isAmong(column.name(), columns))
 			.map((column) -> SqlType.declared(column.declaredType()))
 			.anyMatch((type) -> type.isWide() && type.scale() < 0);
 	}

@@ -16,8 +16,8 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * A constraint of a {@link Draft}, or another clause of a column such as its default. It
- * is the same clause after it has got another name or text.
+ * A constraint of a {@link TableDraft}, or another clause of a column such as its
+ * default. It is the same clause after it has got another name or text.
  */
 public final class Clause {
 
@@ -103,7 +103,7 @@ public final class Clause {
 	}
 
 	public boolean uses(String column) {
-		return Name.isAmong(column, columns()) || checks(column);
+		return ObjectName.isAmong(column, columns()) || checks(column);
 	}
 
 	/**

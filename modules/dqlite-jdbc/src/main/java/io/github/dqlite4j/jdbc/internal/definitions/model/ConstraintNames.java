@@ -34,7 +34,7 @@ public final class ConstraintNames {
 	/**
 	 * Return the constraints of a table with their own names, or with PostgreSQL's.
 	 */
-	public static Map<Clause, String> of(Draft draft) {
+	public static Map<Clause, String> of(TableDraft draft) {
 		List<String> taken = new ArrayList<>(draft.clauses().stream().map(Clause::name).toList());
 		Map<Clause, String> names = new LinkedHashMap<>();
 		for (Clause clause : draft.clauses()) {
@@ -59,17 +59,17 @@ public final class ConstraintNames {
 	 * @param draft the table
 	 * @param tables all tables
 	 */
-	public static Map<Clause, String> among(Draft draft, List<SchemaObject> tables) {
+	public static Map<Clause, String> among(TableDraft draft, List<SchemaObject> tables) {
 		Map<Clause, String> names = of(draft);
 		List<String> taken = tables.stream()
 			.filter((other) -> other.isPlainTable() && !other.equals(draft.table())
 					&& other.sql().contains("CONSTRAINT \"" + draft.table().name()))
-			.flatMap((other) -> new Draft(other).clauses().stream())
+			.flatMap((other) -> new TableDraft(other).clauses().stream())
 			.map(Clause::name)
 			.collect(Collectors.toCollection(ArrayList::new));
 		List<Clause> colliding = names.keySet()
 			.stream()
-			.filter((clause) -> clause.name().isEmpty() && Name.isAmong(names.getOrDefault(clause, ""), taken))
+			.filter((clause) -> clause.name().isEmpty() && ObjectName.isAmong(names.getOrDefault(clause, ""), taken))
 			.toList();
 		for (Clause clause : colliding) {
 			taken.addAll(names.values());
@@ -82,15 +82,15 @@ public final class ConstraintNames {
 	 * Return PostgreSQL's name for a constraint. It has a number if the plain one is
 	 * taken.
 	 */
-	public static String choose(Draft draft, Clause clause, List<String> taken) {
+	public static String choose(TableDraft draft, Clause clause, List<String> taken) {
 		String name = implicit(draft, clause, 0);
-		for (int number = 1; Name.isAmong(name, taken); number++) {
+		for (int number = 1; ObjectName.isAmong(name, taken); number++) {
 			name = implicit(draft, clause, number);
 		}
 		return name;
 	}
 
-	private static String implicit(Draft draft, Clause clause, int number) {
+	private static String implicit(TableDraft draft, Clause clause, int number) {
 		return shortened(draft.table().name(), columnsInName(draft, clause),
 				label(clause) + ((number > 0) ? number : ""));
 	}
@@ -99,9 +99,9 @@ public final class ConstraintNames {
 		return LABELS.getOrDefault(clause.kind(), "");
 	}
 
-	private static String columnsInName(Draft draft, Clause clause) {
+	private static String columnsInName(TableDraft draft, Clause clause) {
 		if (clause.is(Kind.CHECK)) {
-			List<String> columns = draft.columns().stream().map(Column::name).filter(clause::checks).toList();
+			List<String> columns = draft.columns().stream().map(ColumnDraft::name).filter(clause::checks).toList();
 			return (columns.size() == 1) ? columns.get(0) : "";
 		}
 		return clause.is(Kind.PRIMARY_KEY) ? "" : String.join("_", clause.columns());
@@ -115,7 +115,7 @@ public final class ConstraintNames {
 	 * Return whether a constraint outside a column has a number in its implicit name
 	 * because of a clause of that column.
 	 */
-	public static boolean numbersOthers(Draft draft, Column column, Clause clause) {
+	public static boolean numbersOthers(TableDraft draft, ColumnDraft column, Clause clause) {
 		return mayGetNumber(clause) && draft.clauses()
 			.stream()
 			.dropWhile((other) -> other != clause)
@@ -132,10 +132,10 @@ public final class ConstraintNames {
 	 * a constraint answers to as many numbers as there are such tables.
 	 * @return {@code null} unless exactly one constraint fits
 	 */
-	public static @Nullable Clause findColliding(Draft draft, String name, List<SchemaObject> tables) {
-		List<Draft> others = tables.stream()
+	public static @Nullable Clause findColliding(TableDraft draft, String name, List<SchemaObject> tables) {
+		List<TableDraft> others = tables.stream()
 			.filter((other) -> other.isPlainTable() && !other.equals(draft.table()))
-			.map(Draft::new)
+			.map(TableDraft::new)
 			.toList();
 		List<Clause> found = new ArrayList<>();
 		for (Clause clause : draft.clauses().stream().filter(ConstraintNames::mayGetNumber).toList()) {
@@ -148,8 +148,8 @@ public final class ConstraintNames {
 		return (found.size() == 1) ? found.get(0) : null;
 	}
 
-	private static boolean mayCollide(Draft draft, Clause clause, Draft other) {
-		return Stream.concat(Stream.of(columnsInName(draft, clause)), other.columns().stream().map(Column::name))
+	private static boolean mayCollide(TableDraft draft, Clause clause, TableDraft other) {
+		return Stream.concat(Stream.of(columnsInName(draft, clause)), other.columns().stream().map(ColumnDraft::name))
 			.map((columns) -> shortened(other.table().name(), columns, label(clause)))
 			.anyMatch(implicit(draft, clause, 0)::equalsIgnoreCase);
 	}
@@ -169,7 +169,7 @@ public final class ConstraintNames {
 	 * Find a constraint by its own name or PostgreSQL's, which also cuts names that are
 	 * given.
 	 */
-	public static @Nullable Clause find(Draft draft, String name) {
+	public static @Nullable Clause find(TableDraft draft, String name) {
 		String cut = name.substring(0, Math.min(name.length(), MAX_LENGTH));
 		return of(draft).entrySet()
 			.stream()
@@ -183,7 +183,7 @@ public final class ConstraintNames {
 	 * Find a foreign key or check by MySQL's name, such as {@code t_ibfk_2}. The others
 	 * of its kind get theirs, so that they keep their numbers when this one is dropped.
 	 */
-	public static @Nullable Clause findNumbered(Draft draft, String name) {
+	public static @Nullable Clause findNumbered(TableDraft draft, String name) {
 		for (Map.Entry<Kind, String> label : MYSQL_LABELS.entrySet()) {
 			String prefix = draft.table().name() + label.getValue();
 			Map<Clause, String> names = numbered(draft, label.getKey(), prefix);
@@ -197,7 +197,7 @@ public final class ConstraintNames {
 		return null;
 	}
 
-	private static Map<Clause, String> numbered(Draft draft, Kind kind, String prefix) {
+	private static Map<Clause, String> numbered(TableDraft draft, Kind kind, String prefix) {
 		Pattern pattern = Pattern.compile(Pattern.quote(prefix) + "(\\d{1,9})", Pattern.CASE_INSENSITIVE);
 		int last = draft.clauses()
 			.stream()

@@ -24,8 +24,8 @@ public record StoredTable(SchemaObject object, List<SchemaObject> indexes, List<
 		return this.object.schema();
 	}
 
-	public Name fullName() {
-		return new Name(schema(), name());
+	public ObjectName fullName() {
+		return new ObjectName(schema(), name());
 	}
 
 	public String qualified() {

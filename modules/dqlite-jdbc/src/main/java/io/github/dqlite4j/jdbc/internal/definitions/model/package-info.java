@@ -1,7 +1,7 @@
 /**
- * Describes the tables that exist. {@link Catalog} is the entry, and finds a
- * {@link StoredTable}. A {@link Draft} is its parsed definition, which a statement can
- * change and print again.
+ * Describes the tables that exist. {@link StoredSchema} is the entry, and finds a
+ * {@link StoredTable}. A {@link TableDraft} is its parsed definition, which a statement
+ * can change and print again.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: the cases in {@code alter}.
  */

@@ -19,14 +19,14 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Remembered;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.TriggerOrigin;
 import io.github.dqlite4j.jdbc.internal.definitions.types.Extensions;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
@@ -54,7 +54,7 @@ final class CatalogContent {
 
 	private final Map<CatalogView, List<List<String>>> rows = new HashMap<>();
 
-	private final Map<String, Draft> tables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+	private final Map<String, TableDraft> tables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	private final SchemaSession session;
 
@@ -154,7 +154,7 @@ final class CatalogContent {
 	}
 
 	private Owner owner(String table) {
-		Draft draft = this.tables.get(table);
+		TableDraft draft = this.tables.get(table);
 		String definition = (draft != null) ? draft.table().sql() : "";
 		return new Owner(schema(Schemas.Kind.TABLE, table),
 				folded((draft != null) ? draft.table().name() : table, definition), definition);
@@ -184,14 +184,14 @@ final class CatalogContent {
 
 	private void addTypesAndSequences() throws SQLException {
 		CatalogColumnType.BUILT_IN.forEach((name) -> add(CatalogView.PG_TYPE, name, name, "pg_catalog", "b"));
-		for (String definition : new Remembered(this.session, "type").all()) {
+		for (String definition : new StoredDefinitions(this.session, "type").all()) {
 			Definition.CreateType type = (Definition.CreateType) StatementParser.parse(definition);
 			String name = folded(type.head().name().text());
 			List<String> labels = Objects.requireNonNull(type.labels());
 			add(CatalogView.PG_TYPE, name, name, schema(Schemas.Kind.TYPE, name), "e");
 			labels.forEach((label) -> add(CatalogView.PG_ENUM, name, label, labels.indexOf(label) + 1));
 		}
-		if (new Catalog(this.session).named(new Name("main", "dqlite_sequence")) != null) {
+		if (new StoredSchema(this.session).named(new ObjectName("main", "dqlite_sequence")) != null) {
 			for (String name : this.session.texts("SELECT name FROM main.dqlite_sequence")) {
 				addSequence(schema(Schemas.Kind.SEQUENCE, name), folded(name));
 			}
@@ -205,14 +205,14 @@ final class CatalogContent {
 	}
 
 	private void addObjects() throws SQLException {
-		List<SchemaObject> objects = new Catalog(this.session).objects("tbl_name NOT GLOB 'dqlite_*'")
+		List<SchemaObject> objects = new StoredSchema(this.session).objects("tbl_name NOT GLOB 'dqlite_*'")
 			.stream()
 			.filter((each) -> !each.isOfVersions() && !SortIndexes.isSortIndex(each)
 					&& (each.isTemporary() || this.path.schemas().of(Schemas.Member.table(each.table())) != null))
 			.toList();
 		objects.stream()
 			.filter((each) -> each.is("table") || each.is("view"))
-			.forEach((each) -> this.tables.put(each.name(), new Draft(each)));
+			.forEach((each) -> this.tables.put(each.name(), new TableDraft(each)));
 		for (SchemaObject object : objects) {
 			Owner owner = owner(object.table());
 			switch (object.type()) {
@@ -223,7 +223,7 @@ final class CatalogContent {
 		}
 	}
 
-	private void addTable(Owner table, Draft draft) throws SQLException {
+	private void addTable(Owner table, TableDraft draft) throws SQLException {
 		boolean view = draft.table().is("view");
 		add(CatalogView.TABLES, table.schema, table.name,
 				view ? "VIEW" : draft.table().isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE");
@@ -237,10 +237,10 @@ final class CatalogContent {
 			addDerivedColumns(table, draft.table());
 			return;
 		}
-		for (Column column : draft.columns()) {
+		for (ColumnDraft column : draft.columns()) {
 			addColumn(table, column.name(), draft.columns().indexOf(column) + 1,
 					column.isIdentity() ? TYPES_OF_IDS.get(this.reading) : column.type(),
-					column.has(Constraint.Kind.NOT_NULL) || Name.isAmong(column.name(), draft.primaryColumns()),
+					column.has(Constraint.Kind.NOT_NULL) || ObjectName.isAmong(column.name(), draft.primaryColumns()),
 					column.isGenerated());
 			if (column.isIdentity()) {
 				addSequence(table.schema,
@@ -252,7 +252,7 @@ final class CatalogContent {
 			addFormerKeyNames(table, key);
 		}
 		Map<Clause, String> names = ConstraintNames.among(draft,
-				this.tables.values().stream().map(Draft::table).toList());
+				this.tables.values().stream().map(TableDraft::table).toList());
 		names.keySet().removeIf((clause) -> draft.repeatsKey(clause, true));
 		names.forEach((clause, name) -> addConstraint(table, clause,
 				clause.name().isEmpty() ? madeUp(name, draft) : folded(name, table.definition)));
@@ -274,9 +274,10 @@ final class CatalogContent {
 	/**
 	 * A made-up name keeps the case of those parts that are in quotes.
 	 */
-	private String madeUp(String name, Draft draft) {
+	private String madeUp(String name, TableDraft draft) {
 		String result = name.toLowerCase(Locale.ROOT);
-		for (String part : Stream.concat(Stream.of(draft.table().name()), draft.columns().stream().map(Column::name))
+		for (String part : Stream
+			.concat(Stream.of(draft.table().name()), draft.columns().stream().map(ColumnDraft::name))
 			.filter(name::contains)
 			.toList()) {
 			result = result.replaceFirst("(?<![^_])" + Pattern.quote(part.toLowerCase(Locale.ROOT)) + "(?=_)",
@@ -319,13 +320,13 @@ final class CatalogContent {
 					Objects.requireNonNull(this.tables.get(table.name))
 						.columns()
 						.stream()
-						.map(Column::name)
+						.map(ColumnDraft::name)
 						.filter(clause::checks)
 						.toList());
 		}
 		else if (clause.is(Constraint.Kind.FOREIGN_KEY)) {
 			Constraint.Reference key = clause.node().reference();
-			Draft parent = this.tables.get(key.parent().text());
+			TableDraft parent = this.tables.get(key.parent().text());
 			addConstraint(table, name, clause.kind(), clause.columns(), owner(key.parent().text()),
 					(key.targets().isEmpty() && parent != null) ? parent.primaryColumns() : key.targets());
 		}

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.CatalogUse;
@@ -74,8 +74,8 @@ public final class CatalogViews {
 	 * SQLite does not reserve these names.
 	 */
 	private boolean isOfApplication(CatalogUse use) throws SQLException {
-		Catalog catalog = new Catalog(this.session);
-		return (use.kind() == CatalogUse.Kind.VIEW) ? catalog.named(new Name("", use.name())) != null
+		StoredSchema catalog = new StoredSchema(this.session);
+		return (use.kind() == CatalogUse.Kind.VIEW) ? catalog.named(new ObjectName("", use.name())) != null
 				: use.kind() == CatalogUse.Kind.CURRENT_SCHEMA && !use.place().text().endsWith(")")
 						&& !catalog.objects("instr(lower(sql), 'current_schema')").isEmpty();
 	}

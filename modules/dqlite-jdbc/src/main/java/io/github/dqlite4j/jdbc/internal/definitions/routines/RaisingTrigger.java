@@ -11,10 +11,10 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -89,7 +89,7 @@ final class RaisingTrigger {
 	private boolean follow(List<Routine.Step> steps, List<String> conditions) throws SQLException {
 		for (Routine.Step step : steps) {
 			if (step instanceof Routine.Raise raise) {
-				this.endings.add(new Ending(conditions, Conditions.state(raise.condition()), message(raise)));
+				this.endings.add(new Ending(conditions, ErrorConditions.state(raise.condition()), message(raise)));
 				return true;
 			}
 			if (step instanceof Routine.Return end) {
@@ -220,7 +220,7 @@ final class RaisingTrigger {
 	 * Before an insert, SQLite has -1 in place of the ID that it will generate.
 	 */
 	private String field(boolean ofNew, String column, String written) throws SQLException {
-		boolean counts = new Draft(this.table.object()).column(column).isIdentity();
+		boolean counts = new TableDraft(this.table.object()).column(column).isIdentity();
 		if (!this.verb.equals("UPDATE") && !this.verb.equals(ofNew ? "INSERT" : "DELETE")) {
 			return "NULL";
 		}
@@ -250,12 +250,12 @@ final class RaisingTrigger {
 		boolean truncates = this.verb.equals("TRUNCATE");
 		List<String> columns = this.verb.equals("UPDATE") ? this.trigger.events().columns() : List.of();
 		for (String column : columns) {
-			new Draft(this.table.object()).column(column);
+			new TableDraft(this.table.object()).column(column);
 		}
 		session.executeStrictly("CREATE TRIGGER "
-				+ Quoting.name(new Catalog(session).freeName(this.table.name() + "." + this.origin.name()))
+				+ Quoting.name(new StoredSchema(session).freeName(this.table.name() + "." + this.origin.name()))
 				+ (this.trigger.events().before() ? " BEFORE " : " AFTER ") + (truncates ? "DELETE" : this.verb)
-				+ (columns.isEmpty() ? "" : " OF " + Name.list(columns)) + " ON " + name + " BEGIN "
+				+ (columns.isEmpty() ? "" : " OF " + ObjectName.list(columns)) + " ON " + name + " BEGIN "
 				+ this.origin.note() + " SELECT " + (truncates ? "NULL" : choice + " END") + "; END");
 	}
 

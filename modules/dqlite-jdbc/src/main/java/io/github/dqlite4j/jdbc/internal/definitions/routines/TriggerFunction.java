@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Clock;
+import io.github.dqlite4j.jdbc.internal.definitions.create.CurrentTime;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -114,7 +114,7 @@ public final class TriggerFunction {
 			value = call.arguments().get(1);
 			guarded = guard.and(Guard.of(Condition.NO_VALUE, column));
 		}
-		Clock clock = Clock.of(value);
+		CurrentTime clock = CurrentTime.of(value);
 		if (clock == null || !guarded.subjects().stream().allMatch(column::equalsIgnoreCase)) {
 			throw refused(assignment.rest());
 		}
@@ -191,7 +191,7 @@ public final class TriggerFunction {
 	 * @param clock the time
 	 * @param guard when it happens
 	 */
-	record Setting(String column, Clock clock, Guard guard) {
+	record Setting(String column, CurrentTime clock, Guard guard) {
 	}
 
 	private record Branches(boolean allReturn, boolean anyReturns) {

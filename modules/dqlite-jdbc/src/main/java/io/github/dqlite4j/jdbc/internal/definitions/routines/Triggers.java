@@ -16,9 +16,9 @@ import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Remembered;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
@@ -28,7 +28,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Routine;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +54,11 @@ public final class Triggers {
 
 	private final SchemaSession session;
 
-	private final Remembered functions;
+	private final StoredDefinitions functions;
 
 	public Triggers(SchemaSession session) {
 		this.session = session;
-		this.functions = new Remembered(session, "function");
+		this.functions = new StoredDefinitions(session, "function");
 	}
 
 	public static SchemaChange planFunction(Definition.CreateFunction function) throws SQLException {
@@ -108,7 +108,7 @@ public final class Triggers {
 		String definition = this.functions.find(name);
 		if (definition == null) {
 			throw SqlExceptions.syntax(
-					"There is no function \"" + name + "\". " + ForeignSql.PREFIX + TriggerFunction.REMEDY,
+					"There is no function \"" + name + "\". " + DialectAdvice.PREFIX + TriggerFunction.REMEDY,
 					SqlState.UNDEFINED_FUNCTION);
 		}
 		return Objects.requireNonNull(((Definition.CreateFunction) StatementParser.parse(definition)).body());
@@ -124,7 +124,7 @@ public final class Triggers {
 			// that of ON UPDATE, whose name a renamed table may still have
 			Place tail = trigger.action().part(trigger.events().place().start(), trigger.action().end());
 			return (session) -> session.executeStored(
-					List.of(CREATE + " " + Quoting.name(new Catalog(session).freeName(name)) + " " + tail.text()));
+					List.of(CREATE + " " + Quoting.name(new StoredSchema(session).freeName(name)) + " " + tail.text()));
 		}
 		if (trigger.call() == null) {
 			return !Views.readsRows(trigger) ? null : (session) -> {
@@ -155,7 +155,7 @@ public final class Triggers {
 			create(origin.name(), table, Call.of(origin));
 			return;
 		}
-		StoredTable stored = new Catalog(this.session).get(new Name("", table));
+		StoredTable stored = new StoredSchema(this.session).get(new ObjectName("", table));
 		for (String verb : new TreeSet<>(origin.tree().events().verbs())) {
 			new RaisingTrigger(stored, origin, verb, function).create(this.session);
 		}
@@ -213,7 +213,7 @@ public final class Triggers {
 		for (String column : Stream.concat(trigger.assigned().stream(), trigger.compared().stream()).toList()) {
 			typeOf(table, column, trigger);
 		}
-		String name = new Catalog(this.session).freeName(table + "." + trigger.origin());
+		String name = new StoredSchema(this.session).freeName(table + "." + trigger.origin());
 		this.session.executeStored(List.of(trigger.definition(name, table, setting.clock().portable(type))));
 	}
 
@@ -254,7 +254,7 @@ public final class Triggers {
 
 	private List<SchemaObject> named(String table, String name) throws SQLException {
 		List<SchemaObject> triggers = new ArrayList<>();
-		for (SchemaObject trigger : new Catalog(this.session)
+		for (SchemaObject trigger : new StoredSchema(this.session)
 			.objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table)) {
 			TriggerOrigin origin = TriggerOrigin.of(trigger);
 			if (name.equalsIgnoreCase((origin != null) ? origin.name() : trigger.name())) {
@@ -269,7 +269,7 @@ public final class Triggers {
 	 */
 	private List<Stored> callers(String function) throws SQLException {
 		Map<String, Stored> callers = new TreeMap<>();
-		for (SchemaObject trigger : new Catalog(this.session).objects("type = 'trigger'")) {
+		for (SchemaObject trigger : new StoredSchema(this.session).objects("type = 'trigger'")) {
 			TriggerOrigin origin = TriggerOrigin.of(trigger);
 			if (origin != null && !origin.name().isEmpty() && origin.function().equalsIgnoreCase(function)) {
 				callers.put(Quoting.name(trigger.table()) + origin.name(), new Stored(trigger.table(), origin));

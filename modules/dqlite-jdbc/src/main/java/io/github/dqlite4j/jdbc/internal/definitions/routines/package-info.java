@@ -1,5 +1,5 @@
 /**
- * Runs the supported part of PL/pgSQL. {@link Block} and {@link Triggers} are the
+ * Runs the supported part of PL/pgSQL. {@link DoBlock} and {@link Triggers} are the
  * entries. A trigger function is first only recorded, and CREATE TRIGGER then writes it
  * as triggers of SQLite.
  * <p>

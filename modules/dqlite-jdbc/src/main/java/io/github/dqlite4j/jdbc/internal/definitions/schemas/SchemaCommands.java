@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Remembered;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Member;
@@ -56,14 +56,14 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 		if (schemas().hasPublicObjects() && !isPublic(name) && !schemas().isFirst(name)
 				&& !this.path.announced().contains(name) && Set.of(name).containsAll(schemas().names())
 				&& schemas().in(name).isEmpty()) {
-			new Remembered(this.session, Schemas.FIRST).put(name, "CREATE SCHEMA " + Quoting.name(name));
+			new StoredDefinitions(this.session, Schemas.FIRST).put(name, "CREATE SCHEMA " + Quoting.name(name));
 		}
 	}
 
 	private void create(String name) throws SQLException {
 		if (!isPublic(name) && !schemas().isCreated(name) && !(this.path.announced().contains(name)
 				&& !schemas().wasCreated(name) && schemas().hasPublicObjects())) {
-			new Remembered(this.session, Schemas.CREATED).put(name, "CREATE SCHEMA " + Quoting.name(name));
+			new StoredDefinitions(this.session, Schemas.CREATED).put(name, "CREATE SCHEMA " + Quoting.name(name));
 		}
 	}
 
@@ -78,8 +78,8 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 	 */
 	public boolean use(String name) throws SQLException {
 		if (!isPublic(name) && schemas().alias() == null && schemas().in(name).isEmpty()) {
-			new Remembered(this.session, Schemas.CREATED).remove(name);
-			new Remembered(this.session, Schemas.ALIAS).put(name, "USE " + Quoting.name(name));
+			new StoredDefinitions(this.session, Schemas.CREATED).remove(name);
+			new StoredDefinitions(this.session, Schemas.ALIAS).put(name, "USE " + Quoting.name(name));
 			return true;
 		}
 		create(name);
@@ -105,7 +105,7 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 	 */
 	public void move(Definition.MoveToSchema move) throws SQLException {
 		this.path.require(move.schema());
-		Member object = new Member(Objects.requireNonNull(Subject.kind(move.object())), move.name());
+		Member object = new Member(Objects.requireNonNull(DdlTarget.kind(move.object())), move.name());
 		if (schemas().of(object) == null) {
 			// the counter of a serial column is a part of its table
 			if (move.conditional() || object.kind() == Kind.SEQUENCE && object.name().endsWith("_seq")) {
@@ -115,7 +115,7 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 					SqlState.UNDEFINED_TABLE);
 		}
 		List<Member> objects = new ArrayList<>(List.of(object));
-		for (String definition : new Remembered(this.session, "owner").all()) {
+		for (String definition : new StoredDefinitions(this.session, "owner").all()) {
 			SequenceCommand sequence = SequenceCommand.parse(definition);
 			if (sequence.owner() != null && Member.table(sequence.owner().table()).equals(object)) {
 				objects.add(new Member(Kind.SEQUENCE, sequence.name()));
@@ -182,11 +182,11 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 
 	private void forget(String name) throws SQLException {
 		if (schemas().isFirst(name)) {
-			new Remembered(this.session, Schemas.FIRST).remove(name);
+			new StoredDefinitions(this.session, Schemas.FIRST).remove(name);
 		}
 		if (schemas().isCreated(name)) {
-			new Remembered(this.session, Schemas.CREATED).remove(name);
-			new Remembered(this.session, Schemas.FORMER).put(name, "DROP SCHEMA " + Quoting.name(name));
+			new StoredDefinitions(this.session, Schemas.CREATED).remove(name);
+			new StoredDefinitions(this.session, Schemas.FORMER).put(name, "DROP SCHEMA " + Quoting.name(name));
 		}
 	}
 
@@ -217,7 +217,7 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 	}
 
 	private void record(Member object, String schema) throws SQLException {
-		Remembered rows = new Remembered(this.session, object.kind().rowKind());
+		StoredDefinitions rows = new StoredDefinitions(this.session, object.kind().rowKind());
 		if (isPublic(schema)) {
 			rows.remove(object.name());
 		}

@@ -1,7 +1,7 @@
 /**
- * Keeps track of which schema an object is in. {@link Placement} is the entry, and checks
- * each {@link Subject} before a statement runs. {@link SchemaCommands} records the result
- * afterwards.
+ * Keeps track of which schema an object is in. {@link SchemaPlacement} is the entry, and
+ * checks each {@link DdlTarget} before a statement runs. {@link SchemaCommands} records
+ * the result afterwards.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code SchemaTests} and
  * {@code answers/schemas.txt}.

@@ -6,14 +6,14 @@ import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.Alteration;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.TableAlteration;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Column;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Draft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -77,7 +77,7 @@ public final class Identities {
 	/**
 	 * Return the name of the sequence that PostgreSQL has for a column.
 	 */
-	static String sequenceName(String table, Column column) {
+	static String sequenceName(String table, ColumnDraft column) {
 		return ConstraintNames.shortened(table, column.name(), "seq");
 	}
 
@@ -85,7 +85,7 @@ public final class Identities {
 	 * Return the sequence that the default of a column takes its values from, or
 	 * {@code null}.
 	 */
-	private static @Nullable String sequenceOf(Column column) {
+	private static @Nullable String sequenceOf(ColumnDraft column) {
 		Clause clause = column.clause(Kind.DEFAULT);
 		Expression value = (clause != null) ? clause.node().expression() : null;
 		while (value != null && value.bare() instanceof Expression.Binary calculation) {
@@ -98,14 +98,14 @@ public final class Identities {
 	 * Return the name by which ALTER SEQUENCE knows what generates the values of a
 	 * column, or {@code null} if nothing does.
 	 */
-	private static @Nullable String generator(Alteration alteration, Column column) {
+	private static @Nullable String generator(TableAlteration alteration, ColumnDraft column) {
 		return column.isIdentity() ? sequenceName(alteration.name(), column) : sequenceOf(column);
 	}
 
 	/**
 	 * Drop the sequence of a column that no longer uses it, if the table owns it.
 	 */
-	public static void dropSequence(Alteration alteration, Column column) throws SQLException {
+	public static void dropSequence(TableAlteration alteration, ColumnDraft column) throws SQLException {
 		String sequence = sequenceOf(column);
 		if (sequence != null) {
 			OwnedSequences.columnDropped(alteration.session(), alteration.name(), sequence);
@@ -116,20 +116,20 @@ public final class Identities {
 	 * Let a column generate its values.
 	 * @param clause such as {@code GENERATED ALWAYS AS IDENTITY (START WITH 5)}
 	 */
-	public static void add(Alteration alteration, String name, String clause) throws SQLException {
+	public static void add(TableAlteration alteration, String name, String clause) throws SQLException {
 		remove(alteration, name);
-		Column column = alteration.column(name);
+		ColumnDraft column = alteration.column(name);
 		if (SqlType.declared(column.type()).kind() != SqlType.Kind.INTEGER) {
 			throw SqlExceptions.syntax(
 					"The column " + alteration.name() + "." + name + " can't be an identity, because " + "its type is "
 							+ column.type() + ". Change it to a type of whole numbers first",
 					SqlState.DATATYPE_MISMATCH);
 		}
-		Draft draft = alteration.draft();
+		TableDraft draft = alteration.draft();
 		String definition = "BIGINT " + clause;
 		alteration.needsRebuild();
 		column.setNotNull();
-		if (draft.primaryKey() == null || Name.areSame(draft.primaryColumns(), List.of(name))) {
+		if (draft.primaryKey() == null || ObjectName.areSame(draft.primaryColumns(), List.of(name))) {
 			count(draft, column, alteration.translateColumn(column, definition + " PRIMARY KEY"));
 		}
 		else {
@@ -142,7 +142,7 @@ public final class Identities {
 	 * Make a column the counting key of its table, which has no other.
 	 * @param translated the column as CREATE TABLE would store it
 	 */
-	public static void count(Draft draft, Column column, Column translated) {
+	public static void count(TableDraft draft, ColumnDraft column, ColumnDraft translated) {
 		Clause old = draft.primaryKey();
 		Clause key = Clause.of(column.name(), "PRIMARY KEY AUTOINCREMENT");
 		key.rename((old != null) ? old.name() : PROVISIONAL);
@@ -158,7 +158,7 @@ public final class Identities {
 	 * Let the new sequence of a column, if it has one, start behind the values that the
 	 * rows have.
 	 */
-	public static void passRows(Alteration alteration, Column column) {
+	public static void passRows(TableAlteration alteration, ColumnDraft column) {
 		String sequence = sequenceOf(column);
 		if (sequence != null) {
 			alteration.afterwards((session) -> {
@@ -174,9 +174,9 @@ public final class Identities {
 	/**
 	 * Run MySQL's {@code AUTO_INCREMENT = next}, which never goes below the rows.
 	 */
-	public static void raise(Alteration alteration, long next) throws SQLException {
+	public static void raise(TableAlteration alteration, long next) throws SQLException {
 		alteration.apply();
-		for (Column column : alteration.draft().columns()) {
+		for (ColumnDraft column : alteration.draft().columns()) {
 			if (generator(alteration, column) != null) {
 				alter(alteration, column.name(),
 						" RESTART WITH (SELECT max(coalesce(max(" + Quoting.identifier(column.name()) + "), 0) + 1, "
@@ -189,8 +189,8 @@ public final class Identities {
 	 * Change the options of an identity.
 	 * @param options those of ALTER SEQUENCE, behind a space; empty for none
 	 */
-	public static void alter(Alteration alteration, String name, String options) throws SQLException {
-		Column column = alteration.column(name);
+	public static void alter(TableAlteration alteration, String name, String options) throws SQLException {
+		ColumnDraft column = alteration.column(name);
 		String sequence = generator(alteration, column);
 		if (sequence == null) {
 			throw SqlExceptions.state("The column " + alteration.name() + "." + name + " is not an identity",
@@ -205,8 +205,8 @@ public final class Identities {
 	/**
 	 * Stop generating the values of a column, and drop its own sequence.
 	 */
-	public static void remove(Alteration alteration, String name) throws SQLException {
-		Column column = alteration.column(name);
+	public static void remove(TableAlteration alteration, String name) throws SQLException {
+		ColumnDraft column = alteration.column(name);
 		String sequence = sequenceOf(column);
 		drop(alteration, column);
 		if (sequence != null) {
@@ -221,7 +221,7 @@ public final class Identities {
 	 * Take the engine's counter from a serial column whose default changes. As in
 	 * PostgreSQL, a sequence of its name stays.
 	 */
-	public static void release(Alteration alteration, Column column) throws SQLException {
+	public static void release(TableAlteration alteration, ColumnDraft column) throws SQLException {
 		if (column.isIdentity()) {
 			alteration.session()
 				.execute("CREATE SEQUENCE IF NOT EXISTS " + Quoting.name(sequenceName(alteration.name(), column))
@@ -234,7 +234,7 @@ public final class Identities {
 	/**
 	 * Take the engine's counter from a column, if it has one.
 	 */
-	public static void drop(Alteration alteration, Column column) throws SQLException {
+	public static void drop(TableAlteration alteration, ColumnDraft column) throws SQLException {
 		Clause key = column.clause(Kind.PRIMARY_KEY);
 		if (key != null && column.isIdentity()) {
 			// an INTEGER key would still get values
@@ -259,20 +259,20 @@ public final class Identities {
 	/**
 	 * Replace a provisional key by a sequence that continues its counter.
 	 */
-	public static void moveToSequence(Alteration alteration) throws SQLException {
+	public static void moveToSequence(TableAlteration alteration) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
 		if (key == null || !isProvisional(key)) {
 			return;
 		}
 		String name = key.columns().get(0);
-		Column column = alteration.column(name);
+		ColumnDraft column = alteration.column(name);
 		long next = Math.max(alteration.catalog().content(alteration.table()).nextId(),
 				StoredIdentity.firstId(TableDefinition.parse(alteration.draft().toString())));
 		drop(alteration, column);
 		add(alteration, column, next);
 	}
 
-	private static void add(Alteration alteration, Column column, long next) throws SQLException {
+	private static void add(TableAlteration alteration, ColumnDraft column, long next) throws SQLException {
 		String definition = "BIGINT GENERATED BY DEFAULT AS IDENTITY";
 		column.set(Kind.DEFAULT, alteration.translateColumn(column, definition).clause(Kind.DEFAULT));
 		alteration.session()

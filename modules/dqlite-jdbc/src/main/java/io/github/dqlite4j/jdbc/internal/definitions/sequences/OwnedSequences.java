@@ -11,9 +11,9 @@ import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Name;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Remembered;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
@@ -34,8 +34,8 @@ public final class OwnedSequences {
 	private OwnedSequences() {
 	}
 
-	private static Remembered owners(SchemaSession session) {
-		return new Remembered(session, "owner");
+	private static StoredDefinitions owners(SchemaSession session) {
+		return new StoredDefinitions(session, "owner");
 	}
 
 	/**
@@ -144,7 +144,7 @@ public final class OwnedSequences {
 	}
 
 	public static boolean exists(SchemaSession session, String name) throws SQLException {
-		return new Catalog(session).named(new Name("", "dqlite_sequence")) != null
+		return new StoredSchema(session).named(new ObjectName("", "dqlite_sequence")) != null
 				&& !session.rows("SELECT 1 FROM main.dqlite_sequence WHERE name = ?", name).isEmpty();
 	}
 
@@ -161,7 +161,7 @@ public final class OwnedSequences {
 	 */
 	private static List<Use> uses(SchemaSession session, String sequence) throws SQLException {
 		List<Use> uses = new ArrayList<>();
-		for (SchemaObject table : new Catalog(session).objects("type = 'table' AND sql LIKE '%nextval%'")) {
+		for (SchemaObject table : new StoredSchema(session).objects("type = 'table' AND sql LIKE '%nextval%'")) {
 			for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
 				Expression value = column.defaultValue();
 				if (value != null

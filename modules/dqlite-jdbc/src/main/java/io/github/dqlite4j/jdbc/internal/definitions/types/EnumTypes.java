@@ -12,8 +12,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Catalog;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Remembered;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -34,11 +34,11 @@ public final class EnumTypes {
 
 	private final SchemaSession session;
 
-	private final Remembered types;
+	private final StoredDefinitions types;
 
 	public EnumTypes(SchemaSession session) {
 		this.session = session;
-		this.types = new Remembered(session, "type");
+		this.types = new StoredDefinitions(session, "type");
 	}
 
 	/**
@@ -170,8 +170,8 @@ public final class EnumTypes {
 	 */
 	private void requireNotNamed(Use use, String label) throws SQLException {
 		String literal = Quoting.literal(label);
-		for (SchemaObject object : new Catalog(this.session).objects("instr(sql, ?) AND instr(lower(sql), lower(?))",
-				literal, use.column())) {
+		for (SchemaObject object : new StoredSchema(this.session)
+			.objects("instr(sql, ?) AND instr(lower(sql), lower(?))", literal, use.column())) {
 			boolean names = !object.type().equals("table")
 					|| EnumColumn.isNamedIn(TableDefinition.parse(object.sql()), label);
 			if (names && !SortIndexes.isSortIndex(object)
@@ -204,7 +204,7 @@ public final class EnumTypes {
 
 	private List<Use> uses(String name) throws SQLException {
 		List<Use> uses = new ArrayList<>();
-		for (SchemaObject table : new Catalog(this.session).objects("type = 'table' AND instr(sql, ?)",
+		for (SchemaObject table : new StoredSchema(this.session).objects("type = 'table' AND instr(sql, ?)",
 				EnumColumn.TYPE)) {
 			for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
 

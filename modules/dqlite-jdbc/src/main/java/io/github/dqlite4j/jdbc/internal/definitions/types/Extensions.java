@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.model.Remembered;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -44,19 +44,19 @@ public final class Extensions {
 			throw Refusals.unsupported("The extension " + written,
 					"there are no extensions: remove the statement, and store the values of its types as TEXT or JSON");
 		}
-		return (session) -> new Remembered(session, KIND).put(name, CREATE + Quoting.name(name));
+		return (session) -> new StoredDefinitions(session, KIND).put(name, CREATE + Quoting.name(name));
 	}
 
 	public static void drop(Definition.Drop drop, SchemaSession session) throws SQLException {
 		for (String name : drop.texts()) {
-			new Remembered(session, KIND).remove(name);
+			new StoredDefinitions(session, KIND).remove(name);
 		}
 	}
 
 	public static List<String> created(SchemaSession session) throws SQLException {
 		return Stream
 			.concat(Stream.of("plpgsql"),
-					new Remembered(session, KIND).all()
+					new StoredDefinitions(session, KIND).all()
 						.stream()
 						.map((sql) -> Identifier.parse(sql.substring(CREATE.length())).text()))
 			.toList();

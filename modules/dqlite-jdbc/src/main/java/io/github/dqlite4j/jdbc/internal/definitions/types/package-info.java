@@ -1,7 +1,7 @@
 /**
  * Runs the statements for enums and extensions. {@link EnumTypes} and {@link Extensions}
- * are the entries. They record the object in {@code Remembered}, and a changed enum then
- * alters its columns.
+ * are the entries. They record the object in {@code StoredDefinitions}, and a changed
+ * enum then alters its columns.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code definitions/postgresql.txt}.
  */

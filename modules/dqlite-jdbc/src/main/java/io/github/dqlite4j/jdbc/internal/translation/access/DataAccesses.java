@@ -26,7 +26,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.WithPart;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,7 @@ public record DataAccesses(Translator.Catalog catalog, Conditions conditions) {
 		else if (statement.kind().readsTables() || statement.kind().countsRows()
 				|| parsed.tree() instanceof Statement.Derived derived && !derived.view()
 						&& !derived.written().empty()) {
-			accesses.add(of(statement, Respelling.of(parsed, this.catalog).tree()));
+			accesses.add(of(statement, DialectRewriter.of(parsed, this.catalog).tree()));
 		}
 		return accesses;
 	}

@@ -24,8 +24,8 @@ import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.KeySets;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Searches;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ public final class ArrayCalls {
 	 * Translate a call, or return {@code null} if it has nothing to do with arrays.
 	 */
 	public @Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text, SqlType type,
-			@Nullable Searches searches) throws SQLException {
+			@Nullable IndexConditions searches) throws SQLException {
 		String name = call.name();
 		if (name.equals("PG_ARRAY")) {
 			return ArrayValues.of(this.context, arguments);
@@ -68,7 +68,7 @@ public final class ArrayCalls {
 		Value first = arguments.get(0);
 		if (name.equals("COALESCE")) {
 			List<Value> values = ArrayValues.unify(this.context, arguments);
-			return values.get(0).like(text.put(call.arguments(), values.stream().map(Value::sql).toList()).text());
+			return values.get(0).derived(text.put(call.arguments(), values.stream().map(Value::sql).toList()).text());
 		}
 		if (name.equals("COUNT") && arguments.size() == 1) {
 			return Value.of(text.put(call.arguments().get(0), Comparisons.group(this.context, first)).text(), type,
@@ -135,7 +135,7 @@ public final class ArrayCalls {
 	 * Return the SQL of {@code value = ANY (array)}. IN treats NULL in the same way, and
 	 * uses an index of the value.
 	 */
-	private String any(Value value, Value array, @Nullable Searches searches) throws SQLException {
+	private String any(Value value, Value array, @Nullable IndexConditions searches) throws SQLException {
 		ArrayValues.refuse(value, "Searching with ANY or ALL for");
 		if (array.known() == null && !array.is(Kind.ARRAY)) {
 			throw Unsupported.of("ANY or ALL of a value that is no array", "Declare its column like text[]");
@@ -149,7 +149,7 @@ public final class ArrayCalls {
 		List<String> forms = Comparisons.forms(this.context, List.of(sought(value, item), item), false);
 		// json_each would take a column such as "path" for its own
 		String query = "SELECT " + forms.get(1) + " FROM (SELECT coalesce("
-				+ RepeatedOperands.inSubquery(array.at(json))
+				+ RepeatedOperands.inSubquery(array.withSql(json))
 				+ ", '[null]') AS dqlite_array), json_each(dqlite_array) AS dqlite_item";
 		String test = "((" + forms.get(0) + ") IN (" + query + "))";
 		if (searches == null) {
@@ -193,7 +193,8 @@ public final class ArrayCalls {
 	 */
 	Value sought(Value value, Value item) throws SQLException {
 		if (value.known() != null && value.is(Kind.TEXT) && !item.is(Kind.TEXT)) {
-			return item.at(this.context.derive(value, new StoredValues(item.type(), "the value before ANY", true)));
+			return item
+				.withSql(this.context.derive(value, new StoredValues(item.type(), "the value before ANY", true)));
 		}
 		boolean fits = value.kind() == item.kind() || value.is(Kind.NULL) || value.isNumber() && item.isNumber()
 				|| value.kind().isTemporal() && item.kind().isTemporal()

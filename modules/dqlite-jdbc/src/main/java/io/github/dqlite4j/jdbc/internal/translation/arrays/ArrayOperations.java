@@ -18,7 +18,7 @@ import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
-import io.github.dqlite4j.jdbc.internal.translation.json.Documents;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public final class ArrayOperations {
 		Value first = arguments.get(0);
 		Value second = arguments.get(1);
 		return switch (name) {
-			case "PG_SUBSCRIPT" -> first.is(Kind.JSON) ? Documents.atPath(arguments, false) : at(first, second);
+			case "PG_SUBSCRIPT" -> first.is(Kind.JSON) ? JsonOperators.atPath(arguments, false) : at(first, second);
 			case "JSONB_CONTAINS" -> ArrayValues.occurIn(arguments) ? shares(first, second, true) : null;
 			case "ARRAYOVERLAP" -> shares(first, second, false);
 			case "ARRAY_CAT" -> concatenated(first, second);
@@ -120,7 +120,7 @@ public final class ArrayOperations {
 			throw ArrayValues.refusal("Joining arrays of the type " + ArrayValues.type(both.get(0)));
 		}
 		return both.get(0)
-			.like("coalesce('[' || trim(trim(%1$s, '[]') || ',' || trim(%2$s, '[]'), ',') || ']', %1$s, %2$s)"
+			.derived("coalesce('[' || trim(trim(%1$s, '[]') || ',' || trim(%2$s, '[]'), ',') || ']', %1$s, %2$s)"
 				.formatted(both.get(0).sql(), both.get(1).sql()));
 	}
 
@@ -157,17 +157,17 @@ public final class ArrayOperations {
 	}
 
 	private String operand(Value array, ArrayType type) throws SQLException {
-		return RepeatedOperands.inSubquery(array.at(ArrayValues.converted(this.context, array, type, NAME)));
+		return RepeatedOperands.inSubquery(array.withSql(ArrayValues.converted(this.context, array, type, NAME)));
 	}
 
 	private Value without(Value array, Value element) throws SQLException {
 		Value texts = array.inner();
 		if (texts != null && texts.inner() != null && new Value.Known(0, null).equals(element.known())) {
 			return array
-				.like("iif(" + array.sql() + " ISNULL, NULL, '[' || ifnull(" + texts.inner().sql() + ", '') || ']')")
+				.derived("iif(" + array.sql() + " ISNULL, NULL, '[' || ifnull(" + texts.inner().sql() + ", '') || ']')")
 				.around(texts);
 		}
-		return array.like(search(array, element,
+		return array.derived(search(array, element,
 				"SELECT '[' || ifnull(group_concat(" + JsonSql.member("member") + "), '') || ']'", "IS NOT"));
 	}
 
@@ -179,7 +179,7 @@ public final class ArrayOperations {
 		Value element = ArrayValues.element(type, "member.atom");
 		List<String> forms = Comparisons.forms(this.context,
 				List.of(element, new ArrayCalls(this.context).sought(value, element)), false);
-		return overElements(array, RepeatedOperands.inSubquery(value.at(forms.get(1))), select
+		return overElements(array, RepeatedOperands.inSubquery(value.withSql(forms.get(1))), select
 				+ " FROM json_each(dqlite_left) AS member WHERE " + forms.get(0) + " " + operator + " dqlite_right");
 	}
 

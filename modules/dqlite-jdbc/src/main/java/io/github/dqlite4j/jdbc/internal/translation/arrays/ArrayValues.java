@@ -21,8 +21,8 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
 import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
@@ -109,7 +109,7 @@ public final class ArrayValues {
 		Value widest = typed.stream()
 			.filter((item) -> !item.is(Kind.TEXT))
 			.max(Comparator.comparing(Value::kind))
-			.orElse(Literals.text(""));
+			.orElse(SqlLiterals.text(""));
 		return constant(TypedText.array(constants),
 				widest.is(Kind.INTEGER) ? new ArrayType(integers(typed), "") : like(widest));
 	}
@@ -151,7 +151,7 @@ public final class ArrayValues {
 	}
 
 	private static Value calculated(Context context, List<Value> items, List<Value> typed) throws SQLException {
-		Value first = typed.isEmpty() ? Literals.text("") : typed.get(0);
+		Value first = typed.isEmpty() ? SqlLiterals.text("") : typed.get(0);
 		boolean spelled = context.hasFunctions() || first.is(Kind.TEXT) || first.is(Kind.INTEGER);
 		if (!spelled || first.is(Kind.UNKNOWN) || !typed.stream().allMatch((item) -> item.is(first.kind()))) {
 			throw Unsupported.of("ARRAY[…] of these calculated values",
@@ -213,7 +213,7 @@ public final class ArrayValues {
 						|| source == Kind.INTEGER && target == source)) {
 			Value element = element(type(value), "atom");
 			String checked = context
-				.strictly(() -> element.at(Coercions.stored(context, element, type.elements(), name)))
+				.strictly(() -> element.withSql(Coercions.stored(context, element, type.elements(), name)))
 				.sql();
 			return ArrayOperations.overElements(value, "NULL",
 					"SELECT json_group_array(" + checked + ") FROM json_each(dqlite_left)");

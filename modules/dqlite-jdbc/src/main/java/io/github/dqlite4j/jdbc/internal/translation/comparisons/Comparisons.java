@@ -21,7 +21,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
-import io.github.dqlite4j.jdbc.internal.translation.json.Documents;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
@@ -31,7 +31,7 @@ import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparisons;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.UnconvertedDates;
-import io.github.dqlite4j.jdbc.internal.translation.writes.TimeColumns;
+import io.github.dqlite4j.jdbc.internal.translation.writes.TimeTriggerColumns;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public final class Comparisons {
 		if (labels != null) {
 			return labels.positions(operands);
 		}
-		List<String> documents = orders ? null : Documents.forms(context, operands);
+		List<String> documents = orders ? null : JsonOperators.forms(context, operands);
 		if (documents != null) {
 			return documents;
 		}
@@ -206,8 +206,8 @@ public final class Comparisons {
 
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
 				&& !value.is(Form.NOW) && context.hasFunctions();
-		return spellings ? TimeColumns.byValue(context, value.kind(), value.sql())
-				: Documents.byValue(context, value).sql();
+		return spellings ? TimeTriggerColumns.byValue(context, value.kind(), value.sql())
+				: JsonOperators.byValue(context, value).sql();
 	}
 
 	/**
@@ -258,7 +258,7 @@ public final class Comparisons {
 			return TimeSql.stored(context, value);
 		}
 		String sql = group(context, value);
-		return context.hasFunctions() ? value.at(sql) : Value.of(sql, value.type(), Form.STORED);
+		return context.hasFunctions() ? value.withSql(sql) : Value.of(sql, value.type(), Form.STORED);
 	}
 
 }

@@ -110,7 +110,7 @@ public record EnumOrder(List<String> labels, boolean past) {
 		String sql = IntStream.range(0, this.labels.size())
 			.mapToObj((i) -> " WHEN " + i + " THEN " + Quoting.literal(this.labels.get(i)))
 			.collect(Collectors.joining("", "CASE " + position, " END"));
-		return sample.like(sql).sortedBy(this);
+		return sample.derived(sql).sortedBy(this);
 	}
 
 	/**

@@ -10,7 +10,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Searches;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import org.jspecify.annotations.Nullable;
@@ -94,13 +94,13 @@ public record EqualRange(String first, String last) {
 		}
 		if (ranges.size() <= mostRanges) {
 			return ranges.stream()
-				.map((range) -> Searches.between(column.sql(), range.first, range.last))
+				.map((range) -> IndexConditions.between(column.sql(), range.first, range.last))
 				.collect(Collectors.joining(" OR "));
 		}
 		String all = ranges.stream()
 			.map((range) -> range.first + "), (" + range.last)
 			.collect(Collectors.joining("), (", "(column1 + 0) FROM (VALUES (", ")))"));
-		return Searches.between(column.sql(), "(SELECT min" + all, "(SELECT max" + all);
+		return IndexConditions.between(column.sql(), "(SELECT min" + all, "(SELECT max" + all);
 	}
 
 }

@@ -21,7 +21,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
@@ -117,7 +117,8 @@ public final class EqualSpellings {
 		}
 		Value standard = type.kind().isTemporal() ? TimeLiterals.standard(value) : value;
 		if (standard != value) {
-			return Stream.concat(list(context, type, standard).stream(), Stream.of(Literals.of(value.text()))).toList();
+			return Stream.concat(list(context, type, standard).stream(), Stream.of(SqlLiterals.of(value.text())))
+				.toList();
 		}
 		Slot.Conversion stored = once(new StoredValues(type, "the value in the comparison", context.isStrict()));
 		Set<String> items = new LinkedHashSet<>(List.of(context.derive(value, stored)));

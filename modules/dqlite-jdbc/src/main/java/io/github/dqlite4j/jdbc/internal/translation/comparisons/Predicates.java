@@ -18,13 +18,13 @@ import io.github.dqlite4j.jdbc.internal.translation.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayCalls;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Prefixes;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Searches;
-import io.github.dqlite4j.jdbc.internal.translation.json.Documents;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.PrefixRanges;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
-import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
@@ -64,7 +64,7 @@ public final class Predicates {
 		if (predicate instanceof Expression.Between between) {
 			Splice text = new Splice(between.place());
 			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true, false);
-			Searches searches = this.expressions.searches(between);
+			IndexConditions searches = this.expressions.searches(between);
 			return (between.negated() || values.isEmpty() || searches == null) ? text.text()
 					: StoredDecimals.withIndexCondition(this.context, this.scope, between, values,
 							searches.range(values.get(0), values.get(1), values.get(2),
@@ -105,7 +105,7 @@ public final class Predicates {
 		}
 		boolean single = items(binary.left()).size() == 1;
 
-		String documents = single ? Documents.compare(this.context, values.get(0), operator, values.get(1)) : null;
+		String documents = single ? JsonOperators.compare(this.context, values.get(0), operator, values.get(1)) : null;
 		if (documents != null) {
 			return documents;
 		}
@@ -113,7 +113,7 @@ public final class Predicates {
 		if (whole == null && single && operator.equals("=")) {
 			whole = CaseFolding.byPattern(this.context, values.get(0), values.get(1));
 		}
-		Searches searches = this.expressions.searches(binary);
+		IndexConditions searches = this.expressions.searches(binary);
 		return (whole != null) ? whole
 				: (searches == null) ? text.text()
 						: StoredDecimals.withIndexCondition(this.context, this.scope, binary, values,
@@ -172,7 +172,7 @@ public final class Predicates {
 				continue;
 			}
 			UntypedOperands.typeAsTimes(this.context, values);
-			this.context.falseFriends().compared(column, values, orders);
+			this.context.semanticDifferences().compared(column, values, orders);
 
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
@@ -209,7 +209,7 @@ public final class Predicates {
 		// a list with all spellings of each value uses the index as it is
 		boolean complete = values.size() > 1 && items(in.value()).size() == 1
 				&& EqualSpellings.apply(this.context, values.get(0), values.get(1));
-		Searches searches = this.expressions.searches(in);
+		IndexConditions searches = this.expressions.searches(in);
 		return (in.negated() || values.isEmpty() || complete || searches == null) ? text.text()
 				: searches.list(values.get(0), values.subList(1, values.size()),
 						searches.uncollated(text.text(), origin(in), values.subList(0, 1)));
@@ -223,16 +223,16 @@ public final class Predicates {
 		List<Value> values = given.stream().map(Predicates::typeOnly).toList();
 		TextOrder order = this.context.textOrder();
 		int mark = order.mark();
-		Rows rows = Rows.of(this.context, query, this.scope);
+		TranslatedQuery rows = TranslatedQuery.of(this.context, query, this.scope);
 		for (int i = 0; i < items.size(); i++) {
 			text.put(items.get(i), order.apply(order.ofEquality(mark, List.of(items.get(i))),
 					pair(values.get(i), rows.relation().at(i)).get(0)));
 		}
 		String sql = rows
 			.write((index, value) -> (index < 0 || index >= values.size()) ? DecimalSql.number(this.context, value)
-					: pair(values.get(index), rows.relation().at(index).at(value.sql())).get(1));
+					: pair(values.get(index), rows.relation().at(index).withSql(value.sql())).get(1));
 		String test = text.put(query.place(), sql).text();
-		Searches searches = this.expressions.searches(in);
+		IndexConditions searches = this.expressions.searches(in);
 		if (in.negated() || searches == null || rows.relation().columns().size() != items.size()) {
 			return test;
 		}
@@ -254,7 +254,7 @@ public final class Predicates {
 	}
 
 	private static Value typeOnly(Value value) {
-		return (value.column() != null) ? value : value.like(value.sql());
+		return (value.column() != null) ? value : value.derived(value.sql());
 	}
 
 	private List<String> pair(Value value, Value item) throws SQLException {
@@ -264,14 +264,13 @@ public final class Predicates {
 
 	private String like(Expression.Like like) throws SQLException {
 		Value value = this.expressions.of(like.value());
-		this.context.falseFriends().inLike(like, value);
+		this.context.semanticDifferences().inLike(like, value);
 		Value pattern = this.expressions.of(like.pattern());
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
 		String test = like(like, value, pattern, escape);
-		Searches searches = this.expressions.searches(like);
-		return (searches != null)
-				? searches.and(value, Prefixes.ofPattern(this.context, this.scope, like, value, pattern, escape), test)
-				: test;
+		IndexConditions searches = this.expressions.searches(like);
+		return (searches != null) ? searches.and(value,
+				PrefixRanges.ofPattern(this.context, this.scope, like, value, pattern, escape), test) : test;
 	}
 
 	private String like(Expression.Like like, Value value, Value pattern, @Nullable Value escape) throws SQLException {

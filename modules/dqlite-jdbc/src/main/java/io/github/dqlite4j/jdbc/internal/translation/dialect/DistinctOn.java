@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
-import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -21,13 +21,13 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.NullOrder;
  */
 final class DistinctOn {
 
-	private final Respelling text;
+	private final DialectRewriter text;
 
-	private final ForeignClause.DistinctOn written;
+	private final DialectClause.DistinctOn written;
 
 	private final Query.Select select;
 
-	DistinctOn(Respelling text, ForeignClause.DistinctOn written) {
+	DistinctOn(DialectRewriter text, DialectClause.DistinctOn written) {
 		this.text = text;
 		this.written = written;
 		this.select = written.select();
@@ -70,7 +70,7 @@ final class DistinctOn {
 		List<String> outer = new ArrayList<>();
 		for (Query.Item item : this.select.items()) {
 			Expression expression = Objects.requireNonNull(item.expression());
-			String label = Objects.requireNonNullElse(item.name(), ForeignExpression.label(expression));
+			String label = Objects.requireNonNullElse(item.name(), DialectExpression.label(expression));
 			outer.add("dqlite_" + inner.size() + " AS " + Quoting.identifier(label.isEmpty() ? "?column?" : label));
 			inner.add(this.text.of(expression) + " AS dqlite_" + inner.size());
 		}

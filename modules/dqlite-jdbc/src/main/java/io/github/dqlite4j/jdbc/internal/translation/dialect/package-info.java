@@ -1,7 +1,7 @@
 /**
- * Rewrites syntax that SQLite lacks, before any type is known. {@link Respelling} is the
- * entry. It hands each such node to the class for expressions, queries or writes, and the
- * result is parsed again.
+ * Rewrites syntax that SQLite lacks, before any type is known. {@link DialectRewriter} is
+ * the entry. It hands each such node to the class for expressions, queries or writes, and
+ * the result is parsed again.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/grammar.txt} and
  * {@code answers/statements.txt}.

@@ -15,8 +15,8 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
 import io.github.dqlite4j.jdbc.internal.translation.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
@@ -113,7 +113,7 @@ public final class KeyConditions {
 		if (!equal) {
 			String bound = UnconvertedDates.bound(rows, operator, value);
 			String withNumbers = rangeOr(new IndexKey(rows.sql(), Fit.SAME, false), operator, bound,
-					Searches.numbers(rows.sql()));
+					IndexConditions.numbers(rows.sql()));
 			// numbers sort before all texts, so only a lower bound hides them
 			return this.bounds.containsKey(List.of(rows.sql(), ">=")) ? withNumbers : bound;
 		}
@@ -172,7 +172,7 @@ public final class KeyConditions {
 	}
 
 	private @Nullable String near(Value rows, IndexKey key, String operator, Value given) throws SQLException {
-		Value value = Literals.unquoted(given);
+		Value value = SqlLiterals.unquoted(given);
 		if (!value.isNumber() && value.known() == null) {
 			return null;
 		}
@@ -186,7 +186,7 @@ public final class KeyConditions {
 	 * Return the part of a range that an operator needs.
 	 */
 	public static String range(String term, String operator, String first, String last) {
-		return operator.equals("=") ? Searches.between(term, first, last)
+		return operator.equals("=") ? IndexConditions.between(term, first, last)
 				: term + (operator.startsWith(">") ? " >= " + first : " <= " + last);
 	}
 
@@ -197,7 +197,7 @@ public final class KeyConditions {
 	private static @Nullable String foldedRange(IndexKey key, String operator, Value value) {
 		return (key.ofJson() || !value.is(Kind.TEXT) || value.origin().has(Trait.COLLATE)) ? null
 				: range(key.sql(), operator, start(value.sql(), '~'),
-						start(value.sql(), (key.fit() == Fit.LOWER) ? 'h' : 'H') + Lookup.END);
+						start(value.sql(), (key.fit() == Fit.LOWER) ? 'h' : 'H') + SpellingLookup.END);
 	}
 
 	private static String start(String text, char highest) {
@@ -219,14 +219,14 @@ public final class KeyConditions {
 		}
 		String text = "(" + value.sql() + ")";
 		return operator.equals("=") ? key.sql() + " IN (" + String.join(", ", KeySets.inJson(text)) + ")"
-				: rangeOr(key, operator, key.sql() + " " + operator + " " + text, Searches.numbers(key.sql()));
+				: rangeOr(key, operator, key.sql() + " " + operator + " " + text, IndexConditions.numbers(key.sql()));
 	}
 
 	private @Nullable String same(Value rows, IndexKey key, String operator, Value given) throws SQLException {
 		if (key.isValue(rows) || !rows.isNumber() && !rows.is(Kind.UUID) && !rows.is(Kind.BOOLEAN)) {
 			return null;
 		}
-		Value value = rows.isNumber() ? Literals.unquoted(given) : given;
+		Value value = rows.isNumber() ? SqlLiterals.unquoted(given) : given;
 		if (rows.isNumber() ? !value.isNumber() : value.known() == null && !value.is(rows.kind())) {
 			return null;
 		}

@@ -148,7 +148,7 @@ public final class KeySets {
 		if (this.key != null) {
 			return null;
 		}
-		Lookup lookup = Lookup.of(this.context, this.rows);
+		SpellingLookup lookup = SpellingLookup.of(this.context, this.rows);
 		if (lookup == null || times.isShifted(this.rows)) {
 			return null;
 		}
@@ -156,7 +156,7 @@ public final class KeySets {
 			// an instant that is stored with its offset can be up to a day away
 			return lookup.beside(
 					"(SELECT DISTINCT iif(typeof(item) = 'text', substr(item, 1, 10), item) AS item FROM dqlite_items) AS dqlite_items",
-					Searches.between(lookup.term(),
+					IndexConditions.between(lookup.term(),
 							"iif(typeof(%1$s) = 'text', ifnull(date(%1$s, '-1 days'), %1$s), %1$s)".formatted(ITEM),
 							"iif(typeof(%1$s) = 'text', ifnull(date(%1$s, '1 days'), %1$s) || '~', %1$s)"
 								.formatted(ITEM)));
@@ -166,7 +166,7 @@ public final class KeySets {
 
 	private @Nullable String entries(IndexKey index) throws SQLException {
 		if (index.isFolded()) {
-			Lookup lookup = Lookup.of(this.context, this.rows);
+			SpellingLookup lookup = SpellingLookup.of(this.context, this.rows);
 			return (lookup != null)
 					? lookup.beside("dqlite_items", CaseFolding.spellings(index.function(), lookup.term(), ITEM))
 					: null;
@@ -189,7 +189,7 @@ public final class KeySets {
 	 * of a decimal.
 	 */
 	private @Nullable String storedDecimals(String query) throws SQLException {
-		Lookup lookup = Lookup.of(this.context, this.rows);
+		SpellingLookup lookup = SpellingLookup.of(this.context, this.rows);
 		if (lookup == null) {
 			return null;
 		}

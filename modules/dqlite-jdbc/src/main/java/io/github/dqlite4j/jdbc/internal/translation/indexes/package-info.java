@@ -1,8 +1,8 @@
 /**
- * Adds conditions that let a translated comparison use an index. {@link Searches} is the
- * entry. {@link IndexedExpressions} first finds what an index holds for an operand. Then
- * {@link KeyConditions} writes the condition for one value, {@link KeySets} for many, and
- * {@link Prefixes} for a pattern.
+ * Adds conditions that let a translated comparison use an index. {@link IndexConditions}
+ * is the entry. {@link IndexedExpressions} first finds what an index holds for an
+ * operand. Then {@link KeyConditions} writes the condition for one value, {@link KeySets}
+ * for many, and {@link PrefixRanges} for a pattern.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code IndexUseTests}, and the second run
  * of each case in {@code answers}.

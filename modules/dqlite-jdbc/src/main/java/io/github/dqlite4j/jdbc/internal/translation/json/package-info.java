@@ -1,6 +1,7 @@
 /**
- * Translates the operators and paths of {@code jsonb}. {@link Documents} is the entry. It
- * first writes an operator as a call, and translates that once the types are known.
+ * Translates the operators and paths of {@code jsonb}. {@link JsonOperators} is the
+ * entry. It first writes an operator as a call, and translates that once the types are
+ * known.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/json.txt}.
  */

@@ -11,7 +11,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.calls.ResultTypes;
@@ -208,12 +208,12 @@ public final class Arithmetic {
 		}
 		Object literal = (value.known() != null) ? value.known().literal() : null;
 		if (literal != null && (value.is(Kind.INTEGER) || value.is(Kind.DECIMAL))) {
-			return Literals.number(plain, Decimals.of(TypedText.plain(literal)).negate().toPlainString());
+			return SqlLiterals.number(plain, Decimals.of(TypedText.plain(literal)).negate().toPlainString());
 		}
 		if (value.is(Form.DIGITS)) {
-			return DecimalSql.calculate(context, Literals.number("0", "0"), "-", value);
+			return DecimalSql.calculate(context, SqlLiterals.number("0", "0"), "-", value);
 		}
-		return (value.isNumber() || value.is(Form.UNTYPED)) ? value.like(plain) : Value.of(plain, Kind.UNKNOWN);
+		return (value.isNumber() || value.is(Form.UNTYPED)) ? value.derived(plain) : Value.of(plain, Kind.UNKNOWN);
 	}
 
 	/**

@@ -34,7 +34,7 @@ public final class SharedDecimals {
 			if (shared.left().stream().anyMatch((left) -> differ(scope.value(left), scope.value(shared.right())))) {
 				for (Binding.Column column : Stream.concat(shared.left().stream(), Stream.of(shared.right()))
 					.toList()) {
-					Value value = scope.value(column).at(Quoting.identifier(column.name()));
+					Value value = scope.value(column).withSql(Quoting.identifier(column.name()));
 					replace(text, column, value.is(Form.DIGITS) ? Comparisons.group(context, value)
 							: "CAST(" + value.sql() + " AS NUMERIC)");
 				}

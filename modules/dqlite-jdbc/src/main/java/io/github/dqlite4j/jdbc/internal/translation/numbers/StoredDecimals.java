@@ -64,7 +64,7 @@ public final class StoredDecimals {
 	 * {@code round(average, 2)} calculates with {@code 1.333}.
 	 */
 	static Value beforeRounding(Value value, int scale) {
-		return value.at(scaled(value.sql(), scale + 1));
+		return value.withSql(scaled(value.sql(), scale + 1));
 	}
 
 	/**

@@ -9,7 +9,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.Target;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
@@ -78,9 +78,9 @@ public final class UntypedOperands {
 				|| result.is(Kind.DECIMAL) || result.is(Kind.DOUBLE)) {
 			return result;
 		}
-		return result
-			.at("iif(typeof(%1$s) = 'integer' AND (%2$s) %% (%3$s), %4$s, %1$s)".formatted(result.sql(), dividend.sql(),
-					divisor.sql(), failure(context, untyped, "the division of whole numbers leaves no remainder")));
+		return result.withSql(
+				"iif(typeof(%1$s) = 'integer' AND (%2$s) %% (%3$s), %4$s, %1$s)".formatted(result.sql(), dividend.sql(),
+						divisor.sql(), failure(context, untyped, "the division of whole numbers leaves no remainder")));
 	}
 
 	private static String problem(Value value) {
@@ -91,7 +91,7 @@ public final class UntypedOperands {
 
 	private static String failure(Context context, Value value, String condition) {
 		return context.failure(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
-				problem(value) + ", unless " + condition + ". " + ForeignSql.PREFIX + REMEDY);
+				problem(value) + ", unless " + condition + ". " + DialectAdvice.PREFIX + REMEDY);
 	}
 
 	/**

@@ -40,7 +40,7 @@ final class LateralQuery {
 
 	private final Context context;
 
-	private final Rows rows;
+	private final TranslatedQuery rows;
 
 	LateralQuery(Context context, Query query, Scope scope) throws SQLException {
 		if (query.limit()
@@ -59,7 +59,7 @@ final class LateralQuery {
 		}
 		context.noteLateral();
 		this.context = context;
-		this.rows = Rows.of(context, query, scope);
+		this.rows = TranslatedQuery.of(context, query, scope);
 		if (!this.rows.relation().complete()) {
 			throw Unsupported.of("LATERAL with a * whose columns are not known",
 					"Check the name of the table, or list the columns");
@@ -104,9 +104,9 @@ final class LateralQuery {
 		}
 		String sql = "coalesce(unhex(json_extract(" + row + ", '$[" + index + "][0]')), " + item + ")";
 		if (value.column() == null || !value.is(Kind.TEXT)) {
-			return value.at(sql);
+			return value.withSql(sql);
 		}
-		return value.at("(CAST(" + sql + " AS TEXT)" + ((collation != null) ? " COLLATE " + collation : "") + ")");
+		return value.withSql("(CAST(" + sql + " AS TEXT)" + ((collation != null) ? " COLLATE " + collation : "") + ")");
 	}
 
 }

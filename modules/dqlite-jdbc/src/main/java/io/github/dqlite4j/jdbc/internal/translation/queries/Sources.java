@@ -32,7 +32,7 @@ import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.SharedDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.stored.WritableView;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierParts;
+import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +82,7 @@ public final class Sources {
 					table.query().place(), "give it another name, or write WITH RECURSIVE");
 		}
 		Set<Integer> exact = new HashSet<>();
-		Rows rows = Rows.of(this.context, table.query(), scope, (first) -> {
+		TranslatedQuery rows = TranslatedQuery.of(this.context, table.query(), scope, (first) -> {
 			if (recursive) {
 				exact.addAll(exactColumns(first));
 				scope.define(table, numbers(first, exact).named(table.columns()));
@@ -120,7 +120,7 @@ public final class Sources {
 	private static Relation numbers(Relation relation, Set<Integer> exact) {
 		List<Relation.Output> columns = new ArrayList<>();
 		for (Relation.Output column : relation.columns()) {
-			Value value = column.value().like("");
+			Value value = column.value().derived("");
 			if (exact.contains(columns.size())) {
 				value = DecimalSql.result("", -1, false);
 			}
@@ -151,7 +151,7 @@ public final class Sources {
 			else {
 				scope.define(source, relation(source, scope));
 			}
-			this.context.falseFriends().inJoin(source, analyzed.join(), scope);
+			this.context.semanticDifferences().inJoin(source, analyzed.join(), scope);
 			SharedDecimals.put(this.context, this.text, analyzed.join(), scope);
 		}
 		for (Expression condition : from.conditions()) {
@@ -165,10 +165,10 @@ public final class Sources {
 	 */
 	private Relation relation(Query.Source source, Scope scope) throws SQLException {
 		if (SetReturningCalls.isRespelled(source)) {
-			return Members.inFrom(this.context, this.text, source, scope);
+			return SetReturningFunctions.inFrom(this.context, this.text, source, scope);
 		}
 		if (source.query() != null) {
-			Rows rows = Rows.of(this.context, source.query(), scope);
+			TranslatedQuery rows = TranslatedQuery.of(this.context, source.query(), scope);
 			exposeKeys(rows, source, scope);
 			this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
 			return rows.relation();
@@ -186,7 +186,7 @@ public final class Sources {
 	 * Let a view or query pass on the keys of its indexed columns. A star must then be
 	 * listed, so all its columns must be known.
 	 */
-	private List<String> exposeKeys(Rows rows, Query.Source source, Scope scope) throws SQLException {
+	private List<String> exposeKeys(TranslatedQuery rows, Query.Source source, Scope scope) throws SQLException {
 		if (this.select == null || rows.firstValues().stream().allMatch((value) -> value.indexed() == null)) {
 			return List.of();
 		}
@@ -237,7 +237,7 @@ public final class Sources {
 			this.context.doubt("The query " + source.name() + " of WITH is used before it is defined", source.place(),
 					"define it first, and under a name that no table has");
 		}
-		EarlierParts earlier = this.context.earlierParts();
+		EarlierCtes earlier = this.context.earlierParts();
 		if (common == null && earlier != null) {
 			common = earlier.replace(this.context, this.text, source, scope);
 		}
@@ -272,7 +272,7 @@ public final class Sources {
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
 		int wideDecimals = this.context.wideDecimals();
-		Rows rows = Rows.of(this.context, view.query(), scope.ofView(source.name()));
+		TranslatedQuery rows = TranslatedQuery.of(this.context, view.query(), scope.ofView(source.name()));
 		List<String> keys = exposeKeys(rows, source, scope);
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
 		String sql = rows

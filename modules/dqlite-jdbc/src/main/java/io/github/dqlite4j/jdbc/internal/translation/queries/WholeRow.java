@@ -26,7 +26,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.json.Documents;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +44,7 @@ public final class WholeRow {
 		.compile("COUNT|ROW_TO_JSON|TO_JSONB?|JSONB?_(AGG|OBJECT_AGG|BUILD_.*)");
 
 	/**
-	 * What {@code RespelledQueries} selects for a series, and for {@code unnest} of a
-	 * list.
+	 * What {@code QueryRewriter} selects for a series, and for {@code unnest} of a list.
 	 */
 	private static final Set<String> OF_FUNCTIONS = Set.of("dqlite_item", "column1");
 
@@ -220,7 +219,8 @@ public final class WholeRow {
 		}
 		StringJoiner object = new StringJoiner(", ", "json_object(", ")");
 		for (Relation.Output member : members) {
-			object.add(Quoting.literal(member.name())).add(Documents.jsonValue(this.context, member.value(), "A row"));
+			object.add(Quoting.literal(member.name()))
+				.add(JsonOperators.jsonValue(this.context, member.value(), "A row"));
 		}
 		return object.toString();
 	}

@@ -1,7 +1,7 @@
 /**
- * Translates the clauses of a query. {@link Rows} is the entry. {@link Sources}
- * translates WITH and FROM, then come {@link Results} and the other clauses. The result
- * columns are written last, when it is known where they go.
+ * Translates the clauses of a query. {@link TranslatedQuery} is the entry.
+ * {@link Sources} translates WITH and FROM, then come {@link SelectList} and the other
+ * clauses. The result columns are written last, when it is known where they go.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/results.txt} and
  * {@code answers/order.txt}.

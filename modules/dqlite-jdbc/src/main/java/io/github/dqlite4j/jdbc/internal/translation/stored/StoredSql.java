@@ -31,21 +31,21 @@ import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.translation.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
 import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Statements;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.Target.Use;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.calls.ForeignCalls;
-import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
+import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexedExpressions;
-import io.github.dqlite4j.jdbc.internal.translation.json.Documents;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
-import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
@@ -100,7 +100,7 @@ public final class StoredSql {
 	}
 
 	private static boolean isForeign(String sql, String respelled) {
-		return !respelled.equals(sql) || ForeignCalls.occurIn(sql);
+		return !respelled.equals(sql) || DialectCalls.occurIn(sql);
 	}
 
 	/**
@@ -147,7 +147,7 @@ public final class StoredSql {
 	 */
 	private @Nullable String exact(Context context, String sql, Place part, Table table, Table.@Nullable Column column)
 			throws SQLException {
-		String respelled = Respelling.expression(sql);
+		String respelled = DialectRewriter.expression(sql);
 		Expression expression = StatementParser.expression(respelled);
 		Doubt difference = (expression != null) ? new StoredMeaning(table).in(expression) : null;
 		boolean foreign = isForeign(sql, respelled);
@@ -180,7 +180,7 @@ public final class StoredSql {
 	 */
 	private String foreign(Context context, String sql, Place part, Scope scope, Table.@Nullable Column column)
 			throws SQLException {
-		String respelled = Respelling.expression(sql);
+		String respelled = DialectRewriter.expression(sql);
 		Expression expression = isForeign(sql, respelled) ? StatementParser.expression(respelled) : null;
 		if (expression == null) {
 			return sql;
@@ -214,16 +214,17 @@ public final class StoredSql {
 		String sql = value.place().text();
 		if (value instanceof Expression.Literal literal) {
 			// ADD COLUMN gives it to the rows that are there
-			String converted = Coercions.stored(context(Use.LITERAL_DEFAULT), Literals.value(literal), column.type(),
+			String converted = Coercions.stored(context(Use.LITERAL_DEFAULT), SqlLiterals.value(literal), column.type(),
 					column.fullName());
 			// 'now' is no constant, and each INSERT translates it
 			return literal.value().strip().matches("(?i)now(\\(\\))?") ? sql : converted;
 		}
 		if (column.type().isWide() && value instanceof Expression.Unary sign
 				&& sign.operand() instanceof Expression.Literal && Decimals.parse(sql) != null) {
-			return Coercions.stored(context(Use.LITERAL_DEFAULT), Literals.text(sql), column.type(), column.fullName());
+			return Coercions.stored(context(Use.LITERAL_DEFAULT), SqlLiterals.text(sql), column.type(),
+					column.fullName());
 		}
-		String meant = Respelling.expression(sql);
+		String meant = DialectRewriter.expression(sql);
 		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
 		if (array != null) {
 			Context context = context(Use.DEFAULT);
@@ -267,7 +268,7 @@ public final class StoredSql {
 	}
 
 	private static boolean isForeign(Parsed<Statement> parsed) {
-		return !parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql());
+		return !parsed.spellings().isEmpty() || DialectCalls.occurIn(parsed.sql());
 	}
 
 	/**
@@ -284,7 +285,7 @@ public final class StoredSql {
 		if (parsed.tree() instanceof Statement.Derived view && sql.startsWith(WrittenView.WRITABLE)) {
 			return WritableView.definition(this.catalog, sql, view);
 		}
-		Parsed<Statement> respelled = Respelling.of(parsed, this.catalog);
+		Parsed<Statement> respelled = DialectRewriter.of(parsed, this.catalog);
 		Splice text = new Splice(new Place(respelled.sql(), 0, respelled.sql().length()));
 		if (respelled.tree() instanceof Statement.Derived view) {
 			// the statements that use a view have its doubts
@@ -293,7 +294,7 @@ public final class StoredSql {
 			if (!isForeign(parsed) && !context.analysis().hasWholeRow()) {
 				return sql;
 			}
-			String portable = Rows.of(context, view.query(), new Scope())
+			String portable = TranslatedQuery.of(context, view.query(), new Scope())
 				.write((index, value) -> DecimalSql.loose(context, value));
 			text.put(view.query().place(), WrittenView.of(view.query().place().text(), checked(context, portable)));
 		}
@@ -319,7 +320,7 @@ public final class StoredSql {
 			}
 			else if (index.unique()) {
 				ArrayValues.requireOneSpelling(Value.of(column));
-				note(Documents.inKey(column, term.expression().place()), term.expression().place());
+				note(JsonOperators.inKey(column, term.expression().place()), term.expression().place());
 			}
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
@@ -360,16 +361,16 @@ public final class StoredSql {
 			throws SQLException {
 		String written = expression.place().text();
 		Expression wide = ((unique || isCondition) && StoredDecimals.occurIn(expression, table))
-				? StatementParser.expression(Respelling.expression(written)) : null;
+				? StatementParser.expression(DialectRewriter.expression(written)) : null;
 		if (wide != null) {
 			Context context = context(Use.INDEX);
 			Value value = new Expressions(context, scope(table.name(), RowType.of(table))).of(wide);
-			return stored(context, value.isWide() ? value.at(DecimalTexts.trimmed(value.sql())) : value,
+			return stored(context, value.isWide() ? value.withSql(DecimalTexts.trimmed(value.sql())) : value,
 					expression.place(), null);
 		}
 		StoredMeaning meaning = new StoredMeaning(table);
 		// what is translated as a whole gets its booleans that way
-		boolean whole = isForeign(written, Respelling.expression(written))
+		boolean whole = isForeign(written, DialectRewriter.expression(written))
 				|| unique && this.strict && meaning.in(expression) != null;
 		String sql = whole ? written : meaning.withBooleans(expression);
 		Place part = sql.equals(written) ? expression.place() : new Place(sql, 0, sql.length());
@@ -477,16 +478,16 @@ public final class StoredSql {
 		}
 		for (Place part : trigger.statements()) {
 			Context context = context(Use.TRIGGER);
-			Parsed<Statement> parsed = Respelling.statement(part.text(), this.catalog);
+			Parsed<Statement> parsed = DialectRewriter.statement(part.text(), this.catalog);
 			Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
 			if (isForeign(part.text(), parsed.sql())) {
-				new Statements(context, translated, scope).translate(parsed.tree());
+				new StatementTranslator(context, translated, scope).translate(parsed.tree());
 				text.put(part, checked(context, translated.text()));
 				note(context, part);
 			}
 			else {
 				boolean needed = check(context, part,
-						() -> new Statements(context, translated, scope).translate(parsed.tree()));
+						() -> new StatementTranslator(context, translated, scope).translate(parsed.tree()));
 				if (needed || this.strict && context.firstDoubt() == null) {
 					text.put(part, checked(context, translated.text()));
 				}
@@ -501,7 +502,7 @@ public final class StoredSql {
 	 */
 	private String condition(Context context, Place part, Scope scope) throws SQLException {
 		String sql = part.text();
-		if (isForeign(sql, Respelling.expression(sql))) {
+		if (isForeign(sql, DialectRewriter.expression(sql))) {
 			return foreign(context, sql, part, scope, null);
 		}
 		Expression expression = StatementParser.expression(sql);

@@ -24,7 +24,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Target;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public record WritableView(Relation relation, @Nullable String query) {
 			if (read.stream().noneMatch((column) -> column.type().isWide())) {
 				return PLAIN;
 			}
-			Rows rows = Rows.of(context, view.query(), new Scope());
+			TranslatedQuery rows = TranslatedQuery.of(context, view.query(), new Scope());
 			String sql = rows.write((index, value) -> value.isWide() ? value.sql() : DecimalSql.loose(context, value));
 			return new WritableView(rows.relation().named(view.columns()),
 					(context.wideDecimals() > 0) ? WrittenView.of(view.query().place().text(), sql) : null);

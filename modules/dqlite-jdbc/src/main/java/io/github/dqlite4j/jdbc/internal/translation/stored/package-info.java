@@ -1,7 +1,7 @@
 /**
  * Translates the SQL that a schema stores, which any SQLite must be able to run.
- * {@link Definitions} is the entry. {@link StoredSql} translates the expressions, then
- * {@link DeclaredTypeGuard} replaces types, and {@link GeneratedIds} serial keys.
+ * {@link DdlTranslator} is the entry. {@link StoredSql} translates the expressions, then
+ * {@link DeclaredTypeGuard} replaces types, and {@link SerialKeys} serial keys.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/stored.txt},
  * {@code answers/copies.txt} and the cases in {@code definitions}.

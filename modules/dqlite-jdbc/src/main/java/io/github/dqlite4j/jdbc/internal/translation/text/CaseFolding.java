@@ -12,7 +12,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Searches;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +43,11 @@ public final class CaseFolding {
 	public static Value of(Context context, boolean lower, Value argument, String builtIn) throws SQLException {
 		String text = Texts.text(context, argument);
 		String sql = context.hasFunctions() ? "dqlite_" + (lower ? "lower(" : "upper(") + text + ")"
-				: context.failsClosed() ? stored(context, lower, argument.at(text)) : builtIn;
+				: context.failsClosed() ? stored(context, lower, argument.withSql(text)) : builtIn;
 		if (context.target().runsOnWrites() && !context.failsClosed()) {
 			Difference.STORED_CASE.appliesTo(lower ? "lower" : "upper");
 		}
-		return Value.of(sql, SqlType.of(Kind.TEXT), lower ? Form.LOWER : Form.UPPER).around(argument.at(text));
+		return Value.of(sql, SqlType.of(Kind.TEXT), lower ? Form.LOWER : Form.UPPER).around(argument.withSql(text));
 	}
 
 	public static boolean isFolded(Value value) {
@@ -73,8 +73,8 @@ public final class CaseFolding {
 		String arguments = "(" + text + ", '" + function + "')";
 		// json_each would take a column such as "value" for its own
 		return "(" + indexed + " IN (SELECT value FROM (SELECT dqlite_spellings" + arguments
-				+ " AS dqlite_list), json_each(dqlite_list)) OR "
-				+ Searches.between(indexed, "dqlite_first_spelling" + arguments, "dqlite_last_spelling" + arguments)
+				+ " AS dqlite_list), json_each(dqlite_list)) OR " + IndexConditions.between(indexed,
+						"dqlite_first_spelling" + arguments, "dqlite_last_spelling" + arguments)
 				+ ")";
 	}
 

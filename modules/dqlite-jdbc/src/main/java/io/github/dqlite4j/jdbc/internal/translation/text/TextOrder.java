@@ -125,7 +125,7 @@ public final class TextOrder {
 			return arguments;
 		}
 		List<Value> collated = new ArrayList<>(arguments);
-		collated.replaceAll((value) -> value.like(apply(collation, value.sql())));
+		collated.replaceAll((value) -> value.derived(apply(collation, value.sql())));
 		return collated;
 	}
 
@@ -146,7 +146,7 @@ public final class TextOrder {
 			return value;
 		}
 		String own = firstCollation(List.of(this.context.analysis().of(expression)));
-		return value.at("(" + value.sql() + " COLLATE " + (own.isEmpty() ? BINARY : Quoting.name(own)) + ")");
+		return value.withSql("(" + value.sql() + " COLLATE " + (own.isEmpty() ? BINARY : Quoting.name(own)) + ")");
 	}
 
 	/**

@@ -128,7 +128,7 @@ public final class Texts {
 		String start = "(("
 				+ text(context,
 						(context.failsClosed() && pattern.text() != null)
-								? value.at(CaseFolding.among(context, value, List.of(pattern))) : value)
+								? value.withSql(CaseFolding.among(context, value, List.of(pattern))) : value)
 				+ ")" + (like.negated() ? " NOT" : "");
 		if (like.operator().equals("ILIKE")) {
 			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
@@ -138,7 +138,7 @@ public final class Texts {
 			Function<Value, String> folded = (text) -> !context.failsClosed() ? fold + text.sql() + ")"
 					: (literal != null) ? CaseFolding.beside(context, true, text, Cases.lower(literal))
 							: CaseFolding.stored(context, true, text);
-			return "(" + folded.apply(value.at(text(context, value))) + (like.negated() ? " NOT" : "") + " LIKE "
+			return "(" + folded.apply(value.withSql(text(context, value))) + (like.negated() ? " NOT" : "") + " LIKE "
 					+ folded.apply(pattern) + (none ? "" : " ESCAPE " + character) + ")";
 		}
 		if (!like.operator().equals("LIKE") || !context.isStrict()) {

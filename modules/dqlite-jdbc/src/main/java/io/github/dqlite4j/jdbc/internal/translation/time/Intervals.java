@@ -132,7 +132,7 @@ public final class Intervals {
 				case "+" -> add(context, right, first);
 				case "*" -> of(times(context, first, right));
 				case "/" -> of(times(context, first, Value.of("1.0 / ("
-						+ Arithmetic.checked(context, left.at("1"), "/", right, DecimalSql.number(context, right))
+						+ Arithmetic.checked(context, left.withSql("1"), "/", right, DecimalSql.number(context, right))
 						+ ")", Kind.DOUBLE)));
 				default -> Value.of(LEFT_OVER, Kind.UNKNOWN);
 			};
@@ -200,7 +200,7 @@ public final class Intervals {
 			return difference;
 		}
 		String times = "iif('text' IN (typeof(" + from.sql() + "), typeof(" + to.sql() + ")), ";
-		return difference.at(times + context.failure(SqlState.UNDEFINED_FUNCTION, NO_VALUE) + ", " + sql + ")")
+		return difference.withSql(times + context.failure(SqlState.UNDEFINED_FUNCTION, NO_VALUE) + ", " + sql + ")")
 			.orNumber(times + "NULL, ifnull(" + sql + ", ''))", Form.STORED);
 	}
 
@@ -234,7 +234,7 @@ public final class Intervals {
 					? TimeCalls.instant(context, CalendarSql.plusDate(TimeCalls.wall(context, time), interval), time)
 					: time;
 			boolean done = !interval.hasTime() || !day.is(Kind.INSTANT);
-			sum = done ? day.like(CalendarSql.plusTime(day.sql(), interval)) : Value
+			sum = done ? day.derived(CalendarSql.plusTime(day.sql(), interval)) : Value
 				.of("(" + CalendarSql.plusTime(TimeCalls.utc(context, day), interval) + " || 'Z')", Kind.INSTANT);
 		}
 		else {
@@ -248,7 +248,7 @@ public final class Intervals {
 		if (!context.hasFunctions() || !interval.isConstant() || time.column() == null) {
 			return sum;
 		}
-		return sum.like("iif(" + time.sql() + " IS NULL, NULL, coalesce(" + sum.sql()
+		return sum.derived("iif(" + time.sql() + " IS NULL, NULL, coalesce(" + sum.sql()
 				+ ", dqlite_fail('22008', 'A time with its interval is beyond the year 9999. Use an earlier one')))");
 	}
 

@@ -21,7 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
@@ -81,7 +81,7 @@ public final class TimeCalls {
 	 * Like {@link #wall}, in UTC.
 	 */
 	static String utc(Context context, Value time) {
-		return spelled(context, TimeSql.utc(context, time.is(Kind.MOMENT) ? time.like(time.sql()) : time), "utc");
+		return spelled(context, TimeSql.utc(context, time.is(Kind.MOMENT) ? time.derived(time.sql()) : time), "utc");
 	}
 
 	private static String spelled(Context context, String sql, String form) {
@@ -123,7 +123,7 @@ public final class TimeCalls {
 	public @Nullable Value clock(SystemValue clock) throws SQLException {
 		Value reading = read(this.context, clock);
 		Value time = this.name.matches("(statement|clock)_timestamp|sysdate")
-				? reading.at(TimeSql.ofStatement(this.context, reading.sql())) : reading;
+				? reading.withSql(TimeSql.ofStatement(this.context, reading.sql())) : reading;
 		if (this.arguments.isEmpty()) {
 			return time;
 		}
@@ -132,7 +132,7 @@ public final class TimeCalls {
 			return null;
 		}
 		SqlType type = new SqlType(time.kind(), (int) Math.min(count, MICROSECONDS), -1, false);
-		return this.context.strictly(() -> time.like(Coercions.stored(this.context, time, type, this.name)));
+		return this.context.strictly(() -> time.derived(Coercions.stored(this.context, time, type, this.name)));
 	}
 
 	private String literal(int index, String what) throws SQLException {
@@ -182,7 +182,7 @@ public final class TimeCalls {
 		// an epoch has more digits than a double is read with
 		return this.context.hasFunctions() ? DecimalSql
 			.calculate(this.context, Value.of("CAST(round(" + sql + " * 1e6) AS INTEGER)", Kind.INTEGER), "*",
-					Literals.number("0.000001", "0.000001"))
+					SqlLiterals.number("0.000001", "0.000001"))
 			.softIf(false) : Value.of(sql, SqlType.decimal(MICROSECONDS), Form.STORED);
 	}
 
@@ -202,7 +202,7 @@ public final class TimeCalls {
 		}
 		String failure = this.context.failure(SqlState.INVALID_PARAMETER_VALUE,
 				"date_trunc got an unknown unit. Use one of " + String.join(", ", TRUNCATED_UNITS));
-		return truncate("day").like(sql + " ELSE " + failure + " END");
+		return truncate("day").derived(sql + " ELSE " + failure + " END");
 	}
 
 	private Value truncate(String unit) throws SQLException {

@@ -19,10 +19,10 @@ import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.KeyConditions;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.Searches;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.type.TemporalText;
@@ -314,10 +314,10 @@ public final class TimeComparisons {
 		if (operator.equals("=")) {
 			List<String> ranges = new ArrayList<>();
 			for (int i = 0; i < firsts.size(); i++) {
-				ranges.add(Searches.between(rows.sql(), firsts.get(i),
+				ranges.add(IndexConditions.between(rows.sql(), firsts.get(i),
 						(value.known() != null) ? lasts.get(i) : lastBeside(value, lasts.get(i))));
 				if (mayHaveT() && value.known() != null) {
-					ranges.add(Searches.between(rows.sql(), withT(firsts.get(i)), withT(lasts.get(i))));
+					ranges.add(IndexConditions.between(rows.sql(), withT(firsts.get(i)), withT(lasts.get(i))));
 				}
 			}
 			if (mayHaveOffset(value)) {
@@ -376,9 +376,9 @@ public final class TimeComparisons {
 		String first = edgeOnNode(time, true);
 		String last = edgeOnNode(time, false);
 		String minute = "substr(" + time + ", 1, 16) || 'Z'";
-		return Searches.between(term, first, last) + (mayHaveT() ? " OR "
-				+ Searches.between(term, "max(" + withT(first) + ", substr(" + time + ", 1, 10) || 'T')", withT(last))
-				+ " OR " + term + " IN (" + minute + ", " + withT(minute) + ")" : "");
+		return IndexConditions.between(term, first, last) + (mayHaveT() ? " OR " + IndexConditions.between(term,
+				"max(" + withT(first) + ", substr(" + time + ", 1, 10) || 'T')", withT(last)) + " OR " + term + " IN ("
+				+ minute + ", " + withT(minute) + ")" : "");
 	}
 
 	/**

@@ -21,9 +21,9 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.translation.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +62,7 @@ public final class TimeLiterals {
 		}
 		try {
 			String standard = standard(text.strip().replaceAll("\\s++", " "));
-			return isReadable(standard) ? Literals.text(standard) : value;
+			return isReadable(standard) ? SqlLiterals.text(standard) : value;
 		}
 		catch (DateTimeException ex) {
 			return value;
@@ -91,7 +91,8 @@ public final class TimeLiterals {
 	}
 
 	private static boolean isDefault(String text, Table.Column column) throws SQLException {
-		Expression stored = StatementParser.expression(Respelling.expression(String.valueOf(column.defaultValue())));
+		Expression stored = StatementParser
+			.expression(DialectRewriter.expression(String.valueOf(column.defaultValue())));
 		return stored != null && stored.walk()
 			.stream()
 			.anyMatch((part) -> part instanceof Expression.Literal literal && literal.value().equals(text));

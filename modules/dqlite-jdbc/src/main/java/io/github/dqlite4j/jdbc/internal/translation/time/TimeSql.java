@@ -138,7 +138,7 @@ public final class TimeSql {
 		String form = value.kind().name().toLowerCase(Locale.ROOT);
 		String converted = "dqlite_convert(" + sql + ", '" + form + "', -1, NULL)";
 		return value.optional()
-			.at((value.is(Kind.INSTANT) && value.column() != null)
+			.withSql((value.is(Kind.INSTANT) && value.column() != null)
 					? "iif(" + isLocalInstant(sql) + ", " + sql + ", " + converted + ")" : converted);
 	}
 

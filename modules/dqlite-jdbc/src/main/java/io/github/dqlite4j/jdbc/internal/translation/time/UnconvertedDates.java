@@ -49,7 +49,7 @@ public final class UnconvertedDates {
 			List<Value> literals = (value.column() != null)
 					? operands.stream().filter((other) -> apply(context, value, other, orders)).toList() : List.of();
 			converted.add(literals.isEmpty() ? value
-					: value.at(orders ? sortable(value.sql()) : listed(context, value, literals)));
+					: value.withSql(orders ? sortable(value.sql()) : listed(context, value, literals)));
 		}
 		return converted;
 	}

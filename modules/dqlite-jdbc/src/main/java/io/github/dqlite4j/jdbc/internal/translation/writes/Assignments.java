@@ -24,9 +24,9 @@ import io.github.dqlite4j.jdbc.internal.translation.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.dialect.Respelling;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.queries.Rows;
+import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
@@ -152,7 +152,7 @@ public final class Assignments {
 	 */
 	@Nullable Value defaultValue(Table.Column column) throws SQLException {
 		String sql = Objects.requireNonNullElse(column.defaultValue(), "NULL");
-		Expression expression = StatementParser.expression(Respelling.expression(sql));
+		Expression expression = StatementParser.expression(DialectRewriter.expression(sql));
 		return (expression != null) ? new Expressions(this.context, new Scope()).orArray(expression) : null;
 	}
 
@@ -205,7 +205,7 @@ public final class Assignments {
 				}
 			}
 			else if (assignment.value() instanceof Expression.Subquery subquery) {
-				text.put(subquery.query().place(), Rows.of(this.context, subquery.query(), scope)
+				text.put(subquery.query().place(), TranslatedQuery.of(this.context, subquery.query(), scope)
 					.write((index, value) -> sql((index >= 0 && index < names.size()) ? column(names.get(index)) : null,
 							value)));
 			}
@@ -214,7 +214,7 @@ public final class Assignments {
 			}
 		}
 		this.spellings.adopt(values, this.spellings.takeNotes(), target);
-		new UniqueCase(this.context, this.table).guard(values, target);
+		new UniqueIgnoringCase(this.context, this.table).guard(values, target);
 		for (TimeTrigger trigger : (this.table != null) ? this.table.timeTriggers() : List.<TimeTrigger>of()) {
 			values.computeIfPresent(trigger.column(), (name, sql) -> TimeSql.ofStatement(this.context, sql));
 		}
@@ -223,7 +223,7 @@ public final class Assignments {
 			Set<String> assigned = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 			assignments.forEach((assignment) -> assigned.addAll(assignment.columns()));
 			text.put(assignments.get(assignments.size() - 1).value().place().behind(),
-					new TimeColumns(this.context, this.table).assignments(assigned, values, target));
+					new TimeTriggerColumns(this.context, this.table).assignments(assigned, values, target));
 		}
 	}
 

@@ -187,8 +187,8 @@ final class KeptSpellings {
 		for (String name : uses().neighbours(column.name())) {
 			if (!row.containsKey(name)) {
 				String other = old(target, name);
-				equal.append(" WHEN " + TimeColumns.byValue(this.context, kind, other) + " = "
-						+ TimeColumns.byValue(this.context, kind, "dqlite_time") + " THEN " + other);
+				equal.append(" WHEN " + TimeTriggerColumns.byValue(this.context, kind, other) + " = "
+						+ TimeTriggerColumns.byValue(this.context, kind, "dqlite_time") + " THEN " + other);
 				separated
 					.append(" WHEN " + other + " GLOB '????-??-??[T ]*' THEN replace(replace(dqlite_time, 'T', ' '), "
 							+ "' ', substr(" + other + ", 11, 1))");

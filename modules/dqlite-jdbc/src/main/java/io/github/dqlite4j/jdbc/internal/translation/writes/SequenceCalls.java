@@ -20,7 +20,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Literals;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -103,7 +103,7 @@ public final class SequenceCalls {
 			throw Unsupported.of("nextval in this place",
 					"Use it in a default, in VALUES, in SET of a plain UPDATE, or in the columns of the outermost SELECT");
 		}
-		Call call = add(Generation.Action.NEXT, name, rows != ONCE);
+		Call call = add(GeneratedValues.Action.NEXT, name, rows != ONCE);
 		String number = rows.number();
 		number(rows);
 		if (rows == ONCE) {
@@ -119,11 +119,11 @@ public final class SequenceCalls {
 	}
 
 	public Value current(Value name) throws SQLException {
-		return Value.of(result(add(Generation.Action.CURRENT, name, false), 0), Kind.INTEGER);
+		return Value.of(result(add(GeneratedValues.Action.CURRENT, name, false), 0), Kind.INTEGER);
 	}
 
-	public Value last(Generation.Action action) throws SQLException {
-		return Value.of(result(add(action, Literals.text(""), false), 0), Kind.INTEGER);
+	public Value last(GeneratedValues.Action action) throws SQLException {
+		return Value.of(result(add(action, SqlLiterals.text(""), false), 0), Kind.INTEGER);
 	}
 
 	/**
@@ -139,8 +139,8 @@ public final class SequenceCalls {
 		String value = Coercions.exactCast(this.context, arguments.get(1), "bigint").sql();
 		String called = (arguments.size() > 2) ? Coercions.exactCast(this.context, arguments.get(2), "boolean").sql()
 				: "1";
-		add(Generation.Action.SET, Literals.text(""), true).columns = arguments.get(0).sql() + ", " + value + ", "
-				+ called;
+		add(GeneratedValues.Action.SET, SqlLiterals.text(""), true).columns = arguments.get(0).sql() + ", " + value
+				+ ", " + called;
 		return Value.of("iif((" + arguments.get(0).sql() + ") IS NULL, NULL, " + value + ")", Kind.INTEGER);
 	}
 
@@ -158,15 +158,15 @@ public final class SequenceCalls {
 		}
 		Matcher stored = DEFAULT.matcher(Objects.toString(column.defaultValue(), ""));
 		if (stored.find()) {
-			return Literals.text("public." + stored.group(1).replace("''", "'"));
+			return SqlLiterals.text("public." + stored.group(1).replace("''", "'"));
 		}
 		String name = table.name() + "_" + column.name() + "_seq";
 		return column.equals(table.counted())
-				? Literals.text("public." + (name.matches("[a-z_][a-z_0-9]*+") ? name : Quoting.name(name)))
+				? SqlLiterals.text("public." + (name.matches("[a-z_][a-z_0-9]*+") ? name : Quoting.name(name)))
 				: Value.of("NULL", Kind.NULL).knownAs(new Value.Known(0, null));
 	}
 
-	private Call add(Generation.Action action, Value name, boolean needsQuery) throws SQLException {
+	private Call add(GeneratedValues.Action action, Value name, boolean needsQuery) throws SQLException {
 		Value.Known known = name.known();
 		if (known == null || this.context.isStored()) {
 			throw this.context.isStored()
@@ -177,7 +177,7 @@ public final class SequenceCalls {
 		Object literal = known.literal();
 		Call call = new Call(action,
 				new Slot(known.parameter(), (known.parameter() > 0) ? null : (none) -> literal, null), needsQuery,
-				this.parameters + this.calls.size() * Generation.Step.RESULTS);
+				this.parameters + this.calls.size() * GeneratedValues.Step.RESULTS);
 		this.calls.add(call);
 		return call;
 	}
@@ -196,7 +196,7 @@ public final class SequenceCalls {
 	 */
 	public void count(String with, String rows) {
 		for (Call call : this.calls) {
-			if (call.needsQuery && call.action == Generation.Action.NEXT) {
+			if (call.needsQuery && call.action == GeneratedValues.Action.NEXT) {
 				call.query = with + " SELECT count(*) FROM (" + rows + ")";
 			}
 		}
@@ -207,7 +207,7 @@ public final class SequenceCalls {
 	 */
 	public void surround(String before, String behind) {
 		for (Call call : this.calls) {
-			if (call.action == Generation.Action.SET) {
+			if (call.action == GeneratedValues.Action.SET) {
 				call.query = before + " " + call.columns + " " + behind;
 			}
 		}
@@ -227,20 +227,20 @@ public final class SequenceCalls {
 		}
 	}
 
-	public Generation generation() throws SQLException {
+	public GeneratedValues generation() throws SQLException {
 		boolean forEachRow = this.calls.stream()
-			.anyMatch((call) -> call.needsQuery && call.action == Generation.Action.NEXT);
-		List<Generation.Step> steps = new ArrayList<>();
+			.anyMatch((call) -> call.needsQuery && call.action == GeneratedValues.Action.NEXT);
+		List<GeneratedValues.Step> steps = new ArrayList<>();
 		for (Call call : this.calls) {
-			if (call.needsQuery && call.query == null || forEachRow && call.action == Generation.Action.LAST) {
+			if (call.needsQuery && call.query == null || forEachRow && call.action == GeneratedValues.Action.LAST) {
 				throw Unsupported.of("A sequence in this statement",
 						"Take its value in a statement of its own, and bind it");
 			}
-			steps.add(new Generation.Step(call.action, call.name, (call.query != null) ? query(call.query) : null,
+			steps.add(new GeneratedValues.Step(call.action, call.name, (call.query != null) ? query(call.query) : null,
 					call.argument));
 		}
-		return (steps.isEmpty() && this.keys.isEmpty() && this.countedTable == null) ? Generation.NONE
-				: new Generation(steps, this.keys, this.countedTable, this.onlyInserts);
+		return (steps.isEmpty() && this.keys.isEmpty() && this.countedTable == null) ? GeneratedValues.NONE
+				: new GeneratedValues(steps, this.keys, this.countedTable, this.onlyInserts);
 	}
 
 	private Translation query(String sql) {
@@ -269,7 +269,7 @@ public final class SequenceCalls {
 	 */
 	private static final class Call {
 
-		private final Generation.Action action;
+		private final GeneratedValues.Action action;
 
 		private final Slot name;
 
@@ -281,7 +281,7 @@ public final class SequenceCalls {
 
 		private @Nullable String query;
 
-		Call(Generation.Action action, Slot name, boolean needsQuery, int argument) {
+		Call(GeneratedValues.Action action, Slot name, boolean needsQuery, int argument) {
 			this.action = action;
 			this.name = name;
 			this.needsQuery = needsQuery;

@@ -1,0 +1,69 @@
+package io.github.dqlite4j.jdbc.internal.definitions.changes;
+
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+
+/**
+ * What a statement does to the definitions of tables, as far as its text says.
+ *
+ * @param tables the tables that it alters, renames or drops, unless it calls them
+ * temporary
+ * @param renamedColumns the new names of columns of the first table, by their old ones
+ * @param onlyAppends whether it only adds a last column with one value for all rows
+ */
+public record AffectedTables(List<String> tables, Map<String, String> renamedColumns, boolean onlyAppends) {
+
+	/**
+	 * Read a statement.
+	 * @throws SQLException if the driver refuses it
+	 */
+	public static AffectedTables of(SqlStatement statement) throws SQLException {
+		boolean changes = !statement.words().isEmpty()
+				&& Set.of("ALTER", "DROP", "RENAME").contains(statement.words().get(0));
+		Statement tree = changes ? StatementParser.read(statement.sql()).tree() : null;
+		if (tree instanceof Definition.AlterTable alter && !alter.actions().isEmpty()) {
+			Map<String, String> renamed = new LinkedHashMap<>();
+			for (TableAction action : alter.actions()) {
+				if (action instanceof TableAction.OfColumn change
+						&& change.change() instanceof TableAction.Rename rename
+						&& !rename.newName().equals(change.column())) {
+					renamed.put(change.column(), rename.newName());
+				}
+			}
+			return new AffectedTables(lasting(List.of(ObjectName.of(alter.table()))), renamed,
+					alter.actions().stream().allMatch(AffectedTables::appends));
+		}
+		if (tree instanceof Definition.Drop drop && drop.object().equals("TABLE")) {
+			return new AffectedTables(lasting(DropTables.of(drop).names()), Map.of(), false);
+		}
+		return new AffectedTables(
+				(tree instanceof Definition.RenameTables rename) ? lasting(ObjectName.of(rename.tables())) : List.of(),
+				Map.of(), false);
+	}
+
+	private static boolean appends(TableAction action) {
+		TableDefinition.Column column = (action instanceof TableAction.AddColumn add && add.position() == null)
+				? add.item().column() : null;
+		return column != null && column.identity() == null && !column.has(Constraint.Kind.PRIMARY_KEY)
+				&& Defaults.isConstant(column.defaultValue());
+	}
+
+	private static List<String> lasting(List<ObjectName> names) {
+		return names.stream().filter((name) -> name.isIn("main")).map(ObjectName::text).toList();
+	}
+
+}

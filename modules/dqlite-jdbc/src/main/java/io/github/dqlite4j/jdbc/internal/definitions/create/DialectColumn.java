@@ -1,0 +1,334 @@
+package io.github.dqlite4j.jdbc.internal.definitions.create;
+
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the definition of one column. What SQLite understands stays as it is
+ * written.
+ * <p>
+ * {@code tags text[]} becomes {@code tags JSON_ARRAY_OF_TEXT}.
+ */
+final class DialectColumn {
+
+	/**
+	 * Types that hold any text. SQLite must see TEXT or BLOB in their names, or it stores
+	 * {@code '007'} as 7.
+	 */
+	private static final Map<String, String> STORED_NAMES = Map.of("OID", "OID_BLOB", "XML", "XML_TEXT");
+
+	private static final Set<String> IGNORING_CASE = Set.of("CITEXT", "VARCHAR_IGNORECASE");
+
+	private static final Pattern SIZE = Pattern.compile("(\\d++)\\s*+([KMG])?+\\s*+(?:CHAR|CHARACTERS|BYTE|OCTETS)?+",
+			Pattern.CASE_INSENSITIVE);
+
+	private final TableDefinition.Column column;
+
+	private final TableContext table;
+
+	private final Edits edits;
+
+	private final String name;
+
+	private final TypeName type;
+
+	/**
+	 * The clauses to put at the end.
+	 */
+	private final List<String> added = new ArrayList<>();
+
+	/**
+	 * Whether the last key was a foreign one, to which SQLite applies a DEFERRABLE.
+	 */
+	private boolean refers;
+
+	/**
+	 * The options of the sequence for a column that counts and is not the primary key.
+	 */
+	private @Nullable String sequenceOptions;
+
+	DialectColumn(TableDefinition.Column column, TableContext table) {
+		this.column = column;
+		this.table = table;
+		this.edits = new Edits(column.place());
+		this.name = column.name();
+		this.type = column.type();
+	}
+
+	static boolean isText(TypeName type) {
+		CatalogType listed = CatalogType.named(type.name());
+		return listed != null && listed.isCharacter() && listed != CatalogType.JSON;
+	}
+
+	String translate() throws SQLException {
+		this.edits.quote(this.column.identifier());
+		if (!this.type.place().isEmpty()) {
+			this.edits.replace(this.type.place(), storedType());
+		}
+		for (Constraint clause : this.column.constraints()) {
+			DialectConstraint.label(clause, this.edits);
+			translate(clause);
+			DialectConstraint.options(clause, this.edits, this.refers);
+		}
+		if (!this.column.has(Constraint.Kind.COLLATE)
+				&& (IGNORING_CASE.contains(this.type.name()) || this.table.ignoresCase() && isText(this.type))) {
+			this.added.add(0, Collations.IGNORING_CASE);
+		}
+		if (this.sequenceOptions != null) {
+			String sequence = this.table.surroundings().freeSequenceName(this.table.name() + "_" + this.name + "_seq");
+			this.table.before()
+				.add("CREATE SEQUENCE " + Quoting.name(sequence) + " " + this.sequenceOptions + " OWNED BY "
+						+ Quoting.name(this.table.name()) + ".rowid");
+			this.added.add(0, (this.column.notNull() ? "" : "NOT NULL ") + "DEFAULT " + Defaults.nextValue(sequence));
+		}
+		return this.edits.text() + this.added.stream().map((clause) -> " " + clause).collect(Collectors.joining());
+	}
+
+	private String storedType() throws SQLException {
+		if (isArray()) {
+			return arrayType();
+		}
+		String ofSerial = this.type.ofSerial();
+		if (ofSerial != null) {
+			return serialType(ofSerial);
+		}
+		String custom = customName();
+		List<String> labels = (custom != null) ? this.table.surroundings().labels(custom) : this.type.labels();
+		if (labels != null && (custom != null || !labels.isEmpty())) {
+			this.added.add(EnumColumn.check((custom != null) ? custom : this.name, this.name, labels));
+			return EnumColumn.type(custom);
+		}
+		// SQLite has always accepted the word without a size, and stored any number
+		if (this.type.isUnsigned() && (this.type.irregular() || this.table.surroundings().isStrict())
+				&& !this.table.isOnlyKey(this.name)) {
+			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
+		}
+		String plain = plainType();
+		boolean widens = WideDecimals.isNarrow(plain) && this.column.identity() == null
+				&& this.table.surroundings().widensDecimals();
+		return widens ? WideDecimals.widened(plain) : plain;
+	}
+
+	/**
+	 * SQLite accepts {@code text array} as the name of a type, and stores any value. That
+	 * stays so without {@code strict}, and for elements that an array can't have.
+	 */
+	private boolean isArray() {
+		String words = this.type.name();
+		if (this.type.irregular() || !words.endsWith(" ARRAY")) {
+			return this.type.array();
+		}
+		return ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) != null
+				&& this.table.surroundings().isStrict();
+	}
+
+	private String arrayType() throws SQLException {
+		for (Constraint clause : this.column.constraints()) {
+			if (clause.detail() instanceof Constraint.Collation collation && !Collations.stored(collation).isEmpty()) {
+				throw Refusals.unsupported("A collation of the array " + this.name, "remove it");
+			}
+		}
+		return ArrayType.written(this.type.place().text()).declaration();
+	}
+
+	/**
+	 * Return the name of the type if only CREATE TYPE can have defined it, or else
+	 * {@code null}.
+	 */
+	private @Nullable String customName() {
+		List<SqlToken> words = this.type.words();
+		boolean custom = words.size() == 1 && !this.type.hasSize() && !this.type.name().endsWith("_TEXT")
+				&& (CatalogType.named(this.type.name()) == null || words.get(0).text().startsWith("\""));
+		return custom ? words.get(0).name() : null;
+	}
+
+	/**
+	 * Return the type for SQLite, which allows only numbers in parentheses, and nothing
+	 * behind them.
+	 */
+	private String plainType() throws SQLException {
+		String written = this.type.place().text();
+		if (this.type.name().equals("SET") && this.type.hasSize()) {
+			throw Refusals.unsupported("The array " + Place.shown(this.name + " " + written),
+					"declare it as text[], or store the values as the rows of another table");
+		}
+		if (this.type.words().stream().anyMatch((word) -> word.is("TO"))) {
+			throw Refusals.unsupported("The type " + Place.shown(written),
+					"an interval has no fields: declare INTERVAL, or keep a number of seconds");
+		}
+		if (this.type.name().matches("VARBIT|BIT VARYING")
+				|| this.type.name().equals("BIT") && SqlType.declared(written).size() > 1) {
+			this.table.surroundings()
+				.tolerate("The type " + written + " of " + this.name,
+						"bits would be stored as a decimal number, without leading zeros: declare VARCHAR or BIGINT");
+		}
+		List<String> arguments = this.type.arguments().stream().map(Place::text).toList();
+		List<String> sizes = arguments.stream()
+			.filter((size) -> !size.equalsIgnoreCase("MAX"))
+			.map(DialectColumn::size)
+			.toList();
+		if (!this.type.irregular() && sizes.equals(arguments)) {
+			return STORED_NAMES.getOrDefault(written.toUpperCase(Locale.ROOT), written);
+		}
+		return this.type.wordsWithoutSign().stream().map(SqlToken::text).collect(Collectors.joining(" "))
+				+ ((this.type.isUnsigned() && this.type.name().contains("INT")) ? " unsigned" : "")
+				+ (sizes.isEmpty() ? "" : "(" + String.join(", ", sizes) + ")");
+	}
+
+	private static String size(String argument) {
+		Matcher size = SIZE.matcher(argument);
+		if (!size.matches()) {
+			return argument;
+		}
+		int power = (size.group(2) != null) ? "KMG".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1 : 0;
+		return (power == 0) ? size.group(1) : new BigInteger(size.group(1)).shiftLeft(10 * power).toString();
+	}
+
+	private String serialType(String ofValues) throws SQLException {
+		if (this.table.isOnlyKey(this.name)) {
+			return plainType() + (this.type.hasSize() ? "" : firstId());
+		}
+		if (this.type.name().equals("IDENTITY") && this.table.primaryKey().isEmpty()) {
+			// H2 makes it the primary key
+			return plainType() + " PRIMARY KEY";
+		}
+		takeSequence(this.column.identity());
+		return ofValues;
+	}
+
+	private String firstId() {
+		String first = this.table.firstId();
+		return first.matches("[01]?") ? "" : "(START WITH " + first + ")";
+	}
+
+	private void takeSequence(Constraint.@Nullable Identity identity) {
+		List<SequenceCommand.Clause> options = (identity != null) ? identity.options() : null;
+		this.sequenceOptions = (options == null || options.isEmpty()) ? firstId().replaceAll("[()]", "")
+				: options.stream().map(SequenceCommand.Clause::written).collect(Collectors.joining(" "));
+	}
+
+	private void translate(Constraint clause) throws SQLException {
+		Expression value = clause.expression();
+		if (clause.kind() == Constraint.Kind.DEFAULT) {
+			translateDefault(value);
+		}
+		else if (clause.kind() == Constraint.Kind.ON_UPDATE && value != null) {
+			addTrigger(value);
+			this.edits.remove(clause.main());
+		}
+		else if (clause.detail() instanceof Constraint.Reference reference) {
+			this.refers = true;
+			DialectConstraint.reference(reference, this.edits);
+		}
+		else if (clause.detail() instanceof Constraint.Collation collation) {
+			Collations.warnOfOrder(this.name, collation);
+			replace(clause.main(), ArrayType.isWritten(this.type.place().text()) ? Collations.stored(collation)
+					: Collations.ofColumn(collation));
+		}
+		else if (clause.detail() instanceof Constraint.Identity identity) {
+			translateIdentity(identity);
+		}
+		else if (clause.detail() instanceof Constraint.Key key) {
+			this.refers = false;
+			translateKey(clause, key);
+		}
+	}
+
+	private void replace(Place place, String clause) {
+		if (clause.isEmpty()) {
+			this.edits.remove(place);
+		}
+		else {
+			this.edits.replace(place, clause);
+		}
+	}
+
+	private void translateDefault(@Nullable Expression value) throws SQLException {
+		if (value == null) {
+			throw defaultOnNull();
+		}
+		if (!value.place().isEmpty()) {
+			String stored = Defaults.stored(value, this.type);
+			this.edits.replace(value.place(), stored);
+			this.table.defaults().add(stored);
+		}
+	}
+
+	private static SQLException defaultOnNull() {
+		return Refusals.unsupported("DEFAULT ON NULL",
+				"a default is only for a column that an insert leaves out: write coalesce(value, default) there");
+	}
+
+	private void addTrigger(Expression value) throws SQLException {
+		String written = value.place().text();
+		CurrentTime clock = CurrentTime.of(value);
+		if (clock == null) {
+			throw Refusals.unsupported("ON UPDATE " + Place.shown(written),
+					"ON UPDATE can only set the current time: set the column in the UPDATE");
+		}
+		// as in its default, CURRENT_TIMESTAMP alone is what it is in SQLite
+		boolean plain = written.equalsIgnoreCase("CURRENT_TIMESTAMP");
+		String time = plain ? "CURRENT_TIMESTAMP" : clock.original();
+		CatalogType listed = CatalogType.named(this.type.name());
+		TimeTrigger trigger = new TimeTrigger("", "", this.name, time, false,
+				Set.of(TimeTrigger.Condition.ROW_CHANGED, TimeTrigger.Condition.NOT_ASSIGNED), List.of(), List.of());
+		this.table.after()
+			.add(trigger.definition(this.table.name() + "." + this.name + " on update", this.table.name(),
+					(plain && listed != CatalogType.TIMESTAMP_WITH_TIMEZONE) ? time : clock.portable(listed)));
+	}
+
+	/**
+	 * The counter of a primary key also replaces NULL, but a sequence does not.
+	 */
+	private void translateIdentity(Constraint.Identity identity) throws SQLException {
+		if (!this.table.isOnlyKey(this.name)) {
+			if (identity.onNull()) {
+				throw defaultOnNull();
+			}
+			takeSequence(identity);
+			this.edits.remove(identity.place());
+		}
+		else if (identity.options() == null) {
+			this.edits.replace(identity.place(), identity.place().text() + firstId());
+		}
+	}
+
+	private void translateKey(Constraint clause, Constraint.Key key) {
+		if (key.nullsEqual()) {
+			this.table.after()
+				.add("CREATE UNIQUE INDEX " + Quoting.name(this.table.name() + "_" + this.name + "_key") + " ON "
+						+ Quoting.name(this.table.name()) + " (" + Quoting.identifier(this.name)
+						+ ") NULLS NOT DISTINCT");
+			this.edits.remove(clause.main());
+		}
+		else if (key.foreign()) {
+			this.edits.replace(clause.main(), (clause.kind() == Constraint.Kind.UNIQUE) ? "UNIQUE" : "PRIMARY KEY");
+		}
+	}
+
+}

@@ -1,0 +1,105 @@
+package io.github.dqlite4j.jdbc.internal.definitions.create;
+
+import java.sql.SQLException;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
+import io.github.dqlite4j.jdbc.internal.definitions.types.EnumTypes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the translation of a table may have to know besides its text.
+ */
+public interface SchemaLookup {
+
+	/**
+	 * Return the labels of an enum, or {@code null} if there is none of this name.
+	 */
+	@Nullable List<String> labels(String type) throws SQLException;
+
+	/**
+	 * Return the name for the sequence of a serial column.
+	 */
+	String freeSequenceName(String wanted) throws SQLException;
+
+	boolean isStrict();
+
+	/**
+	 * Return whether new decimals keep all their digits.
+	 */
+	default boolean widensDecimals() {
+		return isStrict();
+	}
+
+	/**
+	 * Warn of a construct when the statement runs.
+	 */
+	default void tolerate(String construct, String remedy) {
+		Refusals.warn(construct, remedy);
+	}
+
+	static SchemaLookup of(SchemaSession session) {
+		return new SchemaLookup() {
+
+			@Override
+			public @Nullable List<String> labels(String type) throws SQLException {
+				return new EnumTypes(session).labels(type);
+			}
+
+			@Override
+			public String freeSequenceName(String wanted) throws SQLException {
+				return OwnedSequences.freeName(session, wanted);
+			}
+
+			@Override
+			public boolean isStrict() {
+				return session.isStrict();
+			}
+
+			@Override
+			public boolean widensDecimals() {
+				return session.isStrict() && session.hasFunctions();
+			}
+
+		};
+	}
+
+	/**
+	 * Knows nothing, and notes whether it was asked.
+	 */
+	final class Unknown implements SchemaLookup {
+
+		private boolean asked;
+
+		boolean wasAsked() {
+			return this.asked;
+		}
+
+		@Override
+		public void tolerate(String construct, String remedy) {
+			this.asked = true;
+		}
+
+		@Override
+		public @Nullable List<String> labels(String type) {
+			this.asked = true;
+			return null;
+		}
+
+		@Override
+		public String freeSequenceName(String wanted) {
+			this.asked = true;
+			return wanted;
+		}
+
+		@Override
+		public boolean isStrict() {
+			this.asked = true;
+			return false;
+		}
+
+	}
+
+}

@@ -1,0 +1,42 @@
+package io.github.dqlite4j.jdbc.internal.definitions.create;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+
+/**
+ * What the columns and constraints of one table share while they are translated.
+ *
+ * @param name the name of the table
+ * @param ignoresCase whether its collation makes texts equal in any case
+ * @param firstId the value of MySQL's {@code AUTO_INCREMENT}; empty without one
+ * @param surroundings the rest of the schema
+ * @param primaryKey the columns of its primary key
+ * @param before receives the statements that must run before it is created
+ * @param after receives those that must run afterwards
+ * @param defaults receives the default values in the spelling of SQLite
+ */
+record TableContext(String name, boolean ignoresCase, String firstId, SchemaLookup surroundings,
+		List<String> primaryKey, List<String> before, List<String> after, List<String> defaults) {
+
+	static TableContext of(TableDefinition table, SchemaLookup surroundings) {
+		boolean ignoresCase = false;
+		String firstId = "";
+		for (TableDefinition.Option option : table.options()) {
+			if (option.kind() == TableDefinition.Option.Kind.COLLATE) {
+				ignoresCase = Collations.stored(new Constraint.Collation(option.place(), option.value()))
+					.equals(Collations.IGNORING_CASE);
+			}
+			firstId = (option.kind() == TableDefinition.Option.Kind.AUTO_INCREMENT) ? option.value() : firstId;
+		}
+		return new TableContext(table.name(), ignoresCase, firstId, surroundings, table.primaryColumns(),
+				new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+	}
+
+	boolean isOnlyKey(String column) {
+		return this.primaryKey.size() == 1 && this.primaryKey.get(0).equalsIgnoreCase(column);
+	}
+
+}

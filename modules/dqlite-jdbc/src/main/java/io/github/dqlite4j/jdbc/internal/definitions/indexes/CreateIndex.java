@@ -1,0 +1,185 @@
+package io.github.dqlite4j.jdbc.internal.definitions.indexes;
+
+import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs CREATE INDEX. Names of indexes belong to the database here, and to a table in
+ * MySQL: a name that another table has is stored as {@code table.name}.
+ * <p>
+ * {@code CREATE INDEX CONCURRENTLY i ON t USING btree (a DESC)} becomes
+ * {@code CREATE INDEX `i` ON `t` (a DESC)}.
+ */
+public final class CreateIndex {
+
+	private static final Logger logger = LoggerFactory.getLogger(CreateIndex.class);
+
+	/**
+	 * PostgreSQL shortens the names that it makes up to this length.
+	 */
+	private static final int MAX_NAME_LENGTH = 63;
+
+	private static final Set<String> ORDERED_METHODS = Set.of("BTREE", "HASH", "BRIN");
+
+	private final Statement.Index index;
+
+	private final String sql;
+
+	private final String name;
+
+	private final String table;
+
+	private final boolean unique;
+
+	private final boolean conditional;
+
+	private final List<IndexTerm> terms;
+
+	/**
+	 * Whether SQLite can't read the statement as it is.
+	 */
+	private final boolean foreign;
+
+	private CreateIndex(Statement.Index index, String sql) {
+		this.index = index;
+		this.sql = sql;
+		this.name = index.name();
+		this.table = index.table();
+		this.unique = index.unique();
+		this.conditional = index.written().conditional();
+		this.terms = index.list().stream().map(IndexTerm::new).toList();
+		this.foreign = index.written().foreign()
+				|| this.terms.stream().anyMatch((term) -> term.isForeign(index.unique()));
+	}
+
+	public static SchemaChange plan(Statement.Index tree, String sql) {
+		CreateIndex index = new CreateIndex(tree, sql);
+		if (tree.unique() && tree.terms()
+			.stream()
+			.anyMatch((term) -> term.bare() instanceof Expression.Call call
+					&& Set.of("LOWER", "UPPER").contains(call.name()))) {
+			return index::createIgnoringCase;
+		}
+		return index::create;
+	}
+
+	/**
+	 * The index only knows the case of ASCII letters, and a query knows all.
+	 */
+	private void createIgnoringCase(SchemaSession session) throws SQLException {
+		StoredSchema catalog = new StoredSchema(session);
+		StoredTable filled = catalog.find(new ObjectName("", this.table));
+		List<List<String>> repeated = List.of();
+		if (filled != null && catalog.hasRows(filled.object())
+				&& !(this.conditional && catalog.named(new ObjectName("", this.name)) != null)) {
+			List<String> key = this.terms.stream().map((term) -> "(" + term.value(true) + ")").toList();
+			repeated = session.query("SELECT 1 FROM " + filled.qualified() + " "
+					+ this.index.written().condition().text() + " GROUP BY " + String.join(", ", key) + " HAVING "
+					+ key.stream().map((term) -> "count" + term + " > 1").collect(Collectors.joining(" AND "))
+					+ " LIMIT 1");
+		}
+		create(session);
+		if (!repeated.isEmpty()) {
+			String message = "Rows of " + this.table
+					+ " differ only in the case of letters beyond ASCII, which the unique index " + this.name
+					+ " forbids. Change or delete them";
+			if (session.isStrict()) {
+				throw new SQLIntegrityConstraintViolationException(message, SqlState.UNIQUE_VIOLATION);
+			}
+			logger.warn("{}. The index is created all the same, which strict=true prevents", message);
+		}
+	}
+
+	private void create(SchemaSession session) throws SQLException {
+		// a script that repeats a stored schema has these too
+		if (!this.name.startsWith(SortKeys.PREFIX)) {
+			createAsWritten(session);
+		}
+		StoredSchema catalog = new StoredSchema(session);
+		StoredTable indexed = catalog.find(new ObjectName("", this.table));
+		if (indexed != null && indexed.object().isPlainTable()) {
+			PlatformDependence.warnOf(this.index, indexed.definition());
+		}
+		SortIndexes.align(catalog, indexed);
+	}
+
+	private void createAsWritten(SchemaSession session) throws SQLException {
+		String stored = this.name.isEmpty() ? new StoredSchema(session).freeName(generatedName()) : storedName(session);
+		if (!this.foreign && stored.equals(this.name)) {
+			session.executeWithoutRules(this.sql);
+			return;
+		}
+		session.executeWithoutRules("CREATE " + (this.unique ? "UNIQUE " : "") + "INDEX "
+				+ (this.conditional ? "IF NOT EXISTS " : "") + Quoting.name(stored) + " ON " + Quoting.name(this.table)
+				+ ((this.unique || ORDERED_METHODS.contains(this.index.written().method())) ? orderedBody()
+						: emptyBody(session)));
+	}
+
+	private String generatedName() {
+		String columns = this.terms.stream().map(IndexTerm::label).collect(Collectors.joining("_"));
+		int room = MAX_NAME_LENGTH - "__idx".length();
+		int ofColumns = Math.min(columns.length(), Math.max(room / 2, room - this.table.length()));
+		return this.table.substring(0, Math.min(this.table.length(), room - ofColumns)) + "_"
+				+ columns.substring(0, ofColumns) + "_idx";
+	}
+
+	private String storedName(SchemaSession session) throws SQLException {
+		SchemaObject other = this.conditional ? null : new StoredSchema(session).named(new ObjectName("", this.name));
+		if (other == null || other.type().equals("index") && other.table().equalsIgnoreCase(this.table)
+				&& !this.name.contains(".")) {
+			return this.name;
+		}
+		return this.name.contains(".") ? new StoredSchema(session).freeName(this.name) : this.table + "." + this.name;
+	}
+
+	private String orderedBody() {
+		List<String> values = new ArrayList<>();
+		for (IndexTerm term : this.terms) {
+			String value = term.value(this.unique);
+			values.add((this.unique && this.index.written().nullsEqual())
+					? value + " IS NULL, ifnull(" + value + ", 0)" + term.order() : term.stored(this.unique));
+		}
+		Place condition = this.index.written().condition();
+		return " (" + String.join(", ", values) + ")" + (condition.isEmpty() ? "" : " " + condition.text());
+	}
+
+	/**
+	 * An index for words, documents or shapes would serve no query here. It exists for
+	 * DROP INDEX, but holds no rows.
+	 */
+	private String emptyBody(SchemaSession session) throws SQLException {
+		List<String> columns = session.texts("SELECT name FROM pragma_table_xinfo(?)", this.table);
+		String column = this.terms.stream()
+			.flatMap((term) -> SqlTokens.all(term.expression()).stream())
+			.filter((token) -> token.type() != SqlToken.Type.LITERAL)
+			.map(SqlToken::name)
+			.filter((word) -> columns.stream().anyMatch(word::equalsIgnoreCase))
+			.findFirst()
+			.orElse(this.terms.isEmpty() ? "" : this.terms.get(0).expression());
+		logger.warn("There are no {} indexes: that on {}.{} is created empty, and queries read the whole table",
+				this.index.written().method(), this.table, column);
+		return " (" + Quoting.identifier(column) + ") WHERE 0";
+	}
+
+}

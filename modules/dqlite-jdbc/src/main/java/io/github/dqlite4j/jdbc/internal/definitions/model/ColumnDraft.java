@@ -1,0 +1,146 @@
+package io.github.dqlite4j.jdbc.internal.definitions.model;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
+import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column of a {@link TableDraft}.
+ */
+public final class ColumnDraft {
+
+	private final String name;
+
+	private final String writtenName;
+
+	private final List<Clause> clauses = new ArrayList<>();
+
+	/**
+	 * The comment before the type, in which the driver keeps the start of an identity.
+	 */
+	private String comment;
+
+	private String type;
+
+	public ColumnDraft(TableDefinition.Column column) {
+		this.name = column.name();
+		this.writtenName = column.identifier().place().text();
+		this.comment = column.beforeType().contains("--") ? "" : column.beforeType().strip();
+		this.type = column.declaredType();
+		column.constraints().forEach((constraint) -> this.clauses.add(new Clause(constraint)));
+	}
+
+	public String name() {
+		return this.name;
+	}
+
+	public boolean is(String other) {
+		return this.name.equalsIgnoreCase(other);
+	}
+
+	public String type() {
+		return this.type;
+	}
+
+	public void setType(String newType) {
+		this.type = newType;
+		this.comment = "";
+	}
+
+	/**
+	 * Take the type of another column, with the labels of an enum.
+	 */
+	public void takeType(ColumnDraft other) {
+		this.type = other.type;
+		this.comment = other.comment;
+		this.clauses.removeIf((clause) -> clause.isOfEnum() || clause.is(Kind.COLLATE));
+		other.clauses.stream().filter((clause) -> clause.isOfEnum() || clause.is(Kind.COLLATE)).forEach(this::add);
+	}
+
+	/**
+	 * Return the clauses, which the caller may remove.
+	 */
+	public List<Clause> clauses() {
+		return this.clauses;
+	}
+
+	/**
+	 * Add a clause. That of an enum stays the last one.
+	 */
+	public void add(Clause clause) {
+		this.clauses.add(clause);
+		this.clauses.sort(Comparator.comparing(Clause::isOfEnum));
+	}
+
+	public @Nullable Clause clause(Kind kind) {
+		return this.clauses.stream().filter((clause) -> clause.is(kind)).reduce((first, last) -> last).orElse(null);
+	}
+
+	public boolean has(Kind kind) {
+		return clause(kind) != null;
+	}
+
+	/**
+	 * Replace the clauses of a kind.
+	 */
+	public void set(Kind kind, @Nullable Clause clause) {
+		this.clauses.removeIf((old) -> old.is(kind));
+		if (clause != null) {
+			add(clause);
+		}
+	}
+
+	public void setNotNull() {
+		if (!has(Kind.NOT_NULL)) {
+			set(Kind.NULL, Clause.of(this.name, "NOT NULL"));
+		}
+	}
+
+	public boolean isGenerated() {
+		return has(Kind.GENERATED);
+	}
+
+	/**
+	 * Return whether the engine keeps a counter for its values.
+	 */
+	public boolean isIdentity() {
+		Clause key = clause(Kind.PRIMARY_KEY);
+		return key != null && key.node().has(Constraint.Option.Kind.AUTOINCREMENT);
+	}
+
+	/**
+	 * Return the default as the application has written it, or {@code null}.
+	 */
+	public @Nullable String defaultValue() {
+		Clause clause = clause(Kind.DEFAULT);
+		return (clause != null)
+				? Objects.requireNonNullElse(StoredDefault.original(clause.expression()), clause.expression()) : null;
+	}
+
+	/**
+	 * Return whether all rows get the same value when the column is added.
+	 */
+	public boolean isConstantByDefault() {
+		Clause clause = clause(Kind.DEFAULT);
+		return !has(Kind.PRIMARY_KEY) && (clause == null || Defaults.isConstant(clause.node().expression()));
+	}
+
+	@Override
+	public String toString() {
+		return Stream
+			.concat(Stream.of(this.writtenName, this.comment, this.type), this.clauses.stream().map(Clause::toString))
+			.filter((part) -> !part.isEmpty())
+			.collect(Collectors.joining(" "));
+	}
+
+}

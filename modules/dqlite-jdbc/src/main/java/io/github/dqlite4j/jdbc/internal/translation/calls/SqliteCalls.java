@@ -1,0 +1,353 @@
+package io.github.dqlite4j.jdbc.internal.translation.calls;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.Coercions;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates one call of a function.
+ * <p>
+ * For a {@code NUMERIC(9,2)}, {@code sum(price)} becomes {@code dqlite_sum(price, 2)},
+ * which adds exactly.
+ */
+public final class SqliteCalls {
+
+	/** These convert their arguments to texts. */
+	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
+			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
+
+	private static final Map<String, String> ROUNDINGS = Map.of("ROUND", "nearest", "FLOOR", "floor", "CEIL", "ceiling",
+			"CEILING", "ceiling", "TRUNC", "zero");
+
+	private final Context context;
+
+	private final Expression.Call call;
+
+	private final List<Value> arguments;
+
+	private final Splice text;
+
+	private final SqlType type;
+
+	/**
+	 * Create the translation.
+	 * @param text the call, in which all but the name and the arguments is translated
+	 * @param type the type of its result
+	 */
+	public SqliteCalls(Context context, Expression.Call call, List<Value> arguments, Splice text, SqlType type) {
+		this.context = context;
+		this.call = call;
+		this.arguments = arguments;
+		this.text = text;
+		this.type = type;
+	}
+
+	public Value translate() throws SQLException {
+		String name = this.call.name();
+		Value special = this.arguments.isEmpty() ? null : switch (name) {
+			case "SUM", "AVG" -> total(name);
+			case "MIN", "MAX" -> (this.arguments.size() == 1) ? extreme() : choice(0, true);
+			case "COALESCE", "IFNULL" -> choice(0, false);
+			case "IIF", "IF" -> (this.arguments.size() <= 3) ? choice(1, false) : null;
+			case "NULLIF" -> (this.arguments.size() == 2) ? nullIf() : null;
+			case "LAG", "LEAD", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> neighbour();
+			case "ABS" -> absolute();
+			case "SIGN" -> sign();
+			case "ROW" ->
+				Value.of(other(name).sql(), SqlType.UNKNOWN, Form.ROW).around(Texts.row(this.context, this.arguments));
+			case "SET_CONFIG" -> searchPath();
+			case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> round(name);
+			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
+			case "LOWER", "UPPER" -> (this.arguments.size() == 1)
+					? CaseFolding.of(this.context, name.equals("LOWER"), first(), write(List.of(first().sql()))) : null;
+			case "SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH", "ATANH" -> finite(name);
+			case "DATE", "TIME", "DATETIME", "STRFTIME", "JULIANDAY", "UNIXEPOCH" -> clock(name);
+			default -> null;
+		};
+		return (special != null) ? special : other(name);
+	}
+
+	private Value result(String sql) {
+		return Value.of(sql, this.type, Form.STORED);
+	}
+
+	private Value first() {
+		return this.arguments.get(0);
+	}
+
+	private String write(List<String> sql) throws SQLException {
+		return this.text.put(this.call.arguments(), sql).text();
+	}
+
+	private Value other(String name) throws SQLException {
+		boolean textual = OF_TEXTS.contains(name);
+		boolean positions = name.startsWith("SUBSTR");
+		List<String> sql = new ArrayList<>();
+		for (Value argument : this.arguments) {
+			if (name.equals("COUNT")) {
+				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
+			}
+			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.isStrict()) {
+				sql.add(CopiedValues.ifValid(argument, "substr(" + Texts.text(this.context, argument) + ", 1, 1)"));
+			}
+			else if (argument.is(Kind.BYTEA) && (positions || name.equals("LENGTH"))) {
+				sql.add(argument.sql());
+			}
+			else if ((textual || name.equals("LENGTH")) && !(positions && !sql.isEmpty())) {
+				sql.add(cutsStoredText(name) ? Texts.stored(this.context, argument)
+						: Texts.text(this.context, argument));
+			}
+			else if (argument.kind().isTemporal() && writesValues(name)) {
+				sql.add(Texts.text(this.context, argument));
+			}
+			else {
+				sql.add(DecimalSql.forFunction(this.context, name, argument));
+			}
+		}
+		if (positions && sql.size() >= 2 && sql.size() <= 3) {
+			Value.Known start = this.arguments.get(1).known();
+			boolean fromEnd = start == null || !(start.literal() instanceof Long number) || number < 1;
+			// SQLite counts a negative start from the end, and only it has negative
+			// lengths
+			boolean backwards = sql.size() == 3 && this.arguments.get(2).origin().beginsWithMinus();
+			String part = (fromEnd && !backwards && this.context.isStrict())
+					? TextSql.substring(sql.get(0), sql.get(1), (sql.size() == 3) ? sql.get(2) : null) : write(sql);
+			return result(part);
+		}
+		return result(write(sql));
+	}
+
+	/**
+	 * Return whether a time keeps its zeros. PostgreSQL neither trims nor cuts times, and
+	 * Hibernate's dialect takes their parts in this way.
+	 */
+	private boolean cutsStoredText(String name) {
+		boolean restOfColumn = this.arguments.size() == 2 && first().column() != null;
+		return name.endsWith("TRIM") || name.startsWith("SUBSTR") && !restOfColumn;
+	}
+
+	private static boolean writesValues(String name) {
+		return name.startsWith("JSON_") || name.equals("QUOTE") || name.equals("PRINTF") || name.equals("FORMAT");
+	}
+
+	/**
+	 * SQLite's functions give NULL or an infinity where they have no result.
+	 */
+	private Value finite(String name) throws SQLException {
+		Value result = other(name);
+		if (this.arguments.stream().anyMatch((value) -> !DecimalSql.isSoft(value))) {
+			Difference.APPROXIMATE.appliesTo(name.toLowerCase(Locale.ROOT));
+		}
+		if (!this.context.checksOnNode() || this.context.isIndexed(this.call)) {
+			return result;
+		}
+		return result.derived(Arithmetic.orFailure("nullif(nullif(" + result.sql() + ", 9e999), -9e999)",
+				this.arguments, SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+				name.toLowerCase(Locale.ROOT) + " has no result that a double holds. Check its arguments first"));
+	}
+
+	private @Nullable Value total(String name) throws SQLException {
+		Value value = first();
+		boolean sums = name.equals("SUM");
+		if (this.arguments.size() > 1 || !value.isNumber()) {
+			return null;
+		}
+		if (sums && value.is(Kind.INTEGER)) {
+			// in PostgreSQL, a sum has the next wider type
+			boolean decimal = value.isBigint() && this.context.isStrictStatement();
+			return Value.of(write(List.of(value.sql())), decimal ? SqlType.decimal(0) : SqlType.BIGINT, Form.STORED);
+		}
+		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.hasFunctions()) {
+			return Value.of(write(List.of(value.sql())), Kind.DOUBLE).softIf(sums && value.soft());
+		}
+		int scale = sums ? DecimalSql.scale(value) : -1;
+		if (!this.context.hasFunctions()) {
+			String sql = write(List.of(DecimalSql.number(this.context, value)));
+			return Value.of(sums ? DecimalSql.rounded(sql, scale) : sql, SqlType.decimal(scale), Form.STORED)
+				.softIf(value.soft());
+		}
+		String arguments = this.call.distinct()
+				? "DISTINCT " + DecimalSql.collated(this.context, DecimalSql.digits(this.context, value).sql())
+				: DecimalSql.operand(this.context, value) + ", " + value.type().leastScale();
+		Place whole = this.call.place();
+		Place start = new Place(whole.sql(), whole.start(), this.call.arguments().get(0).place().end());
+		return DecimalSql.result(this.text.put(start, (sums ? "dqlite_sum(" : "dqlite_avg(") + arguments).text(), scale,
+				DecimalSql.isSoft(value));
+	}
+
+	/**
+	 * A dump of PostgreSQL sets the path of schemas with a function, and then writes the
+	 * schema in each name.
+	 */
+	private @Nullable Value searchPath() throws SQLException {
+		boolean path = this.arguments.size() == 3 && "search_path".equalsIgnoreCase(first().text());
+		if (path && !String.valueOf(this.arguments.get(1).text()).matches("(public)?")) {
+			throw Unsupported.of("set_config of the search_path", "Write SET search_path");
+		}
+		return path ? result(this.arguments.get(1).sql()) : null;
+	}
+
+	private Value extreme() throws SQLException {
+		EnumOrder labels = EnumOrder.forComparing(this.arguments);
+		if (labels != null) {
+			return labels.label(write(labels.positions(this.arguments)), first());
+		}
+		Value value = first();
+		Value ordered = (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value
+				: Comparisons.distinct(this.context, value);
+		return ordered.derived(write(List.of(ordered.sql())));
+	}
+
+	/**
+	 * Translate a function that returns one of its arguments.
+	 */
+	private Value choice(int from, boolean compares) throws SQLException {
+		EnumOrder labels = compares ? EnumOrder.forChoice(this.arguments) : null;
+		if (labels != null) {
+			return labels.label(write(labels.positions(this.arguments)), first());
+		}
+		List<Value> results = Coercions.unify(this.context, this.arguments.subList(from, this.arguments.size()));
+		List<String> sql = new ArrayList<>(this.arguments.subList(0, from).stream().map(Value::sql).toList());
+		for (Value result : results) {
+			sql.add(compares ? Comparisons.distinct(this.context, result).sql() : result.sql());
+		}
+		if (compares && StoredDecimals.apply(this.context, results.get(0))) {
+			return Comparisons.distinct(this.context, results.get(0)).derived(write(sql));
+		}
+		return results.isEmpty() ? Value.of(write(sql), Kind.UNKNOWN)
+				: compares ? results.get(0).derived(write(sql)) : results.get(0).picked(write(sql));
+	}
+
+	private Value nullIf() throws SQLException {
+
+		List<String> forms = Comparisons.forms(this.context, this.arguments, false);
+		// nullif(qty, 0.0) has the wider type, so a division by it keeps the fraction
+		boolean widens = first().is(Kind.INTEGER)
+				&& (this.type.kind() == Kind.DECIMAL || this.type.kind() == Kind.DOUBLE);
+		return (widens ? heldAsInteger("") : first()).picked(forms.get(0).equals(first().sql()) ? write(forms)
+				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + first().sql() + " END");
+	}
+
+	private Value neighbour() throws SQLException {
+		List<String> sql = new ArrayList<>(this.arguments.stream().map(Value::sql).toList());
+		Value result = first();
+		if (sql.size() == 3) {
+			List<Value> both = Coercions.unify(this.context, List.of(first(), this.arguments.get(2)));
+			result = both.get(0);
+			sql.set(0, result.sql());
+			sql.set(2, both.get(1).sql());
+		}
+		return result.picked(write(sql));
+	}
+
+	private @Nullable Value absolute() throws SQLException {
+		Value value = first();
+		if (this.arguments.size() > 1 || !value.isNumber()) {
+			return null;
+		}
+		return value.derived(value.is(Form.DIGITS) ? "ltrim(" + value.sql() + ", '-')" : write(List.of(value.sql())));
+	}
+
+	/**
+	 * The engine's sign is an integer, but {@code sign(price) / 2} is 0.5.
+	 */
+	private Value sign() throws SQLException {
+		Value sign = other("SIGN");
+		return sign.is(Kind.UNKNOWN) ? sign.withType(Kind.INTEGER) : heldAsInteger(sign.sql());
+	}
+
+	private Value heldAsInteger(String sql) {
+		return Value.of(sql, (this.type.kind() == Kind.DECIMAL) ? SqlType.decimal(0) : this.type, Form.STORED)
+			.softIf(true);
+	}
+
+	private @Nullable Value round(String name) throws SQLException {
+		Value value = first();
+		int count = this.arguments.size();
+		boolean tens = count == 2 && value.is(Kind.INTEGER);
+		if (value.is(Kind.DOUBLE) && count == 1 && name.equals("ROUND") && this.context.hasFunctions()) {
+			// half to even
+			return Value.of(write(List.of("dqlite_convert(" + value.sql() + ", 'integer', 64, NULL)")), Kind.DOUBLE);
+		}
+		if (!value.is(Kind.DECIMAL) && !tens || count > 2
+				|| count == 2 && !name.equals("ROUND") && !name.equals("TRUNC")) {
+			// the engine leaves an integer as it is
+			return value.is(Kind.DOUBLE) ? Value.of(other(name).sql(), Kind.DOUBLE).softIf(value.soft())
+					: other(name).softIf(this.type.kind().isNumber() && !name.equals("ROUND"));
+		}
+		Value digits = (count == 2) ? this.arguments.get(1) : SqlLiterals.number("0", "0");
+		int scale = (digits.known() != null && digits.known().literal() instanceof Long number)
+				? (int) Math.max(Math.min(number, Short.MAX_VALUE), 0) : -1;
+		return DecimalSql.round(this.context, value, DecimalSql.number(this.context, digits), scale,
+				Objects.requireNonNull(ROUNDINGS.get(name)));
+	}
+
+	private Value modulo() throws SQLException {
+		Value divisor = this.arguments.get(1);
+		// SQLite's function calculates with doubles
+		boolean whole = first().is(Kind.INTEGER) && divisor.is(Kind.INTEGER) || this.type.kind() == Kind.INTEGER;
+		return Arithmetic.of(this.context, first(), "%", divisor,
+				(left, right) -> whole ? "((" + left + ") % (" + right + "))" : "mod(" + left + ", " + right + ")");
+	}
+
+	/**
+	 * In SQLite's functions of dates, the local time is that of the application, not of
+	 * the node that happens to lead.
+	 */
+	private Value clock(String name) throws SQLException {
+		List<String> sql = new ArrayList<>();
+		for (Value argument : this.arguments) {
+			sql.add(DecimalSql.loose(this.context, argument));
+		}
+		int index = name.equals("STRFTIME") ? 1 : 0;
+		if (index + 1 < sql.size() && isText(index + 1, "localtime")) {
+			Value time = this.arguments.get(index);
+			if (isText(index, "now") || time.is(Form.NOW)) {
+				sql.set(index + 1, this.context.currentOffsetModifier());
+			}
+			else if (time.kind().isTemporal() && this.context.hasFunctions()) {
+				sql.set(index, "dqlite_shift(" + time.sql() + ", " + this.context.zoneRules() + ", 'local')");
+				sql.set(index + 1, "'0 seconds'");
+			}
+		}
+		else if (name.equals("DATE") && sql.size() == 1) {
+			sql.set(0, TimeSql.local(this.context, first().withSql(sql.get(0))));
+		}
+		return Value.of(write(sql), this.type, name.equals("DATETIME") ? Form.SPELLED : Form.STORED);
+	}
+
+	private boolean isText(int index, String word) {
+		Value.Known known = this.arguments.get(index).known();
+		return known != null && known.literal() instanceof String literal && literal.equalsIgnoreCase(word);
+	}
+
+}

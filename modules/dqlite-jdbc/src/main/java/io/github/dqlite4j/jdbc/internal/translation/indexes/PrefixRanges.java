@@ -1,0 +1,146 @@
+package io.github.dqlite4j.jdbc.internal.translation.indexes;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets an index find the texts that begin like a pattern. The engine does that itself
+ * only for a column, and a pattern that is neither calculated nor blind to case.
+ * <p>
+ * {@code lower(name) LIKE 'ab%'} becomes
+ * {@code (dqlite_lower(name)) GLOB 'ab*' AND (likelihood(lower(name) >= …) …)}.
+ */
+public final class PrefixRanges {
+
+	/**
+	 * The spellings of a prefix that get a range each. Any further ones share the last
+	 * range.
+	 */
+	private static final int RANGES = 3;
+
+	private PrefixRanges() {
+	}
+
+	/**
+	 * Return the condition for an index, or {@code null}.
+	 */
+	public static @Nullable String ofPattern(Context context, Scope scope, Expression.Like like, Value rows,
+			Value pattern, @Nullable Value escape) throws SQLException {
+		boolean glob = like.operator().equals("GLOB");
+		boolean anyCase = !glob && !context.isStrict();
+		boolean byEngine = !anyCase && rows.column() != null && pattern.known() != null
+				&& (escape == null || escape.text() != null);
+		if (like.negated() || byEngine || !glob && !(like.operator().equals("LIKE") && context.hasFunctions())
+				|| escape != null && escape.known() == null || !applies(context, rows, like.pattern())) {
+			return null;
+		}
+		String character = (escape != null) ? escape.sql() : anyCase ? "''" : "'\\'";
+		// the added wildcard keeps the pattern from ending with its escape character
+		String whole = glob ? pattern.sql()
+				: "dqlite_glob((" + pattern.sql() + ") || iif(" + character + " = '%', '__', '%'), " + character + ")";
+		return ranges(context, rows,
+				"(SELECT substr(pattern, 1, instr(replace(replace(pattern, '?', '*'), '[', '*') || '*', '*') - 1) "
+						+ "FROM (SELECT CAST(" + whole + " AS TEXT) AS pattern))",
+				anyCase, scope.wantsFirstBy(like.value()));
+	}
+
+	/**
+	 * Like {@link #ofPattern}, for {@code starts_with}.
+	 */
+	public static @Nullable String ofStart(Context context, Value rows, Expression written, Value start)
+			throws SQLException {
+		return (start.is(Kind.TEXT) && applies(context, rows, written))
+				? ranges(context, rows, "(" + start.sql() + ")", false, false) : null;
+	}
+
+	/**
+	 * A range without a prefix has all rows, and would still be preferred to a better
+	 * index.
+	 */
+	private static boolean applies(Context context, Value rows, Expression pattern) {
+		IndexKey key = rows.indexed();
+		boolean indexed = (key == null) ? rows.isIndexedColumn() && rows.is(Kind.TEXT) && rows.type().keepsText()
+				: key.isFolded() ? context.hasFunctions() && !key.ofJson() : rows.is(Kind.TEXT) || key.ofJson();
+		if (!indexed || Origin.isBoundToRows(pattern)
+				|| pattern.walk()
+					.stream()
+					.anyMatch((part) -> part instanceof Expression.Name || part instanceof Expression.Subquery)) {
+			return false;
+		}
+		Expression first = pattern;
+		while (!Expression.operands(first).isEmpty()) {
+			first = Expression.operands(first).get(0);
+		}
+		return (first instanceof Expression.Parameter parameter) ? context.hasPrefix(parameter.number())
+				: first instanceof Expression.Literal literal && !LikePatterns.lacksPrefix(literal.value());
+	}
+
+	/**
+	 * Return the condition for a prefix.
+	 * @param inOrder whether it must be one range, which the engine can read in order
+	 */
+	private static String ranges(Context context, Value rows, String prefix, boolean anyCase, boolean inOrder)
+			throws SQLException {
+		IndexKey key = rows.indexed();
+		String term = (key != null) ? key.sql() : rows.sql();
+		SpellingLookup lookup = SpellingLookup.of(context, rows);
+		if (key != null && key.isFolded()) {
+			String folded = key.function() + "(" + prefix + ")";
+			return (lookup != null)
+					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')", false)
+					: IndexConditions.between(term, extreme("min", "first", folded, key),
+							extreme("max", "last", folded, key) + SpellingLookup.END);
+		}
+		if (lookup != null) {
+			return anyCase ? spellings(term, lookup, prefix, "json_array(upper(%1$s), lower(%1$s))", inOrder)
+					: IndexConditions.between(term, prefix, end(lookup, prefix));
+		}
+		String range = anyCase
+				? IndexConditions.between(term, "upper(" + prefix + ")", "lower(" + prefix + ")" + SpellingLookup.END)
+				: IndexConditions.between(term, prefix, prefix + SpellingLookup.END);
+		return (key != null && key.ofJson()) ? range + " OR " + IndexConditions.numbers(term) : range;
+	}
+
+	/**
+	 * A column of texts can hold bytes, which sort behind them.
+	 */
+	private static String end(SpellingLookup lookup, String prefix) {
+		return "iif(" + lookup.exists(">= x''") + ", x'ffff', " + prefix + SpellingLookup.END + ")";
+	}
+
+	private static String extreme(String aggregate, String end, String prefix, IndexKey key) {
+		return "coalesce((SELECT %1$s(value) FROM json_each(dqlite_spellings(%3$s, '%4$s'))), dqlite_%2$s_spelling(%3$s, '%4$s'))"
+			.formatted(aggregate, end, prefix, key.function());
+	}
+
+	/**
+	 * Return the ranges of the spellings of a prefix that the index has.
+	 * @param choices the format for the spellings of one character
+	 */
+	private static String spellings(String term, SpellingLookup lookup, String prefix, String choices,
+			boolean inOrder) {
+		String found = "("
+				+ lookup.starts("SELECT " + prefix, choices.formatted("substr(goal, length(start) + 1, 1)"),
+						"value <> ''")
+				+ "SELECT start FROM dqlite_starts WHERE length(start) = length(goal) ORDER BY start ";
+		List<String> ranges = new ArrayList<>();
+		for (int i = 0; !inOrder && i < RANGES - 1; i++) {
+			String spelling = found + "LIMIT 1 OFFSET " + i + ")";
+			ranges.add(IndexConditions.between(term, spelling, spelling + SpellingLookup.END));
+		}
+		ranges.add(IndexConditions.between(term, "ifnull(" + found + "LIMIT 1 OFFSET " + ranges.size() + "), x'')",
+				end(lookup, found + "DESC LIMIT 1)")));
+		return String.join(" OR ", ranges);
+	}
+
+}

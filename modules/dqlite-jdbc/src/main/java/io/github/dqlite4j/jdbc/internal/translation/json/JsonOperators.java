@@ -1,0 +1,385 @@
+package io.github.dqlite4j.jdbc.internal.translation.json;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.ElementType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayOperations;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operators of {@code jsonb}.
+ * <p>
+ * {@code doc #>> '{a,b}'} becomes {@code CASE … ELSE doc -> 'a' ->> 'b' END}.
+ */
+public final class JsonOperators {
+
+	private static final String STEP = "\\s*+(?!(?i:null)\\b)(?:[\\p{L}_][-\\p{L}\\w]*+|0|[1-9]\\d{0,8})\\s*+";
+
+	private static final Pattern PATH = Pattern.compile("'\\{" + STEP + "(?:," + STEP + "){0,20}}'");
+
+	private static final Map<String, String> CALLS = Map.of("?", "jsonb_exists", "?|", "jsonb_exists_any", "?&",
+			"jsonb_exists_all", "&&", "arrayoverlap");
+
+	private static final ArrayType TEXTS = new ArrayType(ElementType.TEXT, "");
+
+	private JsonOperators() {
+	}
+
+	/**
+	 * Write an operator as a call, or as the steps of its path.
+	 */
+	public static String respelled(DialectExpression.JsonOperation operation, String left, String right)
+			throws SQLException {
+		String operator = operation.operator();
+		if (operator.contains("@")) {
+			return "(jsonb_contains(" + (operator.equals("@>") ? left + ", " + right : right + ", " + left) + "))";
+		}
+		String function = CALLS.get(operator.replace("??", "?"));
+		if (function != null) {
+			return "(" + function + "(" + left + ", " + right + "))";
+		}
+		if (operator.equals("#-") || !PATH.matcher(right).matches()) {
+			return withPath(operator, left, right);
+		}
+		String[] steps = right.replaceAll("['{}\\s]", "").split(",");
+		String sql = left;
+		for (int i = 0; i < steps.length; i++) {
+			String part = sql + ((i == steps.length - 1 && operator.equals("#>>")) ? " ->> " : " -> ");
+			String byKey = part + "'" + steps[i] + "'";
+			// a number is a position in an array, and a key in an object
+			sql = Character.isDigit(steps[i].charAt(0)) ? "coalesce(" + part + steps[i] + ", " + byKey + ")" : byKey;
+			Limits.requireProportion(sql.length(), operation.place().sql());
+		}
+		return "(" + sql + ")";
+	}
+
+	private static String withPath(String operator, String document, String path) throws SQLException {
+		if (operator.equals("#-")) {
+			if (!PATH.matcher(path).matches() || path.matches("(?s).*[{,]\\s*+\\d.*")) {
+				throw Unsupported.of("The operator #- with a path that is no literal of plain keys",
+						"Write json_remove(document, '$.key[0]')");
+			}
+			return "pg_cast(json_remove(" + document + ", '$." + path.replaceAll("['{}\\s]", "").replace(',', '.')
+					+ "'), 'jsonb')";
+		}
+		String call = "(jsonb_extract_path" + (operator.equals("#>>") ? "_text(" : "(") + document;
+		if (path.equals("'{}'")) {
+			return call + "))";
+		}
+		if (!(StatementParser.expression(path) instanceof Expression.Call array) || !array.name().equals("PG_ARRAY")
+				|| array.arguments().isEmpty()) {
+			throw Unsupported.of(
+					"The operator " + operator + " with a path that is no literal of plain keys and positions",
+					"Write ARRAY['a', 'b'], or document -> 'a' ->> 'b'");
+		}
+		return call + ", " + path.substring("pg_array(".length()) + ")";
+	}
+
+	/**
+	 * Translate {@code ->}. With a path of SQLite, the result follows its rules.
+	 */
+	public static Value part(Context context, Value key, String sql) {
+		boolean typed = context.isStrictStatement() && !String.valueOf(key.text()).startsWith("$");
+		return Value.of(sql, typed ? Kind.JSON : Kind.UNKNOWN);
+	}
+
+	/**
+	 * Return texts that are equal if the documents are, or {@code null} for other
+	 * operands.
+	 */
+	public static @Nullable List<String> forms(Context context, List<Value> operands) throws SQLException {
+		if (!areDocuments(operands)) {
+			return null;
+		}
+		if (!context.isStrictStatement()) {
+			return context.failsClosed() ? withoutBlanks(context, operands) : null;
+		}
+		SqlType type = SqlType.of(Kind.JSON).copiedIf(CopiedValues.occurIn(operands));
+		List<String> forms = new ArrayList<>();
+		for (Value value : operands) {
+			forms.add(byValue(context, Value.of(value.sql(), type, Form.STORED).from(value.origin())).sql());
+		}
+		return forms;
+	}
+
+	/**
+	 * Return a document in the one spelling of its value, and any other value as it is.
+	 */
+	public static Value byValue(Context context, Value value) throws SQLException {
+		return (value.is(Kind.JSON) && context.isStrictStatement()) ? value.derived(CopiedValues.ifValid(value,
+				JsonSql.canonical(RepeatedOperands.inSubquery(value), context.hasFunctions()))) : value;
+	}
+
+	/**
+	 * Return the doubt of a unique key with a column, or {@code null} if that is no JSON.
+	 */
+	public static @Nullable Doubt inKey(Table.Column column, Place place) {
+		return (column.type().kind() != Kind.JSON) ? null
+				: new Doubt("A key compares the text of the JSON in " + column.fullName() + ", and not its value",
+						place, "create a unique index on the parts that matter, as in ((document ->> 'id'))");
+	}
+
+	/**
+	 * Translate {@code ||} or {@code -}, or return {@code null} if it changes no
+	 * document.
+	 */
+	public static @Nullable Value change(Context context, Value left, String operator, Value right)
+			throws SQLException {
+		if (operator.equals("||") && (left.is(Kind.JSON) && isDocument(context, right)
+				|| right.is(Kind.JSON) && isDocument(context, left))) {
+			return Value.of(JsonSql.joined(operand(left), operand(right)), Kind.JSON);
+		}
+		if (!operator.equals("-") || !left.is(Kind.JSON)) {
+			return null;
+		}
+		String failure = context.failure(SqlState.INVALID_PARAMETER_VALUE,
+				"The operator - removes a key from an object, or an item from an array. Ask jsonb_typeof first");
+		if (right.is(Kind.INTEGER) && context.isStrict()) {
+			return Value.of(JsonSql.withoutItem(operand(left), operand(right), failure), Kind.JSON);
+		}
+		if (right.is(Kind.TEXT) || right.is(Kind.NULL)) {
+			return Value.of(JsonSql.without(operand(left),
+					"nullif(json_array((" + operand(right) + ") || ''), '[null]')", failure), Kind.JSON);
+		}
+		return right.is(Kind.ARRAY) ? Value.of(JsonSql.without(operand(left), keys(context, right), failure), Kind.JSON)
+				: null;
+	}
+
+	/**
+	 * Beside any other text, a document is concatenated as a text.
+	 */
+	private static boolean isDocument(Context context, Value value) {
+		String text = value.text();
+		if (text != null) {
+			return JsonSyntax.isValid(text) && (context.isStrict() || text.strip().matches("(?s)[\\[{].*"));
+		}
+		return value.is(Kind.JSON) || context.isStrict() && value.known() != null && fits(value)
+				|| value.is(Kind.UNKNOWN) && value.is(Form.UNTYPED) && value.column() == null;
+	}
+
+	private static String operand(Value value) throws SQLException {
+		return RepeatedOperands.inSubquery(value);
+	}
+
+	private static String keys(Context context, Value array) throws SQLException {
+		return RepeatedOperands.inSubquery(array.withSql(ArrayValues.converted(context, array, TEXTS, "the keys")));
+	}
+
+	/**
+	 * Return the part at a path. A step is a position in an array, and a key in an
+	 * object.
+	 * @param arguments the document and the steps
+	 */
+	public static Value atPath(List<Value> arguments, boolean asText) throws SQLException {
+		String sql = "(" + arguments.get(0).sql() + ")";
+		for (Value step : arguments.subList(1, arguments.size())) {
+			String key = step.text();
+			sql = (key != null && key.matches("\\p{L}[-\\p{L}\\w ]*+")) ? "(" + sql + " -> " + step.sql() + ")"
+					: JsonSql.test(operand(arguments.get(0).withSql(sql)), "(" + operand(step) + ") || ''", "(SELECT "
+							+ JsonSql.member("member")
+							+ " FROM json_each(dqlite_left) AS member WHERE key || '' = dqlite_right OR typeof(key) = 'integer' AND (key - json_array_length(dqlite_left)) || '' = dqlite_right)");
+		}
+		return asText ? Value
+			.of("CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE %1$s || '' END"
+				.formatted(sql), Kind.TEXT) : Value.of(sql, Kind.JSON);
+	}
+
+	/**
+	 * Return whether the keys and values of an object need {@link #withLastKeys}. A
+	 * random key can't be calculated twice.
+	 */
+	public static boolean mayRepeatKey(List<Value> pairs) {
+		List<Value> keys = IntStream.range(0, pairs.size() / 2).mapToObj((i) -> pairs.get(2 * i)).toList();
+		return keys.size() > 1 && keys.stream().allMatch((key) -> key.origin().isRepeatable())
+				&& keys.stream().map(Value::text).filter(Objects::nonNull).distinct().count() < keys.size();
+	}
+
+	/**
+	 * Build an object in which a repeated key has its last value. In outline,
+	 * {@code jsonb_build_object(a, 1, b, 2)} becomes
+	 * {@code json_remove(json_object(iif(a IN (b), 'x', a), 1, b, 2), '$.x')}.
+	 */
+	public static String withLastKeys(List<String> pairs) {
+		List<String> marked = new ArrayList<>(pairs);
+		List<String> later = new ArrayList<>();
+		for (int i = pairs.size() / 2 * 2 - 2; i >= 0; i -= 2) {
+			if (!later.isEmpty()) {
+				marked.set(i, "iif((%1$s) || '' IN (%2$s), 'dqlite_repeated', %1$s)".formatted(pairs.get(i),
+						String.join(", ", later)));
+			}
+			later.add(pairs.get(i));
+		}
+		return "json_remove(json_object(" + String.join(", ", marked) + ")"
+				+ ", '$.dqlite_repeated'".repeat(later.size() - 1) + ")";
+	}
+
+	public static Value exists(Value document, Value key) throws SQLException {
+		return Value.of(JsonSql.exists(operand(document), operand(key)), Kind.BOOLEAN);
+	}
+
+	public static Value existsAmong(Context context, Value document, Value keys, boolean all) throws SQLException {
+		return Value.of(JsonSql.existsAmong(operand(document), keys(context, keys), all), Kind.BOOLEAN);
+	}
+
+	/**
+	 * Return {@code =} or {@code <>} of documents, or {@code null} for any other test.
+	 */
+	public static @Nullable String compare(Context context, Value left, String operator, Value right) {
+		if (!context.isStrictStatement() || !operator.equals("=") && !operator.equals("<>")
+				|| !areDocuments(List.of(left, right)) || CopiedValues.occurIn(List.of(left, right))) {
+			return null;
+		}
+		return (operator.equals("=") ? "(" : "(NOT ") + JsonSql.equal(left.sql(), right.sql(), context.hasFunctions())
+				+ ")";
+	}
+
+	private static boolean areDocuments(List<Value> operands) {
+		return operands.stream().anyMatch((value) -> value.is(Kind.JSON))
+				&& operands.stream().allMatch(JsonOperators::fits);
+	}
+
+	private static boolean fits(Value value) {
+		return value.is(Kind.JSON) || value.is(Kind.NULL)
+				|| value.is(Kind.TEXT) && value.column() == null && !value.is(Form.JSON_PART);
+	}
+
+	public static Value contains(Context context, Expression.Call call, Value whole, Value part) throws SQLException {
+		boolean ofParts = call.arguments()
+			.stream()
+			.anyMatch((argument) -> argument.bare() instanceof Expression.Binary binary
+					&& binary.operator().equals("->"));
+		if (!whole.is(Kind.JSON) && !part.is(Kind.JSON) && !ofParts) {
+			throw Unsupported.of("The operator @> or <@ on anything but JSON", "Cast a document with ::jsonb");
+		}
+		String failure = context.failure(SqlState.STATEMENT_TOO_COMPLEX, "The operator @> looks for at most "
+				+ JsonSql.DEEPEST + " levels of objects and arrays. Select a part with -> first");
+		return Value.of(JsonSql.contains(operand(whole), operand(part), failure, context.hasFunctions()), Kind.BOOLEAN);
+	}
+
+	/**
+	 * The engine gives any other document than an array the length 0.
+	 */
+	public static Value length(Context context, String document) {
+		String length = "json_array_length(" + document + ")";
+		return Value.of(context.isStrictStatement() ? "iif(json_type(" + document + ") <> 'array', "
+				+ context.failure(SqlState.INVALID_PARAMETER_VALUE,
+						"jsonb_array_length got JSON that is no array. Ask jsonb_typeof first")
+				+ ", " + length + ")" : length, SqlType.INTEGER, Form.STORED);
+	}
+
+	/**
+	 * A CHECK can have no subquery. Empty documents and words have only one spelling
+	 * without their blanks.
+	 */
+	private static List<String> withoutBlanks(Context context, List<Value> operands) {
+		if (operands.stream()
+			.filter((value) -> !Arrays.asList("{}", "[]", "null", "true", "false")
+				.contains(PrintedSql.constant(value.sql())))
+			.count() > 1) {
+			context.doubt("A CHECK or a generated column compares the texts of JSON", new Place("", 0, 0),
+					"compare its parts with ->>");
+		}
+		return operands.stream().map((value) -> "json(" + value.sql() + ")").toList();
+	}
+
+	/**
+	 * Without {@code strict}, the result of {@code ->} has no type. It is JSON beside
+	 * other JSON or a key.
+	 */
+	public static Value asOperand(Expression written, Value value, Value other) {
+		boolean part = value.is(Kind.UNKNOWN) && written.bare() instanceof Expression.Binary step
+				&& step.operator().equals("->");
+		return (part && (other.is(Kind.JSON) || other.text() != null && SqlLiterals.unquoted(other) == other))
+				? Value.of(value.sql(), Kind.JSON).from(value.origin()) : value;
+	}
+
+	/**
+	 * Translate {@code jsonb_set}. The engine would also create the objects on the way,
+	 * and would not append behind the end of an array.
+	 * @param creates the condition for adding what is missing, or {@code null} for always
+	 */
+	public static Value set(String document, String literal, String value, @Nullable String creates)
+			throws SQLException {
+		List<String> steps = List.of(literal.replaceAll("['{}\\s]", "").split(","));
+		// each position repeats the path before it
+		if (!PATH.matcher(literal).matches() || steps.stream().filter((step) -> step.matches("\\d++")).count() > 3) {
+			throw Unsupported.of("jsonb_set with the path " + literal,
+					"Use json_set(document, '$.key[0]', json(value))");
+		}
+		String path = "'$'";
+		String fits = "";
+		for (String step : steps) {
+			boolean position = step.matches("\\d++");
+			fits = "json_type(" + document + ", " + path + (position ? ") IN ('object', 'array')" : ") = 'object'");
+			path = position
+					? "%2$s || iif(json_type(%1$s, %2$s) = 'array', '[' || min(%3$s, json_array_length(%1$s, %2$s)) || ']', '.%3$s') || ''"
+						.formatted(document, path, step)
+					: path.substring(0, path.length() - 1) + "." + step + "'";
+		}
+		String allowed = (creates != null)
+				? " AND ((" + creates + ") OR json_type(" + document + ", " + path + ") NOTNULL)" : "";
+		return Value
+			.of("CASE WHEN (%2$s) IS NULL THEN NULL WHEN %3$s THEN json_set(%1$s, %4$s, json(%2$s)) ELSE %1$s END"
+				.formatted(document, value, fits + allowed, path), Kind.JSON);
+	}
+
+	/**
+	 * Return a value as an argument of SQLite's functions that build JSON.
+	 * @param user what a refusal calls the expression around it
+	 */
+	public static String jsonValue(Context context, Value value, String user) throws SQLException {
+		if (value.is(Kind.ARRAY)) {
+			ArrayType type = ArrayValues.type(value);
+			return "json(" + (ArrayOperations.isPlain(type) ? value.sql()
+					: ArrayOperations.overElements(value, "NULL",
+							"SELECT json_group_array(" + jsonValue(context, ArrayValues.element(type, "atom"), user)
+									+ ") FROM json_each(dqlite_left)"))
+					+ ")";
+		}
+		if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
+			if (!context.hasFunctions()) {
+				throw Unsupported.of(user + " with a time in a definition or on this engine", "Format it with to_char");
+			}
+			Value time = TimeCalls.precise(context, value);
+			return "replace(" + TimeSql.text(context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
+		}
+		if (value.is(Kind.DOUBLE) && context.isStrict() && !context.isDefinition()) {
+			return "json(" + Texts.text(context, value) + ")";
+		}
+		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(context, value);
+		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.github.dqlite4j.jdbc.internal.translation.queries;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The labels that PostgreSQL gives result columns without an alias. The engine uses their
+ * text.
+ */
+public final class ColumnLabels {
+
+	private static final String NONE = "?column?";
+
+	private static final Map<String, String> TYPES = Map.ofEntries(Map.entry("int", "int4"),
+			Map.entry("integer", "int4"), Map.entry("smallint", "int2"), Map.entry("bigint", "int8"),
+			Map.entry("boolean", "bool"), Map.entry("decimal", "numeric"), Map.entry("real", "float4"),
+			Map.entry("float", "float8"), Map.entry("double precision", "float8"), Map.entry("char", "bpchar"),
+			Map.entry("character varying", "varchar"), Map.entry("timestamp with time zone", "timestamptz"),
+			Map.entry("timestamp without time zone", "timestamp"), Map.entry("time without time zone", "time"));
+
+	private ColumnLabels() {
+	}
+
+	static String of(Expression expression) {
+		String name = name(expression);
+		if (!name.isEmpty()) {
+			return name;
+		}
+		Expression bare = expression.bare();
+		String type = castType(bare);
+		if (type == null) {
+			return (bare instanceof Expression.Case) ? "case" : NONE;
+		}
+		String plain = type.replaceAll("\\s*+\\([^()]*+\\)", "").toLowerCase(Locale.ROOT);
+		return TYPES.getOrDefault(plain, plain);
+	}
+
+	/**
+	 * Return the name of the column or function that gives the value, or an empty text.
+	 */
+	private static String name(Expression expression) {
+		Expression bare = expression.bare();
+		if (bare instanceof Expression.Name name) {
+			return (name.isWord("TRUE") || name.isWord("FALSE")) ? ""
+					: name.isWord(name.name()) ? name.name().toLowerCase(Locale.ROOT) : name.name();
+		}
+		if (bare instanceof Expression.Call call) {
+			// operators that SQLite lacks are respelled as calls in parentheses
+			boolean operator = call.name().equals("PG_SIMILAR")
+					|| bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS")
+							|| call.name().startsWith("JSONB_EXISTS") || call.name().equals("ARRAYOVERLAP"));
+			return isCast(call) ? name(call.arguments().get(0)) : operator ? ""
+					: call.name().equals("PG_SUBSTRING") ? "substring" : call.name().toLowerCase(Locale.ROOT);
+		}
+		if (bare instanceof Expression.Case choice) {
+			List<Expression> results = choice.results();
+			return (results.size() > choice.conditions().size()) ? name(results.get(results.size() - 1)) : "";
+		}
+		if (bare instanceof Expression.Subquery subquery) {
+			return subquery.exists() ? "exists" : first(subquery.query());
+		}
+		return (bare instanceof Expression.Cast cast) ? name(cast.operand())
+				: (bare instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) ? name(unary.operand())
+						: "";
+	}
+
+	private static boolean isCast(Expression.Call call) {
+		return call.name().equals("PG_CAST") && call.arguments().size() == 2;
+	}
+
+	private static String first(Query query) {
+		if (!(query.parts().get(0) instanceof Query.Select select)) {
+			return "column1";
+		}
+		Query.Item item = select.items().get(0);
+		return (item.expression() == null) ? NONE : (item.name() != null) ? item.name() : of(item.expression());
+	}
+
+	/**
+	 * Return the type of a cast in either spelling, or {@code null} for another
+	 * expression.
+	 */
+	public static @Nullable String castType(Expression bare) {
+		return (bare instanceof Expression.Cast cast) ? cast.type().text()
+				: (bare instanceof Expression.Call call && isCast(call)
+						&& call.arguments().get(1) instanceof Expression.Literal literal) ? literal.value() : null;
+	}
+
+}
