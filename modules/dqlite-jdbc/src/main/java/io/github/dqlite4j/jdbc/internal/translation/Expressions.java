@@ -44,6 +44,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.queries.NullOrder;
+import io.github.dqlite4j.jdbc.internal.translation.queries.RangeFrame;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;

@@ -37,7 +37,7 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 		return new Value(sql, type, form, false, null, null, null, null, null, null, Origin.NONE);
 	}
 
-	static Value ofInt(String sql) {
+	public static Value ofInt(String sql) {
 		return of(sql, SqlType.INTEGER, Form.STORED);
 	}
 

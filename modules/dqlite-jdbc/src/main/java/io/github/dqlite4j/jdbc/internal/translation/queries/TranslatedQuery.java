@@ -27,7 +27,6 @@ import io.github.dqlite4j.jdbc.internal.translation.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.Origin;
 import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
-import io.github.dqlite4j.jdbc.internal.translation.RangeFrame;
 import io.github.dqlite4j.jdbc.internal.translation.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.Value;

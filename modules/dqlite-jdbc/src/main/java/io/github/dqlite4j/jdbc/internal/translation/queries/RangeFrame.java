@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.translation.queries;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -12,6 +12,9 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.Expressions;
+import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 
@@ -46,7 +49,7 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 	/**
 	 * Return the sort key, and put the offsets in its unit.
 	 */
-	String key(Splice text, Expression term, Value value) throws SQLException {
+	public String key(Splice text, Expression term, Value value) throws SQLException {
 		if (!value.is(Kind.DECIMAL) || !this.context.hasFunctions()) {
 			return DecimalSql.number(this.context, value);
 		}
