@@ -50,7 +50,7 @@ class ArchitectureTests {
 	 * Each layer and the packages that it may use.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "protocol, ''", "client, protocol", "jdbc, protocol client", "node, protocol client",
+	@CsvSource({ "protocol, ''", "client, protocol internal", "jdbc, protocol internal client", "node, protocol client",
 			"development, protocol client.internal node jdbc", "hibernate, protocol client jdbc",
 			"flyway, protocol client jdbc", "liquibase, protocol client jdbc", "versions, protocol client jdbc",
 			"r2dbc, protocol client jdbc", "s3, node.archive" })

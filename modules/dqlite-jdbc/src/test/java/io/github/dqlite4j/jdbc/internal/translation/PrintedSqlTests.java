@@ -47,7 +47,10 @@ class PrintedSqlTests {
 					// these read the application's text, before there is a tree
 					"JdbcEscapes.java: sql.indexOf(", "JdbcEscapes.java: new SqlTokens(sql)",
 					"Translator.java: sql.contains(", "Translator.java: SqlTokens.all(sql)",
-					"ForeignCalls.java: SqlTokens.all(sql)",
+					"DialectCalls.java: SqlTokens.all(sql)",
+					// the mark and the stored text of a view that has triggers
+					"StoredSql.java: sql.startsWith(", "StoredSql.java: sql().startsWith(",
+					"WritableView.java: sql().endsWith(",
 					// the places of arguments in a template
 					"JdbcFunctions.java: matcher(this.sql)",
 					// the sign of an argument that is only digits
