@@ -69,6 +69,12 @@ class DifferenceTests {
 					true  | select name, (select max(up) from tree) from item                     |
 					false | select qty, name, sum(price) from item group by qty                   |
 					true  | select qty from item, lateral unnest(array[item.id]) qty              | qty: Several tables
+					true  | select EXTRACT(MONTH from due) from item group by extract(month from due) |
+					true  | select cast(created as date), date(created) from item group by created::DATE |
+					true  | select price::integer from item group by price::int4                  |
+					true  | select price::integer from item group by price::text                  | item.price: This column is neither
+					true  | select 1 from item join (select 1 as due) x using (due)               | USING with item.due (date)
+					true  | select id from (select item.id, tree.id from item, tree) x            | id: Several
 					true  | select sqrt(price) from item                                          | sqrt: Roots
 					true  | delete from tree where id > 1                                         | tree: DELETE neither
 					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type

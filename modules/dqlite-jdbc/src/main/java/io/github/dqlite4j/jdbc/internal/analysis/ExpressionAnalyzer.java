@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +107,9 @@ final class ExpressionAnalyzer {
 		Binding binding = names.resolve(name);
 		this.analysis.bind(name, binding);
 		if (binding instanceof Binding.Column column) {
+			if (column.table().row().repeats(column.name()) && this.analysis.isChecked()) {
+				Difference.AMBIGUOUS.appliesTo(name.name());
+			}
 			return column.facts();
 		}
 		if (binding instanceof Binding.ResultColumn result) {

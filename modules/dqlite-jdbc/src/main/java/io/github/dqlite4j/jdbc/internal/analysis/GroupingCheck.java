@@ -150,12 +150,24 @@ final class GroupingCheck {
 		}
 		List<Expression> left = Expression.operands(first);
 		List<Expression> right = Expression.operands(second);
+		if (isCast(first) && isCast(second)) {
+			return this.analysis.of(first).type().equals(this.analysis.of(second).type())
+					&& isSame(left.get(0), right.get(0));
+		}
 		boolean same = first.getClass() == second.getClass() && left.size() == right.size()
 				&& symbol(first).equals(symbol(second));
 		for (int i = left.size() - 1; same && i >= 0; i--) {
-			same = isSame(left.get(i), right.get(i));
+			boolean unit = i == 0 && symbol(first).equals("EXTRACT");
+			same = unit ? symbol(left.get(i)).equalsIgnoreCase(symbol(right.get(i)))
+					: isSame(left.get(i), right.get(i));
 		}
 		return same;
+	}
+
+	private static boolean isCast(Expression node) {
+		return node instanceof Expression.Cast || node instanceof Expression.Call call
+				&& (call.name().equals("PG_CAST") && call.arguments().size() == 2
+						|| call.name().equals("DATE") && call.arguments().size() == 1);
 	}
 
 	/**
@@ -171,8 +183,7 @@ final class GroupingCheck {
 		if (node instanceof Expression.Unary unary) {
 			return unary.operator();
 		}
-		return (node instanceof Expression.Cast cast) ? Table.signature(cast.type().text())
-				: Expression.operands(node).isEmpty() ? Table.signature(node) : "";
+		return Expression.operands(node).isEmpty() ? Table.signature(node) : "";
 	}
 
 }

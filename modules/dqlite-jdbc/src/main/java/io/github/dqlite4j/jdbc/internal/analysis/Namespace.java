@@ -12,8 +12,8 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that an expression can use. A name is looked for in the tables, then among
- * the aliases of the result columns, and then in the outer namespace.
+ * The names that an expression can use. A name is looked for in the tables, then in those
+ * of the outer namespaces. As in SQLite, the alias of a result column also counts.
  */
 public final class Namespace {
 
@@ -164,7 +164,7 @@ public final class Namespace {
 			lateral |= level.tables.hasLateralQuery(name.qualifier());
 			found = shadowed ? level.tables.findQualified(name) : level.tables.find(name);
 			if (found == null && name.qualifier() == null) {
-				found = level.alias(name.name());
+				found = level.aliasOrOuterColumn(name);
 				missing = (level.tables.table(name.name()) != null) ? Binding.Unresolved.WHOLE_ROW : missing;
 			}
 			if (level.neighbours != null && level.neighbours.find(name) instanceof Binding.Column) {
@@ -179,6 +179,23 @@ public final class Namespace {
 					SqlState.UNDEFINED_COLUMN);
 		}
 		return (found != null) ? found : missing;
+	}
+
+	/**
+	 * Resolve a name that is an alias here, or return {@code null}. In
+	 * {@code EXISTS (SELECT t.id AS tid FROM t WHERE t.id = tid)}, PostgreSQL takes the
+	 * outer column {@code tid}. SQLite would take the alias, so the column needs its
+	 * table.
+	 */
+	private @Nullable Binding aliasOrOuterColumn(Expression.Name name) throws SQLException {
+		Binding alias = alias(name.name());
+		for (Namespace level = this.outer; alias != null && level != null; level = level.outer) {
+			// the rows of a trigger are only visible with NEW or OLD
+			if (level.tables.find(name) instanceof Binding.Column column && column.table().source() != null) {
+				return level.tables.findQualified(name);
+			}
+		}
+		return alias;
 	}
 
 }

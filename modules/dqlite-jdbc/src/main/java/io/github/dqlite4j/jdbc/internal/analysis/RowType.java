@@ -51,6 +51,15 @@ public record RowType(List<Field> fields, boolean complete, @Nullable Table tabl
 	}
 
 	/**
+	 * Return whether several columns have a name, as {@code id} in
+	 * {@code SELECT a.id, b.id}.
+	 */
+	boolean repeats(String name) {
+		return this.table == null
+				&& this.fields.stream().filter((field) -> field.name.equalsIgnoreCase(name)).count() > 1;
+	}
+
+	/**
 	 * Return what is known of the column at a position from 0.
 	 */
 	public Facts at(int index) {

@@ -83,6 +83,9 @@ final class SourceAnalyzer {
 					.join((source.alias() != null) ? inner.tables().as(source.alias()) : inner.tables(), source.join(),
 							sharedFirst);
 			}
+			for (JoinedTables.Shared shared : join.shared()) {
+				this.analysis.types().common("USING", List.of(shared.left().get(0).facts(), shared.right().facts()));
+			}
 			this.analysis.putClause(source, new Analysis.OfSource(names, row, join));
 		}
 		for (Expression condition : from.conditions()) {
