@@ -192,23 +192,25 @@ final class ExpressionParser {
 	}
 
 	private Expression operation(Expression left, String operator, int precedence) throws SQLException {
-		if (operator.equals("::")) {
-			return this.foreign.cast(left);
-		}
-		if (operator.equals("AT")) {
-			this.cursor.expect("TIME", "ZONE");
-			return this.foreign.inZone(left, above(precedence));
-		}
-		if (operator.equals("#")) {
-			Expression right = above(precedence);
-			return this.cursor.foreign(new DialectExpression.BitXor(from(left), left, right));
-		}
-		if (operator.contains("@") || operator.contains("#") || operator.contains("?") || operator.equals("&&")) {
-			return this.foreign.json(left, operator, above(precedence));
-		}
-		if (operator.contains("~")) {
-			return this.foreign.match(left, operator.startsWith("!"), operator.replace("!", ""), above(precedence));
-		}
+		return switch (operator) {
+			case "::" -> this.foreign.cast(left);
+			case "AT" -> {
+				this.cursor.expect("TIME", "ZONE");
+				yield this.foreign.inZone(left, above(precedence));
+			}
+			case "#" -> {
+				Expression right = above(precedence);
+				yield this.cursor.foreign(new DialectExpression.BitXor(from(left), left, right));
+			}
+			case "@>", "<@", "#-", "#>", "#>>", "??", "??|", "??&", "&&" ->
+				this.foreign.json(left, operator, above(precedence));
+			case "~", "~*", "!~", "!~*", "~~", "~~*", "!~~", "!~~*" ->
+				this.foreign.match(left, operator.startsWith("!"), operator.replace("!", ""), above(precedence));
+			default -> sqliteOperation(left, operator, precedence);
+		};
+	}
+
+	private Expression sqliteOperation(Expression left, String operator, int precedence) throws SQLException {
 		if (this.foreign.isAtQuantifier()) {
 			return this.foreign.quantified(left, operator);
 		}
