@@ -222,15 +222,14 @@ public final class Coercions {
 				boolean spelled = value.is(Form.NOW) && (type.kind() == Kind.INSTANT || !context.isStrict());
 				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
 			}
-			case BOOLEAN -> Value.of(value.is(Kind.INTEGER) ? "((" + value.sql() + ") <> 0)"
-					: plain.of(stored(context, textOf(context, value), type, CAST)), Kind.BOOLEAN);
+			case BOOLEAN ->
+				Value.of((value.is(Kind.INTEGER) || value.isWidenedInteger()) ? "((" + value.sql() + ") <> 0)"
+						: plain.of(stored(context, textOf(context, value), type, CAST)), Kind.BOOLEAN);
 			case UUID, JSON -> Value.of(
 					"(" + stored(context, textOf(context, value), new SqlType(type.kind(), -1, -1, true), CAST) + ")",
 					type.kind());
 			case BYTEA -> Value.of("CAST(" + stored(context, value, type, CAST) + " AS BLOB)", Kind.BYTEA);
-			// the engine takes any text for a number
-			case DOUBLE -> Value.of(plain.of((value.column() != null && (value.is(Kind.TEXT) || value.is(Kind.JSON)))
-					? checked(context, value.sql(), "double", -1, CAST) : value.sql()), Kind.DOUBLE);
+			case DOUBLE -> Value.of(plain.of(real(context, value)), Kind.DOUBLE);
 			default -> Value.of(plain.of(value.sql()), type.kind());
 		};
 	}
@@ -324,6 +323,15 @@ public final class Coercions {
 			return DecimalSql.fit(context, number, type, "text", CAST);
 		}
 		return DecimalSql.fit(context, textOf(context, value), type, "text", CAST);
+	}
+
+	/**
+	 * The engine takes any text for a number.
+	 */
+	private static String real(Context context, Value value) {
+		boolean given = value.column() != null || value.known() != null;
+		return (given && (value.is(Kind.TEXT) || value.is(Kind.JSON)))
+				? checked(context, value.sql(), "double", -1, CAST) : value.sql();
 	}
 
 	/**
@@ -421,8 +429,9 @@ public final class Coercions {
 
 	private static List<Value> unifyNumbers(Context context, List<Value> values) throws SQLException {
 		List<Value> typed = typed(values);
-		boolean exact = typed.stream().allMatch((value) -> value.is(Kind.DECIMAL) || value.is(Kind.INTEGER));
 		boolean soft = typed.stream().allMatch(DecimalSql::isSoft);
+		boolean exact = typed.stream()
+			.allMatch((value) -> value.is(Kind.DECIMAL) || value.is(Kind.INTEGER) || !soft && value.isWidenedInteger());
 		int least = typed.stream().mapToInt(DecimalSql::scale).min().orElse(-1);
 		int most = typed.stream().mapToInt(DecimalSql::scale).max().orElse(-1);
 		boolean asDigits = exact && context.hasFunctions()

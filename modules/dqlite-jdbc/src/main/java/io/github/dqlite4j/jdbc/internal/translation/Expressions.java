@@ -488,6 +488,10 @@ public final class Expressions {
 		if (ofArrays != null) {
 			return this.context.foreign(ofArrays);
 		}
+		Value bytes = Texts.trimmedBytes(this.context, call.name(), arguments);
+		if (bytes != null) {
+			return bytes;
+		}
 		this.context.semanticDifferences().inCall(call, arguments);
 		arguments = this.context.textOrder().arguments(call, arguments);
 		DialectCalls calls = new DialectCalls(this.context, call, arguments, text, result);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param type its type
  * @param form how the engine holds its values
  * @param soft whether no column, parameter or cast has declared it a decimal. For a
- * double, whether the engine may hold it as an integer
+ * double, whether it is calculated from integers, so that the engine may hold it as one
  * @param column the column, if it is just that
  * @param known the parameter or literal, if it is just that
  * @param inner the argument of {@code lower} and {@code upper}, or a part of JSON in its
@@ -71,6 +71,22 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 
 	public boolean isNumber() {
 		return is(Kind.DECIMAL) || is(Kind.INTEGER) || is(Kind.DOUBLE);
+	}
+
+	/**
+	 * Return whether only PostgreSQL's signatures make this more than an integer, as for
+	 * {@code floor(qty)} and {@code sign(price)}. A division keeps its fraction, but it
+	 * is still taken where an integer is needed, and leaves a declared decimal exact.
+	 */
+	public boolean isWidenedInteger() {
+		return this.soft && (is(Kind.DOUBLE) || is(Kind.DECIMAL) && is(Form.STORED) && this.type.scale() == 0);
+	}
+
+	/**
+	 * Return whether this makes a double of a decimal beside it.
+	 */
+	public boolean isDeclaredDouble() {
+		return is(Kind.DOUBLE) && !this.soft;
 	}
 
 	public boolean isWide() {

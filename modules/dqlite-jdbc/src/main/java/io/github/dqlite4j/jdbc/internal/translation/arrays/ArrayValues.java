@@ -261,6 +261,10 @@ public final class ArrayValues {
 	 * Return the type of an array of calculated values.
 	 */
 	public static ArrayType collecting(Value item) throws SQLException {
+		if (item.is(Kind.DOUBLE) && item.origin().node() instanceof Expression.Call call
+				&& call.name().equals("SIGN")) {
+			return new ArrayType(ElementType.INT8, "");
+		}
 		if (item.is(Kind.DOUBLE)) {
 			throw Unsupported.of("An array of calculated doubles", "Cast the values to numeric");
 		}

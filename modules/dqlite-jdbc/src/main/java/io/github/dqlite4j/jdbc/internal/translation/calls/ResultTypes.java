@@ -32,6 +32,10 @@ public final class ResultTypes {
 				|| context.isDefinition() && Signatures.has(name, Trait.UNTYPED_IN_DDL)) {
 			return SqlType.UNKNOWN;
 		}
+		if (name.endsWith("TRIM")) {
+			// bytes have their own rule, and the engine trims all else as a text
+			return SqlType.of(Kind.TEXT);
+		}
 		List<Operand> operands = new ArrayList<>(arguments.size());
 		boolean asAnalyzed = arguments.size() == call.arguments().size();
 		for (int i = 0; i < arguments.size(); i++) {

@@ -187,7 +187,7 @@ public final class SqliteCalls {
 			return Value.of(write(List.of(value.sql())), decimal ? SqlType.decimal(0) : SqlType.BIGINT, Form.STORED);
 		}
 		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.hasFunctions()) {
-			return Value.of(write(List.of(value.sql())), Kind.DOUBLE).softIf(sums && value.soft());
+			return Value.of(write(List.of(value.sql())), Kind.DOUBLE).softIf(value.soft());
 		}
 		int scale = sums ? DecimalSql.scale(value) : -1;
 		if (!this.context.hasFunctions()) {
@@ -296,13 +296,14 @@ public final class SqliteCalls {
 		boolean tens = count == 2 && value.is(Kind.INTEGER);
 		if (value.is(Kind.DOUBLE) && count == 1 && name.equals("ROUND") && this.context.hasFunctions()) {
 			// half to even
-			return Value.of(write(List.of("dqlite_convert(" + value.sql() + ", 'integer', 64, NULL)")), Kind.DOUBLE);
+			return Value.of(write(List.of("dqlite_convert(" + value.sql() + ", 'integer', 64, NULL)")), Kind.DOUBLE)
+				.softIf(value.soft());
 		}
 		if (!value.is(Kind.DECIMAL) && !tens || count > 2
 				|| count == 2 && !name.equals("ROUND") && !name.equals("TRUNC")) {
 			// the engine leaves an integer as it is
 			return value.is(Kind.DOUBLE) ? Value.of(other(name).sql(), Kind.DOUBLE).softIf(value.soft())
-					: other(name).softIf(this.type.kind().isNumber() && !name.equals("ROUND"));
+					: other(name).softIf(this.type.kind().isNumber());
 		}
 		Value digits = (count == 2) ? this.arguments.get(1) : SqlLiterals.number("0", "0");
 		int scale = (digits.known() != null && digits.known().literal() instanceof Long number)

@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
@@ -209,6 +210,15 @@ public final class IndexedExpressions {
 	}
 
 	/**
+	 * Return whether the engine calculates an expression with doubles as it is written.
+	 */
+	private boolean isReal(Expression expression) {
+		String operation = operation(expression.bare());
+		return Arithmetic.isOperator(operation) ? operands(expression.bare()).stream().anyMatch(this::isReal)
+				: operation.equals("ROUND") || Arithmetic.isReal(value(expression));
+	}
+
+	/**
 	 * Return whether the rules only add checks to the calculation of a number.
 	 */
 	private boolean isSame(Expression expression) {
@@ -223,7 +233,8 @@ public final class IndexedExpressions {
 			return isText(operand) || isSame(operand) && (value.is(Kind.DOUBLE) || value(operand).is(Kind.INTEGER));
 		}
 		if (operation.equals("/")
-				&& operands.stream().map(this::value).anyMatch((each) -> each.is(Kind.DOUBLE) && each.soft())) {
+				&& operands.stream().map(this::value).anyMatch((each) -> each.is(Kind.DOUBLE) && each.soft())
+				&& !isReal(expression)) {
 			// an index on floor(qty) / 2 has dropped the fraction
 			return isUnchanged(expression);
 		}

@@ -375,7 +375,7 @@ public final class JsonOperators {
 			Value time = TimeCalls.precise(context, value);
 			return "replace(" + TimeSql.text(context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
 		}
-		if (value.is(Kind.DOUBLE) && context.isStrict() && !context.isDefinition()) {
+		if (value.is(Kind.DOUBLE) && (context.isStrict() || value.soft()) && !context.isDefinition()) {
 			return "json(" + Texts.text(context, value) + ")";
 		}
 		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(context, value);

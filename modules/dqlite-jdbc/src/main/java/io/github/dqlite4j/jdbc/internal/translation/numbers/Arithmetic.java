@@ -50,7 +50,8 @@ public final class Arithmetic {
 			return withTime(context, left, operator, right, plain);
 		}
 		boolean approximate = left.is(Kind.DOUBLE) || right.is(Kind.DOUBLE);
-		if (!approximate && (isDecimalBeside(left, right) || isDecimalBeside(right, left))) {
+		boolean declared = left.isDeclaredDouble() || right.isDeclaredDouble();
+		if (!declared && (isDecimalBeside(left, right) || isDecimalBeside(right, left))) {
 			boolean translated = left.isWide() || right.isWide()
 					|| context.isStrictTrigger() && !left.is(Form.DIGITS) && !right.is(Form.DIGITS);
 			if (!translated && (left.column() != null && left.is(Kind.DECIMAL)
@@ -65,16 +66,17 @@ public final class Arithmetic {
 		String first = DecimalSql.number(context, left);
 		// floor(qty) is a double that the engine holds as an integer, so floor(qty) / 2
 		// becomes floor(qty) * 1.0 / 2
-		boolean integers = approximate && !isReal(left) && !isReal(right);
-		boolean divides = integers && operator.equals("/");
+		boolean divides = approximate && !isReal(left) && !isReal(right) && operator.equals("/");
 		String sql = plain.with(divides ? first + " * 1.0" : first, checked(context, left, operator, right, second));
 		return Value.of(sql, ResultTypes.ofArithmetic(context, left, operator, right), Form.STORED)
-			.softIf(integers && !divides);
+			.softIf(approximate && !declared);
 	}
 
-	private static boolean isReal(Value value) {
-		return value.is(Kind.DOUBLE) && !value.soft()
-				|| value.is(Kind.DECIMAL) && value.known() != null && value.type().scale() > 0;
+	/**
+	 * Return whether the engine is sure to hold a value as a double.
+	 */
+	public static boolean isReal(Value value) {
+		return value.isDeclaredDouble() || value.is(Kind.DECIMAL) && value.known() != null && value.type().scale() > 0;
 	}
 
 	/**
@@ -143,7 +145,9 @@ public final class Arithmetic {
 		boolean addsToLeft = (subtracts || operator.equals("+")) && left.is(Kind.DATE) && isDays(right);
 		if (addsToLeft || operator.equals("+") && right.is(Kind.DATE) && isDays(left)) {
 			Value date = addsToLeft ? left : right;
-			String days = (subtracts ? "-(" : "(") + (addsToLeft ? right : left).sql() + ")";
+			Value count = addsToLeft ? right : left;
+			String days = (subtracts ? "-(" : "(")
+					+ (count.is(Kind.DOUBLE) ? "trunc(" + count.sql() + ")" : count.sql()) + ")";
 			return Value.of(unlessNumber(date,
 					inRange(context, "date(" + day(date) + ", (" + days + ") || ' days')", List.of(left, right)),
 					plain.with(left.sql(), right.sql())), Kind.DATE);
@@ -169,7 +173,7 @@ public final class Arithmetic {
 	}
 
 	private static boolean isDays(Value value) {
-		return value.is(Kind.INTEGER) || value.is(Kind.UNKNOWN);
+		return value.is(Kind.INTEGER) || value.is(Kind.UNKNOWN) || value.isWidenedInteger();
 	}
 
 	private static String day(Value date) {

@@ -6,14 +6,17 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
@@ -72,9 +75,9 @@ public final class Texts {
 		if (value.is(Kind.BYTEA)) {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
-		if (value.is(Kind.DOUBLE) && context.isStrictStatement()) {
-			return "rtrim(replace((" + (context.isDefinition() ? value.sql() : SHORTEST.formatted(value.sql()))
-					+ ") || 'e', '.0e', 'e'), 'e')";
+		if (value.is(Kind.DOUBLE) && (context.isStrictStatement() || value.soft())) {
+			return "rtrim(replace((" + ((context.isDefinition() || !context.isStrictStatement()) ? value.sql()
+					: SHORTEST.formatted(value.sql())) + ") || 'e', '.0e', 'e'), 'e')";
 		}
 		if (value.is(Kind.BOOLEAN)) {
 			String other = (value.column() != null || value.type().copied()) ? " ELSE " + value.sql() : "";
@@ -96,6 +99,31 @@ public final class Texts {
 				&& Stream.of(left, right)
 					.allMatch((value) -> value.is(Kind.BYTEA) || value.is(Kind.BINARY) || value.is(Kind.NULL)
 							|| value.text() != null);
+	}
+
+	/**
+	 * Translate {@code trim} of bytes, or return {@code null} for another call. The
+	 * engine trims only characters, so {@code trim(a, b)} becomes {@code substr(a, …)}
+	 * between two positions that move inwards.
+	 */
+	public static @Nullable Value trimmedBytes(Context context, String name, List<Value> arguments)
+			throws SQLException {
+		if (arguments.size() != 2 || !areBytes(context, arguments.get(0), arguments.get(1))
+				|| !name.matches("[BLR]?TRIM")) {
+			return null;
+		}
+		String cuts = "(instr(dqlite_right, substr(dqlite_left, %s, 1)) > 0)";
+		String query = ("(WITH RECURSIVE dqlite_cut(a, z) AS (SELECT 1, length(dqlite_left) UNION ALL "
+				+ "SELECT a + %1$s, z - 1 + %1$s FROM dqlite_cut WHERE a <= z AND (%1$s OR %2$s)) "
+				+ "SELECT ifnull(substr(dqlite_left, max(a), min(z) - max(a) + 1), x'') FROM dqlite_cut)")
+			.formatted(name.equals("RTRIM") ? "0" : cuts.formatted("a"),
+					name.equals("LTRIM") ? "0" : cuts.formatted("z"));
+		return Value.of(JsonSql.test(bytes(context, arguments.get(0)), bytes(context, arguments.get(1)), query),
+				Kind.BYTEA);
+	}
+
+	private static String bytes(Context context, Value value) throws SQLException {
+		return RepeatedOperands.inSubquery(value.withSql(Coercions.exactCast(context, value, "bytea").sql()));
 	}
 
 	/**
