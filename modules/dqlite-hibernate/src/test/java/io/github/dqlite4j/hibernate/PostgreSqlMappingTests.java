@@ -172,7 +172,7 @@ class PostgreSqlMappingTests {
 			session.createMutationQuery("update Item set active = false where year(created) = 2026").executeUpdate();
 			session.createSelectionQuery("select created + 1 month from Item where active = true", Object.class).list();
 			session.createNativeQuery("select id from Item where name = 1", Object.class).list();
-		}))).filteredOn((line) -> line.contains("refuses these types"))
+		}))).filteredOn((line) -> line.contains("types do not fit"))
 			.singleElement()
 			.asString()
 			.contains(".name (text)");

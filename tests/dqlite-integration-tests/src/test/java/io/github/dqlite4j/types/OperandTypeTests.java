@@ -133,6 +133,10 @@ class OperandTypeTests {
 					select coalesce(name, 0) from t                       | abc | The function coalesce
 					select sum(code), sum(flag) from t                    | 7,1 | The function sum
 					select name + 0 from t                                | 0   | The operator +
+					select id from t limit true                           | 1   | LIMIT or OFFSET with boolean
+					select id from t where made > ?[long 0]               | 1   | t.made (timestamp)
+					select sum(?[text abc]) = 0 from t                    | true | The function sum
+					select '2' * '3'                                      | 6   | The operator *
 					select length(qty) from t                             | 1   | The function length
 					select cast(flag as bigint) from t                    | 1   | A cast to bigint
 					select qty from t except select name from t           | 7   | A column of UNION
@@ -157,6 +161,52 @@ class OperandTypeTests {
 		assertThat(warnings()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "'abc'", "'1,5'", "'Infinity'", "'NaN'", "?[text abc]" })
+	void aCastToADoubleNeedsANumber(String text) throws SQLException {
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> run("times", "select cast(" + text + " as double precision)"))
+			.withMessageContaining("the cast");
+		assertThat(run("times", "select cast(' 1.5e1' as double precision) = 15")).isEqualTo("true");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "create table d (made timestamp, qty int, check (%s))",
+			"create table d (made timestamp, qty int, g boolean generated always as (%s) stored)",
+			"create index d on t (id) where %s",
+			"create trigger d after insert on t begin delete from t where %s; end" })
+	void definitionsWarn(String definition) throws SQLException {
+		run("empty", definition.formatted("made > '2026-01-01' and floor(qty / 2) > 1"));
+		assertThat(warnings()).isEmpty();
+		run("empty", definition.formatted("made > 1900000000"));
+		assertThat(warnings()).anyMatch((line) -> line.contains("made (timestamp)"));
+		run("empty", definition.formatted("floor(qty) / 2 > 1"));
+		assertThat(warnings()).anyMatch((line) -> line.contains("drops the fraction"));
+	}
+
+	@Test
+	void translatedDefinitionsDoNotWarnWhenTheirTableIsRebuilt() throws SQLException {
+		for (String sql : List
+			.of("create table r (id serial primary key, n int, w numeric unique check (w > 0), flag boolean check (flag = 't'), "
+					+ "tags text[], u uuid, made timestamp check (extract(year from made) > 2000), due date, check (due + 1 > made::date))",
+					"create unique index r_day on r ((made::date)) where flag = 't'",
+					"create unique index r_due on r (due) nulls not distinct",
+					"alter table r alter column n type bigint", "alter table r add check (n > 0)")) {
+			Sql.execute(url + "rebuilt?strict=true", sql);
+			assertThat(warnings()).as(sql).isEmpty();
+		}
+	}
+
+	@Test
+	void anEnumBesideATextWarns() throws SQLException {
+		Sql.execute(url + "enums", "create type mood as enum ('sad', 'ok')");
+		Sql.execute(url + "enums", "create table e (a mood, b mood, name varchar(9))");
+		run("enums", "select 1 from e where a > b and a > 'sad' and a::text > name");
+		assertThat(warnings()).isEmpty();
+		run("enums", "select 1 from e where a > name");
+		assertThat(warnings()).isNotEmpty();
+	}
+
 	@Test
 	void internalSqlIsNotChecked() throws SQLException {
 		Sql.execute(url + "times", "create view vc_live as select * from t where qty");
@@ -176,7 +226,7 @@ class OperandTypeTests {
 	private List<String> warnings() {
 		return this.log.list.stream()
 			.map(ILoggingEvent::getFormattedMessage)
-			.filter((line) -> line.contains("refuses these types"))
+			.filter((line) -> line.matches(".*(types do not fit|drops the fraction|String parameter).*"))
 			.toList();
 	}
 

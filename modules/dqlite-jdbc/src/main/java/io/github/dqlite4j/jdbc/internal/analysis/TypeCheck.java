@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.analysis;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,10 @@ public final class TypeCheck {
 	private static final Operand INTEGER = Operand.of(SqlType.INTEGER);
 
 	private static final Operand BOOLEAN = Operand.of(SqlType.of(Kind.BOOLEAN));
+
+	private static final Operand STRING = Operand.parameter(SqlType.of(Kind.TEXT));
+
+	private static final Operand WORD = new Operand(STRING.type(), Operand.Origin.PARAMETER, "word");
 
 	private final Analysis analysis;
 
@@ -114,9 +119,19 @@ public final class TypeCheck {
 				&& !isLiteral(condition, "1")) {
 			String subject = warn("A condition", List.of(facts));
 			if (kind == Kind.TEXT || kind == Kind.JSON) {
-				this.guards.put(condition, new Guard(condition, null, SqlState.DATATYPE_MISMATCH,
+				this.guards.put(condition, new Guard(condition, null, false, SqlState.DATATYPE_MISMATCH,
 						subject + " got a text. Compare it, or cast it to boolean"));
 			}
+		}
+	}
+
+	/**
+	 * Check the count of LIMIT or OFFSET.
+	 */
+	public void limit(Expression count) {
+		List<Facts> values = List.of(this.analysis.of(count));
+		if (isOn() && !fit(values, (operands) -> Signatures.assignment(operands.get(0), SqlType.BIGINT))) {
+			warn("LIMIT or OFFSET", values);
 		}
 	}
 
@@ -229,6 +244,9 @@ public final class TypeCheck {
 		}
 		SqlFunction function = Signatures.function(name);
 		Resolver resolver = (operands) -> Signatures.call(name, operands).match();
+		if (function != null && takesStringAsNumber(call, values) && !GeneratedSql.isRunning()) {
+			Difference.TEXT_AS_NUMBER.appliesTo("The function " + name.toLowerCase(Locale.ROOT));
+		}
 		if (function == null || fit(values, resolver) || values.size() < function.least()
 				|| values.size() > function.most()) {
 			return;
@@ -238,6 +256,18 @@ public final class TypeCheck {
 		if (function.signatures().stream().noneMatch((each) -> each.parameters().contains(TypePattern.SAME))) {
 			guardNumbers(subject, call.arguments(), resolver);
 		}
+	}
+
+	/**
+	 * Return whether a call such as {@code sum(?)} fits only if its String holds a
+	 * number.
+	 */
+	private static boolean takesStringAsNumber(Expression.Call call, List<Facts> values) {
+		List<Operand> operands = NodeTypes.operands(values);
+		if (!Collections.replaceAll(operands, STRING, WORD)) {
+			return false;
+		}
+		return !Signatures.call(call.name(), operands).equals(Signatures.call(call.name(), NodeTypes.operands(values)));
 	}
 
 	private void cast(Expression operand, String type) {
@@ -278,7 +308,23 @@ public final class TypeCheck {
 			if (!fit(values, (operands) -> Signatures.common(operands).match())) {
 				guardTime(node, warn("The comparison " + operator, values), terms, values);
 			}
+			else if (mixesEnums(values)) {
+				warn("The comparison " + operator + " of an enum", values);
+			}
 		}
+	}
+
+	/**
+	 * An enum has the kind of a text, but PostgreSQL compares it only with its own type.
+	 */
+	private static boolean mixesEnums(List<Facts> values) {
+		return values.get(0).type().kind() == Kind.TEXT && values.stream()
+			.map(Facts::column)
+			.filter(Objects::nonNull)
+			.filter((column) -> column.type().kind() == Kind.TEXT && !column.type().copied())
+			.map((column) -> (column.enumName() != null) ? column.labels() : List.of())
+			.distinct()
+			.count() > 1;
 	}
 
 	/**
@@ -293,8 +339,9 @@ public final class TypeCheck {
 			Expression other = (number < terms.size()) ? terms.get(number) : null;
 			if (values.get(time).type().kind().isTemporal() && values.get(number).type().kind().isNumber()
 					&& !isLiteral(other, "0")) {
-				Guard guard = new Guard(terms.get(time), other, SqlState.UNDEFINED_FUNCTION, subject
-						+ " got a time and a number. Convert an epoch with to_timestamp, or the time with extract");
+				Guard guard = new Guard(terms.get(time), other, node instanceof Expression.Binary,
+						SqlState.UNDEFINED_FUNCTION,
+						subject + " got a time and a number. Convert an epoch with to_timestamp, or the time with extract");
 				this.guards.put(node, guard);
 				if (other != null) {
 					this.guards.put(other, guard);
@@ -320,7 +367,7 @@ public final class TypeCheck {
 				.toList()) != Match.NONE)
 			.findFirst()
 			.orElse(List.of())
-			.forEach((term) -> this.guards.put(term, new Guard(term, null, SqlState.UNDEFINED_FUNCTION,
+			.forEach((term) -> this.guards.put(term, new Guard(term, null, false, SqlState.UNDEFINED_FUNCTION,
 					subject + " got a value that is no number. Leave out such rows, or convert a time with extract")));
 	}
 
@@ -389,10 +436,12 @@ public final class TypeCheck {
 	 *
 	 * @param operand the guarded expression itself, or the time in a guarded comparison
 	 * @param beside the number in that comparison, unless a query has it
+	 * @param allowsZero whether that is the only number, so that all is right if it is 0
 	 * @param state the SQLState of the failure
 	 * @param message its message
 	 */
-	public record Guard(Expression operand, @Nullable Expression beside, String state, String message) {
+	public record Guard(Expression operand, @Nullable Expression beside, boolean allowsZero, String state,
+			String message) {
 	}
 
 	@FunctionalInterface

@@ -42,7 +42,7 @@ final class FunctionTable {
 		add("SIGN FLOOR CEIL CEILING", "float -> float | numeric -> numeric", Trait.UNTYPED_IN_DDL);
 		add("ROUND", "float -> float | numeric int? -> numeric | +float int -> float", Trait.UNTYPED_IN_DDL);
 		add("TRUNC", "float -> float | numeric int? -> numeric", Trait.UNTYPED_IN_DDL);
-		add("MOD", "whole whole -> whole | numeric numeric -> numeric | +float float -> float");
+		add("MOD", "whole whole -> whole | numeric numeric -> numeric | +float float -> float", Trait.NEEDS_TYPE);
 		add("PI", "-> float");
 		add("SQRT", "float -> float");
 		add("DEGREES RADIANS", "float -> float", Trait.UNTYPED_IN_DDL);
@@ -54,7 +54,7 @@ final class FunctionTable {
 				Trait.UNTYPED_IN_DDL);
 		add("ATAN2", "float float -> float", Trait.PLATFORM_DEPENDENT, Trait.UNTYPED_IN_DDL);
 		add("COT", "float -> float", (args) -> "(1.0 / tan(" + args.get(0) + "))", Trait.PLATFORM_DEPENDENT);
-		add("TO_HEX", "bigint -> text");
+		add("TO_HEX", "bigint -> text", Trait.NEEDS_TYPE);
 		// a fraction with strict, and otherwise an integer
 		add("RANDOM", "-> any", Trait.VOLATILE);
 	}
@@ -64,8 +64,8 @@ final class FunctionTable {
 		add("CHAR_LENGTH CHARACTER_LENGTH", "text -> int", (args) -> "length(" + args.get(0) + ")");
 		add("BIT_LENGTH", "bytea -> int | text -> int", (args) -> "(length(CAST(" + args.get(0) + " AS BLOB)) * 8)");
 		add("LOWER UPPER INITCAP", "text -> text");
-		add("TRIM LTRIM RTRIM", "text text? -> text");
-		add("BTRIM", "text text? -> text", (args) -> "trim(" + String.join(", ", args) + ")");
+		add("TRIM LTRIM RTRIM", "text text? -> text | bytea bytea -> bytea");
+		add("BTRIM", "text text? -> text | bytea bytea -> bytea", (args) -> "trim(" + String.join(", ", args) + ")");
 		add("SUBSTR SUBSTRING PG_SUBSTRING", "text int int? -> text | bytea int int? -> bytea");
 		add("REPLACE TRANSLATE", "text text text -> text");
 		add("CONCAT", "any any* -> text");
@@ -156,8 +156,9 @@ final class FunctionTable {
 
 	private static void addAggregates() {
 		add("COUNT", "any? -> bigint", Trait.AGGREGATE);
-		add("SUM", "int -> bigint | numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE);
-		add("AVG", "numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE);
+		add("SUM", "int -> bigint | numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE,
+				Trait.NEEDS_TYPE);
+		add("AVG", "numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE, Trait.NEEDS_TYPE);
 		add("TOTAL", "float -> float", Trait.AGGREGATE, Trait.EXTENSION);
 		add("MIN MAX",
 				"same -> same | +bool -> bool | +uuid -> uuid | +bytea -> first | +json -> json | +same same same* -> same",
@@ -166,20 +167,20 @@ final class FunctionTable {
 		add("BIT_AND BIT_OR BIT_XOR", "whole -> whole", Trait.AGGREGATE);
 		add("STRING_AGG", "text text -> text", Trait.AGGREGATE);
 		add("GROUP_CONCAT", "any any? -> text", Trait.AGGREGATE, Trait.EXTENSION);
-		add("ARRAY_AGG", "same -> array", Trait.AGGREGATE);
-		add("JSON_AGG JSONB_AGG", "any -> json", Trait.AGGREGATE);
+		add("ARRAY_AGG", "same -> array", Trait.AGGREGATE, Trait.NEEDS_TYPE);
+		add("JSON_AGG JSONB_AGG", "any -> json", Trait.AGGREGATE, Trait.NEEDS_TYPE);
 		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", "any any -> json", Trait.AGGREGATE);
 		add("ROW_NUMBER RANK DENSE_RANK", "-> bigint", Trait.WINDOW);
 		add("PERCENT_RANK CUME_DIST", "-> float", Trait.WINDOW);
 		add("NTILE", "int -> int", Trait.WINDOW);
-		add("LAG LEAD", "same int? same? -> same", Trait.WINDOW);
-		add("FIRST_VALUE LAST_VALUE", "same -> same", Trait.WINDOW);
-		add("NTH_VALUE", "same int -> same", Trait.WINDOW);
+		add("LAG LEAD", "same int? same? -> same", Trait.WINDOW, Trait.NEEDS_TYPE);
+		add("FIRST_VALUE LAST_VALUE", "same -> same", Trait.WINDOW, Trait.NEEDS_TYPE);
+		add("NTH_VALUE", "same int -> same", Trait.WINDOW, Trait.NEEDS_TYPE);
 	}
 
 	private static void addJson() {
 		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", "any* -> json");
-		add("TO_JSON TO_JSONB ROW_TO_JSON", "any -> json");
+		add("TO_JSON TO_JSONB ROW_TO_JSON", "any -> json", Trait.NEEDS_TYPE);
 		add("JSON_TYPEOF JSONB_TYPEOF", "json -> text", (
 				args) -> ("CASE json_type(%1$s) WHEN 'text' THEN 'string' WHEN 'integer' THEN 'number' WHEN 'real' THEN 'number' "
 						+ "WHEN 'true' THEN 'boolean' WHEN 'false' THEN 'boolean' ELSE json_type(%1$s) END")

@@ -29,13 +29,13 @@ final class OperatorTable {
 				number number? -> number | date date -> int | date int -> date | interval interval? -> interval
 				| timestamp interval -> timestamp | timestamptz interval -> timestamptz | time interval -> time
 				| timestamptz timestamptz -> interval | time time -> interval
-				| json text -> json | json int -> json | json array -> json""");
-		add("*", "number number -> number | interval float -> interval | float interval -> interval");
-		add("/", "number number -> number | interval float -> interval");
-		add("%", "whole whole -> whole | numeric numeric -> numeric");
-		add("&,|", "whole whole -> whole");
-		add("<<,>>", "whole int -> whole");
-		add("~", "whole -> whole");
+				| json text -> json | json int -> json | json array -> json""", Trait.NEEDS_TYPE);
+		add("*", "number number -> number | interval float -> interval | float interval -> interval", Trait.NEEDS_TYPE);
+		add("/", "number number -> number | interval float -> interval", Trait.NEEDS_TYPE);
+		add("%", "whole whole -> whole | numeric numeric -> numeric", Trait.NEEDS_TYPE);
+		add("&,|", "whole whole -> whole", Trait.NEEDS_TYPE);
+		add("<<,>>", "whole int -> whole", Trait.NEEDS_TYPE);
+		add("~", "whole -> whole", Trait.NEEDS_TYPE);
 		add("||", """
 				array array -> array | array same -> array | same array -> array | text any -> text | any text -> text
 				| bytea bytea -> bytea | json json -> json""");

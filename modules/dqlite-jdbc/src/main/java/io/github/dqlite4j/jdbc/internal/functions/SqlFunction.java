@@ -135,7 +135,25 @@ public final class SqlFunction {
 					&& signatures().stream().anyMatch((signature) -> signature.result() == TypePattern.BYTEA);
 			type = bytes ? TypePattern.BYTEA.type() : usualResult();
 		}
+		if (is(Trait.NEEDS_TYPE) && match == Match.POSTGRESQL && lacksType(operands)) {
+			match = Match.NONE;
+		}
 		return new Resolution(type, match, volatility(), aggregates(operands.size()));
+	}
+
+	/**
+	 * Return whether only literals in quotes could tell the type. In a window function,
+	 * the second operand is a position.
+	 */
+	private boolean lacksType(List<Operand> operands) {
+		for (int i = 0; i < operands.size(); i++) {
+			Operand operand = operands.get(i);
+			if (!(operand.origin() == Operand.Origin.LITERAL && operand.kind() == Kind.TEXT)
+					&& !(i == 1 && is(Trait.WINDOW))) {
+				return false;
+			}
+		}
+		return operands.size() < 3;
 	}
 
 	/**
@@ -180,6 +198,9 @@ public final class SqlFunction {
 
 		/** It reads the current match of a full-text search. */
 		FULL_TEXT,
+
+		/** PostgreSQL can't choose a type for literals alone, as in {@code '1' * '2'}. */
+		NEEDS_TYPE,
 
 		/** It can read the clock or a setting. */
 		STABLE,

@@ -181,6 +181,11 @@ public final class SemanticDifferences {
 	}
 
 	void inOperation(Expression.Binary binary, Value left, Value right) {
+		Target target = this.context.target();
+		if (target.strictness() == Target.Strictness.STRICT
+				&& (target.runsOnWrites() || target.use() == Target.Use.INDEX) && dropsFraction(binary, left, right)) {
+			Difference.STORED_DIVISION.appliesTo("A division with floor, ceil, trunc, sign or nullif");
+		}
 		if (Arithmetic.isOperator(binary.operator())) {
 			textBesideNumber(List.of(left, right));
 		}
@@ -321,6 +326,20 @@ public final class SemanticDifferences {
 					&& key.reference().parent().text().equalsIgnoreCase(table.name()))) {
 			Difference.OWN_CASCADE.appliesTo(table.name());
 		}
+	}
+
+	/**
+	 * A definition keeps {@code floor(qty) / 2} as it is, where the engine divides
+	 * integers.
+	 */
+	private boolean dropsFraction(Expression.Binary binary, Value left, Value right) {
+		Set<Kind> fractions = Set.of(Kind.DOUBLE, Kind.DECIMAL);
+		return binary.operator().equals("/") && fractions.contains(this.context.analysis().of(binary).type().kind())
+				&& !fractions.contains(left.kind()) && !fractions.contains(right.kind())
+				&& binary.walk()
+					.stream()
+					.anyMatch((part) -> part instanceof Expression.Call call
+							&& call.name().matches("FLOOR|CEIL(ING)?|TRUNC|SIGN|NULLIF"));
 	}
 
 }

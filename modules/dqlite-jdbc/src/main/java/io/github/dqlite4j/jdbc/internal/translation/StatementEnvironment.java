@@ -70,7 +70,7 @@ record StatementEnvironment(Context context, Translator.Catalog catalog, Kind[] 
 
 	@Override
 	public boolean checksStatement() {
-		return this.context.isStrictStatement();
+		return this.context.isStrictStatement() || this.context.failsClosed();
 	}
 
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * avg(made)   avg(iif(typeof(made) IN ('text', 'blob'), dqlite_fail(…), made))
- * made = 17   iif(typeof(made) = 'text' AND (17) NOTNULL, dqlite_fail(…), made = 17)
+ * made = 17   iif(typeof(made) = 'text' AND (17) <> 0, dqlite_fail(…), made = 17)
  * </pre>
  */
 final class TypeGuards {
@@ -50,7 +50,7 @@ final class TypeGuards {
 		}
 		String failure = this.context.failure(guard.state(), guard.message());
 		if (guard.operand() != expression) {
-			return comparison(value, operand, this.values.get(guard.beside()), failure);
+			return comparison(value, operand, this.values.get(guard.beside()), guard, failure);
 		}
 		// the engine takes the digits at the beginning of a text, and those of a time are
 		// its year
@@ -69,17 +69,23 @@ final class TypeGuards {
 		if (time == null || !time.leads() || StoredRows.has(time) || number.column() != null) {
 			return number;
 		}
-		return number.withSql("iif((SELECT typeof(min(%s)) FROM %s) = 'text' AND (%s) NOTNULL, %s, %3$s)".formatted(
-				Quoting.identifier(time.name()), Quoting.identifier(time.table()), number.sql(),
+		return number.withSql("iif((SELECT typeof(min(%s)) FROM %s) = 'text' AND (%s) %s, %s, %3$s)".formatted(
+				Quoting.identifier(time.name()), Quoting.identifier(time.table()), number.sql(), offends(guard),
 				"(SELECT " + this.context.failure(guard.state(), guard.message()) + ")"));
+	}
+
+	private static String offends(Guard guard) {
+		return guard.allowsZero() ? "<> 0" : "NOTNULL";
 	}
 
 	/**
 	 * A column of epochs keeps its index, so there the guard is joined with AND.
 	 */
-	private Value comparison(Value test, Value time, @Nullable Value number, String failure) {
-		String besideNumber = (number == null) ? "" : (number.column() != null && !number.is(Form.DIGITS))
-				? " AND typeof(" + number.sql() + ") IN ('integer', 'real')" : " AND (" + number.sql() + ") NOTNULL";
+	private Value comparison(Value test, Value time, @Nullable Value number, Guard guard, String failure) {
+		String besideNumber = (number == null) ? ""
+				: (number.column() != null && !number.is(Form.DIGITS))
+						? " AND typeof(" + number.sql() + ") IN ('integer', 'real')"
+						: " AND (" + number.sql() + ") " + offends(guard);
 		String unlessText = "iif(typeof(" + time.sql() + ") = 'text'" + besideNumber + ", " + failure + ", ";
 		Table.Column column = time.column();
 		if (column == null || !test.is(Kind.BOOLEAN)

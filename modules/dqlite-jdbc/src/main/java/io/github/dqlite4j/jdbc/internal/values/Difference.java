@@ -22,8 +22,14 @@ public enum Difference {
 	AMBIGUOUS("Several tables or functions in FROM have this column, and the first one counts. "
 			+ "PostgreSQL refuses that. Write the alias of its table before it"),
 
-	OPERAND_TYPES("PostgreSQL refuses these types. Here the rules of SQLite apply, by which a boolean is 1 or 0, "
-			+ "and a text is not compared like a number. Cast an operand, or write true and false"),
+	OPERAND_TYPES(
+			"These types do not fit, or are not supported here. The statement may fail. If it runs, a boolean is 1 or 0, "
+					+ "and a text is not compared like a number. Cast an operand, or write true and false"),
+
+	/** A rounded integer that is divided in a definition. */
+	STORED_DIVISION(
+			"In a CHECK, a generated column, an index or a trigger, this drops the fraction that a query keeps. "
+					+ "Cast an operand to double precision or to integer"),
 
 	APPROXIMATE(
 			"Roots, powers and logarithms of decimals are doubles with 15 digits. Round the result, or use BigDecimal"),

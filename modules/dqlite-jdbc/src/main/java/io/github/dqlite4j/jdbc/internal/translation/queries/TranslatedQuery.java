@@ -123,7 +123,9 @@ public final class TranslatedQuery {
 		rows.combine();
 		for (Expression limit : query.limit()) {
 			Value count = new Expressions(context, scope).of(limit);
-			String sql = DecimalSql.number(context, count);
+			context.analysis().types().limit(limit);
+			boolean rounds = (count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL)) && !context.isDefinition();
+			String sql = DecimalSql.number(context, rounds ? Coercions.exactCast(context, count, "bigint") : count);
 			// NULL is no limit, which the engine writes as -1
 			boolean mayBeNull = count.is(Kind.NULL) || count.known() == null;
 			// the engine would rather read all rows than sort the rest for a small limit

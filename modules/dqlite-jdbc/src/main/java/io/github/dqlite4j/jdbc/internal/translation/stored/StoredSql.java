@@ -110,6 +110,7 @@ public final class StoredSql {
 	 */
 	String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
 		String sql = Placeholders.numbered(written.place().text(), this.strict);
+		checkTypes(sql, table);
 		String exact = exact(context(Use.TABLE), sql, written.place(), table, column);
 		if (exact != null) {
 			return exact;
@@ -162,6 +163,16 @@ public final class StoredSql {
 		Value value = context
 			.strictly(() -> new Expressions(context, scope(table.name(), RowType.of(table))).of(expression));
 		return stored(context, value, part, column);
+	}
+
+	/**
+	 * Warn of operands of the wrong type, as in {@code CHECK (made > 1900000000)}.
+	 */
+	private void checkTypes(String sql, Table table) throws SQLException {
+		Expression expression = this.strict ? StatementParser.expression(DialectRewriter.expression(sql)) : null;
+		if (expression != null) {
+			context(Use.TABLE).analysis().add(expression, Namespace.of(RowType.of(table), table.name()));
+		}
 	}
 
 	/**
@@ -324,6 +335,9 @@ public final class StoredSql {
 			}
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
+			if (part == index.where()) {
+				checkTypes(part.place().text(), table);
+			}
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
 			String cast = (index.unique() || part == index.where()) ? null
 					: IndexedExpressions.ofCast(part, scope(table.name(), RowType.of(table)));
