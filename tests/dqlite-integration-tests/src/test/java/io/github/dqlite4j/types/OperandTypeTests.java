@@ -197,6 +197,15 @@ class OperandTypeTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "floor(qty) / 2.0", "round(qty) / 2" })
+	void aQuotientWithItsFractionKeepsItsIndex(String quotient) throws SQLException {
+		Sql.execute(url + "quotients", "drop table if exists q", "create table q (qty int)",
+				"create index half on q (" + quotient + ")");
+		assertThat(run("quotients", "explain query plan select qty from q where " + quotient + " = 3.5"))
+			.contains("SEARCH q");
+	}
+
 	@Test
 	void anEnumBesideATextWarns() throws SQLException {
 		Sql.execute(url + "enums", "create type mood as enum ('sad', 'ok')");
