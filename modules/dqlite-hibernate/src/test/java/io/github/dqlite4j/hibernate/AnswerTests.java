@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,6 +59,13 @@ class AnswerTests {
 	@EnumSource
 	void ifStrict(ItemTable table, TestDatabase database) throws IOException {
 		check(table.create(database, true), ZONES);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 0CC175B9", "true, 0cc175b9" })
+	void hexHasSmallLettersOnlyIfStrict(boolean strict, String digits, TestDatabase database) {
+		String[] fields = { "name", "'a'", "select left(hex(md5(name)), 8) from Item" };
+		assertThat(answer(ItemTable.GENERATED.create(database, strict), fields)).isEqualTo(digits);
 	}
 
 	private static void check(SessionFactory factory, List<String> zones) throws IOException {

@@ -7,6 +7,7 @@ import io.github.dqlite4j.hibernate.internal.VarianceFunction;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.Dialect;
+import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
@@ -94,7 +95,9 @@ public final class DqliteFunctions {
 		this.factory.substr();
 		this.factory.trim2();
 		this.factory.soundex();
-		this.factory.hex("encode(?1,'hex')");
+		// only a strict connection sorts NULL last. Others keep SQLite's capitals
+		boolean strict = this.dialect.getNullOrdering() == NullOrdering.GREATEST;
+		this.factory.hex(strict ? "encode(?1,'hex')" : "hex(?1)");
 		this.factory.md5("unhex(md5(?1))");
 		this.factory.sha("sha256(convert_to(?1,'UTF8'))");
 		this.registry.namedDescriptorBuilder("chr")
