@@ -17,6 +17,10 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.github.dqlite4j.testing.InProcessNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -168,6 +173,65 @@ class WideDecimalTests {
 			.isEqualTo("1; 2; 1; 1");
 		assertThat(run("select count(*) over (w range 1 preceding) from t window w as (order by a) order by a"))
 			.isEqualTo("1; 2; 1; 1");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			numeric(9,2); (order by a range 0.1 preceding) from t; false
+			numeric; (order by a range unbounded preceding) from t; false
+			numeric(12,8); (order by a range 0.1 preceding) from t; true
+			numeric; (order by a range 0.1 preceding) from t; true
+			numeric(9,2); (order by a range 0.1 + 0.1 preceding) from t; true
+			numeric(9,2); (w range 0.1 preceding) from t window w as (order by a); true
+			numeric(38,2); (w range 0.1 preceding) from t window w as (order by a); true
+			""")
+	void aRangeFrameWarnsOfDoubles(String type, String window, boolean warns) throws Exception {
+		run("create table t (a " + type + ")");
+		assertThat(logs("select count(*) over " + window, "bounds of this frame")).isEqualTo(warns);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "a + b = 1, true", "round(a) = b, true", "a >= 0, false", "a < b, false" })
+	void aCheckThatCalculatesWarns(String check, boolean warns) throws Exception {
+		assertThat(logs("create table t (a numeric, b numeric, check (" + check + "))", "with 15 digits"))
+			.isEqualTo(warns);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "numeric", "numeric(38,18)" })
+	void aCheckCalculatesWithFifteenSignificantDigits(String type) throws SQLException {
+		run("create table t (a %1$s, b %1$s, c %1$s, d %1$s, check (a + b = c), check (c - a - b = 0), check (a * 3 + b * 3 = d))"
+			.formatted(type));
+		run("insert into t values (0.1, 0.2, 0.3, 0.9), (100.1, -100, 0.1, 0.3), (0, 0, 0, 0), (null, 1, 1, 1)");
+		for (int i = 0; i < 100; i++) {
+			int scale = this.random.nextInt(19);
+			BigDecimal a = BigDecimal.valueOf(this.random.nextLong() >> 20, scale);
+			BigDecimal b = BigDecimal.valueOf(this.random.nextInt(), scale);
+			assertThat(run("insert into t values (%1$s, %2$s, %1$s + %2$s, 3 * (%1$s + %2$s))"
+				.formatted(a.toPlainString(), b.toPlainString()))).isEqualTo("1");
+		}
+		run("create table u (a %1$s, b %1$s, constraint covered check (a - b - b >= 0))".formatted(type));
+		run("alter table u rename a to c");
+		run("alter table u alter c type numeric(9,2), alter b type numeric(9,2)");
+		run("alter table u alter c type %1$s, alter b type %1$s".formatted(type));
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("insert into u values (0, 1e-10)"))
+			.withMessageContaining("covered");
+	}
+
+	private boolean logs(String sql, String text) throws Exception {
+		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		logger.setLevel(Level.DEBUG);
+		try {
+			run(sql);
+		}
+		finally {
+			logger.detachAppender(log);
+			logger.setLevel(null);
+		}
+		return log.list.stream().anyMatch((event) -> event.getFormattedMessage().contains(text));
 	}
 
 	@ParameterizedTest

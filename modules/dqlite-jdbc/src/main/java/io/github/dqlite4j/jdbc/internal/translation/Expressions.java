@@ -214,7 +214,7 @@ public final class Expressions {
 		for (Expression term : window.order()) {
 			Value value = of(term);
 			this.context.semanticDifferences().ordered(term, value);
-			text.put(term, (!window.rangeOffsets().isEmpty() || framedElsewhere && value.is(Form.DIGITS))
+			text.put(term, (!window.rangeOffsets().isEmpty() || framedElsewhere && value.is(Kind.DECIMAL))
 					? new RangeFrame(this.context, this, window.rangeOffsets()).key(text, term, value)
 					: (EnumOrder.forSorting(value) != null || !this.context.textOrder().ofTerm(term, value).isEmpty())
 							? Comparisons.order(this.context, term, value, false)

@@ -98,9 +98,11 @@ public enum Difference {
 	STORED_CASE("A CHECK, a generated column, and without strict a trigger, can only change the case of ASCII letters. "
 			+ "With strict, a row that needs more is refused. Change the case in the statement"),
 
-	STORED_DIGITS(
-			"What a schema stores calculates decimals with 15 digits, and sums and products without a fixed scale with nine places. "
-					+ "A longer result is rounded or refused, although its column could hold it. Calculate such values in the statement"),
+	STORED_DIGITS("A CHECK, generated column or trigger calculates decimals with 15 digits. "
+			+ "A longer result is rounded or refused, although a column could hold it. Calculate such values in the statement"),
+
+	RANGE_BOUNDS("The bounds of this frame may be calculated as doubles, so a row exactly on a bound can be missed. "
+			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset"),
 
 	RENAMED_VIEW(
 			"Since a table or column of this view was renamed, it takes local times in UTC and decimals as doubles. Create it again"),

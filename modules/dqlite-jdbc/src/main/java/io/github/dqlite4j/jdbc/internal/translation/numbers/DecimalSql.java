@@ -126,6 +126,11 @@ public final class DecimalSql {
 		}
 		String first = "(" + number(context, left) + ")";
 		String second = "(" + Arithmetic.checked(context, left, operator, right, number(context, right)) + ")";
+		if ("+-*".contains(operator) && (scale < 0 || scale > USUAL_SCALE)
+				&& (StoredDecimals.needsAllDigits(context, left) || StoredDecimals.needsAllDigits(context, right))) {
+			Value result = Value.of(first + " " + operator + " " + second, SqlType.decimal(scale), Form.STORED);
+			return StoredDecimals.calculated(result.softIf(soft), left, operator, right);
+		}
 		String sql = switch (operator) {
 			case "/" -> "(" + first + " * 1.0 / " + second + ")";
 			case "%" -> rounded(first + " - " + second + " * CAST(round(" + first + " * 1.0 / " + second + ", "

@@ -52,11 +52,54 @@ public final class StoredDecimals {
 	 */
 	static String number(Context context, Value value) {
 		context.noteWideDecimal();
+		if (context.target().runsOnWrites()) {
+			warn(context);
+		}
 		String name = (value.column() != null) ? " of " + value.column().fullName().replace("'", "") : "";
 		return !context.target().runsOnWrites() ? DecimalTexts.nearest(value.sql())
 				: DecimalTexts.number(value.sql(), context.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "A value" + name
 						+ " has more than the 15 digits with which a CHECK, generated column or trigger calculates: "
 						+ "round it, or calculate in the statement"));
+	}
+
+	private static void warn(Context context) {
+		Difference.STORED_DIGITS
+			.appliesTo((context.target().use() == Target.Use.TRIGGER) ? "A trigger" : "A CHECK or generated column");
+	}
+
+	/**
+	 * Return whether a value is wide, or a result of {@link #calculated}, in SQL that
+	 * runs on writes.
+	 */
+	static boolean needsAllDigits(Context context, Value value) {
+		return context.target().runsOnWrites() && (value.isWide() || unrounded(value) != null);
+	}
+
+	/**
+	 * Round a sum or product to 15 significant digits. No fixed number of places will do:
+	 * with 18, {@code 0.1 + 0.2} keeps the error of its doubles, and with 9,
+	 * {@code 1e-10} is lost. The digits of a sum are those of its larger operand:
+	 * {@code 100.1 - 100} becomes, in effect, {@code round(100.1 - 100, 12)}.
+	 * <p>
+	 * The result has the unrounded calculation as its inner value, so that the SQL does
+	 * not double with each further operand.
+	 */
+	static Value calculated(Value result, Value left, String operator, Value right) {
+		String plain = "(" + estimate(left) + " " + operator + " " + estimate(right) + ")";
+		String size = operator.equals("*") ? "abs" + plain
+				: "max(abs(" + estimate(left) + "), abs(" + estimate(right) + "))";
+		return result.withSql("round(" + result.sql() + ", 14 - substr(printf('%.14e', " + size + "), 18))")
+			.around(Value.untyped(plain));
+	}
+
+	private static String estimate(Value value) {
+		Value plain = unrounded(value);
+		return (plain != null) ? plain.sql() : "CAST(" + value.sql() + " AS REAL)";
+	}
+
+	private static @Nullable Value unrounded(Value value) {
+		Value inner = value.inner();
+		return (value.is(Kind.DECIMAL) && inner != null && inner.is(Form.UNTYPED)) ? inner : null;
 	}
 
 	/**
@@ -149,8 +192,7 @@ public final class StoredDecimals {
 		String text = text(value);
 		if (context.target().runsOnWrites() && value.is(Kind.DECIMAL) && !value.is(Form.DIGITS)
 				&& given.column() == null && literal(given) == null) {
-			Difference.STORED_DIGITS
-				.appliesTo((context.target().use() == Target.Use.TRIGGER) ? "A trigger" : "A generated column");
+			warn(context);
 			text = unlessRounded(context, value, text);
 		}
 		return (digits > 0) ? scaled(text, digits) : text;

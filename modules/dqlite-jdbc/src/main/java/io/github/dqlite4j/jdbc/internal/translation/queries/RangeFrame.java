@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * A frame {@code RANGE} with offsets. The engine adds them to integers or doubles, and as
@@ -50,6 +51,7 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 	 * Return the sort key, and put the offsets in its unit.
 	 */
 	public String key(Splice text, Expression term, Value value) throws SQLException {
+		warnOfDoubles(value);
 		if (!value.is(Kind.DECIMAL) || !this.context.hasFunctions()) {
 			return DecimalSql.number(this.context, value);
 		}
@@ -66,6 +68,17 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 					"A window with RANGE and an offset can't sort by a decimal with more than 15 digits. Round it, or cast it to float8"));
 		}
 		return DecimalSql.number(this.context, units);
+	}
+
+	/**
+	 * Warn if the key is a decimal that is not counted in whole units.
+	 */
+	private void warnOfDoubles(Value key) {
+		int counted = this.context.hasFunctions() ? places(key) : 0;
+		if (key.is(Kind.DECIMAL) && key.type().scale() != counted
+				&& (!this.context.isDefinition() || this.context.target().runsOnWrites())) {
+			Difference.RANGE_BOUNDS.appliesTo("A window with RANGE and an offset");
+		}
 	}
 
 	private int places(Value value) {
