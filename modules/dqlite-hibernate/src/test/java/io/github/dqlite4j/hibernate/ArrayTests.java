@@ -1,6 +1,7 @@
 package io.github.dqlite4j.hibernate;
 
 import java.math.BigDecimal;
+import java.sql.PreparedStatement;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -77,10 +78,44 @@ class ArrayTests {
 		database.build("validate", Map.of(), Post.class);
 	}
 
+	@Test
+	void usesAnArrayOfAnEnum(TestDatabase database) {
+		database.execute("create type weekday as enum ('MONDAY', 'FRIDAY')");
+		database.execute("create table Shop (id bigint primary key, opens weekday[], closes weekday[])");
+		SessionFactory factory = database.build("validate", Map.of(), Shop.class);
+		factory.inTransaction((session) -> session.persist(new Shop()));
+		factory.inTransaction((session) -> session.doWork((connection) -> {
+			try (PreparedStatement update = connection
+				.prepareStatement("update Shop set opens = opens || ?::weekday[]")) {
+				update.setArray(1, connection.createArrayOf("weekday", new String[] { "MONDAY" }));
+				update.executeUpdate();
+			}
+		}));
+		Shop shop = factory.fromSession((session) -> session.find(Shop.class, 1L));
+		assertThat(shop.opens).containsExactly(DayOfWeek.FRIDAY, DayOfWeek.MONDAY);
+		assertThat(database.query("select closes from Shop")).containsExactly("{MONDAY}");
+	}
+
 	private static void assertRoundTrip(SessionFactory factory) {
 		factory.inTransaction((session) -> session.persist(new Post()));
 		factory.inSession(
 				(session) -> assertThat(session.find(Post.class, 1L)).usingRecursiveComparison().isEqualTo(new Post()));
+	}
+
+	@Entity(name = "Shop")
+	static class Shop {
+
+		@Id
+		long id = 1;
+
+		@Enumerated(EnumType.STRING)
+		List<DayOfWeek> opens = List.of(DayOfWeek.FRIDAY);
+
+		@Enumerated(EnumType.STRING)
+		@JdbcTypeCode(SqlTypes.ARRAY)
+		@Column(columnDefinition = "weekday[]")
+		DayOfWeek[] closes = { DayOfWeek.MONDAY };
+
 	}
 
 	@Entity(name = "Post")

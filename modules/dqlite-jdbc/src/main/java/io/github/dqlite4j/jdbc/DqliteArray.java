@@ -3,7 +3,9 @@ package io.github.dqlite4j.jdbc;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.sql.Array;
+import java.sql.Connection;
 import java.sql.Date;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -26,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -182,6 +185,21 @@ final class DqliteArray implements Array {
 			}
 			default -> element;
 		};
+	}
+
+	/**
+	 * Return the array of a type. The labels of an enum are bound as texts.
+	 */
+	static ArrayType type(Connection connection, String element) throws SQLException {
+		String name = EnumArrayColumn.elementName(element);
+		if (name == null) {
+			return ArrayType.written(element);
+		}
+		try (PreparedStatement query = connection.prepareStatement(
+				"SELECT 1 FROM pg_type t JOIN pg_enum e ON e.enumtypid = t.oid WHERE lower(t.typname) = lower(?)")) {
+			query.setString(1, name);
+			return ArrayType.written(query.executeQuery().next() ? "text" : element);
+		}
 	}
 
 	@Override

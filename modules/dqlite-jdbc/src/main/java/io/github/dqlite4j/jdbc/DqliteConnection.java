@@ -51,7 +51,6 @@ import io.github.dqlite4j.jdbc.internal.running.HookedStatements;
 import io.github.dqlite4j.jdbc.internal.running.PendingWrites;
 import io.github.dqlite4j.jdbc.internal.running.Preview;
 import io.github.dqlite4j.jdbc.internal.running.Runner;
-import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
@@ -941,7 +940,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	@Override
 	public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
 		requireOpen();
-		return DqliteArray.of(ArrayType.written(typeName), elements);
+		return DqliteArray.of(DqliteArray.type(this, typeName), elements);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -25,19 +26,39 @@ import org.jspecify.annotations.Nullable;
  *
  * @param element the type of the elements
  * @param size their size with its parentheses, or an empty text
+ * @param labels those of the enum of the elements, in their order; none for other types
  */
-public record ArrayType(ElementType element, String size) {
+public record ArrayType(ElementType element, String size, List<String> labels) {
 
 	/**
 	 * The start of the declared type of a column.
 	 */
 	public static final String PREFIX = "JSON_ARRAY_OF_";
 
-	private static final Pattern SUFFIX = Pattern.compile("(?: ARRAY ?\\[[ \\d]*+]| ARRAY| ?\\[[ \\d]*+])$");
+	private static final Pattern SUFFIX = Pattern.compile("(?: ARRAY ?\\[[ \\d]*+]| ARRAY| ?\\[[ \\d]*+])$",
+			Pattern.CASE_INSENSITIVE);
 
 	private static final Pattern WITH_T = Pattern.compile("[-\\d]{10}T[\\d:.]++");
 
 	private static final Pattern SIZE = Pattern.compile("\\( ?\\d{1,9} ?(, ?\\d{1,4} ?)?\\)");
+
+	/**
+	 * Create the array of a built-in type.
+	 */
+	public ArrayType(ElementType element, String size) {
+		this(element, size, List.of());
+	}
+
+	/**
+	 * Return the array of an enum.
+	 */
+	public static ArrayType ofEnum(List<String> labels) {
+		return new ArrayType(ElementType.TEXT, "", labels);
+	}
+
+	static String withoutBrackets(String type) {
+		return SUFFIX.matcher(type).replaceFirst("");
+	}
 
 	/**
 	 * Return whether a type is written as that of an array.
@@ -117,7 +138,7 @@ public record ArrayType(ElementType element, String size) {
 	 * Return this type without a limit or a scale.
 	 */
 	public ArrayType unlimited() {
-		return new ArrayType(this.element, "");
+		return new ArrayType(this.element, "", this.labels);
 	}
 
 	/**
@@ -146,6 +167,10 @@ public record ArrayType(ElementType element, String size) {
 		StoredValues conversion = new StoredValues(elements(), name, true);
 		StringJoiner json = new StringJoiner(",", "[", "]");
 		for (String given : ArrayText.parse(text)) {
+			if (given != null && !this.labels.isEmpty() && !this.labels.contains(given)) {
+				throw SqlExceptions.data("The value '" + ColumnReader.shorten(given) + "' is no label of " + name
+						+ ". Use one of " + this.labels, SqlState.INVALID_TEXT_REPRESENTATION);
+			}
 			String meant = (given != null && conversion.type().kind().isTemporal())
 					? time(given, value instanceof TypedText, text.startsWith("[")) : given;
 			json.add((meant != null) ? json(Objects.requireNonNull(conversion.apply(meant))) : "null");

@@ -34,7 +34,7 @@ public final class EnumColumn {
 
 	private static final Pattern IN_INT = Pattern.compile("(?<=in)(?=t)", Pattern.CASE_INSENSITIVE);
 
-	private static final String CHECK = "values of the enum ";
+	static final String CHECK = "values of the enum ";
 
 	private EnumColumn() {
 	}

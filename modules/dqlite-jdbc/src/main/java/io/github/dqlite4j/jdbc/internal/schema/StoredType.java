@@ -41,7 +41,8 @@ public record StoredType(String declared, List<String> labels, String collation)
 				.map((clause) -> " " + clause.main().text())
 				.collect(Collectors.joining());
 			types.put(column.name(), new StoredType((column == rowid) ? "BIGINT" : column.declaredType(),
-					EnumColumn.labels(column), collation));
+					(EnumArrayColumn.name(column) != null) ? EnumArrayColumn.labels(column) : EnumColumn.labels(column),
+					collation));
 		}
 		return types;
 	}
@@ -66,6 +67,10 @@ public record StoredType(String declared, List<String> labels, String collation)
 	 * Return the definition of a column of this type.
 	 */
 	public String definition(String column) {
+		if (ArrayType.declared(this.declared) != null && !this.labels.isEmpty()) {
+			return Quoting.name(column) + " " + this.declared + " "
+					+ EnumArrayColumn.check("of " + column, column, this.labels);
+		}
 		return Quoting.name(column) + " " + this.declared + this.collation
 				+ (this.labels.isEmpty() ? "" : " " + EnumColumn
 					.check(Objects.requireNonNullElse(EnumColumn.name(this.declared), column), column, this.labels));

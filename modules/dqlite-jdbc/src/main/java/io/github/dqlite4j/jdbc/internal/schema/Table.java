@@ -235,7 +235,9 @@ public final class Table {
 	 * A generated id is a whole number, whatever its type is called until it is stored.
 	 */
 	private SqlType type(TableDefinition.Column column, boolean rowid) {
-		SqlType declared = WideDecimals.type(this.definition, column);
+		List<String> labels = EnumArrayColumn.labels(column);
+		SqlType declared = labels.isEmpty() ? WideDecimals.type(this.definition, column)
+				: ArrayType.ofEnum(labels).sqlType();
 		return (rowid || column.identity() != null && declared.kind() == SqlType.Kind.UNKNOWN)
 				? SqlType.declared("BIGINT") : declared;
 	}

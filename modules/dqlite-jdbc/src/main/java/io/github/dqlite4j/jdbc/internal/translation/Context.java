@@ -323,7 +323,7 @@ public final class Context {
 		return this.translator.catalog().earlierParts();
 	}
 
-	List<String> labels(String type) throws SQLException {
+	public List<String> labels(String type) throws SQLException {
 		return this.translator.catalog().labels(type);
 	}
 

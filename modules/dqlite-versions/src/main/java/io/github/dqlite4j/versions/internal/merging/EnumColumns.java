@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -35,11 +37,11 @@ record EnumColumns(Repository ours, Difference difference, Sides sides) {
 	Set<String> align(Set<SchemaObject> merged) throws SQLException {
 		Set<String> altered = new TreeSet<>();
 		for (SchemaObject table : merged) {
-			if (table.isTable() && table.sql().contains(EnumColumn.TYPE)) {
+			if (table.isTable() && (table.sql().contains(EnumColumn.TYPE) || table.sql().contains(ArrayType.PREFIX))) {
 				for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
-					String type = EnumColumn.name(column.declaredType());
-					if (type != null && !EnumColumn.labels(column).isEmpty()
-							&& align(table.name(), column, type, merged)) {
+					String type = EnumColumn.labels(column).isEmpty() ? EnumArrayColumn.name(column)
+							: EnumColumn.name(column.declaredType());
+					if (type != null && align(table.name(), column, type, merged)) {
 						altered.add(table.name());
 					}
 				}
@@ -51,15 +53,19 @@ record EnumColumns(Repository ours, Difference difference, Sides sides) {
 	private boolean align(String table, TableDefinition.Column column, String type, Set<SchemaObject> merged)
 			throws SQLException {
 		Database database = this.ours.database();
+		boolean array = EnumArrayColumn.name(column) != null;
 		String definition = database.value(String.class,
 				"SELECT definition FROM " + Alteration.TYPES + " WHERE kind = 'type' AND name = ?", type);
 		if (definition == null || !(StatementParser.parse(definition) instanceof Definition.CreateType created)) {
 			throw conflict(table, column, "dropped or renamed the enum " + type);
 		}
-		if (EnumColumn.labels(column).equals(created.labels())) {
+		if ((array ? EnumArrayColumn.labels(column) : EnumColumn.labels(column)).equals(created.labels())) {
 			return false;
 		}
 		List<ColumnChange> renames = missedRenames(table, column, type);
+		if (array && !renames.isEmpty()) {
+			throw conflict(table, column, "renamed a label of the enum " + type);
+		}
 		String name = Database.quote(column.name());
 		Expression standard = column.defaultValue();
 		StringBuilder cases = new StringBuilder();
@@ -81,7 +87,7 @@ record EnumColumns(Repository ours, Difference difference, Sides sides) {
 			}
 		}
 		this.ours.detach(table);
-		database.alter(table, "ALTER COLUMN " + name + " TYPE " + Database.quote(type)
+		database.alter(table, "ALTER COLUMN " + name + " TYPE " + Database.quote(type) + (array ? "[]" : "")
 				+ (cases.isEmpty() ? "" : " USING CASE " + name + cases + " ELSE " + name + " END"));
 		if (!newDefault.isEmpty()) {
 			database.alter(table, newDefault);

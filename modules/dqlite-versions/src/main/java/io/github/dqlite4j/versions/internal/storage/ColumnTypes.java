@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -88,7 +89,8 @@ public final class ColumnTypes {
 
 	private static StoredType fitting(StoredType type, List<?> values) {
 		String affinity = TableShape.affinity(type.declared());
-		Set<String> labels = new LinkedHashSet<>(type.labels());
+		Set<String> labels = new LinkedHashSet<>(
+				(ArrayType.declared(type.declared()) == null) ? type.labels() : List.of());
 		for (Object value : values) {
 			if (value != null && !keeps(affinity, value) || type.declared().equalsIgnoreCase("ANY")) {
 				return StoredType.of("");

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
@@ -138,13 +139,14 @@ final class DialectColumn {
 	 * SQLite accepts {@code text array} as the name of a type, and stores any value. That
 	 * stays so without {@code strict}, and for elements that an array can't have.
 	 */
-	private boolean isArray() {
+	private boolean isArray() throws SQLException {
 		String words = this.type.name();
 		if (this.type.irregular() || !words.endsWith(" ARRAY")) {
 			return this.type.array();
 		}
-		return ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) != null
-				&& this.table.surroundings().isStrict();
+		return this.table.surroundings().isStrict()
+				&& (ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) != null
+						|| !elementLabels().isEmpty());
 	}
 
 	private String arrayType() throws SQLException {
@@ -153,7 +155,24 @@ final class DialectColumn {
 				throw Refusals.unsupported("A collation of the array " + this.name, "remove it");
 			}
 		}
+		String element = EnumArrayColumn.elementName(this.type.place().text());
+		List<String> labels = elementLabels();
+		if (element != null && this.table.surroundings() instanceof SchemaLookup.Unknown) {
+			// the table is translated again once the enums can be looked up
+			return ArrayType.ofEnum(labels).declaration();
+		}
+		if (element != null && !labels.isEmpty()) {
+			EnumArrayColumn.requireCountable(element, labels);
+			this.added.add(EnumArrayColumn.check(element, this.name, labels));
+			return ArrayType.ofEnum(labels).declaration();
+		}
 		return ArrayType.written(this.type.place().text()).declaration();
+	}
+
+	private List<String> elementLabels() throws SQLException {
+		String element = EnumArrayColumn.elementName(this.type.place().text());
+		List<String> labels = (element != null) ? this.table.surroundings().labels(element) : null;
+		return (labels != null) ? labels : List.of();
 	}
 
 	/**

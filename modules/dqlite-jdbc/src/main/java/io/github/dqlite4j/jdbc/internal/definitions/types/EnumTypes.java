@@ -14,6 +14,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -142,7 +144,8 @@ public final class EnumTypes {
 
 	private void retype(String name, String newName) throws SQLException {
 		for (Use use : uses(name)) {
-			this.session.execute(use.table() + " " + use.alter() + " TYPE " + Quoting.name(newName));
+			this.session.execute(
+					use.table() + " " + use.alter() + " TYPE " + Quoting.name(newName) + (use.array() ? "[]" : ""));
 		}
 	}
 
@@ -153,6 +156,10 @@ public final class EnumTypes {
 		labels.remove(index + 1);
 		put(name, labels);
 		for (Use use : uses(name)) {
+			if (use.array()) {
+				throw Refusals.unsupported("Renaming a label of the array " + use.tableName() + "." + use.column(),
+						"change its type to text[], rename the label, update the rows, and change the type back");
+			}
 			requireNotNamed(use, old);
 			String column = Quoting.identifier(use.column());
 			String sql = use.table() + " " + use.alter() + " TYPE " + Quoting.name(name) + " USING CASE " + column
@@ -204,13 +211,14 @@ public final class EnumTypes {
 
 	private List<Use> uses(String name) throws SQLException {
 		List<Use> uses = new ArrayList<>();
-		for (SchemaObject table : new StoredSchema(this.session).objects("type = 'table' AND instr(sql, ?)",
-				EnumColumn.TYPE)) {
+		for (SchemaObject table : new StoredSchema(this.session)
+			.objects("type = 'table' AND (instr(sql, ?) OR instr(sql, ?))", EnumColumn.TYPE, ArrayType.PREFIX)) {
 			for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
 
-				if (name.equalsIgnoreCase(EnumColumn.name(column.declaredType()))
+				boolean array = name.equalsIgnoreCase(EnumArrayColumn.name(column));
+				if (array || name.equalsIgnoreCase(EnumColumn.name(column.declaredType()))
 						&& column.constraints().stream().anyMatch(EnumColumn::isCheck)) {
-					uses.add(new Use(table.name(), column.name(), column.defaultValue()));
+					uses.add(new Use(table.name(), column.name(), column.defaultValue(), array));
 				}
 			}
 		}
@@ -218,9 +226,9 @@ public final class EnumTypes {
 	}
 
 	/**
-	 * A column of an enum.
+	 * A column of an enum, or of an array of it.
 	 */
-	private record Use(String tableName, String column, @Nullable Expression defaultValue) {
+	private record Use(String tableName, String column, @Nullable Expression defaultValue, boolean array) {
 
 		String table() {
 			return "ALTER TABLE " + Quoting.name(this.tableName);

@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.KeySets;
 import org.jspecify.annotations.Nullable;
@@ -192,6 +193,10 @@ public final class ArrayCalls {
 	 * Return a value that can be compared with the elements.
 	 */
 	Value sought(Value value, Value item) throws SQLException {
+		EnumOrder labels = item.labels();
+		if (labels != null && value.known() != null && value.is(Kind.TEXT)) {
+			return item.withSql(this.context.derive(value, (given) -> labels.checked(given, "the array")));
+		}
 		if (value.known() != null && value.is(Kind.TEXT) && !item.is(Kind.TEXT)) {
 			return item
 				.withSql(this.context.derive(value, new StoredValues(item.type(), "the value before ANY", true)));

@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -25,6 +26,7 @@ import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
@@ -170,11 +172,21 @@ public final class ArrayValues {
 		if (!ArrayType.isWritten(declared)) {
 			throw refusal("The cast of an array to " + Place.shown(declared));
 		}
-		ArrayType type = ArrayType.written(declared);
+		String element = EnumArrayColumn.elementName(declared);
+		List<String> labels = (element != null) ? context.labels(element) : List.of();
+		ArrayType type = labels.isEmpty() ? ArrayType.written(declared) : ArrayType.ofEnum(labels);
 		Value.Known known = value.known();
 		Value cast = Value.of(converted(context, value, type, "the cast"), type.sqlType(), Form.STORED);
 		if (known != null && known.literal() != null) {
 			return constant(known.literal(), type);
+		}
+		if (known == null && !labels.isEmpty() && value.is(Kind.ARRAY) && !labels.equals(type(value).labels())) {
+			return cast.withSql(ArrayOperations.overElements(value, "NULL",
+					"SELECT iif(count(*), %s, dqlite_left) FROM json_each(dqlite_left) WHERE atom NOT IN (%s)"
+						.formatted(
+								context.failure(SqlState.INVALID_TEXT_REPRESENTATION,
+										"An element of the array is no label of the enum in the cast"),
+								String.join(", ", labels.stream().map(Quoting::literal).toList()))));
 		}
 		// a parameter can still be converted to the type of its column
 		boolean loses = !type.size().isEmpty() || type.element() == ElementType.DATE
@@ -235,7 +247,8 @@ public final class ArrayValues {
 		List<Value> fixed = typed.stream().filter((value) -> value.known() == null).toList();
 		ArrayType widest = null;
 		for (Value value : fixed.isEmpty() ? typed : fixed) {
-			widest = (widest == null || type(value).includes(widest)) ? type(value) : widest;
+			widest = (widest == null || widest.labels().isEmpty() && type(value).includes(widest)) ? type(value)
+					: widest;
 		}
 		ArrayType common = Objects.requireNonNull(widest);
 		List<Value> unified = new ArrayList<>();
@@ -289,8 +302,10 @@ public final class ArrayValues {
 	 */
 	public static Value element(ArrayType type, String sql) {
 		SqlType elements = type.unlimited().elements();
-		return Value.of((elements.kind() == Kind.DOUBLE) ? "CAST(" + sql + " AS REAL)" : sql, elements,
-				(elements.kind() == Kind.DECIMAL) ? Form.DIGITS : Form.STORED);
+		return Value
+			.of((elements.kind() == Kind.DOUBLE) ? "CAST(" + sql + " AS REAL)" : sql, elements,
+					(elements.kind() == Kind.DECIMAL) ? Form.DIGITS : Form.STORED)
+			.sortedBy(type.labels().isEmpty() ? null : new EnumOrder(type.labels(), true));
 	}
 
 	/**

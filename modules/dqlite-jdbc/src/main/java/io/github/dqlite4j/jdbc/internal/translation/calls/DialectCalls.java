@@ -23,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -461,7 +462,8 @@ public final class DialectCalls {
 	 */
 	private Value array() throws SQLException {
 		Value value = this.arguments.get(0);
-		SqlType type = ArrayValues.collecting(value).sqlType();
+		EnumOrder order = this.context.isStrict() ? value.labels() : null;
+		SqlType type = ((order != null) ? ArrayType.ofEnum(order.labels()) : ArrayValues.collecting(value)).sqlType();
 		String item = ArrayValues.item(this.context, value);
 		Value texts = text(
 				renamed("group_concat", List.of(listed(TextSql.marked(ArrayValues.text(this.context, value))))));

@@ -4,7 +4,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -107,8 +109,15 @@ public final class DdlTranslator {
 				}
 			}
 		}
+		List<Expression> ofTypes = definition.columns()
+			.stream()
+			.flatMap((column) -> Stream.ofNullable(EnumArrayColumn.checkOf(column)))
+			.flatMap((check) -> Stream.ofNullable(check.expression()))
+			.toList();
 		for (Expression check : definition.checks()) {
-			text.put(check, this.stored.ofRow(check, table, null));
+			if (ofTypes.stream().noneMatch((own) -> own.place().equals(check.place()))) {
+				text.put(check, this.stored.ofRow(check, table, null));
+			}
 		}
 	}
 

@@ -238,7 +238,8 @@ public final class StoredSql {
 		String meant = DialectRewriter.expression(sql);
 		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
 		if (array != null) {
-			Context context = context(Use.DEFAULT);
+			Context context = new Context(Translator.forStoredSql(
+					new ElementLabels(ArrayValues.type(Value.of(column)).labels()), Use.DEFAULT, this.strict));
 			Value given = new Expressions(context, new Scope()).orArray(array);
 			return "(" + ArrayValues.stored(context, given, column.type(), column.fullName()) + ")";
 		}
@@ -565,6 +566,24 @@ public final class StoredSql {
 	private interface Trial {
 
 		void run() throws SQLException;
+
+	}
+
+	/**
+	 * The catalog for a default such as {@code '{ok}'::mood[]}, whose cast can only name
+	 * the enum of its column.
+	 */
+	private record ElementLabels(List<String> ofColumn) implements Translator.Catalog {
+
+		@Override
+		public @Nullable Table table(@Nullable String schema, String name) {
+			return null;
+		}
+
+		@Override
+		public List<String> labels(String type) {
+			return this.ofColumn;
+		}
 
 	}
 
