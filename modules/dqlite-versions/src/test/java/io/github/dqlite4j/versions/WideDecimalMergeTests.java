@@ -1,5 +1,7 @@
 package io.github.dqlite4j.versions;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -62,6 +64,17 @@ class WideDecimalMergeTests {
 			.containsExactly("[9.25,9]");
 		run(main, "ALTER TABLE s RENAME p TO q", "CALL dolt_commit('-Am', 'rename')");
 		assertThat(query(main, "SELECT max(q) FROM dolt_history_s WHERE q < 50")).containsExactly("9.25");
+	}
+
+	@Test
+	void readsTheMarkOfDecimalsInFormat4() throws Exception {
+		Connection main = retyped("NUMERIC(30,2)", "BIGINT");
+		try (Connection plain = DriverManager
+			.getConnection(main.getMetaData().getURL().split("\\?")[0] + "?verbatim=true")) {
+			run(plain, "DROP VIEW dolt_history_s",
+					Files.readString(Path.of("src/test/resources/format-4-decimals.sql")));
+		}
+		assertThat(query(main, "SELECT p FROM dolt_history_s WHERE p < 50 ORDER BY p")).containsExactly("9", "9.25");
 	}
 
 	@Test
