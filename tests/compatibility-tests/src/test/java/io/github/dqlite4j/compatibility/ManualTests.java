@@ -64,7 +64,8 @@ class ManualTests {
 	@Test
 	void onlyUpgradingAndReleasingNameCommits() {
 		Pattern commit = Pattern.compile("\\b(?!\\d+\\b|[a-f]+\\b)([0-9a-f]{7,12}|[0-9a-f]{40})\\b(?!-)");
-		assertThat(pages.keySet()).filteredOn((page) -> commit.matcher(pages.get(page)).find())
+		assertThat(pages.keySet()).filteredOn((page) -> !page.startsWith(ROOT.resolve("docs/upgrading")))
+			.filteredOn((page) -> commit.matcher(pages.get(page).replaceAll("upgrading/from-\\w+", "")).find())
 			.containsExactlyInAnyOrder(ROOT.resolve("docs/upgrading.md"), ROOT.resolve("docs/project/releasing.md"));
 	}
 

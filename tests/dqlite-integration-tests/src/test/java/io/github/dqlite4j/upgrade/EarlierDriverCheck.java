@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -60,7 +61,13 @@ class EarlierDriverCheck {
 
 	@Test
 	void everyChangeIsDocumented() throws IOException {
-		assertThat(Files.readString(Path.of("../../docs/upgrading.md")).replace('\n', ' '))
+		StringBuilder notes = new StringBuilder();
+		try (DirectoryStream<Path> pages = Files.newDirectoryStream(Path.of("../../docs/upgrading"))) {
+			for (Path page : pages) {
+				notes.append(Files.readString(page));
+			}
+		}
+		assertThat(notes.toString().replace('\n', ' '))
 			.contains(new Grammar(lines("earlier-statements.txt")).changes());
 	}
 
