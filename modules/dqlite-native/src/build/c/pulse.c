@@ -46,7 +46,7 @@ int pulse_send(struct raft *r, const struct raft_server *follower)
 		.server_address = follower->address,
 		.append_entries = { .term = r->current_term,
 				    .prev_log_term = member_memory_announce(r),
-				    .prev_log_index = PULSE_INDEX },
+				    .prev_log_index = lease_stamp() },
 	};
 	return submit(r, &message);
 }
@@ -69,7 +69,7 @@ static void send_to_followers(struct raft *r)
 
 static void send_to_leader(struct raft *r)
 {
-	const struct raft_message message = {
+	struct raft_message message = {
 		.type = RAFT_IO_APPEND_ENTRIES_RESULT,
 		.server_id = r->follower_state.current_leader.id,
 		.server_address = r->follower_state.current_leader.address,
@@ -79,6 +79,7 @@ static void send_to_leader(struct raft *r)
 	};
 	if (message.server_address != NULL &&
 	    peer_link_is_idle(peer_link(r->io, message.server_id, message.server_address))) {
+		lease_extend(r, &message.append_entries_result);
 		submit(r, &message);
 	}
 	r->pulse.sent_at = r->io->time(r->io);

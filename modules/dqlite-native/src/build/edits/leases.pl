@@ -14,14 +14,11 @@ change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->grant = (struct 
 change 'src/raft/convert.c', qr/(?=\tconvertSetState\(r, RAFT_LEADER\);)/, "\tlease_on_elected(r);\n";
 change 'src/raft/membership.c', qr/(?=\tmessage\.type = RAFT_IO_TIMEOUT_NOW;)/, "\tlease_on_transfer(r);\n";
 change 'src/raft/tick.c', qr/\treplicationHeartbeat\(r\);\n\K/, "\tlease_renew(r);\n";
-change 'src/dqlite4j/pulse.c', qr/\.prev_log_index = \KPULSE_INDEX/, 'lease_stamp()';
 change 'src/raft/replication.c', qr/result->rejected == PULSE_INDEX/, 'lease_on_answer(r, i, result)';
 
 # A follower
 change 'src/raft/start.c', qr/\tpulse_start\(r\);\n\K/, "\tlease_on_start(r);\n";
 change 'src/raft/recv_append_entries.c', qr/\tr->election_timer_start = .*\n\K/, "\tlease_on_append(r, args, result);\n";
-change 'src/dqlite4j/pulse.c', qr/static void send_to_leader\(.*\n\{\n\t\Kconst /, '';
-change 'src/dqlite4j/pulse.c', qr/(?=\t\tsubmit\(r, &message\);)/, "\t\tlease_extend(r, &message.append_entries_result);\n";
 change 'src/raft/recv_request_vote.c', qr/if \(\Khas_leader(?= && )/, '(has_leader || lease_is_promised(r))';
 change 'src/raft/tick.c', qr/server->role == RAFT_VOTER\K(?=\) \{\n\t\tif \(replicationInstall)/, ' && !lease_is_promised(r)';
 

@@ -36,6 +36,11 @@ objects() (
 	ln -s "$object" "$(basename "$file" .c).o"
 )
 
+# The switches may change our own files.
+check_own_files() {
+	:
+}
+
 leave_out() {
 	[ -f "$here/edits/$1.pl" ] || fail "There is no edit $1. The file edits/series names them."
 	if [ -f "$switches/$1.pl" ]; then
