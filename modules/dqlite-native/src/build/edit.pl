@@ -1,18 +1,20 @@
 # Applies the edits that EDIT_DIRECTORY/series lists to the source of dqlite, and prints their names. If one does not fit, it
 # fails and changes nothing.
 #
-# An edit is a file of these calls:
+# An edit is a file that begins with a comment, which says what it does and why. Then come these calls:
 #
 #   change FILE, ANCHOR, TEXT   replaces what the anchor matches, which must be there exactly once
 #   include FILE, HEADER        includes one of our headers
 #   reveal FILE, FUNCTION       removes "static" from a function, so that our files can call it
 #   needs EDIT                  says that another edit must come before this one
 #
-# usage: perl edit.pl SOURCE_DIRECTORY EDIT_DIRECTORY
+# usage: perl edit.pl SOURCE_DIRECTORY EDIT_DIRECTORY [EDIT]
+#
+# With EDIT, it applies only that one, to a source that already has those before it.
 use strict;
 use warnings;
 
-my ($source, $edits) = @ARGV;
+my ($source, $edits, $only) = @ARGV;
 my %files;
 my @applied;
 
@@ -59,7 +61,7 @@ for my $name (map { /^(.+)\.pl$/ } readdir($directory)) {
 	die "The edit $name is not in the series. Add it to edits/series.\n" if !grep { $_ eq $name } @series;
 }
 for my $name (@series) {
-	eval content("$edits/$name.pl");
+	eval content("$edits/$name.pl") if ($only // $name) eq $name;
 	die "The edit $name does not fit: $@" if $@;
 	push @applied, $name;
 }

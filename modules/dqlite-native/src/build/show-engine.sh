@@ -1,9 +1,10 @@
 #!/bin/sh
-# Lays out the source of dqlite as it is compiled, and all that we change in it as a diff:
+# Lays out the source of dqlite as it is compiled, and all that we change in it as patches:
 #
 #   DIRECTORY/original     the release with Debian's patches
-#   DIRECTORY/edited       the same with our edits, and our own files in src/dqlite4j
-#   DIRECTORY/edits.diff
+#   DIRECTORY/edited       the same with our edits, and our own files in src/dqlite4j. This is a Git repository with a commit
+#                          for each edit, in which the tag "original" is the release.
+#   DIRECTORY/edits.diff   all changes at once
 #
 # usage: show-engine.sh [DIRECTORY [CACHE_DIRECTORY]]
 here=$(cd "$(dirname "$0")" && pwd)
@@ -14,6 +15,42 @@ cache=${2:-$HOME/.cache/dqlite4j}
 missing() {
 	fail "The source can't be laid out. $*"
 }
+
+# message_of EDIT: the comment at its top, whose first sentence is the subject, and its tests
+message_of() {
+	printf '%s: ' "$1"
+	sed -n '/^#/!q; s/^# \{0,1\}//p' "$here/edits/$1.pl" |
+		perl -0777 -pe 's/\A(.*?)\.\s+/($1 =~ tr{\n}{ }r) . "\n\n"/se'
+	echo
+	sed -n "s/^$1  *//p" "$here/edits/series" | tr -s ' ' '\n' | sed 's/^/Test: /'
+}
+
+# Commits all files, with the standard input as the message.
+commit() {
+	git add --all --force
+	git -c user.name=dqlite4j -c user.email= -c maintenance.auto=false commit --quiet --file=-
+}
+
+# Applies the edits again, one at a time, and gives that history to the edited source.
+commit_edits() (
+	# Neither the user's hooks and signing key, nor the repository of a hook that calls us
+	export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+	# shellcheck disable=SC2046
+	unset $(git rev-parse --local-env-vars)
+	cp -R "$work/original" "$work/history"
+	cd "$work/history"
+	git -c init.defaultBranch=edits init --quiet
+	echo "dqlite $(version_of dqlite) with Debian's patches" | commit
+	git tag original
+	cp -R "$here/c" src/dqlite4j
+	echo "Add our own files, which the edits call" | commit
+	for name in $(echo "$edits" | tr , ' '); do
+		perl "$here/edit.pl" . "$here/edits" "$name" >/dev/null
+		message_of "$name" | commit
+	done
+	mv .git "$work/edited"
+	git -C "$work/edited" diff --stat --exit-code HEAD || fail "The commits do not add up to the source that is compiled."
+)
 
 find_architectures || missing "This needs Linux with glibc, on x86-64 or ARM64."
 mkdir -p "$directory"
@@ -26,9 +63,14 @@ find_sources true
 unpack dqlite "$work/original"
 cp -R "$work/original" "$work/edited"
 edit "$work/edited"
+if has git; then
+	commit_edits
+else
+	warn "Install git to get a commit for each edit."
+fi
 
 cd "$directory"
 rm -rf original edited
 mv "$work/original" "$work/edited" .
-diff --recursive --new-file --unified --show-c-function original edited >edits.diff || [ $? -eq 1 ]
+diff --exclude=.git --recursive --new-file --unified --show-c-function original edited >edits.diff || [ $? -eq 1 ]
 say "the edited source is in $directory/edited, and the changes are in $directory/edits.diff"

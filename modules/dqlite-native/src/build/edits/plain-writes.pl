@@ -1,6 +1,6 @@
 # Without Linux's asynchronous I/O (AIO) or direct I/O, a node writes its log with pwrite. c/plain_writes.h has the rule.
 #
-# Before, it did not start, or its commits failed. PlainWriteTests#commitsSurviveLostPower fails without this edit.
+# Before, it did not start, or its commits failed.
 needs 'kept-contexts';
 needs 'pulses';
 include "src/$_.c", 'plain_writes.h' for qw(server raft/uv_append raft/uv_fs raft/uv_writer);

@@ -1,4 +1,7 @@
 # A follower neither confirms nor follows entries that a later leader has replaced.
+#
+# Before, it could confirm a snapshot that it had not stored, confirm its whole log by refusing an old message, and go back to too old a
+# membership.
 
 # It took an entry of a later term for the last one of a snapshot, kept its own log, and confirmed the snapshot.
 change 'src/raft/replication.c', qr/local_term \K>=(?= args->last_term)/, '==';

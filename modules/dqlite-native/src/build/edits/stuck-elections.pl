@@ -1,4 +1,7 @@
 # A majority that can talk elects a leader.
+#
+# Before, three faults could leave it without one: a refused pre-vote hid the higher term, a member that had missed its promotion did not
+# vote, and a node that was elected during its own handover stopped.
 
 # The answer to a trial round hid the higher term for which it was refused. A node that had the longest log never learnt that term.
 change 'src/raft/recv_request_vote.c', qr/if \(args->pre_vote\K(?=\) \{\n\t\tresult->term = args->term;)/, ' && args->term > r->current_term';

@@ -60,6 +60,30 @@ class EngineBuildTests {
 	}
 
 	@Test
+	void showsEachEditAsACommitWithItsReasonAndTests() throws Exception {
+		assumeTrue(this.machine.run("command -v git").status() == 0, "needs Git");
+		this.machine.prepare("""
+				cp made/dqlite_* local
+				echo 'second  SomeTests#one SomeTests#two' >>build/edits/series
+				sed -i '1i # It begins.' build/edits/first.pl
+				cat >build/edits/second.pl <<'END'
+				# It goes
+				# on. That is new.
+				#
+				# Before, it stopped.
+				needs 'first';
+				change 'src/a.c', qr/edited/, 'again';
+				END
+				""" + SHOW);
+		String git = "GIT_CONFIG_GLOBAL=/dev/null git --git-dir=shown/edited/.git ";
+		assertThat(this.machine.run(git + "log --format=%s original..").output().lines())
+			.containsExactly("second: It goes on", "first: It begins", "Add our own files, which the edits call");
+		assertThat(this.machine.run(git + "show --format=%b").output())
+			.startsWith("That is new.\n\nBefore, it stopped.\n\nTest: SomeTests#one\nTest: SomeTests#two\n")
+			.endsWith("-edited\n+again\n fixed\n");
+	}
+
+	@Test
 	void newerSourceServesALocalBuildIfAllEditsFit() throws Exception {
 		offerNewerSource("");
 		Result result = this.machine.run(SHOW);
@@ -97,6 +121,7 @@ class EngineBuildTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 			first second | change 'src/a.c', qr/one/, '';   | The edit second does not fit: src/a.c has 0 places
 			first second | change 'src/b.c', qr/one/, '';   | src/b.c can't be read
+			first second | change 'src/dqlite4j/pulse.c', qr/^/, ' '; | An edit changes one of our own files
 			second first | needs 'first';                   | it needs the edit first
 			first        | 1;                               | The edit second is not in the series
 			""")

@@ -24,13 +24,25 @@ class SeriesTests {
 
 	private static final Path PROJECT = Path.of("..", "..");
 
+	private static final Pattern TEST_METHOD = Pattern
+		.compile("(?sm)^\t@(?:Parameterized|Repeated)?Test\\b.*?^\tvoid (\\w+)\\(");
+
 	@Test
-	void eachEditNamesATestThatExists() throws IOException {
-		Set<String> tests = testClasses();
+	void eachEditNamesTestMethodsThatExist() throws IOException {
+		Set<String> tests = testMethods();
 		assertThat(series()).isNotEmpty()
 			.filteredOn((line) -> line.size() < 2 || !tests.containsAll(line.subList(1, line.size())))
-			.as("edits without a test. Write one that fails without the edit, and name its class in edits/series")
+			.as("edits without a test. Write one that fails without the edit, and name it in edits/series as Class#method")
 			.isEmpty();
+	}
+
+	@Test
+	void eachEditBeginsWithItsCommitMessage() throws IOException {
+		for (List<String> line : series()) {
+			assertThat(Files.readString(Path.of("src/build/edits", line.get(0) + ".pl")))
+				.as("%s, which must first say what it does and why", line.get(0))
+				.startsWith("# ");
+		}
 	}
 
 	@Test
@@ -54,7 +66,7 @@ class SeriesTests {
 			.toList();
 	}
 
-	private static Set<String> testClasses() throws IOException {
+	private static Set<String> testMethods() throws IOException {
 		Set<String> names = new HashSet<>();
 		Files.walkFileTree(PROJECT.toRealPath(), new SimpleFileVisitor<>() {
 
@@ -66,10 +78,12 @@ class SeriesTests {
 			}
 
 			@Override
-			public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+			public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
 				String name = file.getFileName().toString();
 				if (name.endsWith("Tests.java")) {
-					names.add(name.substring(0, name.length() - ".java".length()));
+					TEST_METHOD.matcher(Files.readString(file))
+						.results()
+						.forEach((method) -> names.add(name.replace(".java", "#") + method.group(1)));
 				}
 				return FileVisitResult.CONTINUE;
 			}
