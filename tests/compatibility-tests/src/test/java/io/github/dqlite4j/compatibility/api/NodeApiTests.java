@@ -1,0 +1,130 @@
+package io.github.dqlite4j.compatibility.api;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeBuilder;
+import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.NodeOptions;
+import io.github.dqlite4j.node.NodeSettings;
+import io.github.dqlite4j.node.RunningNode;
+import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.archive.ArchiveStoreProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/**
+ * Tests for nodes and their builders.
+ */
+@SuppressWarnings("deprecation")
+class NodeApiTests {
+
+	@TempDir
+	Path directory;
+
+	@Test
+	void runningNodeDescribesItself() throws Exception {
+		try (DqliteNode started = DqliteNode.builder(this.directory).start()) {
+			RunningNode node = started;
+			assertThat(node.id()).isNotZero();
+			assertThat(node.dataDirectory().toRealPath()).isEqualTo(this.directory.toRealPath());
+			assertThat(node.engineVersion()).contains("SQLite");
+			assertThat(node.archiveStatus()).isNull();
+			assertThat(started.toString()).contains(node.address(), node.dataDirectory().toString());
+			assertThatIllegalArgumentException().isThrownBy(() -> node.holdBackWritersOf("a/b"))
+				.withMessageContaining("'a/b' is not valid");
+		}
+	}
+
+	@Test
+	void standAloneNodeGetsABudgetUnlessOneIsSet() {
+		NodeOptions defaults = NodeOptions.of(this.directory);
+		assertThat(defaults.isFixed(NodeKey.MEMORY)).isFalse();
+		assertThat(defaults.standAlone().isFixed(NodeKey.MEMORY)).isTrue();
+		NodeOptions fixed = defaults.with(NodeKey.MEMORY, "300MB");
+		assertThat(defaults.with(NodeKey.MEMORY, "300MB").standAlone()).isEqualTo(fixed)
+			.hasSameHashCodeAs(fixed)
+			.isNotEqualTo(defaults);
+	}
+
+	@Test
+	void formerSettingsPassThroughABuilder() {
+		NodeSettings given = new NodeSettings(this.directory, null, "127.0.0.1:9002", List.of("127.0.0.1:9003"),
+				Duration.ofSeconds(7), Duration.ofMillis(30), 600, 700, 5, 2, "east", 4, Duration.ofSeconds(9),
+				64 << 20, Path.of("engine.so"));
+		NodeSettings settings = new OwnBuilder(this.directory).read(given.at("127.0.0.1:9001"));
+		assertThat(settings.dataDirectory()).isEqualTo(this.directory);
+		assertThat(settings.address()).isEqualTo("127.0.0.1:9001");
+		assertThat(settings.bind()).isEqualTo("127.0.0.1:9002");
+		assertThat(settings.join()).containsExactly("127.0.0.1:9003");
+		assertThat(settings.joinTimeout()).hasSeconds(7);
+		assertThat(settings.networkLatency()).hasMillis(30);
+		assertThat(settings.snapshotThreshold()).isEqualTo(600);
+		assertThat(settings.snapshotTrailing()).isEqualTo(700);
+		assertThat(settings.voters()).isEqualTo(5);
+		assertThat(settings.standbys()).isEqualTo(2);
+		assertThat(settings.failureDomain()).isEqualTo("east");
+		assertThat(settings.weight()).isEqualTo(4);
+		assertThat(settings.rolesInterval()).hasSeconds(9);
+		assertThat(settings.diskReserve()).isEqualTo(64 << 20);
+		assertThat(settings.library()).hasFileName("engine.so");
+	}
+
+	@Test
+	void subclassSeesWhatWasSet() throws Exception {
+		NodeOptions options = NodeOptions.of(this.directory).with(NodeKey.VOTERS, "5");
+		try (ArchiveStore store = ArchiveStore.open("file:" + this.directory, Map.of())) {
+			assertThat(new OwnBuilder(this.directory).from(options)
+				.failureDomain("east")
+				.weight(4)
+				.archiveStore(store)
+				.state())
+				.containsExactly(options.with(NodeKey.FAILURE_DOMAIN, "east").with(NodeKey.WEIGHT, "4"), store);
+		}
+	}
+
+	@Test
+	void providerOfS3IsFoundAndChecksItsSettings() {
+		ArchiveStoreProvider provider = ServiceLoader.load(ArchiveStoreProvider.class).findFirst().orElseThrow();
+		assertThat(provider.scheme()).isEqualTo("s3");
+		Map<String, String> settings = Map.of("endpoint", "http://127.0.0.1", "access-key", "a", "secret-key", "b",
+				"colour", "red");
+		assertThatIllegalArgumentException().isThrownBy(() -> provider.open(URI.create("s3://bucket/app"), settings))
+			.withMessageContaining("colour");
+	}
+
+	private static final class OwnBuilder extends NodeBuilder<OwnBuilder> {
+
+		OwnBuilder(Path directory) {
+			super(directory);
+		}
+
+		@Override
+		protected OwnBuilder self() {
+			return this;
+		}
+
+		OwnBuilder from(NodeOptions options) {
+			return apply(options);
+		}
+
+		NodeSettings read(NodeSettings given) {
+			apply(given);
+			return settings();
+		}
+
+		List<Object> state() {
+			return List.of(options(), archiveStore());
+		}
+
+	}
+
+}

@@ -1,0 +1,175 @@
+package io.github.dqlite4j.compatibility.api;
+
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLContext;
+
+import io.github.dqlite4j.client.AllowedNodes;
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.DataVersion;
+import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.TransactionMode;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.client.tls.Password;
+import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.protocol.DatabaseName;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
+import io.github.dqlite4j.testing.TestCertificates;
+import io.github.dqlite4j.versions.Author;
+import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.MergeOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/**
+ * Tests for the options of connections, TLS and merges. Nothing connects.
+ */
+class OptionsApiTests {
+
+	private static final String URL = "jdbc:dqlite://127.0.0.1:9001/app";
+
+	private final ConnectionOptions defaults = DqliteUrl.parse(URL);
+
+	@Test
+	void constructorsOfEachReleaseGiveTheDefaultsOfAUrl() {
+		List<NodeAddress> nodes = this.defaults.nodes();
+		DatabaseName database = this.defaults.database();
+		Duration connect = this.defaults.connectTimeout();
+		Duration leader = this.defaults.leaderTimeout();
+		Duration read = this.defaults.readTimeout();
+		Duration busy = this.defaults.busyTimeout();
+		TransactionMode mode = this.defaults.transactionMode();
+		int cache = this.defaults.statementCacheSize();
+		int message = this.defaults.maxMessageSize();
+		int result = this.defaults.maxBufferedResult();
+		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
+				true, true, true, null, null, null))
+			.isEqualTo(this.defaults);
+		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
+				true, true, true, null, null, null, "shop", true))
+			.isEqualTo(DqliteUrl.parse(URL + "?applicationName=shop&strict=true"));
+		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
+				true, true, true, null, null, null, null, false, true, Duration.ofSeconds(2)))
+			.isEqualTo(DqliteUrl.parse(URL + "?verbatim=true&slowQueryThreshold=2s"));
+		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
+				true, true, true, null, null, null, null, false, false, Duration.ZERO, true, false, false, true, false,
+				false))
+			.isEqualTo(DqliteUrl.parse(URL + "?abortOnError=true"));
+	}
+
+	@Test
+	void builderSetsWhatTheUrlSets() {
+		assertThat(this.defaults.toBuilder().strict(true).build()).isEqualTo(DqliteUrl.parse(URL + "?strict=true"));
+		assertThat(this.defaults.toBuilder().verbatim(true).build()).isEqualTo(DqliteUrl.parse(URL + "?verbatim=true"));
+		assertThat(this.defaults.toBuilder().abortOnError(true).build())
+			.isEqualTo(DqliteUrl.parse(URL + "?abortOnError=true"));
+		assertThat(this.defaults.toBuilder().slowQueryThreshold(Duration.ofSeconds(2)).build().slowQueryThreshold())
+			.hasSeconds(2);
+	}
+
+	@Test
+	void dataVersionIsRemovedAndTheRestIsKept() {
+		ConnectionOptions options = DqliteUrl.parse(URL + "?branch=side&at=v1&applicationName=shop");
+		assertThat(options.dataVersion()).extracting(DataVersion::branch, DataVersion::at)
+			.containsExactly("side", "v1");
+		assertThat(options.withoutDataVersion().dataVersion()).isNull();
+		assertThat(options.withoutDataVersion().applicationName()).isEqualTo("shop");
+	}
+
+	@Test
+	void allowedNodesSurviveTheirText() {
+		AllowedNodes nodes = AllowedNodes.parse(NodeAddress.split("db1:9001, 10.0.0.0/8,"));
+		assertThat(nodes.toString()).isEqualTo("db1:9001,10.0.0.0/8");
+		AllowedNodes again = AllowedNodes.parse(NodeAddress.split(nodes.toString()));
+		assertThat(nodes).isEqualTo(again).hasSameHashCodeAs(again).isNotEqualTo(AllowedNodes.parse(List.of("db1")));
+	}
+
+	@Test
+	void secretsAreComparedButNotPrinted() {
+		ClusterSecret secret = ClusterSecret.generate();
+		ClusterSecret again = ClusterSecret.parse(secret.text());
+		ClusterSecret changing = ClusterSecret.parse(secret.text() + ",plain");
+		assertThat(secret).isEqualTo(again).hasSameHashCodeAs(again).isNotEqualTo(changing);
+		assertThat(secret.isToken()).isFalse();
+		assertThat(secret.acceptsPlainText()).isFalse();
+		assertThat(changing.acceptsPlainText()).isTrue();
+		assertThat(changing.toString()).isEqualTo("***,plain");
+		assertThat(new Password("open")).extracting(Password::value, Password::toString).containsExactly("open", "***");
+		assertThat(Stream.of(OptionKey.values()).filter(OptionKey::isSecret)).containsExactlyInAnyOrder(
+				OptionKey.SSL_KEY_PASSWORD, OptionKey.SSL_KEY_STORE_PASSWORD, OptionKey.SSL_TRUST_STORE_PASSWORD);
+	}
+
+	@Test
+	void copyOfTlsOptionsKeepsEachStoreWithItsPassword() {
+		TlsOptions options = new TlsOptions(null, null, null, null, new Password("key"), true, Path.of("trust.p12"),
+				new Password("trust"), Path.of("own.p12"), new Password("own"));
+		assertThat(options.hasFiles()).isTrue();
+		assertThat(options.toBuilder().build())
+			.extracting(TlsOptions::keyPassword, TlsOptions::trustStore, TlsOptions::trustStorePassword,
+					TlsOptions::keyStore, TlsOptions::keyStorePassword)
+			.containsExactly(new Password("key"), Path.of("trust.p12"), new Password("trust"), Path.of("own.p12"),
+					new Password("own"));
+		assertThatIllegalArgumentException().isThrownBy(options.toBuilder().enabled(false)::build)
+			.withMessageContaining("ssl=false");
+	}
+
+	@Test
+	void certificatesAreReadFromTheirFiles(@TempDir Path directory) throws Exception {
+		TestCertificates files = new TestCertificates(directory).authority("ca");
+		assertThat(TlsOptions.builder().rootCert(files.cert("ca")).build().certificates())
+			.containsExactly((X509Certificate) files.keys().getCertificate("ca"));
+	}
+
+	@Test
+	void supplierOfAContextSwitchesTlsOn() throws Exception {
+		SSLContext context = SSLContext.getDefault();
+		Supplier<SSLContext> supplier = () -> context;
+		assertThat(this.defaults.toBuilder().sslContext(supplier).build().tls()).isEqualTo(TlsOptions.of(supplier));
+		assertThat(TlsOptions.builder().sslContext(supplier).build()).isEqualTo(TlsOptions.of(supplier));
+	}
+
+	@Test
+	void connectionDetailsOnlyNeedOptions() {
+		DqliteConnectionDetails details = () -> this.defaults;
+		assertThat(details.getDriverClassName()).isEqualTo("io.github.dqlite4j.jdbc.DqliteDriver");
+		assertThat(details.getUsername()).isNull();
+		assertThat(details.getPassword()).isNull();
+		assertThat(details.getXaDataSourceClassName()).isNull();
+	}
+
+	@Test
+	void eachMergeOptionKeepsTheOthers() {
+		Author author = new Author("Ada", "");
+		MergeOptions options = MergeOptions.DEFAULT.asForced()
+			.withoutCommit()
+			.asDryRun()
+			.asSquash()
+			.withResolver(ConflictResolver.OURS)
+			.withAuthor(author)
+			.withMessage("why");
+		assertThat(options).extracting(MergeOptions::author, MergeOptions::message, MergeOptions::resolver)
+			.containsExactly(author, "why", ConflictResolver.OURS);
+		assertThat(options).extracting(MergeOptions::forced, MergeOptions::dryRun, MergeOptions::squash)
+			.containsOnly(true);
+		assertThat(options).extracting(MergeOptions::commits, MergeOptions::fastForward, MergeOptions::fastForwardOnly)
+			.containsOnly(false);
+	}
+
+	@Test
+	void mergeOptionsOfEachReleaseCommitWithoutForce() {
+		MergeOptions expected = new MergeOptions(null, null, true, false, false, null, false, true, false);
+		assertThat(new MergeOptions(null, null, true, false, false, null)).isEqualTo(expected);
+		assertThat(new MergeOptions(null, null, true, false, false, null, false, true)).isEqualTo(expected);
+	}
+
+}
