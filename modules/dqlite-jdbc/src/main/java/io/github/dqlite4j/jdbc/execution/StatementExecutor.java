@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.RowStream;
-import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import io.github.dqlite4j.jdbc.internal.nesting.RepeatableAction;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -55,15 +55,16 @@ public final class StatementExecutor {
 
 	private final UnaryOperator<SQLException> explainCommit;
 
+	private final Isolation isolation;
+
 	private boolean autoCommit = true;
 
 	private boolean readOnly;
 
-	private int isolation = Connection.TRANSACTION_READ_COMMITTED;
-
 	public StatementExecutor(SessionHolder sessions, Lock connectionLock, UnaryOperator<SQLException> explainCommit) {
 		this.explainCommit = explainCommit;
 		this.sessions = sessions;
+		this.isolation = new Isolation(sessions);
 		this.counters = sessions.counters();
 		this.transaction = new Transaction(sessions, this.counters, connectionLock);
 		this.recording = this.transaction.recording();
@@ -99,11 +100,7 @@ public final class StatementExecutor {
 	 * @return a constant of {@link Connection}
 	 */
 	public int isolation() {
-		return (mode() == TransactionMode.ISOLATION) ? this.isolation : Connection.TRANSACTION_SERIALIZABLE;
-	}
-
-	private TransactionMode mode() {
-		return this.sessions.cluster().options().transactionMode();
+		return this.isolation.reported();
 	}
 
 	/**
@@ -112,10 +109,7 @@ public final class StatementExecutor {
 	 * @throws SQLException if that would change the level of an open transaction
 	 */
 	public void setIsolation(int isolation) throws SQLException {
-		if (this.transaction.isActive() && mode() == TransactionMode.ISOLATION && isolation != this.isolation) {
-			throw SqlExceptions.state("setTransactionIsolation is not allowed inside a transaction", "25001");
-		}
-		this.isolation = isolation;
+		this.isolation.set(isolation, this.transaction.isActive());
 	}
 
 	/**
@@ -399,7 +393,7 @@ public final class StatementExecutor {
 				if (this.transaction.isActive()) {
 					throw SqlExceptions.state(
 							"BEGIN is not allowed, because a transaction is already open: commit or roll back first",
-							"25001");
+							SqlState.ACTIVE_SQL_TRANSACTION);
 				}
 				boolean locks = statement.words().stream().anyMatch(LOCKING_MODES::contains);
 				open(this.readOnly || statement.words().contains("DEFERRED"), locks, deadline);
@@ -410,11 +404,7 @@ public final class StatementExecutor {
 	}
 
 	private void open(boolean snapshot, boolean locks, Deadline deadline) throws SQLException {
-		int level = switch (mode()) {
-			case ISOLATION -> this.isolation;
-			case DEFERRED -> Connection.TRANSACTION_REPEATABLE_READ;
-			case IMMEDIATE, EXCLUSIVE -> Connection.TRANSACTION_SERIALIZABLE;
-		};
+		int level = this.isolation.effective();
 		snapshot |= level == Connection.TRANSACTION_SERIALIZABLE && !locks && this.sessions.cluster().isReader();
 		this.transaction.open(snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
 		if (!this.readOnly) {
@@ -483,7 +473,8 @@ public final class StatementExecutor {
 				open(this.readOnly, false, deadline);
 			}
 			else if (statement.kind() == StatementKind.SAVEPOINT) {
-				throw SqlExceptions.state("A savepoint needs a transaction: call setAutoCommit(false) first", "25P01");
+				throw SqlExceptions.state("A savepoint needs a transaction: call setAutoCommit(false) first",
+						SqlState.NO_ACTIVE_SQL_TRANSACTION);
 			}
 		}
 		if (statement.needsWriteLock() && this.transaction.isActive() && !this.transaction.hasPermit()) {
@@ -531,7 +522,7 @@ public final class StatementExecutor {
 	public void requireWritable(SqlStatement statement) throws SQLException {
 		if (this.readOnly && statement.needsWriteLock()) {
 			throw SqlExceptions.state("The connection is read-only (setReadOnly or @Transactional(readOnly = true)): "
-					+ "it can't run a statement that writes or locks", "25006");
+					+ "it can't run a statement that writes or locks", SqlState.READ_ONLY_SQL_TRANSACTION);
 		}
 		if (statement.has(SqlStatement.Trait.LOCKS_ROWS) && this.sessions.cluster().isReader()) {
 			throw SqlExceptions.deniedToReader();
