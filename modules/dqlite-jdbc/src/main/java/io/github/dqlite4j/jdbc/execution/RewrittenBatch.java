@@ -72,15 +72,16 @@ public final class RewrittenBatch {
 	/**
 	 * Insert all rows or none.
 	 * @param values the parameter values of each row
+	 * @param qualified whether the table is known to allow multi-row statements
 	 * @param deadline when to give up
 	 * @return whether the rows were inserted; if not, nothing has changed
 	 * @throws SQLException if the transaction has ended or could not acquire the write
 	 * lock
 	 */
-	public boolean run(List<Parameters> values, Deadline deadline) throws SQLException {
+	public boolean run(List<Parameters> values, boolean qualified, Deadline deadline) throws SQLException {
 		int most = maxRows(values);
 		Parameters table = Parameters.of(this.insert.table(), this.insert.replaces() ? 1L : 0L);
-		if (most < MIN_ROWS || !Boolean.TRUE
+		if (most < MIN_ROWS || !qualified && !Boolean.TRUE
 			.equals(this.executor.first(QUALIFIES, table, deadline, (row) -> row.getLong(0) != 0))) {
 			return false;
 		}

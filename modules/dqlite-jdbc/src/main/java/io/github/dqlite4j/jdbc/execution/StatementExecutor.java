@@ -336,14 +336,21 @@ public final class StatementExecutor {
 	 */
 	public List<Response> executeBatch(SqlStatement statement, List<Parameters> batch, Deadline deadline)
 			throws SQLException {
-		prepareContext(statement, deadline);
-		this.beginning.send(deadline);
+		beginBatch(statement, deadline);
 		List<Response> outcomes = this.joined.batch(statement, text(statement), batch, deadline);
 		this.counters.ranAlone(statement);
 		if (outcomes.stream().anyMatch(Response.Result.class::isInstance)) {
 			changed(statement);
 		}
 		return outcomes;
+	}
+
+	/**
+	 * Begin the transaction of a batch on the node, unless it has begun.
+	 */
+	public void beginBatch(SqlStatement statement, Deadline deadline) throws SQLException {
+		prepareContext(statement, deadline);
+		this.beginning.send(deadline);
 	}
 
 	/**

@@ -3,9 +3,11 @@ package io.github.dqlite4j.jdbc.internal.running;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -68,6 +70,8 @@ final class KnownTables {
 
 	private final Map<String, List<String>> labels = new HashMap<>();
 
+	private final Set<String> multiRowTargets = new HashSet<>();
+
 	private long version = NONE;
 
 	private @Nullable Boolean rollsBack;
@@ -100,6 +104,7 @@ final class KnownTables {
 	private void forget() {
 		this.tables.clear();
 		this.labels.clear();
+		this.multiRowTargets.clear();
 		this.rollsBack = null;
 		this.version = NONE;
 		this.generation++;
@@ -148,6 +153,14 @@ final class KnownTables {
 					(row) -> row.getLong(0) != 0 || (row.getLong(1) & Integer.MAX_VALUE) != this.version);
 		}
 		return !Boolean.FALSE.equals(this.rollsBack);
+	}
+
+	/**
+	 * Return the tables that have taken multi-row inserts under this version of the
+	 * schema. The caller adds to them.
+	 */
+	Set<String> multiRowTargets() {
+		return this.multiRowTargets;
 	}
 
 	@Nullable Table find(@Nullable String schema, String name, Deadline deadline) throws SQLException {

@@ -92,7 +92,7 @@ final class PreparedBatch {
 		// the write permit keeps the schema unchanged until the end
 		this.executor.prepareContext(this.statement, deadline);
 		this.statement = this.keys.adaptBatch(translated, this.runner, deadline);
-		return run(values, deadline);
+		return run(translated, values, deadline);
 	}
 
 	/**
@@ -139,10 +139,11 @@ final class PreparedBatch {
 	 * @throws SQLException if an execution failed; the others were still tried unless the
 	 * transaction has ended
 	 */
-	private long[] run(List<Parameters> values, Deadline deadline) throws SQLException {
-		int window = (values.size() <= SMALL || mustRunOneByOne(deadline)) ? 1 : values.size();
+	private long[] run(Translations.Translated translated, List<Parameters> values, Deadline deadline)
+			throws SQLException {
+		int window = (values.size() <= SMALL || mustRunOneByOne(translated, deadline)) ? 1 : values.size();
 		long[] counts = new long[values.size()];
-		if (window > 1 && runRewritten(values, deadline)) {
+		if (window > 1 && runRewritten(translated, values, deadline)) {
 			Arrays.fill(counts, 1);
 			return counts;
 		}
@@ -223,23 +224,40 @@ final class PreparedBatch {
 	 * Insert the rows with multi-row statements.
 	 * @return whether they were inserted; if not, nothing has changed
 	 */
-	private boolean runRewritten(List<Parameters> values, Deadline deadline) throws SQLException {
+	private boolean runRewritten(Translations.Translated translated, List<Parameters> values, Deadline deadline)
+			throws SQLException {
 		if (!this.runner.options().rewriteBatchedInserts() || values.size() < RewrittenBatch.MIN_BATCH
 				|| this.keys.areRequested()) {
 			return false;
 		}
 		MultiRowInsert insert = MultiRowInsert.of(this.statement);
-		return insert != null && new RewrittenBatch(this.executor, insert).run(values, deadline);
+		if (insert == null) {
+			return false;
+		}
+		// REPLACE has further conditions
+		KnownTables schema = insert.replaces() ? null : this.runner.translations().checkedSchema(translated);
+		boolean qualified = schema != null && schema.multiRowTargets().contains(insert.table());
+		boolean inserted = new RewrittenBatch(this.executor, insert).run(values, qualified, deadline);
+		if (inserted && schema != null) {
+			// only now has the node confirmed the version for which the table qualifies
+			schema.multiRowTargets().add(insert.table());
+		}
+		return inserted;
 	}
 
 	/**
 	 * Return whether each execution must wait for the previous one, because it returns
 	 * rows or could end the transaction.
 	 */
-	private boolean mustRunOneByOne(Deadline deadline) throws SQLException {
+	private boolean mustRunOneByOne(Translations.Translated translated, Deadline deadline) throws SQLException {
 		if (this.statement.kind() == StatementKind.RETURNING || this.statement.has(SqlStatement.Trait.MAY_ROLL_BACK)
 				|| this.statement.has(SqlStatement.Trait.ASKS_CONNECTION)) {
 			return true;
+		}
+		this.executor.beginBatch(this.statement, deadline);
+		KnownTables schema = this.runner.translations().checkedSchema(translated);
+		if (schema != null && !schema.mayRollBack(deadline)) {
+			return false;
 		}
 		return Boolean.TRUE.equals(this.executor.first(KnownTables.ROLLBACK_CLAUSES, Parameters.NONE, deadline,
 				(row) -> row.getLong(0) != 0));

@@ -149,6 +149,16 @@ final class Translations {
 	}
 
 	/**
+	 * Return what is known of the schema, if the node refuses the statement under any
+	 * other version of it. The transaction must have begun, because until then it can
+	 * move to a node that does not check.
+	 */
+	@Nullable KnownTables checkedSchema(Translated translated) {
+		return (this.sessions.hasFunctions() && translated.schemaVersion >= 0
+				&& translated.schemaVersion == this.tables.version()) ? this.tables : null;
+	}
+
+	/**
 	 * Return the tables as a translation would find them.
 	 */
 	Translator.Catalog catalog(Deadline deadline) throws SQLException {
