@@ -3,6 +3,7 @@
 # as root: then everything is done as the user postgres.
 # Arguments: the port of the primary, and optionally the port at which two standbys reach it. One of them must then have
 # written a commit before it is acknowledged. With "tls" as the third, the servers offer TLS, which the standbys then use.
+# With "archive" as the fourth, the primary archives its WAL. An empty argument leaves its feature out.
 set -eu
 port=$1
 port_for_standbys=${2:-}
@@ -54,9 +55,19 @@ trap stop EXIT
 trap 'exit 0' TERM INT
 as_postgres "$bin/initdb" -D "$directory/primary" -N -A trust -U benchmark >/dev/null
 if [ "${3:-}" = tls ]; then
-	as_postgres openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=benchmark \
-		-keyout "$directory/primary/server.key" -out "$directory/primary/server.crt"
+	# openssl prints its progress, which would end up in the table of a benchmark
+	output=$(as_postgres openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=benchmark \
+		-keyout "$directory/primary/server.key" -out "$directory/primary/server.crt" 2>&1) || { echo "$output" >&2; exit 1; }
+	# libpq looks for a client certificate in HOME. If it may not read there, it falls back to plain text by default.
+	export HOME="$directory" PGSSLMODE=require
 	echo "ssl = on" >>"$directory/primary/postgresql.conf"
+fi
+if [ "${4:-}" = archive ]; then
+	as_postgres mkdir "$directory/archive"
+	cat >>"$directory/primary/postgresql.conf" <<END
+archive_mode = on
+archive_command = 'cp %p $directory/archive/%f && sync $directory/archive/%f'
+END
 fi
 start primary "$port"
 for name in $standbys; do
@@ -66,6 +77,8 @@ done
 if [ -n "$standbys" ]; then
 	sql "ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (standby1, standby2)'"
 	sql "SELECT pg_reload_conf()" >/dev/null
+fi
+if [ $# -gt 1 ]; then
 	sql "CREATE DATABASE benchmark"
 	# or writing the new files would disturb the measurements
 	sync -f "$directory"
