@@ -3,6 +3,7 @@ package io.github.dqlite4j.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,13 +12,14 @@ import java.util.Map;
 import io.github.dqlite4j.benchmarks.stack.StackApplication;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.TemporaryDirectory;
+import io.github.dqlite4j.testing.WritePath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three instances of {@link StackApplication} in their own JVMs: each with an embedded
- * node, or all on PostgreSQL with two standbys.
+ * The instances of {@link StackApplication} in their own JVMs: each with an embedded
+ * node, or all on PostgreSQL.
  */
-final class Applications implements AutoCloseable {
+final class Applications implements Deployment {
 
 	private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
@@ -29,6 +31,12 @@ final class Applications implements AutoCloseable {
 
 	private final String url;
 
+	private final Setup setup;
+
+	private final List<String> nodes;
+
+	private final Map<String, String> settings;
+
 	private final List<ChildProcess> processes = new ArrayList<>();
 
 	private final List<Integer> ports = new ArrayList<>();
@@ -36,19 +44,23 @@ final class Applications implements AutoCloseable {
 	/**
 	 * Start the instances.
 	 * @param peer the database
+	 * @param setup its setup, which has as many servers as there are instances
 	 * @param script the script that starts PostgreSQL
-	 * @param nodeSettings the settings of dqlite nodes
+	 * @param options the settings of the dqlite nodes and the JVMs
 	 * @throws IOException if an instance or a server does not start
 	 */
-	Applications(Peer peer, String script, Map<String, String> nodeSettings) throws IOException {
-		List<String> nodes = NodeProcess.addresses();
-		this.postgresql = (peer == Peer.POSTGRESQL) ? new Servers(peer, Duration.ZERO, script, Map.of()) : null;
+	Applications(Peer peer, Setup setup, String script, ReplicatedOptions options) throws IOException {
+		this.setup = setup;
+		this.nodes = NodeProcess.addresses().subList(0, setup.servers());
+		this.settings = setup.nodeSettings(options.nodeSettings(), this.directory);
+		this.postgresql = (peer == Peer.POSTGRESQL)
+				? new Servers(peer, setup, Duration.ZERO, script, Map.of(), WritePath.USUAL) : null;
 		this.url = (this.postgresql != null) ? this.postgresql.url(Route.DIRECT, 0)
-				: Database.url(String.join(",", nodes));
+				: Database.url(String.join(",", this.nodes)) + setup.urlKeys();
 		try {
-			for (int i = 0; i < nodes.size(); i++) {
-				launch((this.postgresql != null) ? List.of("--spring.datasource.url=" + this.url)
-						: embeddedNode(nodes, i, nodeSettings));
+			for (int i = 0; i < this.nodes.size(); i++) {
+				launch((this.postgresql != null) ? List.of("--spring.datasource.url=" + this.url) : embeddedNode(i),
+						options.jitLevel());
 			}
 			for (ChildProcess process : this.processes) {
 				process.await("ready", START_TIMEOUT);
@@ -60,24 +72,29 @@ final class Applications implements AutoCloseable {
 		}
 	}
 
-	private List<String> embeddedNode(List<String> nodes, int index, Map<String, String> settings) {
+	private List<String> embeddedNode(int index) {
 		List<String> properties = new ArrayList<>(List.of(DQLITE + "database=" + Database.NAME,
 				DQLITE + "busy-timeout=60s", DQLITE + "node.data-dir=" + this.directory.resolve("node-" + index),
-				DQLITE + "node.address=" + nodes.get(index), DQLITE + "node.join=" + String.join(",", nodes)));
-		settings.forEach((key, value) -> properties.add(DQLITE + "node." + key + "=" + value));
+				DQLITE + "node.address=" + this.nodes.get(index),
+				DQLITE + "node.join=" + String.join(",", this.nodes)));
+		this.settings.forEach((key, value) -> properties.add(DQLITE + "node." + key + "=" + value));
+		properties.add(DQLITE + "strict=" + this.setup.recommended());
+		if (this.setup.secret() != null) {
+			properties.add(DQLITE + "secret=${DQLITE_SECRET}");
+		}
 		return properties;
 	}
 
-	private void launch(List<String> database) throws IOException {
+	private void launch(List<String> database, int jitLevel) throws IOException {
 		int port = FreePort.next();
-		// the optimizing compilers of six JVMs would occupy a small machine for minutes
-		List<String> command = ChildProcess.java(StackApplication.class, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-				"-Xms512m", "-Xmx512m");
+		List<String> command = ChildProcess.java(StackApplication.class, "-XX:TieredStopAtLevel=" + jitLevel,
+				"-XX:+UseSerialGC", "-Xms512m", "-Xmx512m");
 		command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port,
 				"--server.tomcat.basedir=" + this.directory.resolve("tomcat-" + port),
 				"--server.tomcat.max-keep-alive-requests=-1", "--spring.jpa.open-in-view=false",
 				"--spring.main.banner-mode=off", "--logging.level.root=warn"));
 		command.addAll(database);
+		command.addAll(0, this.setup.environment());
 		this.processes.add(new ChildProcess(command));
 		this.ports.add(port);
 	}
@@ -94,6 +111,21 @@ final class Applications implements AutoCloseable {
 	 */
 	int port(int client) {
 		return this.ports.get(client % this.ports.size());
+	}
+
+	@Override
+	public void checkSetup() throws IOException, SQLException {
+		if (this.postgresql != null) {
+			this.postgresql.checkSetup();
+			return;
+		}
+		SetupCheck.dqlite(this.url, this.nodes, this.settings);
+		for (int port : this.ports) {
+			try (HttpConnection connection = new HttpConnection(port)) {
+				SetupCheck.require(SetupCheck.TOO_LONG.equals(connection.request("POST", "/strict-probe", "")),
+						"strict is off in the application at port " + port);
+			}
+		}
 	}
 
 	@Override

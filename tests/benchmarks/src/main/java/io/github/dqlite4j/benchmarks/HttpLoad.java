@@ -2,7 +2,6 @@ package io.github.dqlite4j.benchmarks;
 
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ final class HttpLoad implements Load {
 
 	HttpLoad(StackWorkload workload, Applications applications) throws IOException, SQLException {
 		this.readsPerSave = workload.readsPerSave();
-		this.checker = DriverManager.getConnection(applications.url());
+		this.checker = Servers.connect(applications.url());
 		Transaction.SAVE.createTables(this.checker);
 		try (Statement statement = this.checker.createStatement()) {
 			statement.execute("CREATE SEQUENCE IF NOT EXISTS person_seq START WITH 1 INCREMENT BY 50");

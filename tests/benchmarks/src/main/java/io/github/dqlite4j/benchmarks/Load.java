@@ -34,6 +34,15 @@ interface Load extends AutoCloseable {
 	 * @throws IllegalStateException if an operation or the check failed
 	 */
 	default Measurement run(int clients, Duration duration) throws SQLException, InterruptedException {
+		Measurement measurement = slice(clients, duration);
+		verify();
+		return measurement;
+	}
+
+	/**
+	 * Like {@link #run}, without the check.
+	 */
+	default Measurement slice(int clients, Duration duration) throws InterruptedException {
 		long start = System.nanoTime();
 		List<LongStream> times = Writers.inThreads(clients, (client) -> () -> {
 			LongStream.Builder nanos = LongStream.builder();
@@ -48,7 +57,6 @@ interface Load extends AutoCloseable {
 			return nanos.build();
 		});
 		long nanos = System.nanoTime() - start;
-		verify();
 		return new Measurement(nanos, new Latencies(times.stream().flatMapToLong((part) -> part).toArray()));
 	}
 

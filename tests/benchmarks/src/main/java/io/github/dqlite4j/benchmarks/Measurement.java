@@ -1,5 +1,7 @@
 package io.github.dqlite4j.benchmarks;
 
+import java.util.List;
+
 /**
  * The result of a run.
  *
@@ -24,6 +26,12 @@ record Measurement(long operations, long nanos, long checksum, long busy, double
 
 	Measurement withNodeShare(double share) {
 		return new Measurement(this.operations, this.nanos, this.checksum, this.busy, share, this.latencies);
+	}
+
+	Measurement plus(Measurement other) {
+		return new Measurement(this.operations + other.operations, this.nanos + other.nanos,
+				this.checksum + other.checksum, this.busy + other.busy, Double.NaN,
+				Latencies.join(List.of(this.latencies, other.latencies)));
 	}
 
 	double perSecond() {

@@ -13,14 +13,19 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.github.dqlite4j.testing.TemporaryDirectory;
+import io.github.dqlite4j.testing.WritePath;
 
 /**
- * Compares three dqlite nodes with PostgreSQL and two standbys. The same code runs
- * alternately on both. Each table is measured on new servers.
+ * Compares dqlite with PostgreSQL in each {@link Setup}. The same code runs alternately
+ * on both. Each table is measured on new servers.
  */
 public final class ReplicatedComparison {
 
+	private static final int STATEMENT_SLICES = 10;
+
 	private final String script;
+
+	private final Turns turns;
 
 	private final ReplicatedOptions options;
 
@@ -30,6 +35,7 @@ public final class ReplicatedComparison {
 		this.script = script;
 		this.options = options;
 		this.out = out;
+		this.turns = new Turns(options.peers());
 	}
 
 	/**
@@ -48,54 +54,95 @@ public final class ReplicatedComparison {
 	}
 
 	void run() throws IOException, SQLException, InterruptedException {
-		if (!this.options.transactions().isEmpty()) {
-			for (Duration betweenNodes : this.options.betweenNodes()) {
-				transactions(betweenNodes);
+		for (Setup setup : this.options.setups()) {
+			this.out.printf("%n## %s%n", setup.title());
+			run(setup);
+		}
+	}
+
+	private void run(Setup setup) throws IOException, SQLException, InterruptedException {
+		// nothing lies between a single embedded node and its clients
+		List<TransactionWorkload> workloads = this.options.transactions()
+			.stream()
+			.filter((workload) -> !setup.single() || workload.route() == Route.DIRECT)
+			.toList();
+		if (!workloads.isEmpty()) {
+			for (Duration betweenNodes : setup.single() ? List.of(Duration.ZERO) : this.options.betweenNodes()) {
+				transactions(setup, workloads, betweenNodes);
 			}
 		}
 		if (!this.options.stack().isEmpty()) {
-			stack();
+			stack(setup);
 		}
 		if (!this.options.statements().isEmpty()) {
-			statements();
+			statements(setup);
 		}
 		if (this.options.decimalSum()) {
-			decimalSum();
+			decimalSum(setup);
 		}
 	}
 
-	private Each<Servers> start(Duration betweenNodes) throws IOException, SQLException {
-		return new Each<>(this.options.peers(),
-				(peer) -> new Servers(peer, betweenNodes, this.script, this.options.nodeSettings()));
+	private Each<Servers> start(Setup setup, Duration betweenNodes) throws IOException, SQLException {
+		return new Each<>(this.options.peers(), (peer) -> new Servers(peer, setup, betweenNodes, this.script,
+				this.options.nodeSettings(), WritePath.USUAL));
 	}
 
-	private void transactions(Duration betweenNodes) throws IOException, SQLException, InterruptedException {
-		this.out.printf("%nTransactions. Round trip between the servers: %s. To a far client: %s.%n%n",
-				betweenNodes.isZero() ? "no delay" : ping(betweenNodes), ping(Route.FAR.roundTrip()));
-		this.out.print(Report.loadHeader());
-		try (Each<Servers> servers = start(betweenNodes)) {
-			Duration warmUp = this.options.duration().multipliedBy(2);
+	/**
+	 * Check the setup after a table, when a lost standby or a gap in the archive shows
+	 * too.
+	 */
+	private void check(Setup setup, Each<? extends Deployment> deployments) throws IOException, SQLException {
+		if (!setup.recommended()) {
+			return;
+		}
+		this.out.println();
+		for (Peer peer : this.options.peers()) {
+			deployments.of(peer).checkSetup();
+			this.out.println((peer != Peer.POSTGRESQL) ? "Checked on dqlite: strict, secret, archive."
+					: "Checked on PostgreSQL: TLS, " + (setup.single() ? "" : "quorum commit, ") + "archive.");
+		}
+	}
+
+	private void transactions(Setup setup, List<TransactionWorkload> workloads, Duration betweenNodes)
+			throws IOException, SQLException, InterruptedException {
+		this.out.printf("%nTransactions.");
+		if (!setup.single()) {
+			this.out.printf(" Round trip between the servers: %s. To a far client: %s.",
+					betweenNodes.isZero() ? "no delay" : ping(betweenNodes), ping(Route.FAR.roundTrip()));
+		}
+		this.out.printf("%n%n%s", Report.loadHeader());
+		try (Each<Servers> servers = start(setup, betweenNodes)) {
+			// with a secret, the JVMs of the nodes have code to compile too
+			try (Each<Load> loads = open(TransactionWorkload.SAVE_16, setup, servers)) {
+				round(TransactionWorkload.SAVE_16, loads, this.options.warmUp().dividedBy(5));
+			}
 			boolean hibernateIsWarm = false;
-			for (TransactionWorkload workload : this.options.transactions()) {
+			for (TransactionWorkload workload : workloads) {
+				Duration warmUp = this.options.duration();
 				if (workload.usesHibernate() && !hibernateIsWarm) {
 					// one JVM, where the stack has three
 					warmUp = this.options.warmUp().dividedBy(3);
 					hibernateIsWarm = true;
 				}
-				try (Each<Load> loads = new Each<>(this.options.peers(),
-						(peer) -> workload.open(servers.of(peer), this.options.processes()))) {
+				try (Each<Load> loads = open(workload, setup, servers)) {
 					measure(workload, loads, warmUp);
 				}
-				// from now on, most of the code is compiled
-				warmUp = this.options.duration().dividedBy(2);
 			}
+			check(setup, servers);
 		}
 	}
 
-	private void stack() throws IOException, SQLException, InterruptedException {
-		this.out.printf("%nThree instances of a JPA application.%n%n%s", Report.loadHeader());
+	private Each<Load> open(TransactionWorkload workload, Setup setup, Each<Servers> servers)
+			throws IOException, SQLException {
+		int processes = setup.single() ? 1 : this.options.processes();
+		return new Each<>(this.options.peers(), (peer) -> workload.open(servers.of(peer), processes));
+	}
+
+	private void stack(Setup setup) throws IOException, SQLException, InterruptedException {
+		this.out.printf("%n%s of a JPA application.%n%n%s", setup.single() ? "One instance" : "Three instances",
+				Report.loadHeader());
 		try (Each<Applications> applications = new Each<>(this.options.peers(),
-				(peer) -> new Applications(peer, this.script, this.options.nodeSettings()))) {
+				(peer) -> new Applications(peer, setup, this.script, this.options))) {
 			Duration warmUp = this.options.warmUp();
 			for (StackWorkload workload : this.options.stack()) {
 				try (Each<Load> loads = new Each<>(this.options.peers(),
@@ -104,6 +151,7 @@ public final class ReplicatedComparison {
 				}
 				warmUp = warmUp.dividedBy(3);
 			}
+			check(setup, applications);
 		}
 	}
 
@@ -124,53 +172,64 @@ public final class ReplicatedComparison {
 	private void measure(Load.Shape shape, Each<Load> loads, Duration warmUp)
 			throws SQLException, InterruptedException {
 		Results<Load.Shape> results = new Results<>();
-		for (int round = 0; round <= this.options.rounds(); round++) {
-			for (Peer peer : this.options.order(round)) {
-				Measurement measurement = loads.of(peer)
-					.run(shape.clients(), (round > 0) ? this.options.duration() : warmUp);
-				if (round > 0) {
-					results.add(shape, peer, measurement);
-				}
-			}
+		round(shape, loads, warmUp);
+		for (int round = 0; round < this.options.rounds(); round++) {
+			round(shape, loads, this.options.duration()).forEach((peer, sum) -> results.add(shape, peer, sum));
 		}
 		this.out.print(Report.ofLoads(results));
 	}
 
-	private void statements() throws IOException, SQLException, InterruptedException {
+	private Map<Peer, Measurement> round(Load.Shape shape, Each<Load> loads, Duration duration)
+			throws SQLException, InterruptedException {
+		int slices = this.options.slices(duration);
+		Map<Peer, Measurement> sums = this.turns.round(slices,
+				(peer) -> loads.of(peer).slice(shape.clients(), duration.dividedBy(slices)));
+		for (Peer peer : this.options.peers()) {
+			loads.of(peer).verify();
+		}
+		return sums;
+	}
+
+	private void statements(Setup setup) throws IOException, SQLException, InterruptedException {
 		int rows = Workload.SCAN.operations(this.options.scale());
 		List<Peer> peers = this.options.peers();
 		Results<Workload> results = new Results<>();
-		try (Each<Servers> servers = start(Duration.ZERO);
+		try (Each<Servers> servers = start(setup, Duration.ZERO);
 				Each<Database> databases = new Each<>(peers,
 						(peer) -> Database.create(servers.of(peer).url(Route.DIRECT, 0), rows));
-				Each<Contender> contenders = new Each<>(peers,
+				Each<JdbcContender> contenders = new Each<>(peers,
 						(peer) -> new JdbcContender(peer, servers.of(peer).url(Route.DIRECT, 0), rows))) {
 			for (Workload workload : this.options.statements()) {
-				int operations = workload.operations(this.options.scale());
-				for (int round = 0; round <= this.options.rounds(); round++) {
-					for (Peer peer : this.options.order(round)) {
-						databases.of(peer).prepare();
-						Measurement measurement = contenders.of(peer).run(workload, operations);
-						if (workload.inserts()) {
-							databases.of(peer).verify(operations);
-						}
-						if (round > 0) {
-							results.add(workload, peer, measurement);
-						}
-					}
+				Turns.Slice slice = (peer) -> slice(workload, contenders.of(peer), databases.of(peer));
+				this.turns.round(STATEMENT_SLICES, slice);
+				for (int round = 0; round < this.options.rounds(); round++) {
+					this.turns.round(STATEMENT_SLICES, slice).forEach((peer, sum) -> results.add(workload, peer, sum));
 				}
 			}
+			this.out.printf("%nStatements.%n%n%s", Report.ofReplicated(results));
+			check(setup, servers);
 		}
-		this.out.printf("%nStatements.%n%n%s", Report.ofReplicated(results));
 	}
 
-	private void decimalSum() throws IOException, SQLException, InterruptedException {
+	private Measurement slice(Workload workload, JdbcContender contender, Database database)
+			throws SQLException, InterruptedException {
+		int operations = workload.operations(this.options.scale() / STATEMENT_SLICES);
+		Measurement measurement = contender.run(workload, operations);
+		if (workload.inserts()) {
+			database.verify(operations);
+			database.prepare();
+		}
+		return measurement;
+	}
+
+	private void decimalSum(Setup setup) throws IOException, SQLException, InterruptedException {
 		int rows = (int) Math.max(1, DecimalSum.ROWS * this.options.scale());
 		this.out.printf("%nDecimals.%n%n%s", Report.loadHeader());
-		try (Each<Servers> servers = start(Duration.ZERO);
+		try (Each<Servers> servers = start(setup, Duration.ZERO);
 				Each<Load> loads = new Each<>(this.options.peers(),
 						(peer) -> new DecimalSum(peer, servers.of(peer).url(Route.DIRECT, 0), rows))) {
 			measure(new DecimalSum.Size(rows), loads, this.options.duration());
+			check(setup, servers);
 		}
 	}
 

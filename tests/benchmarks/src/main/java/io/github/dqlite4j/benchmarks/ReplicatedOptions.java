@@ -2,7 +2,6 @@ package io.github.dqlite4j.benchmarks;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,24 +22,32 @@ import java.util.stream.Stream;
  * @param betweenNodes the round trips between the servers, for transactions
  * @param processes the number of processes that the clients of transactions stand for
  * @param nodeSettings the settings of the dqlite nodes
+ * @param setups the setups, each of which gets its own tables
+ * @param slice the longest turn of a database at transactions or requests
+ * @param jitLevel the highest tier of the JIT compiler in the applications
  */
 record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> transactions, List<StackWorkload> stack,
 		boolean decimalSum, List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp,
-		List<Duration> betweenNodes, int processes, Map<String, String> nodeSettings) {
+		List<Duration> betweenNodes, int processes, Map<String, String> nodeSettings, List<Setup> setups,
+		Duration slice, int jitLevel) {
 
 	static final String USAGE = """
 			usage: ReplicatedComparison SCRIPT [options]
 			  --workloads A,B        workloads to run, or groups of them (default: all)
 			                         transactions: save_1, save_16, identity_16, tpcb_16, save_far, tpcb_far, save_relay,
-			                           flush_16, flush_far
+			                           flush_16, flush_far, identity_1, select_1, select_16, text_batch_insert, text_batch_update
 			                         stack: http_mixed, http_save
 			                         statements: point_select, read_only_transaction, range_select, autocommit_insert,
 			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
 			                         in no group: decimal_sum
 			  --databases A,B        dqlite, postgresql (default: both)
+			  --topologies A,B       cluster: three servers; single: one, with dqlite embedded (default: both)
+			  --configurations A,B   recommended: strict, secret or TLS, archive; plain: none (default: recommended)
+			  --slice SECONDS        longest turn of a database within a round (default: 0.25)
+			  --jit-level NUMBER     TieredStopAtLevel of the applications, 1 or 4 (default: 1)
 			  --rounds NUMBER        number of rounds (default: 3)
 			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
-			  --warm-up SECONDS      warm-up of the stack; flushes get a third (default: 25)
+			  --warm-up SECONDS      warm-up of the stack; flushes get a third, new servers a fifth (default: 25)
 			  --scale FRACTION       fraction of the default number of statements and decimals, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)
@@ -67,13 +74,30 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 		if (scale > 1) {
 			throw Arguments.invalid("--scale", scale, "at most 1");
 		}
+		// the optimizing compilers of six JVMs would occupy a small machine for minutes
+		int jitLevel = arguments.count("--jit-level", 1);
+		if (jitLevel != 1 && jitLevel != 4) {
+			throw Arguments.invalid("--jit-level", jitLevel, "1 or 4");
+		}
 		return new ReplicatedOptions(chosen(Workload.values(), "statements", names),
 				chosen(TransactionWorkload.values(), "transactions", names),
 				chosen(StackWorkload.values(), "stack", names), names.contains(DecimalSum.NAME), peers,
 				arguments.count("--rounds", 3), scale, millis(1000 * arguments.positive("--seconds", 2)),
 				millis(1000 * arguments.positive("--warm-up", 25)),
 				arguments.numbers("--between-nodes", "0,2").stream().map(ReplicatedOptions::millis).toList(),
-				arguments.count("--processes", 3), arguments.settings("--node"));
+				arguments.count("--processes", 3), arguments.settings("--node"), setups(arguments),
+				millis(1000 * arguments.positive("--slice", 0.25)), jitLevel);
+	}
+
+	private static List<Setup> setups(Arguments arguments) {
+		List<Setup> setups = new ArrayList<>();
+		for (String configuration : arguments.choices("--configurations", "recommended",
+				List.of("recommended", "plain"))) {
+			for (String topology : arguments.choices("--topologies", "cluster,single", List.of("cluster", "single"))) {
+				setups.add(new Setup(topology.equals("single"), configuration.equals("recommended")));
+			}
+		}
+		return setups;
 	}
 
 	private static <W extends Enum<W>> List<W> chosen(W[] workloads, String group, List<String> names) {
@@ -91,15 +115,10 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 	}
 
 	/**
-	 * Return the databases in the order of a round, which is the reverse of the previous
-	 * one.
+	 * Return into how many slices a time is cut.
 	 */
-	List<Peer> order(int round) {
-		List<Peer> order = new ArrayList<>(this.peers);
-		if (round % 2 == 0) {
-			Collections.reverse(order);
-		}
-		return order;
+	int slices(Duration time) {
+		return (int) Math.max(1, Math.ceil((double) time.toNanos() / this.slice.toNanos()));
 	}
 
 }

@@ -27,7 +27,7 @@ final class Report {
 
 	static String ofReplicated(Results<Workload> results) {
 		Report report = new Report(results);
-		report.row("", "three dqlite nodes /s", "PostgreSQL with two standbys /s", "dqlite ÷ PostgreSQL");
+		report.row("", "dqlite /s", "PostgreSQL /s", "dqlite ÷ PostgreSQL");
 		report.row("---", "---:", "---:", "---:");
 		for (Workload workload : results.workloads()) {
 			report.row(workload.title(), speed(results, workload, Peer.JDBC), speed(results, workload, Peer.POSTGRESQL),

@@ -14,7 +14,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
@@ -22,16 +26,16 @@ import io.github.dqlite4j.testing.WritePath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three dqlite nodes, or PostgreSQL with two standbys, and the relays that lead to them.
+ * The dqlite nodes or PostgreSQL servers of a {@link Setup}, and the relays that lead to
+ * them.
  */
-final class Servers implements AutoCloseable {
+final class Servers implements Deployment {
 
 	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-	/**
-	 * The nodes inherit the variable. If it is set, PostgreSQL uses TLS too.
-	 */
-	private static final @Nullable String SECRET = System.getenv("DQLITE_SECRET");
+	private final Setup setup;
+
+	private final Map<String, String> settings;
 
 	private final Peer peer;
 
@@ -57,31 +61,61 @@ final class Servers implements AutoCloseable {
 
 	Servers(Peer peer, Duration betweenNodes, String script, Map<String, String> nodeSettings, WritePath path)
 			throws IOException {
+		this(peer, Setup.PLAIN_CLUSTER, betweenNodes, script, nodeSettings, path);
+	}
+
+	Servers(Peer peer, Setup setup, Duration betweenNodes, String script, Map<String, String> nodeSettings,
+			WritePath path) throws IOException {
 		this.peer = peer;
+		this.setup = setup;
+		this.settings = setup.nodeSettings(nodeSettings, this.directory);
 		try {
-			List<String> direct = (peer == Peer.POSTGRESQL) ? List.of(FreePort.address()) : NodeProcess.addresses();
+			List<String> direct = (peer == Peer.POSTGRESQL || setup.single()) ? List.of(FreePort.address())
+					: NodeProcess.addresses();
 			List<String> forServers = betweenNodes.isZero() ? direct : relay(betweenNodes, direct);
 			if (peer == Peer.POSTGRESQL) {
 				ChildProcess postgresql = new ChildProcess(List.of("sh", script, RelayProcess.port(direct.get(0)),
-						RelayProcess.port(forServers.get(0)), (SECRET != null) ? "tls" : ""));
+						setup.single() ? "" : RelayProcess.port(forServers.get(0)),
+						(setup.secret() != null) ? "tls" : "", setup.recommended() ? "archive" : ""));
 				this.stops.push(postgresql::close);
 				postgresql.await("ready", START_TIMEOUT);
 			}
+			else if (setup.single()) {
+				this.stops.push(embed(direct.get(0))::close);
+			}
 			else {
-				this.nodes.addAll(NodeProcess.startCluster(this.directory, forServers, direct,
-						path.wrapper(this.directory), NodeProcess.flags(nodeSettings)));
+				List<String> wrapper = new ArrayList<>(setup.environment());
+				wrapper.addAll(path.wrapper(this.directory));
+				this.nodes.addAll(NodeProcess.startCluster(this.directory, forServers, direct, wrapper,
+						NodeProcess.flags(this.settings)));
 				this.nodes.forEach((node) -> this.stops.push(node::close));
 				// a handover would only take time
 				this.nodes.forEach((node) -> this.stops.push(node::kill));
 			}
-			for (Route route : Route.values()) {
+			for (Route route : setup.single() ? List.of(Route.DIRECT) : List.of(Route.values())) {
 				this.addresses.put(route, (route == Route.DIRECT) ? direct : relay(route.roundTrip(), direct));
 			}
 		}
-		catch (IOException ex) {
+		catch (IOException | RuntimeException ex) {
 			close();
 			throw ex;
 		}
+	}
+
+	private DqliteNode embed(String address) throws IOException {
+		DqliteNode.Builder builder = DqliteNode.builder(this.directory.resolve("node"))
+			.setting(NodeKey.ADDRESS, address);
+		this.settings.forEach((name, value) -> builder.setting(nodeKey(name), value));
+		String secret = this.setup.secret();
+		return builder.tls((secret != null) ? ClusterSecret.parse(secret).forNode(null) : null).start();
+	}
+
+	private static NodeKey nodeKey(String name) {
+		return Stream.of(NodeKey.values())
+			.filter((key) -> key.flags().contains("--" + name))
+			.findFirst()
+			.orElseThrow(
+					() -> Arguments.invalid("--node", name, "a setting of an embedded node, or --topologies cluster"));
 	}
 
 	private List<String> relay(Duration roundTrip, List<String> targets) throws IOException {
@@ -99,11 +133,22 @@ final class Servers implements AutoCloseable {
 		String hosts = String.join(",", Objects.requireNonNull(this.addresses.get(route)));
 		if (this.peer == Peer.POSTGRESQL) {
 			return "jdbc:postgresql://" + hosts + "/" + Database.NAME + "?user=benchmark&reWriteBatchedInserts=true"
-					+ ((SECRET != null) ? "&sslmode=require" : "");
+					+ ((this.setup.secret() != null) ? "&sslmode=require" : "");
 		}
 		// without allowedNodes, the driver would leave the route for the address that the
 		// leader advertises
-		return Database.url(hosts, process) + "&allowedNodes=";
+		return Database.url(hosts, process) + "&allowedNodes=" + this.setup.urlKeys();
+	}
+
+	@Override
+	public void checkSetup() throws IOException, SQLException {
+		if (this.peer == Peer.POSTGRESQL) {
+			SetupCheck.postgresql(url(Route.DIRECT, 0), this.setup.servers() - 1);
+		}
+		else {
+			SetupCheck.dqlite(url(Route.DIRECT, 0), Objects.requireNonNull(this.addresses.get(Route.DIRECT)),
+					this.settings);
+		}
 	}
 
 	/**
@@ -161,7 +206,7 @@ final class Servers implements AutoCloseable {
 	}
 
 	static @Nullable String password(String url) {
-		return url.startsWith("jdbc:dqlite:") ? SECRET : null;
+		return url.startsWith("jdbc:dqlite:") ? Setup.secretFor(url) : null;
 	}
 
 }

@@ -1,7 +1,7 @@
 package io.github.dqlite4j.benchmarks;
 
 /**
- * The workloads of HTTP requests to three instances of an application.
+ * The workloads of HTTP requests to the instances of an application.
  */
 enum StackWorkload implements Load.Shape {
 

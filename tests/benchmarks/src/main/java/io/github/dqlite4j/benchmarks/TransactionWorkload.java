@@ -3,7 +3,7 @@ package io.github.dqlite4j.benchmarks;
 import java.sql.SQLException;
 
 /**
- * The workloads of write transactions.
+ * The workloads of transactions.
  */
 enum TransactionWorkload implements Load.Shape {
 
@@ -11,7 +11,17 @@ enum TransactionWorkload implements Load.Shape {
 
 	SAVE_16("save", Transaction.SAVE, 16, Route.DIRECT),
 
+	IDENTITY_1("save with an identity column", Transaction.SAVE_WITH_IDENTITY, 1, Route.DIRECT),
+
 	IDENTITY_16("save with an identity column", Transaction.SAVE_WITH_IDENTITY, 16, Route.DIRECT),
+
+	SELECT_1("point select", SelectLoad::new, 1, Route.DIRECT),
+
+	SELECT_16("point select", SelectLoad::new, 16, Route.DIRECT),
+
+	TEXT_BATCH_INSERT("batch of 100 inserts with text keys", TextBatchLoad::inserts, 1, Route.DIRECT),
+
+	TEXT_BATCH_UPDATE("batch of 100 updates by text keys", TextBatchLoad::updates, 1, Route.DIRECT),
 
 	TPCB_16("TPC-B-like", Transaction.TPC_B, 16, Route.DIRECT),
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -49,9 +50,49 @@ class ReplicatedComparisonTests {
 	@Test
 	void reportsInvalidArguments() {
 		for (String line : List.of("--workloads save", "--rounds 0", "--seconds 0.0", "--scale 2", "--node library",
-				"--between-nodes -1", "--round", "--rounds")) {
+				"--between-nodes -1", "--slice 0", "--topologies two", "--configurations tls", "--jit-level 2",
+				"--round", "--rounds")) {
 			assertThatIllegalArgumentException().isThrownBy(() -> options(line)).withMessageContaining(line);
 		}
+	}
+
+	@Test
+	void databasesTakeTurnsWithinARound() throws Exception {
+		List<Peer> order = new ArrayList<>();
+		ReplicatedOptions options = options("--seconds 0.6");
+		Map<Peer, Measurement> sums = new Turns(options.peers()).round(options.slices(options.duration()), (peer) -> {
+			order.add(peer);
+			return new Measurement(order.size(), new Latencies(1, 1));
+		});
+		assertThat(order).containsExactly(Peer.JDBC, Peer.POSTGRESQL, Peer.POSTGRESQL, Peer.JDBC, Peer.JDBC,
+				Peer.POSTGRESQL);
+		assertThat(sums.get(Peer.JDBC)).extracting(Measurement::operations, Measurement::nanos)
+			.containsExactly(6L, 1L + 4 + 5);
+	}
+
+	@Test
+	void noticesEachRecommendedSettingThatIsOff(@TempDir Path directory, @TempDir Path archive) throws Exception {
+		try (DqliteNode node = DqliteNode.builder(directory).start()) {
+			String url = Database.url(node.address());
+			assertThatIllegalStateException().isThrownBy(() -> SetupCheck.strict(url))
+				.withMessageContaining("strict is off");
+			assertThatIllegalStateException().isThrownBy(() -> SetupCheck.secret(node.address()))
+				.withMessageContaining("answers without the secret");
+			assertThatIllegalStateException()
+				.isThrownBy(() -> SetupCheck.archive(url, Map.of("archive", "file:" + archive), Duration.ofMillis(1)))
+				.withMessageContaining("does not reach the archive");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void runsOnOneEmbeddedNodeWithoutFarClients() throws Exception {
+		assertThat(run("--topologies single --warm-up 0.1 --scale 0.01 --workloads "
+				+ "identity_1,select_16,text_batch_insert,text_batch_update,save_far,row_insert"))
+			.contains("| save with an identity column | 1 | ", "| point select | 16 | ",
+					"inserts with text keys | 1 | ", "updates by text keys | 1 | ", "| insert, row at a time",
+					"Checked on dqlite")
+			.doesNotContain("far");
 	}
 
 	@Test
@@ -72,7 +113,8 @@ class ReplicatedComparisonTests {
 	@Test
 	@Tag("slow")
 	void runsTransactionsOnEachRoute() throws Exception {
-		assertThat(run("--workloads save_16,tpcb_far,save_relay,identity_16,flush_far --warm-up 0.1 --between-nodes 2"))
+		assertThat(run(
+				"--topologies cluster --workloads save_16,tpcb_far,save_relay,identity_16,flush_far --warm-up 0.1 --between-nodes 2"))
 			.contains("| save with an identity column | 16 | ", "| JPA, five entities, far | 16 | ", "| save | 16 | ",
 					"| TPC-B-like, far | 16 | ", "| save through a plain TCP relay | 1 | ");
 	}
@@ -80,15 +122,16 @@ class ReplicatedComparisonTests {
 	@Test
 	@Tag("slow")
 	void sumsDecimalsAlone() throws Exception {
-		assertThat(run("--workloads decimal_sum --scale 0.01")).contains("| sum of 10,000 decimals | 1 | ")
-			.doesNotContain("Statements", "Transactions");
+		assertThat(run("--topologies cluster --configurations plain --workloads decimal_sum --scale 0.01"))
+			.contains("| sum of 10,000 decimals | 1 | ")
+			.doesNotContain("Statements", "Transactions", "Checked");
 	}
 
 	@Test
 	@Tag("slow")
 	void runsRequestsOnThreeInstances() throws Exception {
-		assertThat(run("--workloads stack --warm-up 0.1")).contains("| HTTP, nine reads to one save | 16 | ",
-				"| HTTP, save | 16 | ");
+		assertThat(run("--topologies cluster --workloads stack --warm-up 0.1"))
+			.contains("| HTTP, nine reads to one save | 16 | ", "| HTTP, save | 16 | ", "Checked on dqlite");
 	}
 
 }
