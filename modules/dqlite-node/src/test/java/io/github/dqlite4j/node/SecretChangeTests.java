@@ -13,6 +13,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.internal.LocalNodes;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
@@ -132,6 +134,8 @@ class SecretChangeTests {
 				.join(this.addresses.subList(0, i))
 				.tls(tls)
 				.start();
+			// so that the clients use TLS, like those of another process
+			LocalNodes.onPort(NodeAddress.parse(node.address()).port()).forEach(LocalNodes::remove);
 			node.holdBackWritersOf("app");
 			this.nodes.put(i, node);
 		}

@@ -12,6 +12,7 @@ import java.util.Random;
 
 import javax.net.ssl.SSLSocket;
 
+import io.github.dqlite4j.client.internal.LocalNodes;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Pem;
@@ -102,7 +103,10 @@ class SecretTests {
 	}
 
 	private DqliteNode start() throws Exception {
-		return DqliteNode.builder(this.directory).tls(this.secret.forNode(null)).start();
+		DqliteNode node = DqliteNode.builder(this.directory).tls(this.secret.forNode(null)).start();
+		// so that the clients use TLS, like those of another process
+		LocalNodes.onPort(NodeAddress.parse(node.address()).port()).forEach(LocalNodes::remove);
+		return node;
 	}
 
 	private static String url(DqliteNode node) {

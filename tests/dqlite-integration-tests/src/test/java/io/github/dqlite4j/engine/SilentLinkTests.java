@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.LocalNodes;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
@@ -58,7 +59,7 @@ class SilentLinkTests {
 
 	@Test
 	void disconnectFreesTheThreadsOfAClientThatDoesNotRead() throws Exception {
-		try (ClosedNode node = ClosedNode.start(builder("node"), this.secret);
+		try (ClosedNode node = startForRemoteClients();
 				Connection connection = node.connect("app", this.secret.text())) {
 			ResultSet rows = connection.createStatement()
 				.executeQuery(
@@ -71,6 +72,13 @@ class SilentLinkTests {
 			operator.endConnection(operator.leader(), client.id());
 			Awaiting.until("the link ends", () -> link.stream().filter((thread) -> !thread.isAlive()).count() >= 2);
 		}
+	}
+
+	private ClosedNode startForRemoteClients() throws Exception {
+		ClosedNode node = ClosedNode.start(builder("node"), this.secret);
+		// so that the clients use TLS, like those of another process
+		LocalNodes.onPort(NodeAddress.parse(node.node().address()).port()).forEach(LocalNodes::remove);
+		return node;
 	}
 
 	private static OpenConnection clientOf(ClusterAdministration operator) throws Exception {

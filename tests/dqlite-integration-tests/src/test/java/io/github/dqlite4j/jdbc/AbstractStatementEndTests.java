@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -67,6 +68,10 @@ abstract class AbstractStatementEndTests {
 	 */
 	abstract String url();
 
+	Properties credentials() {
+		return new Properties();
+	}
+
 	@BeforeEach
 	void createTable() throws SQLException {
 		this.connection = connect("");
@@ -118,7 +123,9 @@ abstract class AbstractStatementEndTests {
 	void cancelOfOneWriteOfAGroupLeavesTheOthers(int slow) throws Exception {
 		List<PreparedStatement> statements = new ArrayList<>();
 		List<Future<Integer>> writes = new ArrayList<>();
-		try (WriteQueue.Permit permit = Cluster.shared(DqliteUrl.parse(url())).writeQueue().acquire(Deadline.NEVER)) {
+		try (WriteQueue.Permit permit = Cluster.shared(DqliteUrl.parse(url(), credentials()))
+			.writeQueue()
+			.acquire(Deadline.NEVER)) {
 			for (int i = 0; i < 4; i++) {
 				PreparedStatement statement = connect("").prepareStatement(ENDLESS_ON_REQUEST);
 				statement.setInt(1, i);
@@ -261,13 +268,13 @@ abstract class AbstractStatementEndTests {
 	}
 
 	final Connection connect(String option) throws SQLException {
-		Connection opened = DriverManager.getConnection(url() + option);
+		Connection opened = DriverManager.getConnection(url() + option, credentials());
 		this.connections.add(opened);
 		return opened;
 	}
 
 	final ClusterAdministration administration() {
-		return new ClusterAdministration(Cluster.shared(DqliteUrl.parse(url())), Duration.ofSeconds(30));
+		return new ClusterAdministration(Cluster.shared(DqliteUrl.parse(url(), credentials())), Duration.ofSeconds(30));
 	}
 
 	final List<OpenConnection> listed() throws Exception {

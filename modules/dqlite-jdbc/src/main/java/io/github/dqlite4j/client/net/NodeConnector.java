@@ -86,6 +86,10 @@ public final class NodeConnector {
 			if (deadline.isOver()) {
 				break;
 			}
+			NodeConnection local = connectLocally(address, candidate);
+			if (local != null) {
+				return local;
+			}
 			Socket socket = new Socket();
 			NodeConnection connection = null;
 			try {
@@ -106,6 +110,20 @@ public final class NodeConnector {
 			}
 		}
 		throw failure;
+	}
+
+	private @Nullable NodeConnection connectLocally(NodeAddress address, InetAddress host) throws IOException {
+		Socket socket = (this.tls != null) ? this.tls.connectLocally(host, address.port()) : null;
+		if (socket == null) {
+			return null;
+		}
+		try {
+			return new NodeConnection(address, socket, null, this.maxMessageSize);
+		}
+		catch (IOException | OutOfMemoryError ex) {
+			socket.close();
+			throw ex;
+		}
 	}
 
 	private static void connectSocket(Socket socket, InetSocketAddress address, Deadline deadline) throws IOException {

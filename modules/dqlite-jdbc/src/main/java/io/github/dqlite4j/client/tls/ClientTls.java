@@ -1,11 +1,13 @@
 package io.github.dqlite4j.client.tls;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
+import io.github.dqlite4j.client.internal.LocalNodes;
 import io.github.dqlite4j.client.internal.ReaderId;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,24 @@ public final class ClientTls {
 	 */
 	public static boolean hasToken(@Nullable TlsOptions options) {
 		return options != null && options.sslContext() instanceof ReaderToken;
+	}
+
+	/**
+	 * Connect without TLS, if the node runs in this JVM and has this client's secret.
+	 * @param host the IP address of the node
+	 * @param port its port
+	 * @return a socket for plain text, or {@code null} if the client must use TLS
+	 */
+	public @Nullable Socket connectLocally(InetAddress host, int port) {
+		if (this.secret instanceof SecretContext own) {
+			for (LocalNodes.Node node : LocalNodes.onPort(port)) {
+				Socket socket = node.connect(host, own);
+				if (socket != null) {
+					return socket;
+				}
+			}
+		}
+		return null;
 	}
 
 	/**

@@ -86,6 +86,15 @@ public final class TlsContext {
 		}
 
 		/**
+		 * Return whether a client in this JVM has one of the secrets.
+		 * @param client the source of contexts in its options
+		 * @return {@code false} for another secret, a token or certificates
+		 */
+		public boolean includes(Supplier<SSLContext> client) {
+			return this.secret.secretsOfNode().stream().anyMatch((each) -> each.equals(client));
+		}
+
+		/**
 		 * Find the secret that a client names. This grants nothing: the client has yet to
 		 * prove that it has the key.
 		 * @param hello the first record of the client

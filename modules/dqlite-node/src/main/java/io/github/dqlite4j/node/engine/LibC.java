@@ -38,8 +38,6 @@ public interface LibC extends Library {
 
 	int getpeername(int socket, byte[] address, int[] length);
 
-	int poll(Pointer descriptors, long count, int timeout);
-
 	int shutdown(int socket, int how);
 
 	int close(int descriptor);

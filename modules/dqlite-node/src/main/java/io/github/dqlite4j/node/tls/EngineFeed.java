@@ -62,7 +62,7 @@ final class EngineFeed {
 			if (this.closed) {
 				throw new SocketException("The local socket is closed");
 			}
-			int written = this.backlog.isEmpty() ? this.engine.offer(bytes, length) : 0;
+			int written = this.backlog.isEmpty() ? this.engine.offer(bytes, 0, length) : 0;
 			if (written < length) {
 				this.backlog.add(Arrays.copyOfRange(bytes, written, length));
 				this.backlogBytes += length - written;

@@ -27,7 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NativeSocket implements Closeable {
 
-	private static final int BUFFER_SIZE = 16 * 1024;
+	static final int BUFFER_SIZE = 16 * 1024;
+
+	static final int POLLIN = 1;
+
+	static final int POLLOUT = 4;
 
 	private static final int AF_UNIX = 1;
 
@@ -38,6 +42,8 @@ public final class NativeSocket implements Closeable {
 	private static final int SOL_SOCKET = 1;
 
 	private static final int SO_RCVTIMEO = 20;
+
+	private static final int SO_SNDTIMEO = 21;
 
 	private static final int MSG_NOSIGNAL = 0x4000;
 
@@ -80,17 +86,18 @@ public final class NativeSocket implements Closeable {
 	 * @throws IOException if there is no listener
 	 */
 	public static NativeSocket connect(String name) throws IOException {
-		return connect(name, null);
+		return connect(name, null, true);
 	}
 
 	/**
 	 * Connect to an abstract local address.
 	 * @param name the address, without the leading NUL
 	 * @param ownName the address that the listener sees, or {@code null} for none
+	 * @param waits whether to wait if the backlog of the listener is full
 	 * @return the connected socket
 	 * @throws IOException if there is no listener
 	 */
-	static NativeSocket connect(String name, @Nullable String ownName) throws IOException {
+	static NativeSocket connect(String name, @Nullable String ownName, boolean waits) throws IOException {
 		LibC library = LibC.INSTANCE;
 		int descriptor = library.socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 		if (descriptor < 0) {
@@ -100,9 +107,12 @@ public final class NativeSocket implements Closeable {
 			if (own != null && library.bind(descriptor, own, (int) own.size()) != 0) {
 				throw failure("a local socket could not be named @" + ownName);
 			}
+			// the timeout for sending also limits connect
+			setTimeout(descriptor, SO_SNDTIMEO, Duration.ofMillis(waits ? 0 : 1));
 			if (library.connect(descriptor, address, (int) address.size()) != 0) {
 				throw failure("nothing listens on the local socket @" + name);
 			}
+			setTimeout(descriptor, SO_SNDTIMEO, Duration.ZERO);
 			return new NativeSocket(descriptor);
 		}
 		catch (SocketException | OutOfMemoryError ex) {
@@ -149,10 +159,14 @@ public final class NativeSocket implements Closeable {
 	 * @param timeout the timeout; 0 for none
 	 */
 	public void setReadTimeout(Duration timeout) {
+		setTimeout(this.descriptor, SO_RCVTIMEO, timeout);
+	}
+
+	private static void setTimeout(int descriptor, int option, Duration timeout) {
 		try (Memory time = new Memory(2L * Long.BYTES)) {
 			time.setLong(0, timeout.toSeconds());
 			time.setLong(Long.BYTES, timeout.toNanosPart() / NANOS_OF_MICRO);
-			this.library.setsockopt(this.descriptor, SOL_SOCKET, SO_RCVTIMEO, time, (int) time.size());
+			LibC.INSTANCE.setsockopt(descriptor, SOL_SOCKET, option, time, (int) time.size());
 		}
 	}
 
@@ -176,13 +190,13 @@ public final class NativeSocket implements Closeable {
 	 * Write as much as fits without waiting.
 	 * @return the number of bytes written
 	 */
-	int offer(byte[] bytes, int length) throws IOException {
+	int offer(byte[] bytes, int offset, int length) throws IOException {
 		if (!enter()) {
 			throw closedFailure();
 		}
 		try {
 			int most = Math.min(length, BUFFER_SIZE);
-			this.outgoing.write(0, bytes, 0, most);
+			this.outgoing.write(0, bytes, offset, most);
 			int count = (int) Calls.send(this.descriptor, Pointer.nativeValue(this.outgoing), most,
 					MSG_NOSIGNAL | MSG_DONTWAIT);
 			if (count < 0 && Native.getLastError() != EAGAIN && Native.getLastError() != EINTR) {
@@ -199,14 +213,23 @@ public final class NativeSocket implements Closeable {
 	 * Return whether the other side has closed the socket, even if data is left to read.
 	 */
 	boolean hasHungUp() {
+		return poll(0, 0);
+	}
+
+	/**
+	 * Wait until the socket is ready, or closed by either side. A signal can end the wait
+	 * early.
+	 * @param events any of {@link #POLLIN} and {@link #POLLOUT}
+	 * @param millis the timeout; -1 for none
+	 * @return whether it is ready or closed
+	 */
+	boolean poll(int events, int millis) {
 		if (!enter()) {
 			return true;
 		}
-		// a pollfd that asks for no event still gets POLLHUP and POLLERR
-		try (Memory request = new Memory(Long.BYTES)) {
-			request.clear();
-			request.setInt(0, this.descriptor);
-			return this.library.poll(request, 1, 0) > 0;
+		try {
+			// a little-endian pollfd, which gets POLLHUP and POLLERR without asking
+			return Calls.poll(new int[] { this.descriptor, events }, 1, millis) > 0;
 		}
 		finally {
 			leave();
@@ -217,9 +240,20 @@ public final class NativeSocket implements Closeable {
 	 * Shut down the output.
 	 */
 	void shutdownOutput() {
+		shutdown(SHUT_WR);
+	}
+
+	/**
+	 * Shut down both directions. What has arrived can still be read.
+	 */
+	void hangUp() {
+		shutdown(SHUT_RDWR);
+	}
+
+	private void shutdown(int directions) {
 		if (enter()) {
 			try {
-				this.library.shutdown(this.descriptor, SHUT_WR);
+				this.library.shutdown(this.descriptor, directions);
 			}
 			finally {
 				leave();
@@ -292,6 +326,8 @@ public final class NativeSocket implements Closeable {
 		static native long recv(int socket, long buffer, long length, int flags);
 
 		static native long send(int socket, long buffer, long length, int flags);
+
+		static native int poll(int[] descriptors, long count, int timeout);
 
 	}
 

@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +52,8 @@ public final class NodeTls implements Closeable {
 	private volatile int maxHandshakes;
 
 	private volatile Duration keepalive = Duration.ZERO;
+
+	private volatile @Nullable String advertisedHost;
 
 	/**
 	 * Create the TLS of a node. Reads no files and starts no threads yet.
@@ -103,6 +106,7 @@ public final class NodeTls implements Closeable {
 	 * @throws IOException if the check fails for another reason
 	 */
 	public void check(String host) throws IOException {
+		this.advertisedHost = host;
 		this.client.prepare();
 		this.server.prepare();
 		new TlsSelfCheck(this.client, this.server, this.links).run(host, SELF_CHECK_TIMEOUT);
@@ -121,6 +125,9 @@ public final class NodeTls implements Closeable {
 		this.links.every(Duration.ofSeconds(1), "dqlite-tls-links", this.links::checkEngine);
 		Handshakes handshakes = new Handshakes(this.server, this.links, this.handshakeTimeout, this.maxHandshakes);
 		new TlsListener(new ServerSocket(), engine, handshakes, gate, this.links, this.keepalive).listen(address);
+		if (this.options.sslContext() instanceof TlsContext.OfNode secrets) {
+			new LocalClients(secrets, address, this.advertisedHost, engine, this.links).open();
+		}
 		this.links.every(Duration.ofDays(1), "dqlite-tls-expiry",
 				() -> CertificateExpiry.warning(this.options).ifPresent(logger::warn));
 	}

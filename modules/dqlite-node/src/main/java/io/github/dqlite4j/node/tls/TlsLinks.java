@@ -58,7 +58,7 @@ final class TlsLinks implements Closeable {
 		this.timer.setRemoveOnCancelPolicy(true);
 	}
 
-	private static Thread daemon(Runnable task, String name) {
+	static Thread daemon(Runnable task, String name) {
 		Thread thread = new Thread(task, name);
 		thread.setDaemon(true);
 		return thread;

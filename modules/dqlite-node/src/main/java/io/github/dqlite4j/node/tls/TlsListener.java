@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.tls;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -114,7 +115,8 @@ final class TlsListener implements Closeable {
 		try {
 			peer = "the client at " + socket.getInetAddress().getHostAddress();
 			TlsChannel channel = this.handshakes.run(socket);
-			local = NativeSocket.connect(this.engine, nameOf(socket));
+			local = NativeSocket.connect(this.engine,
+					nameOf(socket.getLocalPort(), socket.getInetAddress(), socket.getPort()), true);
 			if (channel.reader() != null) {
 				this.readers.admit(channel.reader(), channel, local);
 			}
@@ -153,10 +155,9 @@ final class TlsListener implements Closeable {
 	 * machine answers ({@code client_machine.c}). The random end keeps other processes
 	 * from taking the name.
 	 */
-	private static String nameOf(Socket socket) {
-		String hostWithoutScope = socket.getInetAddress().getHostAddress().replaceFirst("%.*", "");
-		return "client " + socket.getLocalPort() + " " + hostWithoutScope + " " + socket.getPort() + " "
-				+ UUID.randomUUID();
+	static String nameOf(int nodePort, InetAddress client, int clientPort) {
+		String hostWithoutScope = client.getHostAddress().replaceFirst("%.*", "");
+		return "client " + nodePort + " " + hostWithoutScope + " " + clientPort + " " + UUID.randomUUID();
 	}
 
 	private void close(Socket socket) {
