@@ -223,14 +223,15 @@ class TransactionTests {
 
 	/**
 	 * The node stays unreachable, so nothing can confirm what the transaction has read,
-	 * whether the cancellation or the loss ends its statement.
+	 * whether the cancellation or the loss ends its statement. A replay would first wait
+	 * for a leader.
 	 */
 	@Test
 	void rollbackReportsALossThatACancelledStatementHasMet() throws Exception {
 		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
 		try (CuttingProxy proxy = new CuttingProxy(node)) {
 			Connection behind = this.database
-				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
+				.connect(this.database.url().replace(node, proxy.address()) + "&replay=false&allowedNodes=");
 			await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
 			proxy.loseResponses();
 			Disposable cancelled = update(behind, INSERT).subscribe();
