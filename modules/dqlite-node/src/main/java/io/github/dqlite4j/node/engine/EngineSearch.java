@@ -66,7 +66,7 @@ final class EngineSearch {
 			this.causes.add(ex);
 			this.attempts.add("the bundled engine for " + this.platform.resourceFolder() + " can't be loaded with "
 					+ cLibrary() + ", and the loader says: " + reason(ex));
-			this.remedy = "Use a system with glibc 2.28 or newer or with musl 1.2, or build dqlite-native on this one.";
+			this.remedy = "Use a system with at least glibc 2.28 or musl 1.2.3, or build dqlite-native on this one.";
 			return null;
 		}
 		catch (IOException ex) {
