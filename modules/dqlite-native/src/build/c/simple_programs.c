@@ -1,5 +1,6 @@
 #include "simple_programs.h"
 
+#include <limits.h>
 #include <stdint.h>
 #include <string.h>
 
@@ -32,22 +33,27 @@ static bool lists(const char *list, const unsigned char *name)
 
 static bool has_only_simple_steps(sqlite3_stmt *program, bool may_loop)
 {
-	enum { ADDRESS, OPCODE, CURSOR, FUNCTION = 5 };
+	enum { ADDRESS, OPCODE, CURSOR, TARGET, FUNCTION = 5 };
 	/* Loops over temporary tables do not count: their rows come from the text of the statement or from another loop. */
 	uint64_t temporary_cursors = 0;
+	/* Nor does the loop in the prologue, to which the first step jumps. It finds the counter of AUTOINCREMENT in sqlite_sequence. */
+	int prologue = 0;
 	int rv;
 	while ((rv = sqlite3_step(program)) == SQLITE_ROW) {
 		const unsigned char *opcode = sqlite3_column_text(program, OPCODE);
 		const int cursor = sqlite3_column_int(program, CURSOR);
 		const uint64_t bit = cursor >= 0 && cursor < 64 ? (uint64_t)1 << cursor : 0;
-		if (sqlite3_column_int(program, ADDRESS) == 0) {
-			temporary_cursors = 0; /* Each trigger has a program and cursors of its own. */
+		const int address = sqlite3_column_int(program, ADDRESS);
+		if (address == 0) {
+			/* Each trigger has a program and cursors of its own, but no prologue. */
+			temporary_cursors = 0;
+			prologue = prologue == 0 ? sqlite3_column_int(program, TARGET) : INT_MAX;
 		}
 		if (lists(" OpenEphemeral ", opcode)) {
 			temporary_cursors |= bit;
 		}
-		const bool is_temporary = lists(" Next ", opcode) && (temporary_cursors & bit) != 0;
-		if (opcode == NULL || lists(slow_steps, opcode) || (!may_loop && !is_temporary && lists(loops, opcode)) ||
+		const bool is_short = lists(" Next ", opcode) && ((temporary_cursors & bit) != 0 || address >= prologue);
+		if (opcode == NULL || lists(slow_steps, opcode) || (!may_loop && !is_short && lists(loops, opcode)) ||
 		    (lists(calls, opcode) && !lists(cheap_functions, sqlite3_column_text(program, FUNCTION)))) {
 			return false;
 		}

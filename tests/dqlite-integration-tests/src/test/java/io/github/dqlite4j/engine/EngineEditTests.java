@@ -217,14 +217,15 @@ class EngineEditTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "SELECT ?", "INSERT INTO t (a) VALUES (?)", "UPDATE t SET a = ? WHERE id = 1",
-			"INSERT INTO watched VALUES (?)",
+			"INSERT INTO watched VALUES (?)", "INSERT INTO counted (a) VALUES (?)",
 			"UPDATE t SET a = dqlite_fit(dqlite_add(a, 2, ?, 0), 12, 2, 'exact', 'a') WHERE id = 1" })
 	void quickStatementsNeedNoOtherThread(String sql) throws Exception {
 		try (Connection connection = DriverManager.getConnection(url())) {
 			// the trigger copies the row through a temporary table, because the log has a
 			// trigger itself
 			Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, a)", "CREATE TABLE watched (a)",
-					"CREATE TABLE log (a)", "CREATE TRIGGER logged BEFORE INSERT ON log BEGIN SELECT 1; END",
+					"CREATE TABLE counted (id INTEGER PRIMARY KEY AUTOINCREMENT, a)", "CREATE TABLE log (a)",
+					"CREATE TRIGGER logged BEFORE INSERT ON log BEGIN SELECT 1; END",
 					"CREATE TRIGGER watch AFTER INSERT ON watched "
 							+ "BEGIN INSERT INTO log SELECT a FROM t WHERE id = 1; END");
 			connection.setAutoCommit(false);
