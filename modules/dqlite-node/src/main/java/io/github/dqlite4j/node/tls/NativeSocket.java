@@ -41,8 +41,6 @@ public final class NativeSocket implements Closeable {
 
 	private static final int SOL_SOCKET = 1;
 
-	private static final int SO_RCVTIMEO = 20;
-
 	private static final int SO_SNDTIMEO = 21;
 
 	private static final int MSG_NOSIGNAL = 0x4000;
@@ -75,8 +73,16 @@ public final class NativeSocket implements Closeable {
 	 */
 	private final AtomicInteger users = new AtomicInteger(1);
 
+	/**
+	 * The {@code pollfd} of the reading thread.
+	 */
+	private final Memory readable = new Memory(2L * Integer.BYTES);
+
+	private volatile int readTimeoutMillis = -1;
+
 	NativeSocket(int descriptor) {
 		this.descriptor = descriptor;
+		this.readable.write(0, new int[] { descriptor, POLLIN }, 0, 2);
 	}
 
 	/**
@@ -108,11 +114,11 @@ public final class NativeSocket implements Closeable {
 				throw failure("a local socket could not be named @" + ownName);
 			}
 			// the timeout for sending also limits connect
-			setTimeout(descriptor, SO_SNDTIMEO, Duration.ofMillis(waits ? 0 : 1));
+			setSendTimeout(descriptor, Duration.ofMillis(waits ? 0 : 1));
 			if (library.connect(descriptor, address, (int) address.size()) != 0) {
 				throw failure("nothing listens on the local socket @" + name);
 			}
-			setTimeout(descriptor, SO_SNDTIMEO, Duration.ZERO);
+			setSendTimeout(descriptor, Duration.ZERO);
 			return new NativeSocket(descriptor);
 		}
 		catch (SocketException | OutOfMemoryError ex) {
@@ -159,14 +165,14 @@ public final class NativeSocket implements Closeable {
 	 * @param timeout the timeout; 0 for none
 	 */
 	public void setReadTimeout(Duration timeout) {
-		setTimeout(this.descriptor, SO_RCVTIMEO, timeout);
+		this.readTimeoutMillis = timeout.isZero() ? -1 : (int) Math.min(timeout.toMillis() + 1, Integer.MAX_VALUE);
 	}
 
-	private static void setTimeout(int descriptor, int option, Duration timeout) {
+	private static void setSendTimeout(int descriptor, Duration timeout) {
 		try (Memory time = new Memory(2L * Long.BYTES)) {
 			time.setLong(0, timeout.toSeconds());
 			time.setLong(Long.BYTES, timeout.toNanosPart() / NANOS_OF_MICRO);
-			LibC.INSTANCE.setsockopt(descriptor, SOL_SOCKET, option, time, (int) time.size());
+			LibC.INSTANCE.setsockopt(descriptor, SOL_SOCKET, SO_SNDTIMEO, time, (int) time.size());
 		}
 	}
 
@@ -288,6 +294,7 @@ public final class NativeSocket implements Closeable {
 			this.library.close(this.descriptor);
 			this.incoming.close();
 			this.outgoing.close();
+			this.readable.close();
 		}
 	}
 
@@ -329,6 +336,8 @@ public final class NativeSocket implements Closeable {
 
 		static native int poll(int[] descriptors, long count, int timeout);
 
+		static native int poll(long descriptors, long count, int timeout);
+
 	}
 
 	/**
@@ -361,18 +370,22 @@ public final class NativeSocket implements Closeable {
 			}
 		}
 
+		/**
+		 * This waits in {@code poll}. Linux would wake a thread that waits in
+		 * {@code recv} for nothing whenever the other side reads.
+		 */
 		private int receive(int length) throws IOException {
 			NativeSocket socket = NativeSocket.this;
 			while (true) {
-				int count = (int) Calls.recv(socket.descriptor, Pointer.nativeValue(socket.incoming), length, 0);
+				if (Calls.poll(Pointer.nativeValue(socket.readable), 1, socket.readTimeoutMillis) == 0) {
+					throw new SocketTimeoutException("Read from the local socket timed out");
+				}
+				int count = (int) Calls.recv(socket.descriptor, Pointer.nativeValue(socket.incoming), length,
+						MSG_DONTWAIT);
 				if (count >= 0) {
 					return count;
 				}
-				int error = Native.getLastError();
-				if (error == EAGAIN) {
-					throw new SocketTimeoutException("Read from the local socket timed out");
-				}
-				if (error != EINTR) {
+				if (Native.getLastError() != EAGAIN) {
 					throw failure("Reading from the local socket failed");
 				}
 			}

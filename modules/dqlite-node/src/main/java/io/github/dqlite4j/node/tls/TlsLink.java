@@ -26,6 +26,12 @@ final class TlsLink implements Closeable {
 	private static final int BUFFER_SIZE = 16 * 1024;
 
 	/**
+	 * What fits into one record. The JDK splits 16 KiB into two, the second of 17 bytes,
+	 * and each record wakes the peer.
+	 */
+	private static final int RECORD_SIZE = BUFFER_SIZE - 64;
+
+	/**
 	 * How long one direction can continue after the other has ended. The engine closes a
 	 * connection when its peer ends one direction.
 	 */
@@ -65,7 +71,7 @@ final class TlsLink implements Closeable {
 	 * Copy data from the network to the engine until the connection ends.
 	 */
 	void decrypt() {
-		carry(() -> copy(this.remote.input(), this.feed::write), this.feed::end);
+		carry(() -> copy(this.remote.input(), BUFFER_SIZE, this.feed::write), this.feed::end);
 	}
 
 	/**
@@ -74,7 +80,7 @@ final class TlsLink implements Closeable {
 	void encrypt() {
 		carry(() -> {
 			OutputStream out = this.remote.tls().getOutputStream();
-			copy(this.local.input(), (bytes, length) -> {
+			copy(this.local.input(), RECORD_SIZE, (bytes, length) -> {
 				this.sending = true;
 				out.write(bytes, 0, length);
 				this.sending = false;
@@ -137,8 +143,8 @@ final class TlsLink implements Closeable {
 		}
 	}
 
-	private static void copy(InputStream in, Sink out) throws IOException {
-		byte[] buffer = new byte[BUFFER_SIZE];
+	private static void copy(InputStream in, int size, Sink out) throws IOException {
+		byte[] buffer = new byte[size];
 		for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
 			out.write(buffer, count);
 		}
