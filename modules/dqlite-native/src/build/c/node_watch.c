@@ -169,6 +169,9 @@ static void look(uv_timer_t *timer)
 	QUEUE_FOREACH(item, &node->conns)
 	{
 		struct conn *c = QUEUE_DATA(item, struct conn, queue);
+		if (!c->closed) {
+			held_responses_flush(c);
+		}
 		if (!c->closed && c->gateway.leader != NULL) {
 			const struct file_state file = file_state_of(c->gateway.client.file);
 			const uint64_t size = file.database_size + file.log_size;

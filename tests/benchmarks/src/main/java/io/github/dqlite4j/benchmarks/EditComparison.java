@@ -170,6 +170,8 @@ public final class EditComparison {
 
 		FREED_PAGES(0, 0, "large_update"),
 
+		HELD_RESPONSES(0, 0, "text_batch_update"),
+
 		KEPT_CONTEXTS(0, 0, "save_1", "save_16"),
 
 		KEPT_FOLLOWER(300, 0, "save_1"),

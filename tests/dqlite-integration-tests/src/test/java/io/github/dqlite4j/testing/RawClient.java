@@ -232,6 +232,13 @@ public final class RawClient implements AutoCloseable {
 	}
 
 	/**
+	 * Return the number of bytes that have arrived, and were not read.
+	 */
+	public int unread() throws IOException {
+		return this.socket.getInputStream().available();
+	}
+
+	/**
 	 * Tell the node who this is.
 	 */
 	public RawClient introduce(String name, boolean mayIdle, long lockWaitMillis) throws IOException {
