@@ -7,7 +7,7 @@ import io.github.dqlite4j.protocol.NodeInfo;
 /**
  * Published when members were added, removed, or changed their role or address.
  *
- * @param members all current members
+ * @param database the database that the application uses
  * @param members all members, as they are now
  * @param added the new members
  * @param removed the removed members, in their last state
