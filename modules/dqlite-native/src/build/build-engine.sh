@@ -91,8 +91,9 @@ case $kind-${DQLITE_ENGINE_ARCHITECTURES:-all} in
 esac
 enter_cache
 
-# Each platform is a folder in there, so that a build adds to what an earlier one has made.
-built="$cache/engine-$(echo "$kind" | sed s/own/local/)-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
+# Each platform is a folder in there, so that a build adds to what an earlier one has made. A release is compiled like a local
+# build, so it takes the very engines that the tests have run.
+built="$cache/engine-$(echo "$kind" | sed -E 's/own|release/local/')-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
 
 unbuilt_platforms() {
 	for platform in $wanted; do

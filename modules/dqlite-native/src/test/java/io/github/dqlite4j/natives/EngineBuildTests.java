@@ -166,6 +166,14 @@ class EngineBuildTests {
 	}
 
 	@Test
+	void releaseAddsToTheEnginesOfALocalBuild() throws Exception {
+		provideCrossCompiler("exit 0");
+		assertThat(architecturesAfter(OWN + build("local"))).hasSize(2);
+		assertThat(architecturesAfter(OWN + build("release"))).hasSize(4);
+		assertThat(this.machine.file("cache/compiled")).content().hasLineCount(4);
+	}
+
+	@Test
 	void namesThePlatformsWithoutACompilerUntilThereIsOne() throws Exception {
 		provideCrossCompiler("exit 1");
 		assertThat(architecturesAfter(build("local"))).hasSize(2);
