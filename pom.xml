@@ -27,8 +27,10 @@
 		</developer>
 	</developers>
 
-	<scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+	<scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
+		 child.scm.url.inherit.append.path="false">
 		<connection>scm:git:https://github.com/dqlite4j/dqlite4j.git</connection>
+		<developerConnection>scm:git:ssh://git@github.com/dqlite4j/dqlite4j.git</developerConnection>
 		<url>https://github.com/dqlite4j/dqlite4j</url>
 	</scm>
 
@@ -490,7 +492,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn deploy -Prelease -DskipTests: docs/project/releasing.md -->
+			<!-- for build/release-bundle.sh: docs/project/releasing.md -->
 			<id>release</id>
 			<build>
 				<plugins>

@@ -13,7 +13,7 @@ link_other_artifacts() {
 
 # link_built_artifacts DIRECTORY: adds what this work tree has packaged, as mvn install would after running every plugin again
 link_built_artifacts() {
-	version=$(sed -n 's|^	<version>\(.*\)</version>|\1|p' pom.xml)
+	version=$(project_version)
 	for module in . $(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml); do
 		artifact=$(artifact_in "$module")
 		place=$1/io/github/dqlite4j/$artifact/$version
@@ -28,4 +28,9 @@ link_built_artifacts() {
 # artifact_in DIRECTORY: prints the name of the module there
 artifact_in() {
 	sed -n 's|^	<artifactId>\(.*\)</artifactId>|\1|p' "$1/pom.xml"
+}
+
+# Prints the version of the project in the current directory.
+project_version() {
+	sed -n 's|^	<version>\(.*\)</version>|\1|p' pom.xml
 }

@@ -29,6 +29,7 @@
 
 	<scm>
 		<connection>scm:git:https://github.com/dqlite4j/dqlite4j.git</connection>
+		<developerConnection>scm:git:ssh://git@github.com/dqlite4j/dqlite4j.git</developerConnection>
 		<url>https://github.com/dqlite4j/dqlite4j</url>
 	</scm>
 

@@ -1,10 +1,7 @@
 package io.github.dqlite4j.compatibility;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,24 +89,7 @@ class CiSelectionTests {
 	}
 
 	private List<String> run(String commands) throws Exception {
-		Path log = this.directory.resolve("log");
-		ProcessBuilder builder = new ProcessBuilder("bash", "-ec", FUNCTIONS + commands)
-			.directory(this.directory.toFile())
-			.redirectErrorStream(true)
-			.redirectOutput(log.toFile());
-		// in a hook of Git, these name the project's repository
-		builder.environment().keySet().removeIf((name) -> name.startsWith("GIT_"));
-		builder.environment()
-			.putAll(Map.of("PROJECT", Path.of("../..").toRealPath().toString(), "GIT_CONFIG_GLOBAL", "/dev/null"));
-		Process process = builder.start();
-		try {
-			assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("%s has ended", commands).isTrue();
-			assertThat(process.exitValue()).as(Files.readString(log)).isZero();
-			return Files.readAllLines(log);
-		}
-		finally {
-			process.destroyForcibly();
-		}
+		return Bash.run(this.directory, FUNCTIONS + commands);
 	}
 
 }
