@@ -12,6 +12,7 @@ import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -50,6 +51,8 @@ final class EventDispatcher
 
 	private boolean subscribed;
 
+	private volatile boolean started;
+
 	private volatile boolean closed;
 
 	EventDispatcher(ApplicationContext context, EventCodec codec, EventCounts counts) {
@@ -79,12 +82,14 @@ final class EventDispatcher
 
 	@Override
 	public void missed(String reason) {
-		enqueue(0, noteMissed(reason));
+		// After a restart of all instances, the first poll has to wait for an election.
+		// That is no fault, and the listeners reload as soon as they are ready.
+		enqueue(0, noteMissed(this.started ? Level.WARN : Level.INFO, reason));
 	}
 
-	private Runnable noteMissed(String reason) {
+	private Runnable noteMissed(Level level, String reason) {
 		this.counts.missed.increment();
-		logger.warn("This instance may have missed cluster events, because {}", reason);
+		logger.atLevel(level).log("This instance may have missed cluster events, because {}", reason);
 		return () -> this.listeners.deliver(new ClusterEventsMissed(reason));
 	}
 
@@ -96,7 +101,7 @@ final class EventDispatcher
 			List<Queued> dropped = new ArrayList<>();
 			this.queue.drainTo(dropped);
 			dropped.forEach((each) -> this.queuedChars.addAndGet(-each.size()));
-			this.queue.add(new Queued(0, noteMissed("its listeners are too slow")));
+			this.queue.add(new Queued(0, noteMissed(Level.WARN, "its listeners are too slow")));
 		}
 		Queued queued = new Queued(length + EventLog.ENTRY_OVERHEAD, delivery);
 		this.queue.add(queued);
@@ -110,7 +115,7 @@ final class EventDispatcher
 		}
 		catch (RuntimeException ex) {
 			this.counts.failed.increment();
-			noteMissed("it can't read an " + type + ": " + ex.getMessage()).run();
+			noteMissed(Level.WARN, "it can't read an " + type + ": " + ex.getMessage()).run();
 			return;
 		}
 		if (event != null) {
@@ -129,6 +134,7 @@ final class EventDispatcher
 			return;
 		}
 		if (event instanceof ContextRefreshedEvent && this.subscribed) {
+			this.started = true;
 			this.task.thread(this::deliverUntilClosed).start();
 		}
 		else if (event instanceof ContextClosedEvent) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
@@ -29,7 +31,9 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.ContextConfiguration;
@@ -115,6 +119,22 @@ class DqliteEventsAutoConfigurationTests {
 		}
 		Awaiting.until("its threads end", () -> before.containsAll(threads()));
 		assertThat(output.getAll().lines().filter((line) -> line.contains("event-poller"))).hasSizeLessThan(2);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void missedEventsAreAWarningOnlyAfterTheStart(CapturedOutput output) {
+		List<Object> heard = new CopyOnWriteArrayList<>();
+		this.runner.withUserConfiguration(Declaring.class).withInitializer((context) -> {
+			context.addApplicationListener(ApplicationListener.forPayload(heard::add));
+			SmartInitializingSingleton early = () -> context.getBean(EventDispatcher.class).missed("it is early");
+			((GenericApplicationContext) context).registerBean(SmartInitializingSingleton.class, () -> early);
+		}).run((context) -> {
+			context.getBean(EventDispatcher.class).missed("it is late");
+			Awaiting.until("the listener hears of both", () -> heard
+				.containsAll(List.of(new ClusterEventsMissed("it is early"), new ClusterEventsMissed("it is late"))));
+			assertThat(output).containsPattern("WARN.*it is late").doesNotContainPattern("WARN.*it is early");
+		});
 	}
 
 	@ParameterizedTest
