@@ -1,6 +1,6 @@
 #!/bin/sh
 # Tests the README's first command as it is written, in a clean clone and without our artifacts in the local repository:
-# starts the sample, writes a row, stops it, starts it again, and reads the row.
+# starts the sample, writes a row, stops it, starts it again, and reads the row. Neither run may log a warning.
 #
 # usage: build/sample-check.sh
 set -eu
@@ -50,6 +50,17 @@ request() {
 	curl --fail --silent --show-error --noproxy '*' --max-time 30 "$@" "$url$path"
 }
 
+# Asks for what the page shows, stops the sample, and reads its log.
+stop_without_warning() {
+	for page in / /api/teams /api/teams/summary /api/employees /api/versions/branches /api/versions/changes \
+		/api/versions/commits /actuator/dqlite; do
+		request "$page" >/dev/null || fail "The sample does not serve $page."
+	done
+	stop
+	warnings=$(grep -E ' (WARN|ERROR) ' "$work/log") || return 0
+	fail "The healthy sample has logged: $warnings"
+}
+
 git clone --quiet . "$work/clone"
 . build/local-repository.sh
 link_other_artifacts "$work/repository"
@@ -58,7 +69,8 @@ export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$work/repository" SERVER_A
 start
 request /api/teams --header 'Content-Type: application/json' --data '{"name":"Survivors"}' >/dev/null ||
 	fail "The row could not be written."
-stop
+stop_without_warning
 start
 request /api/teams | grep -q '"name":"Survivors"' || fail "The row is gone after the restart."
-echo "sample-check: mvn spring-boot:run started the sample on the engine twice, and the row survived."
+stop_without_warning
+echo "sample-check: mvn spring-boot:run started the sample on the engine twice without a warning, and the row survived."

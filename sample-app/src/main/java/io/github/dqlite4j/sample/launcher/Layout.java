@@ -6,9 +6,11 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.tls.ClusterSecret;
 
@@ -68,13 +70,20 @@ record Layout(Path directory, int webPort, int nodePort) {
 		return this.directory.resolve("archive");
 	}
 
-	List<String> arguments(int number) {
+	List<String> arguments(int number) throws IOException {
 		String node = "--spring.datasource.dqlite.node.";
-		return List.of("--spring.profiles.active=cluster", "--server.address=" + HOST,
+		List<String> arguments = new ArrayList<>(List.of("--spring.profiles.active=cluster", "--server.address=" + HOST,
 				"--server.port=" + (this.webPort + number - 1), "--sample.instances=" + ofAll(this::url),
 				node + "address=" + node(number), node + "join=" + ofAll(this::node),
 				node + "data-dir=" + this.directory.resolve("instance-" + number),
-				node + "archive=" + archive().toUri(), node + "restore=latest");
+				node + "archive=" + archive().toUri()));
+		try (Stream<Path> archived = Files.list(archive())) {
+			// a node warns if it is asked to restore from an empty archive
+			if (archived.findAny().isPresent()) {
+				arguments.add(node + "restore=latest");
+			}
+		}
+		return arguments;
 	}
 
 	private static String ofAll(Function<Integer, String> value) {

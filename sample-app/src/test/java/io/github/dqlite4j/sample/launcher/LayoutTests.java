@@ -42,6 +42,16 @@ class LayoutTests {
 	}
 
 	@Test
+	void instancesRestoreOnceTheArchiveHasContent() throws IOException {
+		String restore = "--spring.datasource.dqlite.node.restore=latest";
+		Layout layout = Layout.of(this.directory, "8081", "9081");
+		layout.createFiles();
+		assertThat(layout.arguments(1)).doesNotContain(restore);
+		Files.createDirectory(this.directory.resolve("archive/history"));
+		assertThat(layout.arguments(1)).contains(restore);
+	}
+
+	@Test
 	void secretIsPrivateAndKept() throws IOException {
 		Layout layout = Layout.of(this.directory, "8081", "9081");
 		layout.createFiles();
