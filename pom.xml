@@ -72,6 +72,11 @@
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- the tests that run, as a tag expression of JUnit -->
 		<test.tags>!slow &amp; !s3</test.tags>
+		<!-- TestLogs writes a file for each test class there, and prints the failures in place of Surefire -->
+		<test.logs>${project.build.directory}/test-logs/${mojo.executionId}</test.logs>
+		<test.quiet>true</test.quiet>
+		<!-- the JDK on which the tests run -->
+		<test.jdk>${java.home}</test.jdk>
 		<!-- choices among the warnings that JDK 17 does not know -->
 		<newer-lint/>
 		<!-- tests are over before the optimizing compiler pays, verifying classes is a tenth of starting Spring,
@@ -245,7 +250,15 @@
 					<configuration>
 						<trimStackTrace>false</trimStackTrace>
 						<groups>${test.tags}</groups>
+						<jvm>${maven.multiModuleProjectDirectory}/build/test-jvm/bin/java</jvm>
+						<environmentVariables>
+							<JAVA_HOME>${test.jdk}</JAVA_HOME>
+						</environmentVariables>
+						<statelessTestsetInfoReporter>
+							<disable>${test.quiet}</disable>
+						</statelessTestsetInfoReporter>
 						<systemPropertyVariables>
+							<dqlite.test.logs>${test.logs}</dqlite.test.logs>
 							<liquibase.analytics.enabled>false</liquibase.analytics.enabled>
 						</systemPropertyVariables>
 					</configuration>
@@ -415,6 +428,14 @@
 					</plugin>
 				</plugins>
 			</build>
+		</profile>
+		<profile>
+			<!-- mvn verify -Pverbose: tests log to the console instead of files -->
+			<id>verbose</id>
+			<properties>
+				<test.logs/>
+				<test.quiet>false</test.quiet>
+			</properties>
 		</profile>
 		<profile>
 			<!-- mvn verify -Pslow: only the tests with this tag, which .ci/run adds to mvn verify -->

@@ -64,5 +64,5 @@ if [ "${1:-}" = --java ]; then
 	echo "$emulation/java"
 	exit
 fi
-DQLITE_ENGINE_ARCHITECTURES=all exec mvn verify -pl :dqlite-integration-tests -am -Dtest=Arm64Check \
+DQLITE_ENGINE_ARCHITECTURES=all exec mvn verify -pl :dqlite-integration-tests -am -Pverbose -Dtest=Arm64Check \
 	-Dsurefire.failIfNoSpecifiedTests=false "-Ddqlite.test.arm64-java=$emulation/java" "$@"

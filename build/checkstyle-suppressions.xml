@@ -5,6 +5,5 @@
 	<suppress files="[\\/]src[\\/]test[\\/]" checks="MissingJavadoc(Type|Method)|JavadocPackage"/>
 	<suppress files="[\\/]target[\\/]" checks=".*"/>
 	<suppress files="[\\/]src[\\/]test[\\/].*Main\.java$" id="noConsole"/>
-	<suppress files="[\\/]testing[\\/]ClassTimes\.java$" id="noConsole"/>
 	<suppress files="[\\/]src[\\/]main[\\/]" id="newTests"/>
 </suppressions>

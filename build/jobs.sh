@@ -53,17 +53,18 @@ tests() {
 	local execution=default-test
 	[[ $1 != *@* ]] || execution=${1#*@}
 	in_module "${1%@*}" "surefire:test@$execution" -DfailIfNoTests "-DtempDir=surefire-$job" \
-		"-Dsurefire.reportNameSuffix=$job" "${@:2}"
+		"-Dsurefire.reportNameSuffix=$job" "-Dtest.logs=$jobs/$job/$1" "${@:2}"
 }
 
 await_jobs() {
 	wait
 }
 
-# failures_in LOG: repeats what has failed. Tests run side by side, so that is seldom at the end.
+# failures_in LOG: repeats what has failed, with its log. Tests run side by side, so that is seldom at the end.
 failures_in() {
-	{ grep -a -A 12 -E -- '-- Time elapsed.*<<< ' "$1" || grep -a -A 12 'ERROR.*Failed to execute' "$1" || tail -n 40 "$1"; } |
-		grep -avE '^\s+at (java|jdk|org)\.|^\[(INFO|TIME)\]' | cut -c 1-400 | sed -n 1,100p
+	{ grep -aoE '\[FAILED\] .*' "$1" || grep -a -A 12 -E -- '-- Time elapsed.*<<< ' "$1" ||
+		grep -a -A 12 'ERROR.*Failed to execute' "$1" || tail -n 40 "$1"; } |
+		grep -avE '^\s+at (java|jdk|org)\.|^\[(INFO|TIME)\]' | cut -c 1-400 | sed -n 1,250p
 }
 
 # Waits for all jobs, prints the times of the test classes and then what has failed, and fails if a job did.

@@ -58,3 +58,4 @@ jobs:
             target/verify.log
             target/jobs/**/*.log
             **/target/surefire-reports/
+            **/target/test-logs/

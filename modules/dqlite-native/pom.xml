@@ -47,6 +47,8 @@
 		<engine.cache>${user.home}/.cache/dqlite4j</engine.cache>
 		<engine.kind>local</engine.kind>
 		<automatic-module-name>io.github.dqlite4j.natives</automatic-module-name>
+		<!-- without dqlite-test-support, only Surefire prints the stack trace of a failure -->
+		<test.quiet>false</test.quiet>
 	</properties>
 
 	<dependencies>

@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
@@ -28,9 +27,9 @@ public final class ClassTimes implements TestExecutionListener {
 
 	@Override
 	public void executionStarted(TestIdentifier test) {
-		if (test.getSource().orElse(null) instanceof ClassSource source
-				&& test.getUniqueIdObject().getSegments().size() == 2) {
-			this.running.put(test, new Start(source.getClassName(), System.nanoTime(), cpu()));
+		String name = TestLogs.topLevelClass(test);
+		if (name != null) {
+			this.running.put(test, new Start(name, System.nanoTime(), cpu()));
 		}
 	}
 
@@ -38,8 +37,10 @@ public final class ClassTimes implements TestExecutionListener {
 	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
 		Start start = this.running.remove(test);
 		if (start != null) {
-			System.out.println(String.format(Locale.ROOT, "[TIME] %6.1f s wall %6.1f s CPU  %s",
-					(System.nanoTime() - start.nanos()) / 1e9, cpu().minus(start.cpu()).toNanos() / 1e9, start.name()));
+			TestLogs.console()
+				.println(String.format(Locale.ROOT, "[TIME] %6.1f s wall %6.1f s CPU  %s",
+						(System.nanoTime() - start.nanos()) / 1e9, cpu().minus(start.cpu()).toNanos() / 1e9,
+						start.name()));
 		}
 	}
 
