@@ -48,17 +48,21 @@ class NewFilesTests {
 		}
 		oldFiles.addAll(List.of(properties.getProperty("old-files").split("\\|")));
 		oldFiles.remove("target.generated-sources.*");
-		for (Path module : Pattern.compile("<module>(.*)</module>")
-			.matcher(Files.readString(ROOT.resolve("pom.xml")))
-			.results()
-			.map((match) -> ROOT.resolve(match.group(1)))
-			.filter((module) -> Files.exists(module.resolve("src")))
-			.toList()) {
+		for (Path module : modules()) {
 			try (Stream<Path> sources = Files.walk(module.resolve("src"))) {
 				sources.filter((file) -> file.toString().endsWith(".java"))
 					.forEach((file) -> files.put(nameOf(module.getParent().relativize(file)), file));
 			}
 		}
+	}
+
+	static List<Path> modules() throws IOException {
+		return Pattern.compile("<module>(.*)</module>")
+			.matcher(Files.readString(ROOT.resolve("pom.xml")))
+			.results()
+			.map((match) -> ROOT.resolve(match.group(1)))
+			.filter((module) -> Files.exists(module.resolve("src")))
+			.toList();
 	}
 
 	private static String nameOf(Path file) {

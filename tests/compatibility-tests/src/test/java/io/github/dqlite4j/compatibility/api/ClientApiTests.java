@@ -1,5 +1,6 @@
 package io.github.dqlite4j.compatibility.api;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -133,11 +134,14 @@ class ClientApiTests {
 
 			@Override
 			public void progress(String name, long written, long length) {
+				BackupListener.super.progress(name, written, length);
 				remaining.add(length - written);
 			}
 
 			@Override
-			public void complete(DatabaseName database, Path copy) {
+			public void complete(DatabaseName database, Path copy) throws IOException {
+				// the default accepts each copy
+				BackupListener.super.complete(database, copy);
 				completed.add(database);
 			}
 

@@ -50,9 +50,9 @@ class NodeApiTests {
 		assertThat(defaults.isFixed(NodeKey.MEMORY)).isFalse();
 		assertThat(defaults.standAlone().isFixed(NodeKey.MEMORY)).isTrue();
 		NodeOptions fixed = defaults.with(NodeKey.MEMORY, "300MB");
-		assertThat(defaults.with(NodeKey.MEMORY, "300MB").standAlone()).isEqualTo(fixed)
-			.hasSameHashCodeAs(fixed)
-			.isNotEqualTo(defaults);
+		NodeOptions alone = defaults.with(NodeKey.MEMORY, "300MB").standAlone();
+		assertThat(List.of(fixed, defaults)).map(alone::equals).containsExactly(true, false);
+		assertThat(alone.hashCode()).isEqualTo(fixed.hashCode());
 	}
 
 	@Test

@@ -21,6 +21,7 @@ import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
+import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.TestCertificates;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.ConflictResolver;
@@ -91,7 +92,8 @@ class OptionsApiTests {
 		AllowedNodes nodes = AllowedNodes.parse(NodeAddress.split("db1:9001, 10.0.0.0/8,"));
 		assertThat(nodes.toString()).isEqualTo("db1:9001,10.0.0.0/8");
 		AllowedNodes again = AllowedNodes.parse(NodeAddress.split(nodes.toString()));
-		assertThat(nodes).isEqualTo(again).hasSameHashCodeAs(again).isNotEqualTo(AllowedNodes.parse(List.of("db1")));
+		assertThat(List.of(again, AllowedNodes.parse(List.of("db1")))).map(nodes::equals).containsExactly(true, false);
+		assertThat(nodes.hashCode()).isEqualTo(again.hashCode());
 	}
 
 	@Test
@@ -99,7 +101,8 @@ class OptionsApiTests {
 		ClusterSecret secret = ClusterSecret.generate();
 		ClusterSecret again = ClusterSecret.parse(secret.text());
 		ClusterSecret changing = ClusterSecret.parse(secret.text() + ",plain");
-		assertThat(secret).isEqualTo(again).hasSameHashCodeAs(again).isNotEqualTo(changing);
+		assertThat(List.of(again, changing)).map(secret::equals).containsExactly(true, false);
+		assertThat(secret.hashCode()).isEqualTo(again.hashCode());
 		assertThat(secret.isToken()).isFalse();
 		assertThat(secret.acceptsPlainText()).isFalse();
 		assertThat(changing.acceptsPlainText()).isTrue();
@@ -107,6 +110,21 @@ class OptionsApiTests {
 		assertThat(new Password("open")).extracting(Password::value, Password::toString).containsExactly("open", "***");
 		assertThat(Stream.of(OptionKey.values()).filter(OptionKey::isSecret)).containsExactlyInAnyOrder(
 				OptionKey.SSL_KEY_PASSWORD, OptionKey.SSL_KEY_STORE_PASSWORD, OptionKey.SSL_TRUST_STORE_PASSWORD);
+	}
+
+	@Test
+	void secretIsReadFromTheEnvironment(@TempDir Path directory) throws Exception {
+		String text = ClusterSecret.generate().text();
+		assertThat(secretWith("DQLITE_SECRET=" + text, directory.resolve("set"))).contains("secret: " + text);
+		assertThat(secretWith("-uDQLITE_SECRET", directory.resolve("unset"))).contains("secret: none");
+		assertThat(secretWith("DQLITE_SECRET=", directory.resolve("empty"))).contains("DQLITE_SECRET can't be used");
+	}
+
+	private static String secretWith(String variable, Path log) throws Exception {
+		try (JavaProcess process = JavaProcess.start(log, List.of("env", variable),
+				List.of("-cp", System.getProperty("java.class.path"), SecretMain.class.getName()))) {
+			return process.awaitEnd();
+		}
 	}
 
 	@Test

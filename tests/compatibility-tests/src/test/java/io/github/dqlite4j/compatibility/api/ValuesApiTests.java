@@ -101,6 +101,38 @@ class ValuesApiTests {
 	}
 
 	@Test
+	@SuppressWarnings("serial")
+	void subclassesOfFormerExceptionsKeepTheirMessageAndCause() {
+		IOException noLeader = new NoLeaderException("No leader.") {
+
+			@Override
+			public boolean isPermanent() {
+				return false;
+			}
+
+			@Override
+			public Map<String, String> reasons() {
+				return Map.of();
+			}
+
+		};
+		IOException notStarted = new io.github.dqlite4j.node.NodeStartException("Not joined. Wait.", noLeader) {
+
+			@Override
+			public String problem() {
+				return "Not joined.";
+			}
+
+			@Override
+			public String remedy() {
+				return "Wait.";
+			}
+
+		};
+		assertThat(notStarted).hasMessage("Not joined. Wait.").hasRootCauseMessage("No leader.");
+	}
+
+	@Test
 	void onlyFailuresOfTlsAreExplained() {
 		IOException reset = new IOException("Connection reset");
 		assertThat(TlsException.explain(reset)).isSameAs(reset);
