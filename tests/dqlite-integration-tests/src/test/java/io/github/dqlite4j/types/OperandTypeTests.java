@@ -224,6 +224,17 @@ class OperandTypeTests {
 		assertThat(warnings()).singleElement().asString().contains("t.flag");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "vc_fund", "vc_commitment", "dolt_orders" })
+	void aTableWithThePrefixOfVersionsIsChecked(String table) throws SQLException {
+		Sql.execute(url + "times", "create table " + table + " (made timestamp)",
+				"insert into " + table + " values ('2026-03-01 10:00')");
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> run("times", "select count(*) from " + table + " where made > 1900000000"))
+			.extracting(SQLException::getSQLState)
+			.isEqualTo("42883");
+	}
+
 	@Test
 	void nothingIsCheckedWithoutStrict() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url + "times")) {

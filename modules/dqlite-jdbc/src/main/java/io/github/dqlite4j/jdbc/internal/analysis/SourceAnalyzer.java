@@ -3,11 +3,12 @@ package io.github.dqlite4j.jdbc.internal.analysis;
 import java.sql.SQLException;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
+import io.github.dqlite4j.internal.catalog.SystemTables;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -17,8 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
  * Puts the tables of WITH and FROM into a namespace.
  */
 final class SourceAnalyzer {
-
-	private static final Pattern INTERNAL = Pattern.compile("(?i)(sqlite|vc|dolt)_");
 
 	private final Analysis analysis;
 
@@ -125,7 +124,7 @@ final class SourceAnalyzer {
 		}
 		Table table = this.analysis.environment().find(source.schema(), source.name());
 		boolean checked = this.analysis.isChecked();
-		if (INTERNAL.matcher(source.name()).lookingAt()) {
+		if (source.name().toLowerCase(Locale.ROOT).startsWith("sqlite_") || SystemTables.contains(source.name())) {
 			// the query or view is written for SQLite, most likely by ourselves
 			this.analysis.setChecked(false);
 		}

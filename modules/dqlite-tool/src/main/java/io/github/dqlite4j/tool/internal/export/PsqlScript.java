@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,6 +21,7 @@ import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.SequenceState;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.internal.catalog.SystemTables;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -41,11 +41,6 @@ import org.jspecify.annotations.Nullable;
 final class PsqlScript {
 
 	private static final Set<String> OF_DRIVER = Set.of(SequenceDefinition.TABLE, "dqlite_definition");
-
-	/** The prefix is not enough: an application may have a table such as vc_fund. */
-	private static final Pattern OF_VERSIONS = Pattern
-		.compile("dolt_.*|vc_([a-z]_\\d+|alteration|commit|conflict|contested|format"
-				+ "|id_range|merged?(_table)?|origin|point|renamed|schema|staged|type|virtual_start)");
 
 	private final SourceFile source;
 
@@ -79,7 +74,8 @@ final class PsqlScript {
 		}
 		for (SchemaObject object : source.objects()) {
 			String name = object.name();
-			if (!OF_DRIVER.contains(name) && !(versioned && OF_VERSIONS.matcher(name).matches())) {
+			if (!OF_DRIVER.contains(name)
+					&& !(versioned && (name.startsWith("dolt_") || SystemTables.contains(name)))) {
 				add(object, zone);
 			}
 		}
