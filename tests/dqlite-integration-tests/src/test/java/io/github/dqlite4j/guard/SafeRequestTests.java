@@ -345,7 +345,7 @@ class SafeRequestTests {
 		node.attempt((connection) -> assertThatExceptionOfType(SQLSyntaxErrorException.class)
 			.isThrownBy(() -> number(connection, "SELECT load_extension('x')"))
 			.withMessage(
-					"no such function: load_extension (1). In dqlite (SQLite) use one of docs/functions.md, or calculate in the application"));
+					"no such function: load_extension (1). In dqlite (SQLite), use one of docs/functions.md, or calculate in the application"));
 	}
 
 	@Test

@@ -28,7 +28,7 @@ public final class Refusals {
 	 * @param remedy what to write instead
 	 */
 	public static SQLException unsupported(String construct, String remedy) {
-		return SqlExceptions.syntax(construct + " is not supported. " + DialectAdvice.PREFIX + remedy,
+		return SqlExceptions.syntax(construct + " is not supported. " + DialectAdvice.sentence(remedy),
 				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 	}
 
@@ -38,7 +38,7 @@ public final class Refusals {
 	 * can't be edited.
 	 */
 	public static void warn(String construct, String remedy) {
-		logger.warn("{} has another effect than in PostgreSQL. {}{}", construct, DialectAdvice.PREFIX, remedy);
+		logger.warn("{} has another effect than in PostgreSQL. {}", construct, DialectAdvice.sentence(remedy));
 	}
 
 	/**

@@ -34,7 +34,7 @@ final class SqlLog {
 
 	static String warning(Doubt doubt, SqlStatement statement) {
 		String sql = SqlTokens.withoutValues(statement.sql());
-		return doubt.problem() + ". " + DialectAdvice.PREFIX + doubt.remedy()
+		return doubt.problem() + ". " + DialectAdvice.sentence(doubt.remedy())
 				+ (Translator.isStored(statement) ? ". This definition follows the rules of SQLite: "
 						: ". The statement ran by the rules of SQLite, which strict=true prevents: ")
 				+ ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);

@@ -58,8 +58,8 @@ public record Doubt(String problem, Place place, String remedy) {
 		long line = 1 + sql.chars().limit(start).filter((c) -> c == '\n').count();
 		String shown = excerpt(sql.substring(start));
 		return this.problem + " (line " + line + " of the statement, at "
-				+ (shown.isEmpty() ? "its end" : shown.replaceAll("\\s+", " ")) + "). " + DialectAdvice.PREFIX
-				+ this.remedy;
+				+ (shown.isEmpty() ? "its end" : shown.replaceAll("\\s+", " ")) + "). "
+				+ DialectAdvice.sentence(this.remedy);
 	}
 
 }

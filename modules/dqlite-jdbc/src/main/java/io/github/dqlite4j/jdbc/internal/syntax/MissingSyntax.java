@@ -90,7 +90,8 @@ final class MissingSyntax {
 		return new Doubt(
 				(token != null) ? "near \"" + SqlTokens.withoutValues(token.text()) + "\": syntax error"
 						: "incomplete input",
-				place, "this is no known SQL: correct it, or look for its replacement in docs/definitions.md");
+				place,
+				"this syntax is unknown: correct the statement, or look for its replacement in docs/definitions.md");
 	}
 
 	private static String outline(List<SqlToken> tokens) {

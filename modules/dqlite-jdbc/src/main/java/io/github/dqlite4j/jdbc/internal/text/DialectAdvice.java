@@ -5,10 +5,7 @@ package io.github.dqlite4j.jdbc.internal.text;
  */
 public final class DialectAdvice {
 
-	/**
-	 * What comes before an advice.
-	 */
-	public static final String PREFIX = "In dqlite (SQLite) ";
+	private static final String PREFIX = "In dqlite (SQLite), ";
 
 	/**
 	 * The advice for a script that may be MySQL's.
@@ -16,6 +13,21 @@ public final class DialectAdvice {
 	public static final String MYSQL_SCRIPTS = "For scripts of MySQL, set spring.datasource.dqlite.mysql-scripts=true, or give the tool --mysql";
 
 	private DialectAdvice() {
+	}
+
+	/**
+	 * Return the sentence for an advice.
+	 * @param remedy what completes it, such as "write SET" or "there are no users"
+	 */
+	public static String sentence(String remedy) {
+		return PREFIX + remedy;
+	}
+
+	/**
+	 * Return whether a message has such a sentence.
+	 */
+	public static boolean isIn(String message) {
+		return message.contains(PREFIX);
 	}
 
 }

@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says what to write instead when the engine has refused a statement. The advice follows
@@ -116,7 +117,7 @@ public final class EngineErrors {
 					failure.getSQLState(), failure.getErrorCode(), failure.getCause());
 		}
 		if (!data && !(failure instanceof SQLSyntaxErrorException) || failure.getErrorCode() == 0
-				|| message.contains(DialectAdvice.PREFIX)) {
+				|| DialectAdvice.isIn(message)) {
 			return failure;
 		}
 		String explained = SYNTAX.matcher(message).lookingAt() ? ofSyntax(message, statement)
@@ -148,19 +149,22 @@ public final class EngineErrors {
 	}
 
 	private static String withAdvice(String message, SqlStatement statement) {
-		String start = message + ". " + DialectAdvice.PREFIX;
+		String advice = advice(message, statement);
+		return (advice != null) ? message + ". " + DialectAdvice.sentence(advice) : message;
+	}
+
+	private static @Nullable String advice(String message, SqlStatement statement) {
 		Matcher function = FUNCTION.matcher(message);
 		String arity = function.lookingAt() ? DialectCalls.arity(function.group(1).toUpperCase(Locale.ROOT)) : null;
 		if (arity != null) {
-			return start + (statement.has(SqlStatement.Trait.VERBATIM) ? "only a statement that is not verbatim has it"
-					: "it is only known with " + arity + " argument(s): see docs/functions.md");
+			return statement.has(SqlStatement.Trait.VERBATIM)
+					? "a verbatim statement lacks this function: remove that comment"
+					: "this function is only known with " + arity + " argument(s): see docs/functions.md";
 		}
 		if (message.startsWith("subqueries prohibited")) {
-			return start + subqueryIn(statement)
-					+ " can't be stored there: calculate it in a trigger or in the application";
+			return subqueryIn(statement) + " can't be stored there: calculate it in a trigger or in the application";
 		}
-		String advice = ADVICE.find(message);
-		return (advice != null) ? start + advice : message;
+		return ADVICE.find(message);
 	}
 
 	/**

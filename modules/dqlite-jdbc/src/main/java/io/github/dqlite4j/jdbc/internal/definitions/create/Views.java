@@ -87,7 +87,7 @@ public final class Views {
 			String reason = String.valueOf(ex.getMessage());
 			String message = "The view " + name + " can't run: " + reason;
 			boolean comesLater = (reason.startsWith("no such table") || reason.startsWith("no such column"))
-					&& !reason.contains(DialectAdvice.PREFIX) && !CatalogViews.mayBeAsked(reason);
+					&& !DialectAdvice.isIn(reason) && !CatalogViews.mayBeAsked(reason);
 			SchemaObject view = new StoredSchema(session).named(new ObjectName("", name));
 			if (!comesLater && !(session.isStrict() && view != null && isReadable(session, view))) {
 				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);

@@ -79,7 +79,7 @@ final class ErrorConditions {
 				return known.getValue();
 			}
 		}
-		if (message.contains(DialectAdvice.PREFIX) || CatalogViews.mayBeAsked(statement.sql())
+		if (DialectAdvice.isIn(message) || CatalogViews.mayBeAsked(statement.sql())
 				|| state.equals(SqlState.DUPLICATE_TABLE) && !message.contains("already exists")) {
 			return null;
 		}

@@ -108,7 +108,7 @@ public final class Triggers {
 		String definition = this.functions.find(name);
 		if (definition == null) {
 			throw SqlExceptions.syntax(
-					"There is no function \"" + name + "\". " + DialectAdvice.PREFIX + TriggerFunction.REMEDY,
+					"There is no function \"" + name + "\". " + DialectAdvice.sentence(TriggerFunction.REMEDY),
 					SqlState.UNDEFINED_FUNCTION);
 		}
 		return Objects.requireNonNull(((Definition.CreateFunction) StatementParser.parse(definition)).body());

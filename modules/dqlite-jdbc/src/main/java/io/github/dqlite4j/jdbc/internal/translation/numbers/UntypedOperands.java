@@ -91,7 +91,7 @@ public final class UntypedOperands {
 
 	private static String failure(Context context, Value value, String condition) {
 		return context.failure(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
-				problem(value) + ", unless " + condition + ". " + DialectAdvice.PREFIX + REMEDY);
+				problem(value) + ", unless " + condition + ". " + DialectAdvice.sentence(REMEDY));
 	}
 
 	/**
