@@ -5,6 +5,7 @@ import java.sql.DatabaseMetaData;
 import java.util.List;
 
 import jakarta.persistence.Timeout;
+import org.hibernate.Timeouts;
 import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
@@ -27,7 +28,8 @@ import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
  * Pessimistic locks use {@code for update}. The driver then acquires the write lock of
  * the database before it reads the rows. A lock timeout is part of the clause, because
  * Hibernate would not restore a setting of the connection after a failure. {@code NOWAIT}
- * and {@code SKIP LOCKED} are left out: they would fail whenever anybody writes any row.
+ * and {@code SKIP LOCKED} only make the driver warn: they would fail whenever anybody
+ * writes any row.
  */
 abstract class SqliteCapabilities extends Dialect {
 
@@ -107,7 +109,11 @@ abstract class SqliteCapabilities extends Dialect {
 	@Override
 	public String getWriteLockString(Timeout timeout) {
 		int millis = timeout.milliseconds();
-		return getForUpdateString() + ((millis > 0) ? " wait " + BigDecimal.valueOf(millis, 3).toPlainString() : "");
+		return getForUpdateString() + switch (millis) {
+			case Timeouts.NO_WAIT_MILLI -> " nowait";
+			case Timeouts.SKIP_LOCKED_MILLI -> " skip locked";
+			default -> (millis > 0) ? " wait " + BigDecimal.valueOf(millis, 3).toPlainString() : "";
+		};
 	}
 
 	@Override

@@ -23,6 +23,7 @@ import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,6 +59,19 @@ class LockingTests {
 			assertThat(session.find(Employee.class, 1L, LockMode.UPGRADE_NOWAIT)).isNotNull();
 			assertThat(session.find(Employee.class, 1L, LockMode.UPGRADE_SKIPLOCKED)).isNotNull();
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "-2, true", "0, true", "-1, false", "500, false" })
+	void warnsIfALockShouldNotWait(int timeout, boolean warns, TestDatabase database) {
+		SessionFactory factory = staff(database);
+		assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inTransaction((session) -> {
+			session.find(Employee.class, 1L, LockModeType.PESSIMISTIC_WRITE, Map.of(LOCK_TIMEOUT, timeout));
+			session.createQuery("from Employee", Employee.class)
+				.setLockMode(LockModeType.PESSIMISTIC_WRITE)
+				.setHint(LOCK_TIMEOUT, timeout)
+				.list();
+		}))).filteredOn((line) -> line.contains("SKIP LOCKED")).hasSize(warns ? 2 : 0);
 	}
 
 	@Test

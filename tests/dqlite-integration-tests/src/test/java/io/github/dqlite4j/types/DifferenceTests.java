@@ -75,6 +75,17 @@ class DifferenceTests {
 					true  | select price::integer from item group by price::text                  | item.price: This column is neither
 					true  | select 1 from item join (select 1 as due) x using (due)               | USING with item.due (date)
 					true  | select id from (select item.id, tree.id from item, tree) x            | id: Several
+					true  | select id from item for update skip locked                            | SKIP LOCKED: The statement waits
+					true  | delete from item where id in (select id from item for update nowait)  | SKIP LOCKED: The statement waits
+					true  | select id from item for update wait 1                                 |
+					true  | set local lock_timeout = '5s'                                         | SET lock_timeout: This setting
+					true  | select set_config('statement_timeout', '0.5s', true)                  | SET statement_timeout: This setting
+					true  | set statement_timeout = 0; set lock_timeout to '0ms'                  |
+					true  | set lock_timeout to default; reset statement_timeout                  |
+					true  | create table t (a int unique deferrable initially deferred)           | : Only foreign keys
+					true  | create table t (a int, unique (a) deferrable)                         | : Only foreign keys
+					true  | alter table given add unique (n) deferrable initially deferred        | : Only foreign keys
+					true  | create table t (a int references tree deferrable initially deferred)  |
 					true  | select sqrt(price) from item                                          | sqrt: Roots
 					true  | delete from tree where id > 1                                         | tree: DELETE neither
 					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type

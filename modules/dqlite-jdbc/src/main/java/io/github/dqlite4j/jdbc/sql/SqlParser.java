@@ -369,6 +369,7 @@ public final class SqlParser {
 			}
 			StandardSql translation = new StandardSql(text, this.hasClauses);
 			addTrait(SqlStatement.Trait.LOCKS_ROWS, translation.isLocking());
+			addTrait(SqlStatement.Trait.ASKS_NOT_TO_WAIT, translation.asksNotToWait());
 			this.lockTimeout = translation.lockTimeout();
 			return translation.text();
 		}

@@ -101,6 +101,11 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		LOCKS_ROWS,
 
 		/**
+		 * Had {@code NOWAIT} or {@code SKIP LOCKED}, which have no effect.
+		 */
+		ASKS_NOT_TO_WAIT,
+
+		/**
 		 * Calls {@code pg_advisory_xact_lock}, for which the write lock stands in. Such a
 		 * statement also has {@link #LOCKS_ROWS}.
 		 */

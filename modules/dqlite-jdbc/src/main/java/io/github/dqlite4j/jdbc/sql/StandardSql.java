@@ -39,6 +39,8 @@ final class StandardSql {
 
 	private boolean locking;
 
+	private boolean asksNotToWait;
+
 	private @Nullable Duration lockTimeout;
 
 	/**
@@ -78,6 +80,13 @@ final class StandardSql {
 	 */
 	boolean isLocking() {
 		return this.locking;
+	}
+
+	/**
+	 * Return whether that clause had NOWAIT or SKIP LOCKED.
+	 */
+	boolean asksNotToWait() {
+		return this.asksNotToWait;
 	}
 
 	/**
@@ -198,8 +207,8 @@ final class StandardSql {
 			this.lockTimeout = Duration.ofMillis(new BigDecimal(this.tokens.text()).movePointRight(3).longValue());
 			this.tokens.next();
 		}
-		else if (!this.tokens.skip("NOWAIT")) {
-			this.tokens.skip("SKIP", "LOCKED");
+		else {
+			this.asksNotToWait |= this.tokens.skip("NOWAIT") || this.tokens.skip("SKIP", "LOCKED");
 		}
 		replace(start, this.tokens.previousEnd(), "");
 		this.locking = true;

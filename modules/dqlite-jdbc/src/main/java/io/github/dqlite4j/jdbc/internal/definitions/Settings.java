@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Runs SET. There are no such settings, so one is accepted if it can't affect data, or
@@ -21,14 +22,16 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 final class Settings {
 
 	private static final Set<String> WITHOUT_EFFECT = Set.of("SEARCH_PATH", "SCHEMA", "SCHEMA_SEARCH_PATH",
-			"STATEMENT_TIMEOUT", "LOCK_TIMEOUT", "IDLE_IN_TRANSACTION_SESSION_TIMEOUT", "TRANSACTION_TIMEOUT",
 			"CHECK_FUNCTION_BODIES", "XMLOPTION", "CLIENT_MIN_MESSAGES", "ROW_SECURITY", "DEFAULT_TABLESPACE",
 			"DEFAULT_TABLE_ACCESS_METHOD", "DEFAULT_WITH_OIDS", "DEFAULT_TOAST_COMPRESSION", "ESCAPE_STRING_WARNING",
 			"WORK_MEM", "MAINTENANCE_WORK_MEM", "MAX_PARALLEL_MAINTENANCE_WORKERS", "SYNCHRONOUS_COMMIT",
 			"APPLICATION_NAME", "ROLE", "AUTHORIZATION", "UNIQUE_CHECKS", "SQL_NOTES", "SQL_LOG_BIN",
-			"SQL_SAFE_UPDATES", "SQL_REQUIRE_PRIMARY_KEY", "DEFAULT_STORAGE_ENGINE", "STORAGE_ENGINE",
-			"LOCK_WAIT_TIMEOUT", "INNODB_LOCK_WAIT_TIMEOUT", "GTID_PURGED", "COLLATION_CONNECTION",
-			"CHARACTER_SET_RESULTS", "DB_CLOSE_DELAY", "DEFAULT_LOCK_TIMEOUT", "MODE");
+			"SQL_SAFE_UPDATES", "SQL_REQUIRE_PRIMARY_KEY", "DEFAULT_STORAGE_ENGINE", "STORAGE_ENGINE", "GTID_PURGED",
+			"COLLATION_CONNECTION", "CHARACTER_SET_RESULTS", "DB_CLOSE_DELAY", "MODE");
+
+	private static final Set<String> TIMEOUTS = Set.of("STATEMENT_TIMEOUT", "LOCK_TIMEOUT", "TRANSACTION_TIMEOUT",
+			"IDLE_IN_TRANSACTION_SESSION_TIMEOUT", "LOCK_WAIT_TIMEOUT", "INNODB_LOCK_WAIT_TIMEOUT",
+			"DEFAULT_LOCK_TIMEOUT");
 
 	private static final Set<String> ENCODINGS = Set.of("CLIENT_ENCODING", "NAMES", "CHARSET", "CHARACTER_SET_CLIENT");
 
@@ -81,6 +84,12 @@ final class Settings {
 			if (!restores && !written.matches("(?i)(ISO|MDY|DMY|YMD|US|(NON)?EURO(PEAN)?|['\", ])++")) {
 				return (session) -> Refusals.warn("SET datestyle " + written,
 						"a date as a text is always like 2026-11-21: use to_char");
+			}
+		}
+		else if (TIMEOUTS.contains(name)) {
+			// each dump of PostgreSQL turns them off with 0
+			if (!restores && !value.matches("0++ *+[A-Z]*+")) {
+				Difference.TIMEOUT_SETTING.appliesTo("SET " + name.toLowerCase(Locale.ROOT));
 			}
 		}
 		else if (name.equals("SQL_MODE")) {

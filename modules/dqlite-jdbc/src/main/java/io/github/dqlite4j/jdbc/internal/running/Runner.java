@@ -266,6 +266,7 @@ public final class Runner {
 	 * statement needs no savepoint
 	 */
 	Result dispatch(SqlStatement statement, Call call, @Nullable SchemaStatements outer) throws SQLException {
+		SqlLog.ignoredClauses(statement);
 		if (statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)) {
 			this.translations.checkSchemas(statement, call.deadline());
 			return WritingWith.run(this, statement, call);
@@ -408,6 +409,7 @@ public final class Runner {
 	 * @return the update counts
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
+		SqlLog.ignoredClauses(statement);
 		this.errors.wrote();
 		return this.errors.run(statement, call.hook() != null, this.slow.timed(statement, executions.size(),
 				() -> runBatch(executions.size(), call.deadline(), () -> call.observe(statement, executions,

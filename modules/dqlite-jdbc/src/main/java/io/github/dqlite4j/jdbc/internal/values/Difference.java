@@ -38,6 +38,16 @@ public enum Difference {
 
 	COPY("A table from CREATE TABLE … AS does not limit lengths and precisions, keeps values that are not of its types, rounds a NUMERIC beyond 15 digits, and has TEXT for an enum or a CHAR(n). If you need those, use ALTER COLUMN … TYPE"),
 
+	LOCK_WAIT("The statement waits for the one write lock of the database, and then skips no rows. "
+			+ "To limit the wait, write FOR UPDATE WAIT with a number of seconds, or give JPA a lock timeout above 0"),
+
+	TIMEOUT_SETTING("This setting has no effect. Limit a statement with setQueryTimeout or @Transactional(timeout), "
+			+ "and the wait for the write lock with busyTimeout (spring.datasource.dqlite.busy-timeout)"),
+
+	DEFERRED_KEY(
+			"Only foreign keys can be deferred. A unique key is checked for each row, so swapping two values fails. "
+					+ "Give one of the rows an unused value first"),
+
 	OWN_CASCADE(
 			"DELETE neither counts nor returns the rows that a cascade to its own table has deleted first. Select them before"),
 

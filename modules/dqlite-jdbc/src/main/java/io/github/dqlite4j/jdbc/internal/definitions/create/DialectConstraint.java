@@ -13,8 +13,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Translates the constraints in one item of a table, or one of MySQL's indexes among its
@@ -23,8 +22,6 @@ import org.slf4j.LoggerFactory;
  * {@code UNIQUE KEY uq (a)} becomes {@code CONSTRAINT "uq" UNIQUE (a)}.
  */
 final class DialectConstraint {
-
-	private static final Logger logger = LoggerFactory.getLogger(DialectConstraint.class);
 
 	private final TableDefinition.Item item;
 
@@ -181,11 +178,9 @@ final class DialectConstraint {
 					: kind == Constraint.Option.Kind.WITHOUT_EFFECT || kind == Constraint.Option.Kind.NOT_VALID) {
 				edits.remove(option.place());
 			}
-			if (!refers
-					&& (kind == Constraint.Option.Kind.DEFERRED || kind == Constraint.Option.Kind.INITIALLY_DEFERRED)) {
-				logger.warn(
-						"Only foreign keys can be deferred: a unique key that is declared {} is checked for each row",
-						option.place().text());
+			if (!refers && (kind == Constraint.Option.Kind.DEFERRABLE || kind == Constraint.Option.Kind.DEFERRED
+					|| kind == Constraint.Option.Kind.INITIALLY_DEFERRED)) {
+				Difference.DEFERRED_KEY.appliesTo(option.place().text());
 			}
 		}
 	}
