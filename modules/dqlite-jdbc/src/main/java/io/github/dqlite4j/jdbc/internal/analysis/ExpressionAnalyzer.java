@@ -45,9 +45,7 @@ final class ExpressionAnalyzer {
 	}
 
 	void descend() throws SQLException {
-		if (++this.depth > MAX_DEPTH) {
-			throw Limits.exceeded("has expressions, queries and views that are nested too deeply");
-		}
+		Limits.requireDepth(++this.depth, MAX_DEPTH);
 	}
 
 	void ascend() {
@@ -107,7 +105,7 @@ final class ExpressionAnalyzer {
 		Binding binding = names.resolve(name);
 		this.analysis.bind(name, binding);
 		if (binding instanceof Binding.Column column) {
-			if (column.table().row().repeats(column.name()) && this.analysis.isChecked()) {
+			if (this.analysis.isChecked() && column.table().row().repeats(column.name())) {
 				Difference.AMBIGUOUS.appliesTo(name.name());
 			}
 			return column.facts();

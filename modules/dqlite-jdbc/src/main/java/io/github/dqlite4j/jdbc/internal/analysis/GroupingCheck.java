@@ -165,9 +165,8 @@ final class GroupingCheck {
 	}
 
 	private static boolean isCast(Expression node) {
-		return node instanceof Expression.Cast || node instanceof Expression.Call call
-				&& (call.name().equals("PG_CAST") && call.arguments().size() == 2
-						|| call.name().equals("DATE") && call.arguments().size() == 1);
+		return node.castType() != null
+				|| node instanceof Expression.Call call && call.name().equals("DATE") && call.arguments().size() == 1;
 	}
 
 	/**

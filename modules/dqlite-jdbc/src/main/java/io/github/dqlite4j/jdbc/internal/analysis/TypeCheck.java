@@ -238,7 +238,8 @@ public final class TypeCheck {
 			condition(call.filter());
 		}
 		List<Facts> values = facts(call.arguments());
-		if (name.equals("PG_CAST") && values.size() == 2 && values.get(1).operand().literal() instanceof String type) {
+		String type = call.castType();
+		if (type != null) {
 			cast(call.arguments().get(0), type);
 			return;
 		}

@@ -30,6 +30,19 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	}
 
 	/**
+	 * Return the type of a cast, or {@code null} for another expression. It may be
+	 * {@code CAST(a AS int)}, or the {@code pg_cast(a, 'int')} that stands for
+	 * {@code a::int}.
+	 */
+	default @Nullable String castType() {
+		if (this instanceof Cast cast) {
+			return cast.type().text();
+		}
+		return (this instanceof Call call && call.name().equals("PG_CAST") && call.arguments().size() == 2
+				&& call.arguments().get(1) instanceof Literal type) ? type.value() : null;
+	}
+
+	/**
 	 * Return this expression and all in it, except those in queries, windows and foreign
 	 * spellings.
 	 */

@@ -49,6 +49,15 @@ public final class Limits {
 	}
 
 	/**
+	 * Bound the stack of a walk through a tree and the views that it reads.
+	 */
+	public static void requireDepth(int depth, int most) throws SQLException {
+		if (depth > most) {
+			throw exceeded("has expressions, queries and views that are nested too deeply");
+		}
+	}
+
+	/**
 	 * Some rules repeat an operand, so a text could double with each level.
 	 */
 	public static void requireProportion(int length, String original) throws SQLException {

@@ -471,9 +471,7 @@ public final class Context {
 
 	public void descend(int levels) throws SQLException {
 		this.depth += levels;
-		if (this.depth > MAX_DEPTH) {
-			throw Limits.exceeded("has expressions, queries and views that are nested too deeply");
-		}
+		Limits.requireDepth(this.depth, MAX_DEPTH);
 	}
 
 	public void ascend(int levels) {

@@ -461,9 +461,9 @@ public final class Expressions {
 			// the statement takes the write lock, which covers all keys
 			return Value.of("''", Kind.TEXT);
 		}
-		if (call.name().equals("PG_CAST") && call.arguments().size() == 2
-				&& call.arguments().get(1) instanceof Expression.Literal type) {
-			return exactCast(call.arguments().get(0), type.value());
+		String castType = call.castType();
+		if (castType != null) {
+			return exactCast(call.arguments().get(0), castType);
 		}
 		Splice text = new Splice(call.place());
 		putOrder(text, call.order());

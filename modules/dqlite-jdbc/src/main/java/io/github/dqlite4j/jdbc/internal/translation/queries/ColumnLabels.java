@@ -6,7 +6,6 @@ import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The labels that PostgreSQL gives result columns without an alias. The engine uses their
@@ -32,7 +31,7 @@ public final class ColumnLabels {
 			return name;
 		}
 		Expression bare = expression.bare();
-		String type = castType(bare);
+		String type = bare.castType();
 		if (type == null) {
 			return (bare instanceof Expression.Case) ? "case" : NONE;
 		}
@@ -54,7 +53,7 @@ public final class ColumnLabels {
 			boolean operator = call.name().equals("PG_SIMILAR")
 					|| bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS")
 							|| call.name().startsWith("JSONB_EXISTS") || call.name().equals("ARRAYOVERLAP"));
-			return isCast(call) ? name(call.arguments().get(0)) : operator ? ""
+			return (call.castType() != null) ? name(call.arguments().get(0)) : operator ? ""
 					: call.name().equals("PG_SUBSTRING") ? "substring" : call.name().toLowerCase(Locale.ROOT);
 		}
 		if (bare instanceof Expression.Case choice) {
@@ -69,26 +68,12 @@ public final class ColumnLabels {
 						: "";
 	}
 
-	private static boolean isCast(Expression.Call call) {
-		return call.name().equals("PG_CAST") && call.arguments().size() == 2;
-	}
-
 	private static String first(Query query) {
 		if (!(query.parts().get(0) instanceof Query.Select select)) {
 			return "column1";
 		}
 		Query.Item item = select.items().get(0);
 		return (item.expression() == null) ? NONE : (item.name() != null) ? item.name() : of(item.expression());
-	}
-
-	/**
-	 * Return the type of a cast in either spelling, or {@code null} for another
-	 * expression.
-	 */
-	public static @Nullable String castType(Expression bare) {
-		return (bare instanceof Expression.Cast cast) ? cast.type().text()
-				: (bare instanceof Expression.Call call && isCast(call)
-						&& call.arguments().get(1) instanceof Expression.Literal literal) ? literal.value() : null;
 	}
 
 }

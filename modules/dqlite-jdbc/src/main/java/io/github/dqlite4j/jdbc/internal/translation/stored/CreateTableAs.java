@@ -25,7 +25,6 @@ import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.queries.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -117,7 +116,7 @@ public record CreateTableAs(String schema, String name, String definition, int q
 		if (value.is(Kind.ARRAY)) {
 			return StoredType.of(ArrayValues.type(value).declaration());
 		}
-		String cast = (expression != null) ? ColumnLabels.castType(expression) : null;
+		String cast = (expression != null) ? expression.castType() : null;
 		if (cast != null && value.is(Kind.DECIMAL) && SqlType.declared(cast).scale() >= 0) {
 			return StoredType.of(cast);
 		}

@@ -20,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.queries.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +57,7 @@ public final class PaddedTexts {
 	 * the blanks again when it converts such a value.
 	 */
 	public static void noteCast(Expression expression) {
-		String declared = ColumnLabels.castType(expression.bare());
+		String declared = expression.bare().castType();
 		if (declared != null && PADDED.matcher(declared).matches() && SqlType.declared(declared).size() > 1) {
 			Difference.PADDING.appliesTo("A cast to " + declared);
 		}

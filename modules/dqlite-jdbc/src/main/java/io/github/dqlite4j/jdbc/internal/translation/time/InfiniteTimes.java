@@ -72,15 +72,9 @@ public final class InfiniteTimes {
 			finite = call.arguments().get(0);
 			bare = call.arguments().get(1).bare();
 		}
-		String type = null;
-		if (bare instanceof Expression.Cast cast) {
-			type = cast.type().text();
-			bare = cast.operand().bare();
-		}
-		else if (bare instanceof Expression.Call call && call.name().equals("PG_CAST") && call.arguments().size() == 2
-				&& call.arguments().get(1) instanceof Expression.Literal name) {
-			type = name.value();
-			bare = call.arguments().get(0).bare();
+		String type = bare.castType();
+		if (type != null) {
+			bare = Expression.operands(bare).get(0).bare();
 		}
 		String word = (bare instanceof Expression.Literal literal) ? literal.value().strip().toLowerCase(Locale.ROOT)
 				: "";
