@@ -21,13 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class JoinedWrites {
 
-	/**
-	 * The answers must fit into the buffers of the connection while it still sends.
-	 */
-	private static final int MAX_WRITES = 128;
-
-	private static final int MAX_LENGTH = 256 * 1024;
-
 	private static final Request RELEASE = Request.execute("RELEASE dqlite4j_writes", Parameters.NONE);
 
 	private static final Request SAVEPOINT = Request.execute("SAVEPOINT dqlite4j_writes", Parameters.NONE);
@@ -55,8 +48,7 @@ final class JoinedWrites {
 	 * @return their results, or none if they were undone
 	 */
 	List<Response.Result> run(@Nullable Request begin, List<Write> writes) throws IOException, EngineException {
-		if (writes.size() > MAX_WRITES
-				|| writes.stream().mapToLong((write) -> write.parameters().length()).sum() > MAX_LENGTH
+		if (!Write.fitTogether(writes.stream().map(Write::parameters).toList())
 				|| !send((begin != null) ? begin : SAVEPOINT, writes)) {
 			return List.of();
 		}

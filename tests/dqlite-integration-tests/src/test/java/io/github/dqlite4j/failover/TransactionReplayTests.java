@@ -3,7 +3,9 @@ package io.github.dqlite4j.failover;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +114,31 @@ class TransactionReplayTests extends ReplayCluster {
 		}
 		this.connection.commit();
 		assertThat(stored("SELECT count(*) FROM part")).containsExactly(String.valueOf(2 * size));
+	}
+
+	@Test
+	void batchesLookUpTheirKeysAgain() throws Exception {
+		meanwhile("CREATE TABLE reading (made TIMESTAMP PRIMARY KEY)");
+		for (int hour = 10; hour < 13; hour++) {
+			insertReadings(hour);
+			changeLeader();
+		}
+		this.connection.commit();
+		insertReadings(13);
+		changeLeader();
+		meanwhile("/* verbatim */ INSERT INTO reading VALUES ('2026-03-01T13:07:00')");
+		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(this.connection::commit);
+		assertThat(stored("SELECT count(*) FROM reading")).containsExactly("151");
+	}
+
+	private void insertReadings(int hour) throws SQLException {
+		try (PreparedStatement insert = this.connection.prepareStatement("INSERT INTO reading VALUES (?)")) {
+			for (int minute = 0; minute < 50; minute++) {
+				insert.setString(1, "2026-03-01 %d:%02d:00".formatted(hour, minute));
+				insert.addBatch();
+			}
+			assertThat(insert.executeBatch()).hasSize(50).containsOnly(1);
+		}
 	}
 
 	@Test

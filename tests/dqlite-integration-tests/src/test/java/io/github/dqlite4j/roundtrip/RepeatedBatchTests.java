@@ -1,11 +1,15 @@
 package io.github.dqlite4j.roundtrip;
 
 import java.sql.BatchUpdateException;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +39,7 @@ class RepeatedBatchTests extends AbstractRoundTripTests {
 	@Test
 	void asksNothingAboutTheSchema() throws Exception {
 		assertThat(fewestRoundTrips(10)).as("BEGIN, the rows").isEqualTo(2);
-		assertThat(fewestRoundTrips(MULTI_ROW)).as("BEGIN, SAVEPOINT, the rows, RELEASE").isEqualTo(4);
+		assertThat(fewestRoundTrips(MULTI_ROW)).as("BEGIN with the rows").isOne();
 	}
 
 	@ParameterizedTest
@@ -54,6 +58,32 @@ class RepeatedBatchTests extends AbstractRoundTripTests {
 		createTrigger(origin, "select 1");
 		insertAll(MULTI_ROW);
 		assertThat(count(this.connection, "select 1 where changes() = 1")).isOne();
+		assertThat(count(this.connection, "select id from t")).isEqualTo(MULTI_ROW);
+	}
+
+	@Test
+	void reportsAnOutdatedSnapshot() throws SQLException {
+		this.connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+		count(this.connection, "select id from t");
+		Sql.execute(url() + "&applicationName=other", "insert into t (name) values ('other')");
+		assertThatExceptionOfType(BatchUpdateException.class).isThrownBy(() -> insertAll(MULTI_ROW))
+			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"));
+		this.connection.rollback();
+		assertThat(count(this.connection, "select id from t")).isOne();
+	}
+
+	@Test
+	void canBeRepeatedAfterALockTimeout() throws Exception {
+		execute("pragma busy_timeout = 50");
+		try (Connection other = DriverManager.getConnection(node().url())) {
+			FutureTask<Boolean> lock = new FutureTask<>(() -> other.createStatement().execute("begin immediate"));
+			new Thread(lock).start();
+			lock.get();
+			assertThatExceptionOfType(SQLTransientException.class).isThrownBy(() -> insertAll(MULTI_ROW));
+			Sql.execute(other, "commit");
+		}
+		insertAll(MULTI_ROW);
+		this.connection.commit();
 		assertThat(count(this.connection, "select id from t")).isEqualTo(MULTI_ROW);
 	}
 

@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.execution;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -112,7 +111,7 @@ final class JoinedStatements {
 		return outcomes;
 	}
 
-	List<Response.Result> write(List<SqlStatement> statements, List<Parameters> values, BitSet oneRow,
+	List<Response.Result> write(List<SqlStatement> statements, List<Parameters> values, List<Integer> rows,
 			Deadline deadline) throws SQLException {
 		if (IntStream.range(0, values.size())
 			.anyMatch((i) -> this.retry.fatalStatements().isSuspect(statements.get(i).sql(), values.get(i)))) {
@@ -121,7 +120,7 @@ final class JoinedStatements {
 		List<Write> sent = new ArrayList<>();
 		for (int i = 0; i < values.size(); i++) {
 			this.executor.prepareContext(statements.get(i), deadline);
-			sent.add(new Write(this.executor.text(statements.get(i)), values.get(i), oneRow.get(i)));
+			sent.add(new Write(this.executor.text(statements.get(i)), values.get(i), rows.get(i)));
 		}
 		if (this.transaction.earlySavepoints().exist()) {
 			this.beginning.send(deadline);

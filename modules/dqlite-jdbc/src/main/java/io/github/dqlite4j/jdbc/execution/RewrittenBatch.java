@@ -5,9 +5,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
@@ -17,8 +20,8 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 
 /**
- * Inserts a batch with multi-row statements after a savepoint. If any row fails, all are
- * undone, and the caller inserts them one by one to find the failed row.
+ * Inserts a batch with multi-row statements. If any row fails, all are undone, and the
+ * caller inserts them one by one to find the failed row.
  */
 public final class RewrittenBatch {
 
@@ -60,9 +63,23 @@ public final class RewrittenBatch {
 
 	private final MultiRowInsert insert;
 
-	public RewrittenBatch(StatementExecutor executor, MultiRowInsert insert) {
+	private final int size;
+
+	/**
+	 * Empty if the rows are too large to be combined.
+	 */
+	private final List<Part> parts;
+
+	/**
+	 * Divide a batch into statements.
+	 * @param values the parameter values of each row
+	 */
+	public RewrittenBatch(StatementExecutor executor, MultiRowInsert insert, List<Parameters> values) {
 		this.executor = executor;
 		this.insert = insert;
+		this.size = values.size();
+		int most = maxRows(values);
+		this.parts = (most < MIN_ROWS) ? List.of() : divide(most, values);
 	}
 
 	private static SqlStatement parse(String sql) {
@@ -70,23 +87,24 @@ public final class RewrittenBatch {
 	}
 
 	/**
-	 * Insert all rows or none.
-	 * @param values the parameter values of each row
+	 * Insert all rows or none, after a savepoint.
 	 * @param qualified whether the table is known to allow multi-row statements
 	 * @param deadline when to give up
 	 * @return whether the rows were inserted; if not, nothing has changed
 	 * @throws SQLException if the transaction has ended or could not acquire the write
 	 * lock
 	 */
-	public boolean run(List<Parameters> values, boolean qualified, Deadline deadline) throws SQLException {
-		int most = maxRows(values);
+	public boolean run(boolean qualified, Deadline deadline) throws SQLException {
 		Parameters table = Parameters.of(this.insert.table(), this.insert.replaces() ? 1L : 0L);
-		if (most < MIN_ROWS || !qualified && !Boolean.TRUE
+		if (this.parts.isEmpty() || !qualified && !Boolean.TRUE
 			.equals(this.executor.first(QUALIFIES, table, deadline, (row) -> row.getLong(0) != 0))) {
 			return false;
 		}
 		this.executor.execute(SAVEPOINT, Parameters.NONE, deadline);
-		boolean inserted = insert(most, values, deadline);
+		boolean inserted = true;
+		for (Part part : this.parts) {
+			inserted = inserted && insert(part, deadline);
+		}
 		if (!inserted) {
 			this.executor.execute(ROLLBACK, Parameters.NONE, deadline);
 		}
@@ -112,29 +130,62 @@ public final class RewrittenBatch {
 	}
 
 	/**
-	 * Insert the rows with statements of decreasing sizes, each half of the previous one,
-	 * so that few statements are prepared. The last rows are inserted one by one.
+	 * Divide the rows among statements of decreasing sizes, each half of the previous
+	 * one, so that few statements are prepared. The last rows are inserted one by one.
 	 */
-	private boolean insert(int most, List<Parameters> values, Deadline deadline) throws SQLException {
-		int from = 0;
-		for (int rows = most; from < values.size(); rows = (rows > MIN_ROWS) ? rows / 2 : 1) {
-			int to = values.size() - (values.size() - from) % rows;
-			if (to > from && !insert(rows, values, from, to, deadline)) {
-				return false;
+	private static List<Part> divide(int most, List<Parameters> values) {
+		List<Part> parts = new ArrayList<>();
+		int next = 0;
+		for (int rows = most; next < values.size(); rows = (rows > MIN_ROWS) ? rows / 2 : 1) {
+			Part part = new Part(next, rows, new ArrayList<>());
+			for (; next + rows <= values.size(); next += rows) {
+				part.values.add((rows == 1) ? values.get(next) : join(values.subList(next, next + rows)));
 			}
-			from = to;
+			if (!part.values.isEmpty()) {
+				parts.add(part);
+			}
 		}
-		return true;
+		return parts;
 	}
 
-	private boolean insert(int rows, List<Parameters> values, int from, int to, Deadline deadline) throws SQLException {
-		List<Parameters> joined = new ArrayList<>((to - from) / rows);
-		for (int i = from; i < to; i += rows) {
-			joined.add((rows == 1) ? values.get(i) : join(values.subList(i, i + rows)));
+	/**
+	 * Return whether the batch is small enough for {@link #runTogether}.
+	 */
+	public boolean fitsOneRoundTrip() {
+		return !this.parts.isEmpty() && Write.fitTogether(allValues());
+	}
+
+	private List<Parameters> allValues() {
+		return this.parts.stream().flatMap((part) -> part.values.stream()).toList();
+	}
+
+	/**
+	 * Like {@link #run}, but in one round trip, which may also begin the transaction. The
+	 * table must be known to qualify, and nothing in the schema may roll back.
+	 */
+	public boolean runTogether(Deadline deadline) throws SQLException {
+		List<SqlStatement> statements = new ArrayList<>();
+		List<Integer> rows = new ArrayList<>();
+		for (Part part : this.parts) {
+			statements.addAll(Collections.nCopies(part.values.size(), this.insert.withRows(part.rows)));
+			rows.addAll(Collections.nCopies(part.values.size(), part.rows));
 		}
+		try {
+			return !this.executor.writeTogether(statements, allValues(), rows, deadline).isEmpty();
+		}
+		catch (SQLException ex) {
+			// a wait for the lock or a lost connection is no failure of a row
+			boolean refused = ex.getCause() instanceof EngineException cause && cause.kind() != FailureKind.BUSY
+					&& !cause.kind().endsSession();
+			throw refused ? failedAfter(0, ex) : ex;
+		}
+	}
+
+	private boolean insert(Part part, Deadline deadline) throws SQLException {
+		int rows = part.rows;
 		List<Response> outcomes;
 		try {
-			outcomes = this.executor.executeBatch(this.insert.withRows(rows), joined, deadline);
+			outcomes = this.executor.executeBatch(this.insert.withRows(rows), part.values, deadline);
 		}
 		catch (SQLException ex) {
 			if (!this.executor.transaction().isUsable()) {
@@ -147,10 +198,7 @@ public final class RewrittenBatch {
 			if (outcomes.get(i) instanceof Response.Failure failure) {
 				SQLException cause = this.executor.failedInTransaction(gravest(failure, outcomes), deadline);
 				if (!this.executor.transaction().isUsable()) {
-					long[] counts = new long[values.size()];
-					Arrays.fill(counts, Statement.EXECUTE_FAILED);
-					Arrays.fill(counts, 0, from + i * rows, 1);
-					throw failed(counts, cause);
+					throw failedAfter(part.from + i * rows, cause);
 				}
 				return false;
 			}
@@ -184,6 +232,13 @@ public final class RewrittenBatch {
 		return Parameters.forSchema(rows.get(0).schemaVersion(), joined);
 	}
 
+	private BatchUpdateException failedAfter(int inserted, SQLException cause) {
+		long[] counts = new long[this.size];
+		Arrays.fill(counts, Statement.EXECUTE_FAILED);
+		Arrays.fill(counts, 0, inserted, 1);
+		return failed(counts, cause);
+	}
+
 	/**
 	 * Return the exception for a batch with failed executions.
 	 */
@@ -195,6 +250,16 @@ public final class RewrittenBatch {
 		return new BatchUpdateException(
 				"Execution " + (index + 1) + " of " + counts.length + " in the batch failed: " + cause.getMessage(),
 				cause.getSQLState(), cause.getErrorCode(), counts, cause);
+	}
+
+	/**
+	 * The statements of one size.
+	 *
+	 * @param from the index of their first row in the batch
+	 * @param rows the number of rows in each
+	 * @param values the parameters of each
+	 */
+	private record Part(int from, int rows, List<Parameters> values) {
 	}
 
 }

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
@@ -297,14 +296,14 @@ public final class StatementExecutor {
 	/**
 	 * Run several writes of a transaction in one round trip, all or none.
 	 * @param statements the statement of each write; none may end the transaction
-	 * @param oneRow the indexes of those that must change exactly one row
+	 * @param rows how many rows each must change, or {@code Write.ANY_ROWS}
 	 * @return their results; none if one had not the expected outcome, and nothing has
 	 * changed
 	 * @throws SQLException if the transaction has failed, or has not got the write lock
 	 */
-	public List<Response.Result> writeTogether(List<SqlStatement> statements, List<Parameters> values, BitSet oneRow,
-			Deadline deadline) throws SQLException {
-		return this.joined.write(statements, values, oneRow, deadline);
+	public List<Response.Result> writeTogether(List<SqlStatement> statements, List<Parameters> values,
+			List<Integer> rows, Deadline deadline) throws SQLException {
+		return this.joined.write(statements, values, rows, deadline);
 	}
 
 	private void changed(SqlStatement statement) {

@@ -78,7 +78,7 @@ class RepositoryRoundTripTests {
 				call("save with an identity", 1, (saved) -> tickets.save(new Ticket())),
 				call("save of a change", 1, (saved) -> tickets.save(saved.closed())),
 				call("saveAll of 10 with a sequence", 1, (saved) -> parcels.saveAll(create(10, Parcel::new))),
-				call("saveAll of 50 with a sequence", 6, (saved) -> parcels.saveAll(create(50, Parcel::new))),
+				call("saveAll of 50 with a sequence", 1, (saved) -> parcels.saveAll(create(50, Parcel::new))),
 				call("saveAll of 10 with an identity", 10, (saved) -> tickets.saveAll(create(10, Ticket::new))),
 				call("deleteById", 1, (saved) -> tickets.deleteById(saved.id)),
 				call("@Modifying", 1, (saved) -> tickets.close(saved.id)),

@@ -5,11 +5,11 @@ import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
@@ -29,7 +29,7 @@ public final class JoinedBatches {
 
 	private final List<Parameters> values = new ArrayList<>();
 
-	private final BitSet oneRow = new BitSet();
+	private final List<Integer> rows = new ArrayList<>();
 
 	/**
 	 * Create the run of some batches.
@@ -72,7 +72,7 @@ public final class JoinedBatches {
 			if (this.parts.size() == 1) {
 				this.runner.slow().sending(sent.get(0), this.values.get(0));
 			}
-			return this.runner.executor().writeTogether(sent, this.values, this.oneRow, deadline);
+			return this.runner.executor().writeTogether(sent, this.values, this.rows, deadline);
 		}).run().iterator();
 		if (!results.hasNext()) {
 			return List.of();
@@ -109,7 +109,7 @@ public final class JoinedBatches {
 						return false;
 					}
 					this.translations.add(translated);
-					this.oneRow.set(this.values.size(), part.oneRowEach);
+					this.rows.add(part.oneRowEach ? 1 : Write.ANY_ROWS);
 					this.values.add(this.runner.sequenceValues().bind(translated, arguments, deadline));
 				}
 			}

@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
+import io.github.dqlite4j.jdbc.internal.translation.writes.KeyLookups;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -92,6 +94,11 @@ final class PreparedBatch {
 		// the write permit keeps the schema unchanged until the end
 		this.executor.prepareContext(this.statement, deadline);
 		this.statement = this.keys.adaptBatch(translated, this.runner, deadline);
+		if (runRewritten(translated, executions, values, deadline)) {
+			long[] counts = new long[values.size()];
+			Arrays.fill(counts, 1);
+			return counts;
+		}
 		return run(translated, values, deadline);
 	}
 
@@ -115,20 +122,43 @@ final class PreparedBatch {
 	}
 
 	/**
-	 * Run each execution after the one before it, as a statement of its own.
+	 * Run each execution after the one before it, with a translation of its own, until
+	 * one fails. Plain writes share round trips. If one of them fails, those of its round
+	 * trip are undone and run alone.
 	 */
 	private long[] runInTurn(SqlStatement original, List<@Nullable Object[]> executions) throws SQLException {
 		long[] counts = new long[executions.size()];
 		Arrays.fill(counts, Statement.EXECUTE_FAILED);
-		for (int i = 0; i < counts.length; i++) {
-			try {
+		try {
+			for (int i = runJoined(original, executions, counts); i < counts.length; i++) {
 				counts[i] = this.runner.dispatch(original, this.call.with(executions.get(i))).updateCount();
 			}
-			catch (SQLException ex) {
-				throw RewrittenBatch.failed(counts, ex);
-			}
+		}
+		catch (SQLException ex) {
+			throw RewrittenBatch.failed(counts, ex);
 		}
 		return counts;
+	}
+
+	/**
+	 * Run executions together as long as all succeed. The last one is left to run alone,
+	 * so that {@code lastval} knows its ID.
+	 * @return how many have run
+	 */
+	private int runJoined(SqlStatement original, List<@Nullable Object[]> executions, long[] counts)
+			throws SQLException {
+		int done = 0;
+		while (done < counts.length - 1 && JoinedBatches.accepts(original, null) && !this.keys.areRequested()) {
+			int end = Math.min(done + Write.MAX_TOGETHER, counts.length - 1);
+			JoinedBatches.Part part = new JoinedBatches.Part(original, executions.subList(done, end), false);
+			List<long[]> joined = new JoinedBatches(this.runner, List.of(part)).run(this.call.deadline());
+			if (joined.isEmpty()) {
+				break;
+			}
+			System.arraycopy(joined.get(0), 0, counts, done, end - done);
+			done = end;
+		}
+		return done;
 	}
 
 	/**
@@ -143,10 +173,6 @@ final class PreparedBatch {
 			throws SQLException {
 		int window = (values.size() <= SMALL || mustRunOneByOne(translated, deadline)) ? 1 : values.size();
 		long[] counts = new long[values.size()];
-		if (window > 1 && runRewritten(translated, values, deadline)) {
-			Arrays.fill(counts, 1);
-			return counts;
-		}
 		Arrays.fill(counts, Statement.EXECUTE_FAILED);
 		SQLException cause = null;
 		for (int from = 0; from < counts.length && this.executor.transaction().isUsable(); from += window) {
@@ -224,20 +250,32 @@ final class PreparedBatch {
 	 * Insert the rows with multi-row statements.
 	 * @return whether they were inserted; if not, nothing has changed
 	 */
-	private boolean runRewritten(Translations.Translated translated, List<Parameters> values, Deadline deadline)
-			throws SQLException {
+	private boolean runRewritten(Translations.Translated translated, List<@Nullable Object[]> executions,
+			List<Parameters> values, Deadline deadline) throws SQLException {
 		if (!this.runner.options().rewriteBatchedInserts() || values.size() < RewrittenBatch.MIN_BATCH
 				|| this.keys.areRequested()) {
 			return false;
 		}
-		MultiRowInsert insert = MultiRowInsert.of(this.statement);
+		KeyLookups lookups = translated.translation().keyLookups();
+		MultiRowInsert insert = (lookups != null && lookups.areIndependent(executions))
+				? MultiRowInsert.withLookups(this.statement) : MultiRowInsert.of(this.statement);
 		if (insert == null) {
 			return false;
 		}
 		// REPLACE has further conditions
 		KnownTables schema = insert.replaces() ? null : this.runner.translations().checkedSchema(translated);
-		boolean qualified = schema != null && schema.multiRowTargets().contains(insert.table());
-		boolean inserted = new RewrittenBatch(this.executor, insert).run(values, qualified, deadline);
+		boolean qualified = schema != null && schema.multiRowTargets().contains(insert.table())
+				&& !schema.mayRollBack(deadline);
+		RewrittenBatch batch = new RewrittenBatch(this.executor, insert, values);
+		if (qualified && batch.fitsOneRoundTrip()) {
+			return batch.runTogether(deadline);
+		}
+		if (mustRunOneByOne(translated, deadline)) {
+			return false;
+		}
+		// the transaction has now begun, perhaps on a node that does not check the schema
+		schema = insert.replaces() ? null : this.runner.translations().checkedSchema(translated);
+		boolean inserted = batch.run(qualified && schema != null, deadline);
 		if (inserted && schema != null) {
 			// only now has the node confirmed the version for which the table qualifies
 			schema.multiRowTargets().add(insert.table());

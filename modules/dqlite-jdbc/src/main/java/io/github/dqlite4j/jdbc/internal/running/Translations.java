@@ -150,8 +150,8 @@ final class Translations {
 
 	/**
 	 * Return what is known of the schema, if the node refuses the statement under any
-	 * other version of it. The transaction must have begun, because until then it can
-	 * move to a node that does not check.
+	 * other version of it. Until the transaction has begun, it can move to a node that
+	 * does not check.
 	 */
 	@Nullable KnownTables checkedSchema(Translated translated) {
 		return (this.sessions.hasFunctions() && translated.schemaVersion >= 0

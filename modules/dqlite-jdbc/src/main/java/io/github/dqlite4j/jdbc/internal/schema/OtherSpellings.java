@@ -37,9 +37,25 @@ public final class OtherSpellings {
 	}
 
 	private static UnaryOperator<Object> ofUuid(UnaryOperator<String> spelling) {
-		// a column of this type would compare digits without letters as a double
-		return (stored) -> (stored instanceof String text && text.length() == UUID_LENGTH && text.matches("[-\\da-f]*+")
-				&& text.matches(".*[a-df].*")) ? spelling.apply(text) : stored;
+		return (stored) -> (stored instanceof String text && isUuidWithLetter(text)) ? spelling.apply(text) : stored;
+	}
+
+	/**
+	 * A column of UUIDs would compare digits without letters as a double, and takes an
+	 * {@code e} for its exponent.
+	 */
+	private static boolean isUuidWithLetter(String text) {
+		boolean letter = false;
+		for (int i = 0; i < text.length(); i++) {
+			char c = text.charAt(i);
+			if (c >= 'a' && c <= 'f') {
+				letter |= c != 'e';
+			}
+			else if (c != '-' && (c < '0' || c > '9')) {
+				return false;
+			}
+		}
+		return letter && text.length() == UUID_LENGTH;
 	}
 
 	/**

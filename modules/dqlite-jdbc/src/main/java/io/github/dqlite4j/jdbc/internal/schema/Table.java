@@ -390,6 +390,13 @@ public final class Table {
 	}
 
 	/**
+	 * Return whether a constraint may have {@code ON CONFLICT REPLACE}.
+	 */
+	public boolean mayReplaceRows() {
+		return SqlTokens.all(sql()).stream().anyMatch((token) -> token.is("REPLACE"));
+	}
+
+	/**
 	 * Return the indexes on {@link SortKeys}.
 	 */
 	public List<Statement.Index> sortIndexes() {

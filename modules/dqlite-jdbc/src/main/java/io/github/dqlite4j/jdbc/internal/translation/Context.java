@@ -29,6 +29,7 @@ import io.github.dqlite4j.jdbc.internal.translation.stored.CreateTableAs;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.writes.KeyLookups;
 import io.github.dqlite4j.jdbc.internal.translation.writes.SequenceCalls;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
@@ -107,6 +108,8 @@ public final class Context {
 	private int addedColumns;
 
 	private @Nullable CreateTableAs copy;
+
+	private @Nullable KeyLookups keyLookups;
 
 	private final List<Query> testedForRows = new ArrayList<>();
 
@@ -560,6 +563,14 @@ public final class Context {
 
 	@Nullable CreateTableAs copy() {
 		return this.copy;
+	}
+
+	public void keyLookups(@Nullable KeyLookups lookups) {
+		this.keyLookups = lookups;
+	}
+
+	@Nullable KeyLookups keyLookups() {
+		return this.keyLookups;
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,21 @@ public final class PrintedSql {
 			.stream()
 			.anyMatch((token) -> sql.startsWith("(", token.end())
 					&& Signatures.isAggregate(token.text().toUpperCase(Locale.ROOT), 2));
+	}
+
+	/**
+	 * Return whether the rules have left nothing for the engine to calculate.
+	 */
+	public static boolean isLiteralOrParameter(String sql) {
+		SqlTokens tokens = new SqlTokens(sql);
+		return (tokens.takeParameter() > 0 || MultiRowInsert.skipValue(tokens)) && tokens.isAtEnd();
+	}
+
+	/**
+	 * Return the number of the parameter with which SQL begins, or 0.
+	 */
+	public static int parameter(String sql) {
+		return new SqlTokens(sql).takeParameter();
 	}
 
 	/**

@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.translation.stored.CreateTableAs;
 import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
+import io.github.dqlite4j.jdbc.internal.translation.writes.KeyLookups;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,8 @@ public final class Translation {
 
 	private final @Nullable CreateTableAs copy;
 
+	private final @Nullable KeyLookups keyLookups;
+
 	private final List<OtherSpellings.Assumption> assumptions;
 
 	Translation(SqlStatement statement, List<Slot> slots, List<Result> results, Context context) throws SQLException {
@@ -62,6 +65,7 @@ public final class Translation {
 		this.generation = context.sequences().generation();
 		this.doubt = context.firstDoubt();
 		this.copy = context.copy();
+		this.keyLookups = context.keyLookups();
 		this.assumptions = context.assumptions();
 	}
 
@@ -83,6 +87,7 @@ public final class Translation {
 		this.zone = null;
 		this.generation = GeneratedValues.NONE;
 		this.copy = null;
+		this.keyLookups = null;
 		this.doubt = doubt;
 		this.assumptions = List.of();
 	}
@@ -250,6 +255,13 @@ public final class Translation {
 	 */
 	public @Nullable CreateTableAs copy() {
 		return this.copy;
+	}
+
+	/**
+	 * Return the lookups of an INSERT of one row, if it calculates nothing else.
+	 */
+	public @Nullable KeyLookups keyLookups() {
+		return this.keyLookups;
 	}
 
 	/**

@@ -94,7 +94,10 @@ public final class Decimals {
 		return (spelling != null && spelling.isInRange()) ? spelling.value() : null;
 	}
 
-	static boolean isNumeric(String text) {
+	/**
+	 * Return whether a text is a number.
+	 */
+	public static boolean isNumeric(String text) {
 		return NUMERIC.matcher(text).matches();
 	}
 

@@ -254,6 +254,10 @@ public final class InsertRows {
 					searchedTogether(rows));
 			return;
 		}
+		if (complete && this.table != null && rows.get(0).hasOtherSpellings() && !this.context.slots().isEmpty()) {
+			this.context.keyLookups(KeyLookups.of(this.context, this.table, byName(allNames(), rows.get(0).values()),
+					rows.get(0).others().keySet()));
+		}
 		for (int i = 0; i < rows.size(); i++) {
 			List<Expression> items = without(generated, written.get(i).items());
 			List<String> values = complete ? adopted(rows.get(i)) : rows.get(i).values();
