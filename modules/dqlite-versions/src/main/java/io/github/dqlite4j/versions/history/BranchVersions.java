@@ -468,10 +468,7 @@ public final class BranchVersions implements Versions {
 		for (Branch other : branches()) {
 			needed.addAll(graph.allBases(Set.of(present.log().head().hash()), other.head().hash()));
 		}
-		present.database().atomically(() -> {
-			present.deleteBefore(needed);
-			return true;
-		});
+		present.deleteBefore(needed);
 	}
 
 	@Override
