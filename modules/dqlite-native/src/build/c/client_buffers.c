@@ -94,7 +94,7 @@ bool client_buffers_refuse_dump(struct gateway *g, struct handle *req, const cha
 	}
 	char text[CLIENT_TEXT_SIZE];
 	snprintf(text, sizeof text,
-		 "the node has no memory for a backup of %" PRIu64 " MB while it sends other backups or snapshots of %" PRIu64
+		 "the node has no memory for a backup of %" PRIu64 " MB while it sends other backups or results of %" PRIu64
 		 " MB. Repeat it when they have ended",
 		 size >> 20, workspace_in_transit(node) >> 20);
 	failure(req, SQLITE_FULL, text);

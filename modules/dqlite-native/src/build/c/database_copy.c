@@ -10,6 +10,7 @@
 #include "entry_time.h"
 #include "follower.h"
 #include "page_counts.h"
+#include "pinned_dump.h"
 #include "responses.h"
 
 struct pending_copy {
@@ -144,6 +145,7 @@ int database_copy_apply(struct registry *registry, const struct command_copy *co
 	sqlite3_close(from);
 	sqlite3_close(to);
 	if (rv == SQLITE_BUSY) {
+		pinned_dump_give_way(registry, command->target);
 		return RAFT_BUSY;
 	}
 	return rv == SQLITE_OK ? 0 : RAFT_IOERR;

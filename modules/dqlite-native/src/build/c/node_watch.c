@@ -9,6 +9,7 @@
 #include "freed_pages.h"
 #include "hang_up.h"
 #include "page_cache.h"
+#include "pinned_dump.h"
 
 enum {
 	INTERVAL_MILLISECONDS = 100,
@@ -172,6 +173,7 @@ static void look(uv_timer_t *timer)
 		if (!c->closed) {
 			held_responses_flush(c);
 		}
+		pinned_dump_watch(c);
 		if (!c->closed && c->gateway.leader != NULL) {
 			const struct file_state file = file_state_of(c->gateway.client.file);
 			const uint64_t size = file.database_size + file.log_size;

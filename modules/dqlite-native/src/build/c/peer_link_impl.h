@@ -24,7 +24,7 @@ uv_stream_t *peer_link(struct raft_io *io, raft_id id, const char *address)
 
 bool peer_link_is_idle(const uv_stream_t *link)
 {
-	return link != NULL && uv_stream_get_write_queue_size(link) == 0;
+	return link != NULL && uv_stream_get_write_queue_size(link) == 0 && !((const struct uvClient *)link->data)->is_streaming;
 }
 
 _Static_assert(UV_VERSION_MAJOR == 1 && UV_VERSION_MINOR == 44 && UV_VERSION_PATCH == 2,

@@ -5,10 +5,18 @@
 
 enum { RELEASED_AT_ONCE = 256 };
 
-static void copy_page(void *target, const struct vfsSnapshot *snapshot, size_t i)
+static int copy_page(void *target, const struct vfsSnapshot *snapshot, size_t i)
 {
-	memcpy(target, snapshot->pages[i], snapshot->page_size);
 	pulse_after(snapshot->page_size);
+	return snapshot_spool_copy(target, snapshot->pages[i], snapshot->page_size) ? SQLITE_OK : SQLITE_IOERR_READ;
+}
+
+static void discard_pages(void **pages, size_t first, size_t end)
+{
+	for (size_t i = first; i < end; i++) {
+		sqlite3_free(pages[i]);
+	}
+	sqlite3_free(pages);
 }
 
 /* Gives up the memory of some copied pages, unless a WAL in the snapshot has put one of them elsewhere. */
@@ -40,14 +48,11 @@ static int vfsDatabaseRestore(struct vfsDatabase *d, const struct vfsSnapshot *s
 	const size_t reused = d->n_pages < count ? d->n_pages : count;
 	for (size_t i = reused; i < count; i++) {
 		pages[i] = sqlite3_malloc64(snapshot->page_size);
-		if (pages[i] == NULL) {
-			while (i-- > reused) {
-				sqlite3_free(pages[i]);
-			}
-			sqlite3_free(pages);
-			return SQLITE_NOMEM;
+		const int rv = pages[i] != NULL ? copy_page(pages[i], snapshot, i) : SQLITE_NOMEM;
+		if (rv != SQLITE_OK) {
+			discard_pages(pages, reused, i + 1);
+			return rv;
 		}
-		copy_page(pages[i], snapshot, i);
 		if (snapshot->is_disposable && (i + 1 - reused) % RELEASED_AT_ONCE == 0) {
 			release_copied(snapshot, i + 1 - RELEASED_AT_ONCE);
 		}
@@ -55,7 +60,12 @@ static int vfsDatabaseRestore(struct vfsDatabase *d, const struct vfsSnapshot *s
 	mtx_lock(&d->mtx);
 	for (size_t i = 0; i < reused; i++) {
 		pages[i] = d->pages[i];
-		copy_page(pages[i], snapshot, i);
+		const int rv = copy_page(pages[i], snapshot, i);
+		if (rv != SQLITE_OK) {
+			mtx_unlock(&d->mtx);
+			discard_pages(pages, reused, count);
+			return rv;
+		}
 	}
 	for (size_t i = reused; i < d->n_pages; i++) {
 		sqlite3_free(d->pages[i]);

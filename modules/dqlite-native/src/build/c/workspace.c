@@ -1,10 +1,10 @@
 #include "workspace.h"
 
 #include "../conn.h"
-#include "../raft/progress.h"
 #include "../server.h"
 #include "client_buffers.h"
 #include "page_counts.h"
+#include "pinned_dump.h"
 
 enum {
 	MEGABYTE = 1 << 20,
@@ -29,22 +29,14 @@ static uint64_t spare_of(uint64_t workspace, uint64_t taken)
 	return workspace - smaller(taken, workspace - workspace / LEAST_SPARE_PART);
 }
 
-static uint64_t snapshots_in_transit(struct raft *raft)
-{
-	uint64_t bytes = 0;
-	for (unsigned i = 0; raft->state == RAFT_LEADER && i < raft->configuration.n; i++) {
-		bytes += progressState(raft, i) == PROGRESS__SNAPSHOT ? raft->snapshot.pace.size : 0;
-	}
-	return bytes;
-}
-
 uint64_t workspace_in_transit(struct dqlite_node *node)
 {
-	uint64_t bytes = snapshots_in_transit(&node->raft);
+	uint64_t bytes = 0;
 	queue *item;
 	QUEUE_FOREACH(item, &node->conns)
 	{
-		bytes += client_buffers_size(QUEUE_DATA(item, struct conn, queue));
+		const struct conn *c = QUEUE_DATA(item, struct conn, queue);
+		bytes += client_buffers_size(c) + pinned_dump_backlog(c);
 	}
 	return bytes;
 }
@@ -66,11 +58,6 @@ bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes)
 {
 	const uint64_t workspace = node->config.limits.workspace;
 	return workspace == 0 || bytes <= spare_of(workspace, page_counts_update(&node->vfs).data + workspace_in_transit(node));
-}
-
-bool workspace_admits_snapshot(struct raft *r)
-{
-	return member_memory_smallest(r) == 0 || snapshots_in_transit(r) == 0 || workspace_has_spare(r->data, r->snapshot.pace.size);
 }
 
 void workspace_divide(struct dqlite_node *node)

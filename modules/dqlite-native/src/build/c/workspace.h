@@ -4,9 +4,9 @@
 /*
  * Divides the part of a node's memory budget that is not for its log and connections.
  *
- * The data may take a third. What it leaves is spare, and limits statements, transactions and copies of the data. With 120 MB and
- * a full database of 40 MB, 80 MB are spare. That is enough for a transaction that changes every page, whose commit holds each
- * page twice, or for a backup beside a snapshot that is being sent. A smaller database leaves more for each of them.
+ * The data may take 40 %. What it leaves is spare, and limits statements, transactions and backups. With 120 MB and a full database
+ * of 48 MB, 72 MB are spare. That is enough for a transaction of 36 MB, whose commit holds each page twice. With up to 40 MB of data,
+ * one transaction can change every page.
  *
  * Only the thread of Raft calls these functions, and not while a leader steps down and fails its requests.
  */
@@ -16,7 +16,6 @@
 #include <stdint.h>
 
 struct dqlite_node;
-struct raft;
 
 /* In bytes, as of the last call of workspace_divide */
 struct workspace {
@@ -27,13 +26,10 @@ struct workspace {
 /* Sets the limits of statements and transactions by what is spare now. */
 void workspace_divide(struct dqlite_node *node);
 
-/* The bytes that requests, backups and snapshots take while they are on their way */
+/* The bytes that requests and backups take while they are on their way */
 uint64_t workspace_in_transit(struct dqlite_node *node);
 
 /* Whether so many more bytes are spare. */
 bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes);
-
-/* Whether the leader may load its snapshot for one more follower. The first one never waits. */
-bool workspace_admits_snapshot(struct raft *r);
 
 #endif

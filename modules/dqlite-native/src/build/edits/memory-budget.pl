@@ -29,9 +29,6 @@ change 'src/leader.c', qr/i < transaction\.n_pages\K(?=;)/, ' && transaction.pag
 include 'src/raft/replication.c', 'large_buffers.h';
 change 'src/raft/replication.c', qr/(?=\t\t\trv = logAppend\(r->log, copy\.term)/, "\t\t\tlarge_buffer_discard(entry->buf.base, entry->buf.len);\n";
 
-include 'src/raft/replication.c', 'workspace.h';
-change 'src/raft/replication.c', qr/if \(progressGetRecentRecv\(r, i\)\K/, ' && workspace_admits_snapshot(r)';
-
 # Writers wait for a snapshot that frees much of the log.
 change 'src/leader.c', qr/^\t\tcase EXEC_RUN_BARRIER:\n\K/m, "\t\t\tif (write_pause_holds_back(req, exec_tick)) {\n\t\t\t\tsuspend;\n\t\t\t}\n";
 

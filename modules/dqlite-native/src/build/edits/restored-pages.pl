@@ -1,4 +1,4 @@
-# A node loads its snapshot with little more memory than the data takes, and the leader's with twice that.
+# A node loads its snapshot with little more memory than the data takes.
 #
 # Before, the snapshot, the new pages and the old pages were all in memory at once. So a node could hold more data than it could
 # start with.

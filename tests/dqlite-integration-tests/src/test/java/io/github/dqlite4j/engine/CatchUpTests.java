@@ -2,13 +2,18 @@ package io.github.dqlite4j.engine;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,6 +29,7 @@ import io.github.dqlite4j.engine.ScriptedPeer.Position;
 import io.github.dqlite4j.engine.ScriptedPeer.Role;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.MemoryLimit;
 import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
@@ -37,15 +43,24 @@ import static io.github.dqlite4j.engine.ScriptedCluster.member;
 import static io.github.dqlite4j.testing.RawClient.text;
 import static io.github.dqlite4j.testing.RawClient.words;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests for the edits {@code needed-entries}, {@code late-snapshots},
- * {@code older-followers} and {@code deleted-databases}, with a forced order of messages.
+ * {@code older-followers}, {@code deleted-databases}, {@code streamed-snapshots} and
+ * {@code spooled-snapshots}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class CatchUpTests {
 
 	private static final int DUMP = 15;
+
+	/**
+	 * Much more than the buffers of two sockets hold.
+	 */
+	private static final int LARGE = 32 << 20;
+
+	private static final Position LATER = new Position(1000, 4);
 
 	/**
 	 * One instruction of SQLite that takes some seconds.
@@ -119,7 +134,10 @@ class CatchUpTests {
 	 * The node commits by itself, as the only voter.
 	 */
 	private Entry lead() throws Exception {
-		Entry membership = Entry.membership(1, this.cluster.self(Role.VOTER), member(this.cluster.a, Role.STANDBY));
+		return lead(Entry.membership(1, this.cluster.self(Role.VOTER), member(this.cluster.a, Role.STANDBY)));
+	}
+
+	private Entry lead(Entry membership) throws Exception {
 		this.cluster.follow(membership);
 		this.cluster.a.send(ScriptedPeer.TAKE_OVER, 2, 2, 2);
 		return membership;
@@ -213,6 +231,10 @@ class CatchUpTests {
 		this.cluster.awaitLog("The database app of the snapshot can't be loaded");
 		assertThat(RaftView.status(this.cluster.node).raft()).isEqualTo(Raft.STOPPED);
 		this.cluster.awaitLog("the leader's snapshot up to entry 100 could not be loaded");
+		try (Socket backup = requestDump("app")) {
+			assertThat(new String(backup.getInputStream().readNBytes(64), StandardCharsets.US_ASCII))
+				.contains("only a part of a snapshot");
+		}
 	}
 
 	/**
@@ -246,6 +268,203 @@ class CatchUpTests {
 		}
 	}
 
+	@Test
+	@Tag("slow")
+	void leaderSendsADeletedSnapshotToTwoFollowersWithoutACopy() throws Exception {
+		leadWithALargeDatabase(50);
+		byte[] expected = snapshotOf("app", dump("app"));
+		long before = settledMemory();
+		List<SlowReceiver> receivers = List.of(stall(this.cluster.a), stall(this.cluster.b));
+		assertNoCopy(before);
+		Path file = Files.readSymbolicLink(descriptors("snapshot-").get(0));
+		while (Files.exists(file)) {
+			changeAllRows();
+		}
+		for (SlowReceiver receiver : receivers) {
+			assertThat(Arrays.mismatch(receiver.finish(), expected)).isEqualTo(-1);
+		}
+		this.cluster.a.await(ScriptedPeer.SNAPSHOT);
+		assertThat(this.cluster.a.await((any) -> true).type()).isEqualTo(ScriptedPeer.APPEND);
+		Awaiting.until("the file is closed", () -> descriptors("snapshot-").isEmpty());
+	}
+
+	@Test
+	@Tag("slow")
+	void leaderRepeatsASnapshotAfterABrokenLinkAndStopsInTheMiddle() throws Exception {
+		leadWithALargeDatabase(50);
+		stall(this.cluster.a);
+		this.cluster.a.disconnect();
+		stall(this.cluster.a);
+		assertThat(descriptors("snapshot-")).hasSize(1);
+		this.cluster.node.stop();
+		assertThat(this.cluster.node.exitStatus()).as("the status after SIGTERM").isEqualTo(143);
+	}
+
+	@Test
+	@Tag("slow")
+	void leaderDoesNotCompleteASnapshotThatIsDamagedMeanwhile() throws Exception {
+		leadWithALargeDatabase(50);
+		SlowReceiver receiver = stall(this.cluster.a);
+		try (RandomAccessFile file = new RandomAccessFile(descriptors("snapshot-").get(0).toFile(), "rw")) {
+			file.seek(LARGE - (2 << 20));
+			file.writeLong(0);
+		}
+		assertThat((long) receiver.finish().length).isLessThan(receiver.size.join());
+	}
+
+	@Test
+	@Tag("slow")
+	void followerReplacesItsDataWithoutACopy() throws Exception {
+		leadWithALargeDatabase(ScriptedCluster.PATIENT);
+		byte[] pages = dump("app");
+		changeAllRows();
+		long before = settledMemory();
+		for (int repetition = 0; repetition < 2; repetition++) {
+			install(pages);
+		}
+		assertNoCopy(before);
+		Awaiting.until("the files are closed", () -> descriptors("tmp-").isEmpty());
+		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
+		this.cluster.node.kill();
+		this.cluster.node.restart();
+		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
+	}
+
+	@Test
+	@Tag("slow")
+	void halfOfASnapshotChangesNothing() throws Exception {
+		leadWithALargeDatabase(ScriptedCluster.PATIENT);
+		byte[] pages = dump("app");
+		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), new byte[LARGE], 2 * LARGE);
+		assertThat(descriptors("tmp-")).hasSize(1);
+		this.cluster.a.disconnect();
+		Awaiting.until("the file is closed", () -> descriptors("tmp-").isEmpty());
+		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
+		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), new byte[LARGE], 2 * LARGE);
+		this.cluster.node.stop();
+		assertThat(this.cluster.node.exitStatus()).as("the status after SIGTERM").isEqualTo(143);
+	}
+
+	/**
+	 * Zeros compress so well that the stored snapshot is below the limit for files.
+	 */
+	@Test
+	@Tag("slow")
+	void followerThatCannotSpoolASnapshotTakesTheNextInMemory() throws Exception {
+		this.cluster = new ScriptedCluster(this.directory, ScriptedCluster.PATIENT);
+		this.cluster.a.ignorePulses();
+		lead();
+		Sql.execute(url("other"), "CREATE TABLE t AS SELECT zeroblob(" + LARGE + ")");
+		byte[] pages = dump("other");
+		assertThat(new ProcessBuilder("prlimit", "--pid=" + this.cluster.node.pid(), "--fsize=" + (9 << 20)).start()
+			.waitFor()).isZero();
+		assertThatIOException().isThrownBy(() -> this.cluster.a.beginSnapshot(4, LATER,
+				this.cluster.voters(1, this.cluster.a), new byte[2 * LARGE], 3 * LARGE));
+		this.cluster.a.hangUp();
+		install(pages);
+		this.cluster.awaitLog("receives a snapshot of 32 MB in memory");
+		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
+	}
+
+	@Test
+	@Tag("slow")
+	void snapshotEndsABackupThatPinsTheOldPages() throws Exception {
+		leadWithALargeDatabase(ScriptedCluster.PATIENT);
+		byte[] pages = dump("app");
+		changeAllRows();
+		Sql.execute(url("app"), "CREATE TABLE more AS SELECT zeroblob(" + LARGE / 3 + ")");
+		try (Socket backup = requestDump("app")) {
+			backup.getInputStream().skipNBytes(8);
+			install(pages);
+			Awaiting.until("the snapshot is loaded", () -> {
+				this.cluster.a.append(4, LATER, LATER.index());
+				return RaftView.status(this.cluster.node).applied() == LATER.index();
+			});
+			assertThat(backup.getInputStream().readNBytes(LARGE).length).isLessThan(LARGE);
+		}
+		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
+	}
+
+	/**
+	 * The newest snapshot has the last commit.
+	 */
+	private void leadWithALargeDatabase(int latency) throws Exception {
+		this.cluster = new ScriptedCluster(this.directory, latency, "--memory", "160MB", "--log-size", "2MB");
+		// a follower that answers would get a snapshot before the test is ready for it
+		this.cluster.a.ignorePulses();
+		this.cluster.b.ignorePulses();
+		lead(Entry.membership(1, this.cluster.self(Role.VOTER), member(this.cluster.a, Role.STANDBY),
+				member(this.cluster.b, Role.STANDBY)));
+		Sql.execute(url("app"),
+				"CREATE TABLE t AS WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT "
+						+ LARGE / 4096 + ") SELECT randomblob(4000) AS v FROM n");
+		awaitOwnSnapshot();
+	}
+
+	private void changeAllRows() throws Exception {
+		Sql.execute(url("app"), "UPDATE t SET v = randomblob(4000)");
+		awaitOwnSnapshot();
+	}
+
+	/**
+	 * The next writer waits until the snapshot after a large commit has ended.
+	 */
+	private void awaitOwnSnapshot() throws Exception {
+		Sql.execute(url("app"), "DELETE FROM t WHERE rowid = 0");
+	}
+
+	/**
+	 * A node drops a snapshot while it writes its own, so a leader repeats it.
+	 */
+	private void install(byte[] pages) throws Exception {
+		Awaiting.until("the snapshot is stored", () -> {
+			this.cluster.a.sendSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), snapshotOf("app", pages));
+			return Awaiting.holdsWithin(Duration.ofSeconds(5),
+					() -> RaftView.status(this.cluster.node).committed() == LATER.index());
+		});
+	}
+
+	private long settledMemory() throws Exception {
+		awaitOwnSnapshot();
+		return ResidentMemory.resetPeak(this.cluster.node);
+	}
+
+	private void assertNoCopy(long before) throws IOException {
+		if (MemoryLimit.ENFORCED) {
+			assertThat(ResidentMemory.of(this.cluster.node).peak() - before).isLessThan(LARGE / 2);
+		}
+	}
+
+	/**
+	 * Return the node's descriptors of the files in its directory that have this prefix.
+	 */
+	private List<Path> descriptors(String prefix) throws IOException {
+		try (Stream<Path> all = Files.list(Path.of("/proc/" + this.cluster.node.pid() + "/fd"))) {
+			return all.filter((descriptor) -> {
+				try {
+					return Files.readSymbolicLink(descriptor).toString().contains("/node/" + prefix);
+				}
+				catch (IOException ex) {
+					// closed in the meantime
+					return false;
+				}
+			}).toList();
+		}
+	}
+
+	/**
+	 * Let a follower ask for a snapshot, and stop reading after its header.
+	 */
+	private static SlowReceiver stall(ScriptedPeer follower) {
+		SlowReceiver receiver = new SlowReceiver();
+		follower.onSnapshot(receiver);
+		Awaiting.until("a snapshot begins", () -> {
+			follower.confirm(3, 0);
+			return receiver.size.isDone();
+		});
+		return receiver;
+	}
+
 	private static byte[] snapshotOf(String database, byte[] pages) {
 		ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
 		Stream.of(words(1, 1), text(database), words(pages.length, 0), pages).forEach(snapshot::writeBytes);
@@ -256,17 +475,45 @@ class CatchUpTests {
 	 * Return the pages of a database whose name fits into one word.
 	 */
 	private byte[] dump(String database) throws IOException {
-		NodeAddress address = NodeAddress.parse(this.cluster.node.address());
-		try (Socket socket = new Socket(address.host(), address.port())) {
-			socket.getOutputStream().write(words(1, 1 | (long) DUMP << 32));
-			socket.getOutputStream().write(text(database));
+		try (Socket socket = requestDump(database)) {
 			ByteBuffer start = ByteBuffer.wrap(socket.getInputStream().readNBytes(32)).order(ByteOrder.LITTLE_ENDIAN);
 			return socket.getInputStream().readNBytes(start.getInt(24));
 		}
 	}
 
+	private Socket requestDump(String database) throws IOException {
+		NodeAddress address = NodeAddress.parse(this.cluster.node.address());
+		Socket socket = new Socket(address.host(), address.port());
+		socket.getOutputStream().write(words(1, 1 | (long) DUMP << 32));
+		socket.getOutputStream().write(text(database));
+		return socket;
+	}
+
 	private String url(String database) {
 		return "jdbc:dqlite://" + this.cluster.node.address() + "/" + database;
+	}
+
+	private static final class SlowReceiver implements ScriptedPeer.SnapshotReceiver {
+
+		private final CompletableFuture<Long> size = new CompletableFuture<>();
+
+		private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+
+		private final CompletableFuture<byte[]> content = new CompletableFuture<>();
+
+		@Override
+		public void receive(InputStream in, long size) throws IOException {
+			this.size.complete(size);
+			this.resumed.join();
+			this.content.complete(in.readNBytes((int) size));
+		}
+
+		byte[] finish() {
+			this.resumed.complete(true);
+			Awaiting.until("the snapshot has ended", this.content::isDone);
+			return this.content.join();
+		}
+
 	}
 
 }

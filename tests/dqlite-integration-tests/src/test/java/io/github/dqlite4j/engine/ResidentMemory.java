@@ -25,6 +25,14 @@ record ResidentMemory(long now, long peak) {
 		throw new AssertionError("The node is not running. " + node.log());
 	}
 
+	/**
+	 * Forget the peak so far, and return the current size.
+	 */
+	static long resetPeak(NodeProcess node) throws IOException {
+		Files.writeString(Path.of("/proc/" + node.pid() + "/clear_refs"), "5");
+		return of(node).now();
+	}
+
 	private static long bytes(String status, String name) {
 		return 1024 * Long.parseLong(status.replaceFirst("(?s).*" + name + ":\\s*(\\d+).*", "$1"));
 	}

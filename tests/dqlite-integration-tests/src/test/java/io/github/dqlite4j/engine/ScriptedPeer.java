@@ -60,6 +60,10 @@ final class ScriptedPeer implements AutoCloseable {
 
 	private @Nullable Socket link;
 
+	private volatile SnapshotReceiver snapshots = InputStream::skipNBytes;
+
+	private volatile boolean answersPulses = true;
+
 	ScriptedPeer(long id, String node) throws IOException {
 		this.id = id;
 		this.node = NodeAddress.parse(node);
@@ -112,11 +116,26 @@ final class ScriptedPeer implements AutoCloseable {
 	 * Send a snapshot as a leader, with the membership of the first entry.
 	 */
 	void sendSnapshot(long term, Position last, Entry membership, byte[] content) throws IOException {
+		beginSnapshot(term, last, membership, content, content.length);
+	}
+
+	/**
+	 * Send the first bytes of a snapshot that has this size.
+	 */
+	void beginSnapshot(long term, Position last, Entry membership, byte[] content, long size) throws IOException {
 		ByteArrayOutputStream header = new ByteArrayOutputStream();
 		header.writeBytes(words(term, last.index(), last.term(), 1, membership.content().length));
 		header.writeBytes(membership.content());
-		header.writeBytes(words(content.length));
+		header.writeBytes(words(size));
 		send(SNAPSHOT, header.toByteArray(), content);
+	}
+
+	void ignorePulses() {
+		this.answersPulses = false;
+	}
+
+	void onSnapshot(SnapshotReceiver receiver) {
+		this.snapshots = receiver;
 	}
 
 	/**
@@ -199,13 +218,13 @@ final class ScriptedPeer implements AutoCloseable {
 				in.skipNBytes(header.getInt(52 + 16 * i));
 			}
 			if (type == SNAPSHOT) {
-				in.skipNBytes(header.getLong(header.capacity() - 8));
+				this.snapshots.receive(in, header.getLong(header.capacity() - 8));
 			}
 			Message message = new Message(type, header.getLong(0), header.getLong(8), header.getLong(16), terms);
 			if (message.second() >= 0) {
 				this.inbox.add(message);
 			}
-			else if (type == APPEND) {
+			else if (type == APPEND && this.answersPulses) {
 				reject(message, 0);
 			}
 		}
@@ -226,6 +245,14 @@ final class ScriptedPeer implements AutoCloseable {
 		for (Socket socket : this.accepted) {
 			socket.close();
 		}
+		hangUp();
+		this.inbox.clear();
+	}
+
+	/**
+	 * End only the connection to the node, so that no answer is lost.
+	 */
+	void hangUp() throws IOException {
 		this.sending.lock();
 		try {
 			if (this.link != null) {
@@ -236,7 +263,6 @@ final class ScriptedPeer implements AutoCloseable {
 		finally {
 			this.sending.unlock();
 		}
-		this.inbox.clear();
 	}
 
 	@Override
@@ -323,6 +349,15 @@ final class ScriptedPeer implements AutoCloseable {
 		long confirmed() {
 			return (this.second == 0) ? this.third : -1;
 		}
+
+	}
+
+	/**
+	 * Reads the content of a snapshot. The peer gets no other message meanwhile.
+	 */
+	interface SnapshotReceiver {
+
+		void receive(InputStream in, long size) throws IOException;
 
 	}
 

@@ -29,7 +29,7 @@ public final class BareNodeMain {
 
 	private static final Map<String, NodeKey> OPTIONS = Map.of("--shared-commit", NodeKey.SHARED_COMMIT,
 			"--snapshot-threshold", NodeKey.SNAPSHOT_THRESHOLD, "--snapshot-trailing", NodeKey.SNAPSHOT_TRAILING,
-			"--log-size", NodeKey.LOG_SIZE);
+			"--log-size", NodeKey.LOG_SIZE, "--memory", NodeKey.MEMORY);
 
 	private BareNodeMain() {
 	}
