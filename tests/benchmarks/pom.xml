@@ -25,6 +25,7 @@
 		<jmh.args/>
 		<streaming.rows>5000000</streaming.rows>
 		<large.megabytes>50 50:25MB 500</large.megabytes>
+		<memory.megabytes>100:340 1000:3400</memory.megabytes>
 	</properties>
 
 	<dependencies>
@@ -519,6 +520,31 @@
 								<configuration>
 									<executable>java</executable>
 									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.LargeTransactionCheck ${large.megabytes}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pmemory: the peak memory for each byte of data -->
+			<id>memory</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-memory-check</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.MemoryCheck ${memory.megabytes}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

@@ -128,7 +128,7 @@ final class NodeProcess implements AutoCloseable {
 
 	private void awaitReady() throws IOException {
 		try {
-			this.address = this.process.await("ready ", Duration.ofMinutes(1));
+			this.address = this.process.await("ready ", Duration.ofMinutes(4));
 		}
 		catch (IOException ex) {
 			this.process.close();
