@@ -9,11 +9,15 @@
 #include "responses.h"
 #include "statement_text.h"
 
-enum { PART_OF_WORKSPACE = 3 };
+/*
+ * Maintenance may add half of the quota, and one transaction must be able to remove that again, as dolt_gc does after dolt_commit.
+ * The data then takes 60 % of the workspace, and the two copies in that commit take 40 %.
+ */
+enum { PERCENT_OF_WORKSPACE = 40 };
 
 uint64_t data_quota(struct raft *r)
 {
-	return member_memory_smallest(r) / PART_OF_WORKSPACE;
+	return member_memory_smallest(r) * PERCENT_OF_WORKSPACE / 100;
 }
 
 static enum write_purpose purpose_of(const struct exec *exec, const char *sql)

@@ -18,7 +18,7 @@ struct raft;
 enum write_purpose {
 	WRITES_TO_DELETE,   /* only DELETE and DROP, which need new pages if a trigger keeps the old rows: by an eighth */
 	WRITES_TO_ADD,      /* not at all */
-	WRITES_TO_MAINTAIN, /* a restore, or committing and pruning versions: by half, which still leaves room for one copy of the data */
+	WRITES_TO_MAINTAIN, /* a restore, or committing and pruning versions: by half */
 };
 
 /* In bytes, or 0 for no limit */

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 class DataQuotaTests {
 
-	private static final long QUOTA = 8 << 20;
+	private static final long QUOTA = 12 << 20;
 
 	private static final String FULL = "the database is full";
 
@@ -48,20 +48,39 @@ class DataQuotaTests {
 				Orders.add(connection, 1);
 			}
 			assertThat(usage(node).used()).isBetween(QUOTA * 4 / 5, QUOTA * 9 / 10);
-			for (String deletion : List.of("DELETE FROM orders WHERE id % 10 > 0", "DELETE FROM orders")) {
+			for (String deleted : List.of("id % 10 > 0", "id > 0")) {
 				long rows = Orders.count(connection) + Orders.fill(connection);
-				assertRefused("quota of 8.0 MB", () -> Sql.execute(connection, Orders.ADD + " RETURNING id"));
+				assertRefused("quota of 12.0 MB", () -> Sql.execute(connection, Orders.ADD + " RETURNING id"));
 				assertThat(Orders.count(connection)).isEqualTo(rows);
 				assertThat(usage(node).size()).isBetween(QUOTA * 9 / 10, QUOTA);
-				connection.setAutoCommit(false);
-				Sql.execute(connection, "UPDATE orders SET note = upper(note)", deletion);
-				connection.commit();
-				connection.setAutoCommit(true);
+				assertRefused("in several transactions",
+						() -> Sql.execute(connection, "UPDATE orders SET note = upper(note)"));
+				long last = Sql.number(connection, "SELECT max(id) FROM orders");
+				for (int fifths = 1; fifths <= 5; fifths++) {
+					Sql.execute(connection, "DELETE FROM orders WHERE " + deleted + " AND id <= " + last * fifths / 5);
+				}
 				assertThat(usage(node).problem(APP)).isNull();
 			}
-			assertThat(Orders.fill(connection)).isPositive();
-			Sql.execute(connection, "VACUUM", "DROP TABLE orders");
-			assertThat(usage(node).room(APP)).isGreaterThan(QUOTA * 9 / 10);
+			for (String deletion : List.of("DELETE FROM orders", "DROP TABLE orders")) {
+				assertThat(Orders.fill(connection)).isPositive();
+				Sql.execute(connection, deletion);
+				assertThat(usage(node).room(APP)).isGreaterThan(QUOTA * 9 / 10);
+			}
+		}
+	}
+
+	@Test
+	void oneTransactionChangesEverythingAtFiveSixthsOfTheQuota() throws Exception {
+		NodeProcess node = small();
+		try (Connection connection = connect(node, "app")) {
+			Orders.create(connection);
+			while (usage(node).size() < QUOTA * 5 / 6 - 250_000) {
+				Orders.add(connection, 1);
+			}
+			long rows = Orders.count(connection);
+			Sql.execute(connection, "VACUUM", "UPDATE orders SET note = upper(note)",
+					"DELETE FROM orders WHERE id % 10 > 0");
+			assertThat(Orders.count(connection)).isEqualTo(rows / 10);
 		}
 	}
 
@@ -75,7 +94,7 @@ class DataQuotaTests {
 			Orders.create(connection);
 			connection.setAutoCommit(false);
 			for (int step = 0; step < Integer.getInteger("dqlite.test.cases", 40); step++) {
-				long deleted = (random.nextInt(4) == 0) ? random.nextLong(rows + 1) : 0;
+				long deleted = (random.nextInt(4) == 0) ? random.nextLong(rows / 5 + 1) : 0;
 				int batches = random.nextInt(15);
 				try {
 					Sql.execute(connection,
@@ -105,11 +124,11 @@ class DataQuotaTests {
 			Orders.create(first);
 			Orders.create(second);
 			first.setAutoCommit(false);
-			Orders.add(first, 25);
-			assertThat(Orders.fill(second)).isLessThan(15 * Orders.BATCH);
+			Orders.add(first, 30);
+			assertThat(Orders.fill(second)).isLessThan(30 * Orders.BATCH);
 			first.rollback();
 			first.setAutoCommit(true);
-			Orders.add(first, 15);
+			Orders.add(first, 22);
 			assertThatThrownBy(() -> administration(node).copy(APP, copy)).hasMessageContaining(FULL);
 			Sql.execute(second, "DELETE FROM orders", "VACUUM");
 			administration(node).copy(APP, copy);
@@ -134,7 +153,7 @@ class DataQuotaTests {
 	void fullDatabaseWithVersionsShrinks() throws Exception {
 		try (Connection connection = connect(small(), "app?versions=true")) {
 			Orders.create(connection);
-			Orders.add(connection, 15);
+			Orders.add(connection, 36);
 			Sql.execute(connection, "CALL dolt_commit('-Am', 'first')");
 			long rows = Orders.count(connection) + Orders.fill(connection);
 			connection.setAutoCommit(false);
@@ -149,9 +168,25 @@ class DataQuotaTests {
 				Sql.execute(connection, "DELETE FROM orders WHERE id <= " + rows / 10 * tenths,
 						"CALL dolt_commit('-Am', 'less')", "CALL dolt_gc('2999-01-01')");
 			}
-			Sql.execute(connection, "VACUUM");
 			Orders.add(connection, 1);
 			assertThat(Orders.count(connection)).isEqualTo(rows / 2 + Orders.BATCH);
+		}
+	}
+
+	@Test
+	void historyThatIsTooLargeToPruneCanBeGivenUp() throws Exception {
+		NodeProcess node = small();
+		try (Connection connection = connect(node, "app?versions=true")) {
+			Orders.create(connection);
+			Orders.add(connection, 10);
+			Sql.execute(connection, "CALL dolt_commit('-Am', 'first')");
+			long rows = Orders.count(connection) + Orders.fill(connection);
+			Sql.execute(connection, "DELETE FROM orders WHERE id <= " + rows / 10, "CALL dolt_commit('-Am', 'less')");
+			assertRefused("dolt_rm('--cached'", () -> Sql.execute(connection, "CALL dolt_gc('2999-01-01')"));
+			Sql.execute(connection, "CALL dolt_rm('--cached', 'orders')", "DELETE FROM orders WHERE id <= " + rows / 4);
+			Orders.add(connection, 1);
+			assertThat(usage(node).problem(APP)).isNull();
+			assertThat(Orders.count(connection)).isEqualTo(rows - rows / 4 + Orders.BATCH);
 		}
 	}
 
@@ -179,14 +214,15 @@ class DataQuotaTests {
 		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "0").awaitReady();
 				Connection connection = connect(node, "app")) {
 			Orders.create(connection);
-			Orders.add(connection, 55);
+			Orders.add(connection, 62);
 		}
-		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "32MB").awaitReady();
+		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "38MB").awaitReady();
 				Connection connection = connect(node, "app")) {
-			assertThat(Orders.count(connection)).isEqualTo(55 * Orders.BATCH);
-			assertThat(usage(node).problem(APP)).contains("allows 8.0 MB");
+			assertThat(Orders.count(connection)).isEqualTo(62 * Orders.BATCH);
+			assertThat(usage(node).problem(APP)).contains("allows 12.0 MB");
 			assertRefused(FULL, () -> Orders.add(connection, 1));
-			Sql.execute(connection, "DELETE FROM orders WHERE id <= 40000", "DELETE FROM orders WHERE id <= 80000");
+			Sql.execute(connection, "DELETE FROM orders WHERE id <= 40000", "DELETE FROM orders WHERE id <= 80000",
+					"DELETE FROM orders WHERE id <= 100000");
 			Orders.add(connection, 1);
 			Sql.execute(connection, "VACUUM");
 			assertThat(usage(node).size()).isLessThan(QUOTA);
@@ -210,7 +246,7 @@ class DataQuotaTests {
 			Orders.fill(connection);
 			assertThat(usage(large.get(0)).size()).isLessThanOrEqualTo(QUOTA);
 			try (NodeProcess enlarged = NodeProcess.launch(small.directory(), "--address", small.address(), "--latency",
-					"50", "--memory", "48MB")) {
+					"50", "--memory", "58MB")) {
 				enlarged.awaitReady();
 				for (NodeProcess node : large) {
 					Awaiting.until("the quota grows", () -> usage(node).quota() == QUOTA * 3 / 2);
@@ -221,7 +257,7 @@ class DataQuotaTests {
 	}
 
 	private NodeProcess small() {
-		return this.nodes.launch("--memory", "32MB").awaitReady();
+		return this.nodes.launch("--memory", "38MB").awaitReady();
 	}
 
 	private static Connection connect(NodeProcess node, String database) throws SQLException {

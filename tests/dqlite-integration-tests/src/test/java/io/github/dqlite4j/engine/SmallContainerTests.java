@@ -79,20 +79,21 @@ class SmallContainerTests {
 			String leader = administration().leader().toString();
 			NodeProcess follower = this.nodes.get(this.nodes.get(0).address().equals(leader) ? 1 : 0);
 			follower.kill();
-			for (int i = 0; i < 2; i++) {
-				Sql.execute(connection, "UPDATE orders SET note = upper(note)", "UPDATE orders SET note = lower(note)");
-			}
+			inThirds(connection, rows, "UPDATE orders SET note = upper(note) WHERE true");
+			inThirds(connection, rows, "UPDATE orders SET note = lower(note) WHERE true");
 			restart(List.of(follower));
 			Path backup = this.directory.resolve("backup.db");
 			new DatabaseBackup(cluster(), BackupListener.NONE).run(backup);
-			assertThat(Files.size(backup)).isGreaterThan(60 << 20);
+			assertThat(Files.size(backup)).isGreaterThan(72 << 20);
 			long committed = administration().leaderReport().orElseThrow().status().committed();
 			Awaiting.until("the follower has caught up", () -> status(follower).applied() >= committed);
 
 			this.nodes.forEach(NodeProcess::kill);
 			restart(this.nodes);
 			assertThat(Orders.count(connection)).isEqualTo(rows);
-			Sql.execute(connection, "DELETE FROM orders WHERE id % 4 > 0");
+			assertRefused("several transactions",
+					() -> Sql.execute(connection, "UPDATE orders SET note = upper(note)"));
+			inThirds(connection, rows, "DELETE FROM orders WHERE id % 4 > 0");
 			Orders.add(connection, 20);
 			Sql.execute(connection, "VACUUM");
 			assertThat(Orders.count(connection)).isEqualTo(rows / 4 + 20 * Orders.BATCH);
@@ -137,6 +138,12 @@ class SmallContainerTests {
 			assertRefused("several transactions", () -> Sql.execute(connection, "DELETE FROM orders WHERE id > 1"));
 			Sql.execute(connection, "DELETE FROM orders WHERE id < 50000");
 			Orders.add(connection, 1);
+		}
+	}
+
+	private static void inThirds(Connection connection, long rows, String change) throws SQLException {
+		for (int i = 0; i < 3; i++) {
+			Sql.execute(connection, change + " AND id > " + rows * i / 3 + " AND id <= " + rows * (i + 1) / 3);
 		}
 	}
 

@@ -269,12 +269,12 @@ class CommittedRowsTests {
 	void restoresSlightlyMoreThanTheQuota() throws Exception {
 		Path file = this.directory.resolve("full.db");
 		Content.create(file, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)",
-				"INSERT INTO t WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 2100)"
+				"INSERT INTO t WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 3150)"
 						+ " SELECT i, hex(randomblob(1900)) FROM n");
-		try (NodeProcess small = NodeProcess.launch(this.directory.resolve("node"), "--memory", "32MB").awaitReady()) {
+		try (NodeProcess small = NodeProcess.launch(this.directory.resolve("node"), "--memory", "38MB").awaitReady()) {
 			String url = "jdbc:dqlite://" + small.address() + "/app";
 			run("restore", url, file).ok();
-			assertThat(Sql.number(url, "SELECT count(*) FROM t")).isEqualTo(2100);
+			assertThat(Sql.number(url, "SELECT count(*) FROM t")).isEqualTo(3150);
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> Sql.execute(url, "INSERT INTO t (v) VALUES (hex(randomblob(50000)))"))
 				.withMessageContaining("the database is full");

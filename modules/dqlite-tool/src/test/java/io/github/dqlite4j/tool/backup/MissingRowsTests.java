@@ -93,7 +93,7 @@ class MissingRowsTests {
 	void splitsWhatIsTooLargeAndGoesOnAfterAFullDatabase() throws Exception {
 		try (DqliteNode small = DqliteNode.builder(this.directory.resolve("node"))
 			.diskReserve(0)
-			.setting(NodeKey.MEMORY, "64MB")
+			.setting(NodeKey.MEMORY, "52MB")
 			.setting(NodeKey.TRANSACTION_SIZE, "1MB")
 			.start()) {
 			this.url = "jdbc:dqlite://" + small.address() + "/app";

@@ -82,22 +82,22 @@ class MetricsTests {
 	void healthAndMetersFollowTheRoomForData(@TempDir Path directory) {
 		this.contextRunner.withConfiguration(AutoConfigurations.of(DqliteHealthContributorAutoConfiguration.class))
 			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + directory,
-					"spring.datasource.dqlite.node.memory=32MB", "spring.datasource.dqlite.monitor-interval=100ms")
+					"spring.datasource.dqlite.node.memory=38MB", "spring.datasource.dqlite.monitor-interval=100ms")
 			.run((context) -> {
 				MeterRegistry meters = context.getBean(MeterRegistry.class);
 				HealthIndicator health = context.getBean(HealthIndicator.class);
 				JdbcTemplate jdbc = new JdbcTemplate(context.getBean(DataSource.class));
 				jdbc.execute("CREATE TABLE note (text TEXT)");
-				for (int i = 0; i < 7; i++) {
+				for (int i = 0; i < 11; i++) {
 					jdbc.update("INSERT INTO note VALUES (?)", "x".repeat((int) MEBIBYTE));
 				}
 				await().atMost(DEADLINE).ignoreExceptions().untilAsserted(() -> {
-					assertThat(gauge(meters, "dqlite.cluster.data.size") / MEBIBYTE).isBetween(7.0, 7.2);
+					assertThat(gauge(meters, "dqlite.cluster.data.size") / MEBIBYTE).isBetween(11.0, 11.2);
 					assertThat(Alarm.named("full database").value(context) / MEBIBYTE).isBetween(0.8, 1.0);
-					assertThat(gauge(meters, "dqlite.cluster.data.quota") / MEBIBYTE).isEqualTo(8);
+					assertThat(gauge(meters, "dqlite.cluster.data.quota") / MEBIBYTE).isEqualTo(12);
 					assertThat(health.health().getStatus().getCode()).isEqualTo("WARNING");
 					assertThat(health.health().getDetails()).containsKeys("memory", "dataSize", "dataRoom")
-						.containsEntry("dataQuota", 8L << 20);
+						.containsEntry("dataQuota", 12L << 20);
 				});
 				jdbc.execute("DELETE FROM note");
 				await().atMost(DEADLINE).until(() -> health.health().getStatus().getCode().equals("UP"));

@@ -5,8 +5,8 @@ package io.github.dqlite4j.node.internal.memory;
  * <p>
  * Of 160 MB, the log and the queues to followers get 20 MB, and connections 20 MB. The
  * other 120 MB are the {@linkplain #workspace() workspace}, which the engine divides
- * while it runs: up to a third for the data, and the rest for statements, transactions
- * and copies of the data.
+ * while it runs: up to 40 % for the data, and the rest for statements, transactions and
+ * copies of the data.
  *
  * @param bytes the budget, or 0 for no limit
  */
