@@ -44,10 +44,10 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			  --topologies A,B       cluster: three servers; single: one, with dqlite embedded (default: both)
 			  --configurations A,B   recommended: strict, secret or TLS, archive; plain: none (default: recommended)
 			  --slice SECONDS        longest turn of a database within a round (default: 0.25)
-			  --jit-level NUMBER     TieredStopAtLevel of the applications, 1 or 4 (default: 1)
+			  --jit-level NUMBER     TieredStopAtLevel of the applications, 1 or 4 (default: 4)
 			  --rounds NUMBER        number of rounds (default: 3)
 			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
-			  --warm-up SECONDS      warm-up of the stack; flushes get a third, new servers a fifth (default: 25)
+			  --warm-up SECONDS      warm-up of the stack; flushes get a third, new servers a fifth (default: 75)
 			  --scale FRACTION       fraction of the default number of statements and decimals, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)
@@ -74,8 +74,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 		if (scale > 1) {
 			throw Arguments.invalid("--scale", scale, "at most 1");
 		}
-		// the optimizing compilers of six JVMs would occupy a small machine for minutes
-		int jitLevel = arguments.count("--jit-level", 1);
+		int jitLevel = arguments.count("--jit-level", 4);
 		if (jitLevel != 1 && jitLevel != 4) {
 			throw Arguments.invalid("--jit-level", jitLevel, "1 or 4");
 		}
@@ -83,7 +82,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 				chosen(TransactionWorkload.values(), "transactions", names),
 				chosen(StackWorkload.values(), "stack", names), names.contains(DecimalSum.NAME), peers,
 				arguments.count("--rounds", 3), scale, millis(1000 * arguments.positive("--seconds", 2)),
-				millis(1000 * arguments.positive("--warm-up", 25)),
+				millis(1000 * arguments.positive("--warm-up", 75)),
 				arguments.numbers("--between-nodes", "0,2").stream().map(ReplicatedOptions::millis).toList(),
 				arguments.count("--processes", 3), arguments.settings("--node"), setups(arguments),
 				millis(1000 * arguments.positive("--slice", 0.25)), jitLevel);

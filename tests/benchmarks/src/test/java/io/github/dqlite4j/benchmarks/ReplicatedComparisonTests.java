@@ -130,7 +130,7 @@ class ReplicatedComparisonTests {
 	@Test
 	@Tag("slow")
 	void runsRequestsOnThreeInstances() throws Exception {
-		assertThat(run("--topologies cluster --workloads stack --warm-up 0.1"))
+		assertThat(run("--topologies cluster --workloads stack --warm-up 0.1 --jit-level 1"))
 			.contains("| HTTP, nine reads to one save | 16 | ", "| HTTP, save | 16 | ", "Checked on dqlite");
 	}
 
