@@ -17,7 +17,7 @@ public record Capacity(long limit) {
 	private static final long LOWEST_DEFAULT = 450L << 20;
 
 	/**
-	 * A node needs three times the size of its databases to start.
+	 * Leaves memory for the log, for transactions and for the JVM.
 	 */
 	private static final int PARTS_OF_MEMORY = 4;
 
