@@ -1,9 +1,12 @@
 package io.github.dqlite4j.engine;
 
 import java.nio.file.Path;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -66,6 +69,41 @@ class DataQuotaTests {
 				Sql.execute(connection, deletion);
 				assertThat(usage(node).room(APP)).isGreaterThan(QUOTA * 9 / 10);
 			}
+		}
+	}
+
+	@Test
+	void batchThatReachesTheQuotaReportsNoRowAsApplied() throws Exception {
+		try (Connection connection = connect(small(), "app")) {
+			Sql.execute(connection, "CREATE TABLE files (content BLOB)");
+			Orders.create(connection);
+			Orders.fill(connection);
+			connection.setAutoCommit(false);
+			try (PreparedStatement insert = connection.prepareStatement("INSERT INTO files VALUES (randomblob(?))")) {
+				for (int i = 0; i < 100; i++) {
+					insert.setInt(1, (i < 10) ? 1 : 50_000);
+					insert.addBatch();
+				}
+				assertThatThrownBy(insert::executeBatch).hasMessageContaining("quota")
+					.isInstanceOfSatisfying(BatchUpdateException.class,
+							(ex) -> assertThat(ex.getUpdateCounts()).hasSize(100)
+								.containsOnly(Statement.EXECUTE_FAILED));
+			}
+			connection.rollback();
+			assertThat(Sql.number(connection, "SELECT count(*) FROM files")).isZero();
+		}
+	}
+
+	@Test
+	void vacuumOfAFullDatabaseNamesARemedyThatWorks() throws Exception {
+		NodeProcess node = small();
+		try (Connection connection = connect(node, "app")) {
+			Orders.create(connection);
+			long rows = Orders.fill(connection);
+			assertRefused("Delete more rows first", () -> Sql.execute(connection, "VACUUM"));
+			Sql.execute(connection, "DELETE FROM orders WHERE id <= " + rows / 4,
+					"DELETE FROM orders WHERE id <= " + rows / 2, "VACUUM");
+			assertThat(usage(node).size()).isLessThan(QUOTA * 6 / 10);
 		}
 	}
 

@@ -412,8 +412,19 @@ public final class Runner {
 		SqlLog.ignoredClauses(statement);
 		this.errors.wrote();
 		return this.errors.run(statement, call.hook() != null, this.slow.timed(statement, executions.size(),
-				() -> runBatch(executions.size(), call.deadline(), () -> call.observe(statement, executions,
-						() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions)))));
+				() -> runBatch(executions.size(), call.deadline(), () -> runPrepared(statement, executions, call))));
+	}
+
+	private long[] runPrepared(SqlStatement statement, List<@Nullable Object[]> executions, Call call)
+			throws SQLException {
+		try {
+			return call.observe(statement, executions,
+					() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions));
+		}
+		catch (BatchUpdateException ex) {
+			// a failure that ends the transaction, as at the quota, undoes all rows
+			throw this.executor.transaction().isUsable() ? ex : undone(executions.size(), ex);
+		}
 	}
 
 	/**
@@ -436,12 +447,16 @@ public final class Runner {
 				if (!ownTransaction || !this.executor.transaction().isActive()) {
 					throw ex;
 				}
-				long[] counts = new long[size];
-				Arrays.fill(counts, Statement.EXECUTE_FAILED);
-				throw new BatchUpdateException(ex.getMessage(), ex.getSQLState(), ex.getErrorCode(), counts,
-						ex.getCause());
+				throw undone(size, ex);
 			}
 		});
+	}
+
+	private static BatchUpdateException undone(int size, BatchUpdateException failure) {
+		long[] counts = new long[size];
+		Arrays.fill(counts, Statement.EXECUTE_FAILED);
+		return new BatchUpdateException(failure.getMessage(), failure.getSQLState(), failure.getErrorCode(), counts,
+				failure.getCause());
 	}
 
 	/**

@@ -3,11 +3,13 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -106,6 +108,12 @@ public final class EngineErrors {
 		Matcher raised = RAISED.matcher(message);
 		if (raised.lookingAt() && !(failure instanceof BatchUpdateException)) {
 			return new SQLDataException(raised.group(2), raised.group(1), failure.getErrorCode(), failure.getCause());
+		}
+		if (statement.words().indexOf("VACUUM") == 0 && SqlState.DISK_FULL.equals(failure.getSQLState())) {
+			return new SQLNonTransientException(
+					"VACUUM needs room for a copy of all rows. Delete more rows first, or give the nodes more room. "
+							+ "New rows reuse free space without VACUUM. The node says: " + message,
+					failure.getSQLState(), failure.getErrorCode(), failure.getCause());
 		}
 		boolean data = failure instanceof SQLDataException;
 		Matcher narrow = NARROW.matcher(message);
