@@ -341,7 +341,7 @@ public final class Handover {
 		}
 		if (!candidates.isEmpty()) {
 			logger.warn("The dqlite node at {} stops while it is the leader: none of the voters {} took over",
-					this.identity.address(), candidates);
+					this.identity.address(), candidates.stream().map(NodeInfo::address).toList());
 		}
 		return this.self.leader();
 	}
