@@ -1,6 +1,5 @@
 package io.github.dqlite4j.jdbc;
 
-import java.sql.BatchUpdateException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -370,23 +369,11 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	@Override
 	public long[] executeLargeBatch() throws SQLException {
 		requireOpen();
-		List<String> texts = List.copyOf(this.batch);
+		List<Action<Long>> texts = this.batch.stream()
+			.<Action<Long>>map((text) -> () -> update(text, GeneratedKeys.none()))
+			.toList();
 		this.batch.clear();
-		return runBatch(() -> this.connection.runner().runBatch(texts.size(), deadline(), () -> updateEach(texts)));
-	}
-
-	private long[] updateEach(List<String> texts) throws SQLException {
-		long[] counts = new long[texts.size()];
-		for (int i = 0; i < counts.length; i++) {
-			try {
-				counts[i] = update(texts.get(i), GeneratedKeys.none());
-			}
-			catch (SQLException ex) {
-				throw new BatchUpdateException("Statement " + (i + 1) + " of the batch failed: " + ex.getMessage(),
-						ex.getSQLState(), ex.getErrorCode(), Arrays.copyOf(counts, i), ex);
-			}
-		}
-		return counts;
+		return runBatch(() -> this.connection.runner().runBatch(texts, deadline()));
 	}
 
 	@Override

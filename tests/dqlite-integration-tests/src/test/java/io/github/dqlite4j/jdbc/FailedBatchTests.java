@@ -11,6 +11,7 @@ import io.github.dqlite4j.testing.InProcessNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.testing.Sql.number;
@@ -72,6 +73,39 @@ class FailedBatchTests {
 					connection.rollback();
 				}
 			}
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			false | row, row, fails                | [1, 1]
+			false | row, row, rolls back, row      | [-3, -3, -3, -3]
+			false | row, commit, row, rolls back   | [1, 0, -3, -3]
+			false | row, orphan, commit            | [-3, -3, -3]
+			false | row, commit; rolls back        | [1, -3]
+			true  | row, row, fails                | [-3, -3, -3]
+			true  | row, commit, row, fails        | [1, 0, 1]
+			true  | row, commit; begin, row, fails | [1, 0, -3, -3]
+			""")
+	void countsOfTextsShowWhatRemains(boolean autoCommit, String texts, String counts) throws SQLException {
+		try (Connection connection = node.connect(""); Statement statement = connection.createStatement()) {
+			statement.execute("create table part (id integer primary key, a not null, "
+					+ "parent references part deferrable initially deferred)");
+			connection.setAutoCommit(autoCommit);
+			for (String text : texts.split(", ")) {
+				statement.addBatch(text.replace("row", "insert into part (a) values (1)")
+					.replace("orphan", "insert into part (a, parent) values (1, 99)")
+					.replace("fails", "insert into part (a) values (null)")
+					.replace("rolls back", "insert or rollback into part (a) values (null)"));
+			}
+			int[] reported = catchThrowableOfType(BatchUpdateException.class, statement::executeBatch)
+				.getUpdateCounts();
+			assertThat(Arrays.toString(reported)).isEqualTo(counts);
+			if (texts.contains("rolls back")) {
+				connection.rollback();
+			}
+			assertThat(number(connection, "select count(*) from part"))
+				.isEqualTo(Arrays.stream(reported).filter((count) -> count == 1).count());
 		}
 	}
 

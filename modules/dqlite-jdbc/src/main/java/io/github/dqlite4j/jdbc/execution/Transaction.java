@@ -85,6 +85,8 @@ public final class Transaction {
 
 	private State state = State.NONE;
 
+	private long commits;
+
 	private WriteQueue.@Nullable Permit permit;
 
 	private @Nullable SQLException failure;
@@ -133,7 +135,15 @@ public final class Transaction {
 		this.atEachEnd = listener;
 	}
 
+	/**
+	 * Return how many transactions the connection has committed.
+	 */
+	public long commits() {
+		return this.commits;
+	}
+
 	void tellEnd(boolean committed) {
+		this.commits += committed ? 1 : 0;
 		this.atEachEnd.accept(committed);
 		if (this.atEnd != null) {
 			this.atEnd.accept(committed);

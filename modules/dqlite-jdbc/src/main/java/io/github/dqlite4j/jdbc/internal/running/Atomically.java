@@ -21,6 +21,16 @@ final class Atomically {
 		return executor.isAutoCommit() && !executor.transaction().isActive();
 	}
 
+	/**
+	 * Return whether the failure of an action undoes its earlier statements. It does if
+	 * it has ended the transaction, as at the quota, or if the action's own is still
+	 * open.
+	 * @param alone what {@link #isAlone} returned before the action
+	 */
+	static boolean isUndone(StatementExecutor executor, boolean alone) {
+		return !executor.transaction().isUsable() || alone && executor.transaction().isActive();
+	}
+
 	static <T> T run(StatementExecutor executor, Deadline deadline, Action<T> action) throws SQLException {
 		if (!isAlone(executor)) {
 			return action.run();

@@ -411,45 +411,33 @@ public final class Runner {
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
 		SqlLog.ignoredClauses(statement);
 		this.errors.wrote();
-		return this.errors.run(statement, call.hook() != null, this.slow.timed(statement, executions.size(),
-				() -> runBatch(executions.size(), call.deadline(), () -> runPrepared(statement, executions, call))));
+		return this.errors.run(statement, call.hook() != null,
+				this.slow.timed(statement, executions.size(), () -> runPrepared(statement, executions, call)));
 	}
 
 	private long[] runPrepared(SqlStatement statement, List<@Nullable Object[]> executions, Call call)
 			throws SQLException {
-		try {
-			return call.observe(statement, executions,
-					() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions));
-		}
-		catch (BatchUpdateException ex) {
-			// a failure that ends the transaction, as at the quota, undoes all rows
-			throw this.executor.transaction().isUsable() ? ex : undone(executions.size(), ex);
-		}
+		this.sessions.threadUse().countStatement();
+		boolean ownTransaction = Atomically.isAlone(this.executor);
+		return Atomically.run(this.executor, call.deadline(), () -> {
+			try {
+				return call.observe(statement, executions,
+						() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions));
+			}
+			catch (BatchUpdateException ex) {
+				throw Atomically.isUndone(this.executor, ownTransaction) ? undone(executions.size(), ex) : ex;
+			}
+		});
 	}
 
 	/**
-	 * Run a batch. In auto-commit mode, either all executions are committed or none. If
-	 * one fails, all are rolled back and reported as failed.
-	 * @param size the number of executions
-	 * @param deadline when to give up
-	 * @param action runs them and returns their update counts
+	 * Run a batch of texts. In auto-commit mode, either all are committed or none.
+	 * @param texts what runs each text and returns its update count
 	 * @return the update counts
 	 */
-	public long[] runBatch(int size, Deadline deadline, Action<long[]> action) throws SQLException {
+	public long[] runBatch(List<Action<Long>> texts, Deadline deadline) throws SQLException {
 		this.sessions.threadUse().countStatement();
-		boolean ownTransaction = Atomically.isAlone(this.executor);
-		return Atomically.run(this.executor, deadline, () -> {
-			try {
-				return action.run();
-			}
-			catch (BatchUpdateException ex) {
-				// after a COMMIT in the batch there is no transaction to roll back
-				if (!ownTransaction || !this.executor.transaction().isActive()) {
-					throw ex;
-				}
-				throw undone(size, ex);
-			}
-		});
+		return new TextBatch(this.executor, texts).run(deadline);
 	}
 
 	private static BatchUpdateException undone(int size, BatchUpdateException failure) {
