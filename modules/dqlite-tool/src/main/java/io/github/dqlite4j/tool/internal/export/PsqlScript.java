@@ -74,8 +74,7 @@ final class PsqlScript {
 		}
 		for (SchemaObject object : source.objects()) {
 			String name = object.name();
-			if (!OF_DRIVER.contains(name)
-					&& !(versioned && (name.startsWith("dolt_") || SystemTables.contains(name)))) {
+			if (!OF_DRIVER.contains(name) && !(versioned && SystemTables.contains(name))) {
 				add(object, zone);
 			}
 		}

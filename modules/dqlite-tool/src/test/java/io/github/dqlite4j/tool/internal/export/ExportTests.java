@@ -99,13 +99,14 @@ class ExportTests {
 
 	@Test
 	void exportsThePresentRowsOfMain() throws Exception {
-		Sql.execute(this.url, "create table vc_fund (id int primary key)", "insert into vc_fund values (9)");
+		Sql.execute(this.url, "create table vc_fund (id int primary key)", "insert into vc_fund values (9)",
+				"create table dolt_orders (id int primary key)", "insert into dolt_orders values (8)");
 		Sql.execute(this.url + "?versions=true", "create table t (id int primary key)", "insert into t values (1)",
 				"call dolt_commit('-Am', 'First')", "insert into t values (2)", "call dolt_branch('draft')");
 		Sql.execute(this.url + "/draft", "insert into t values (3)");
 		export("-obranch=draft").failed(2, "main branch");
 		assertThat(export().ok().err()).contains("Not exported: commits, tags, other branches");
-		assertThat(rows(this.file)).containsExactly("9", "1", "2");
+		assertThat(rows(this.file)).containsExactly("9", "8", "1", "2");
 	}
 
 	@ParameterizedTest
