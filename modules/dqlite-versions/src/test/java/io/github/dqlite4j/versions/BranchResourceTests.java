@@ -164,7 +164,7 @@ class BranchResourceTests {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(this.main, "CALL dolt_branch('-d', 'f')"))
 			.withMessageContaining("not committed or not merged");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> merge(branch))
-			.withMessageContaining("has changed the virtual tables [note]");
+			.withMessageContaining("has changed the tables [note]");
 		run(this.main, "INSERT INTO dolt_ignore VALUES ('note', 1)", "CALL dolt_merge('f')");
 	}
 

@@ -331,9 +331,9 @@ public record BranchChanges(Branches branches, String branch) {
 		own.addIndexesOf(their);
 		Set<String> changed = other.equals(Versions.MAIN) ? Set.of() : own.changedIn(their);
 		if (!changed.isEmpty()) {
-			throw new SQLException("Nothing was changed: the branch '" + other + "' has changed the virtual tables "
-					+ changed
-					+ ", which have no versions. Make the same changes here, or leave them behind by adding the tables to "
+			throw new SQLException("Nothing was changed: the branch '" + other + "' has changed the tables " + changed
+					+ ", which have no versions because they are virtual, or their names begin with vc_ or dolt_. "
+					+ "Make the same changes here, or leave them behind by adding the tables to "
 					+ "dolt_ignore. A search index with content='table' follows its table", SqlState.NOT_SUPPORTED);
 		}
 	}

@@ -257,6 +257,7 @@ public final class Repository {
 				return Optional.of(made);
 			}
 			Set<String> redefined = this.schema.detectChanges();
+			new ReservedNames(this.database).warn();
 			Optional<Commit> added = commit(tables(staging), redefined, draft);
 			unstage();
 			return added;

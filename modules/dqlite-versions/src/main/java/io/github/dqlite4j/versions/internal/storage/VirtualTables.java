@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.internal.Sha256;
 import io.github.dqlite4j.jdbc.DqliteResultSet;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -21,7 +23,8 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
  * Virtual tables have no triggers, and therefore no versions. An index of another table
  * follows that table: it is built again if it has the option {@code content}, and
  * otherwise kept by the user's triggers. Rows of its own can't be merged, so a merge that
- * would leave them behind is refused.
+ * would leave them behind is refused. The same holds for the rows of tables with
+ * {@link ReservedNames}.
  *
  * @param database the database of the branch
  */
@@ -116,8 +119,8 @@ public record VirtualTables(Database database) {
 	 * Remember what the virtual tables of a new branch contain.
 	 */
 	public void rememberStart() throws SQLException {
-		for (Map.Entry<VirtualTable, String> table : digests().entrySet()) {
-			this.database.update("INSERT OR REPLACE INTO vc_virtual_start VALUES (?, ?)", table.getKey().name(),
+		for (Map.Entry<String, String> table : digests().entrySet()) {
+			this.database.update("INSERT OR REPLACE INTO vc_virtual_start VALUES (?, ?)", table.getKey(),
 					table.getValue());
 		}
 	}
@@ -150,13 +153,16 @@ public record VirtualTables(Database database) {
 	 */
 	public Set<String> changedIn(VirtualTables theirs) throws SQLException {
 		Map<String, String> start = theirs.start();
-		Map<String, String> their = byName(theirs.digests());
+		Map<String, String> their = theirs.digests();
 		Set<String> changed = new TreeSet<>(their.keySet());
 		changed.addAll(start.keySet());
 		changed.removeIf((name) -> Objects.equals(start.get(name), their.get(name)));
 		if (!changed.isEmpty()) {
-			Map<String, String> own = byName(digests());
+			Map<String, String> own = digests();
 			changed.removeIf((name) -> Objects.equals(own.get(name), their.get(name)));
+			// branches of earlier releases lack the digest, so the change may be ours
+			Set<String> reserved = new ReservedNames(this.database).tables().keySet();
+			changed.removeIf((name) -> reserved.contains(name) && !start.containsKey(name));
 		}
 		for (String name : List.copyOf(changed)) {
 			if (this.database.exists("SELECT 1 FROM dolt_ignore WHERE ignored AND ? GLOB replace(pattern, '%', '*')",
@@ -167,17 +173,11 @@ public record VirtualTables(Database database) {
 		return changed;
 	}
 
-	private static Map<String, String> byName(Map<VirtualTable, String> digests) {
-		Map<String, String> names = new HashMap<>();
-		digests.forEach((table, digest) -> names.put(table.name(), digest));
-		return names;
-	}
-
 	/**
 	 * Return a digest of each definition, and of the rows unless they follow a table.
 	 */
-	private Map<VirtualTable, String> digests() throws SQLException {
-		Map<VirtualTable, String> digests = new HashMap<>();
+	private Map<String, String> digests() throws SQLException {
+		Map<String, String> digests = new HashMap<>();
 		Set<String> kept = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		List<VirtualTable> tables = all();
 		if (!tables.isEmpty()) {
@@ -185,19 +185,29 @@ public record VirtualTables(Database database) {
 				.forEach((trigger) -> kept.addAll(VirtualTable.writtenBy(trigger)));
 		}
 		for (VirtualTable table : tables) {
-			MessageDigest digest = Sha256.newDigest();
-			digest.update(table.sql().getBytes(StandardCharsets.UTF_8));
-			if (table.content() == null && !kept.contains(table.name())) {
-				this.database.forEach((row) -> {
-					DqliteResultSet stored = row.unwrap(DqliteResultSet.class);
-					for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-						digest.update((Literals.of(stored.getStoredValue(i)) + ",").getBytes(StandardCharsets.UTF_8));
-					}
-				}, "SELECT rowid, * FROM " + Database.quote(table.name()) + " ORDER BY rowid");
-			}
-			digests.put(table, HexFormat.of().formatHex(digest.digest()));
+			boolean ownRows = table.content() == null && !kept.contains(table.name());
+			digests.put(table.name(), digest(table.sql(),
+					ownRows ? "SELECT rowid, * FROM " + Database.quote(table.name()) + " ORDER BY rowid" : null));
+		}
+		for (Map.Entry<String, String> table : new ReservedNames(this.database).tables().entrySet()) {
+			digests.put(table.getKey(),
+					digest(table.getValue(), "SELECT * FROM " + Database.quote(table.getKey()) + " NOT INDEXED"));
 		}
 		return digests;
+	}
+
+	private String digest(String definition, @Nullable String query) throws SQLException {
+		MessageDigest digest = Sha256.newDigest();
+		digest.update(definition.getBytes(StandardCharsets.UTF_8));
+		if (query != null) {
+			this.database.forEach((row) -> {
+				DqliteResultSet stored = row.unwrap(DqliteResultSet.class);
+				for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+					digest.update((Literals.of(stored.getStoredValue(i)) + ",").getBytes(StandardCharsets.UTF_8));
+				}
+			}, query);
+		}
+		return HexFormat.of().formatHex(digest.digest());
 	}
 
 }

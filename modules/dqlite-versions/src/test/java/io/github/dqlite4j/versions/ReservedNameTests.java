@@ -1,0 +1,86 @@
+package io.github.dqlite4j.versions;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+import static io.github.dqlite4j.versions.TestNode.query;
+import static io.github.dqlite4j.versions.TestNode.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for tables of an application whose names begin like those of system tables.
+ */
+class ReservedNameTests {
+
+	private static final String COMMIT = "CALL dolt_commit('-Am', 'work', '--allow-empty')";
+
+	private static final String MERGE = "CALL dolt_merge('f')";
+
+	@RegisterExtension
+	static final TestNode node = new TestNode();
+
+	@ParameterizedTest
+	@CsvSource({ "vc_fund, ''", "dolt_orders, WITHOUT ROWID" })
+	void rowsAreNotLeftBehind(String table, String options) throws SQLException {
+		Connection main = node.connect();
+		run(main, "CREATE TABLE " + table + " (id INTEGER PRIMARY KEY) " + options, COMMIT, "CALL dolt_branch('f')");
+		String insert = "INSERT INTO " + table + " VALUES (1)";
+		run(node.connect("?branch=f"), insert);
+		assertThatThrownBy(() -> run(main, "CALL dolt_branch('-d', 'f')")).hasMessageContaining("not merged");
+		assertThatThrownBy(() -> run(main, MERGE)).hasMessageContaining("has changed the tables [" + table + "]");
+		run(main, insert, MERGE, "CALL dolt_branch('-d', 'f')");
+	}
+
+	@Test
+	void newTableIsMergedOnceItIsRenamed() throws SQLException {
+		Connection main = node.connect();
+		run(main, COMMIT, "CALL dolt_branch('f')");
+		Connection branch = node.connect("?branch=f");
+		run(branch, "CREATE TABLE vc_fund (id INTEGER PRIMARY KEY)", "INSERT INTO vc_fund VALUES (1)", COMMIT);
+		assertThatThrownBy(() -> run(main, MERGE)).hasMessageContaining("[vc_fund]");
+		run(branch, "ALTER TABLE vc_fund RENAME TO fund", COMMIT);
+		run(main, MERGE);
+		assertThat(query(main, "SELECT id FROM fund")).containsExactly("1");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true", "false" })
+	void changesOnMainDoNotStopAMerge(boolean withoutDigest) throws SQLException {
+		Connection main = node.connect();
+		run(main, "CREATE TABLE vc_fund (id)", "CREATE TABLE t (id)", COMMIT, "CALL dolt_branch('f')",
+				"INSERT INTO vc_fund VALUES (1)");
+		run(node.connect("?branch=f"), "DELETE FROM vc_virtual_start WHERE " + withoutDigest,
+				"INSERT INTO t VALUES (2)", COMMIT);
+		run(main, MERGE);
+		assertThat(query(main, "SELECT id FROM vc_fund UNION ALL SELECT id FROM t")).containsExactly("1", "2");
+	}
+
+	@Test
+	void commitWarnsOnceAboutWhatItLeavesOut() throws SQLException {
+		Logger logger = (Logger) LoggerFactory.getLogger(Versions.class.getPackageName());
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		try {
+			run(node.connect(), "CREATE TABLE t (id INTEGER PRIMARY KEY, a UNIQUE)", "CREATE INDEX vc_by_a ON t (a)",
+					"CREATE TABLE vc_deal (a UNIQUE)", "CREATE VIEW dolt_report AS SELECT 1",
+					"CREATE TABLE vc_cache (a)", "INSERT INTO dolt_ignore VALUES ('vc_cache', 1)", COMMIT, COMMIT);
+		}
+		finally {
+			logger.detachAppender(log);
+		}
+		assertThat(log.list).extracting((event) -> event.getFormattedMessage().split(" has no versions")[0])
+			.containsExactlyInAnyOrder("'vc_by_a'", "'vc_deal'", "'dolt_report'");
+	}
+
+}
