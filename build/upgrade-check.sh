@@ -5,5 +5,5 @@
 set -eu
 cd "$(dirname "$0")/.."
 previous=$(build/previous-release.sh "$@")
-exec mvn verify -pl :dqlite-integration-tests -am -Pverbose '-Dtest=*UpgradeCheck' -Dsurefire.failIfNoSpecifiedTests=false \
+exec mvn verify -pl :dqlite-integration-tests -am '-Dtest=*UpgradeCheck' -Dsurefire.failIfNoSpecifiedTests=false \
 	"-Ddqlite.test.previous=$previous" "$@"
