@@ -4,7 +4,7 @@ spring:
   datasource:
     dqlite:
       strict: true # follow PostgreSQL's rules
-      unicode-order: true # sort names alphabetically: adam, Zoe
+      unicode-order: false # sort by code point; true puts adam before Zoe
       versions:
         enabled: true
         branch-parameter: branch # the sample has no login, so every user can access all branches

@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -248,6 +249,7 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getUnicodeOrder)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("unicodeOrder", value));
+		map.from(this.properties::getUnicodeOrder).whenFalse().toCall(Difference.TEXT_ORDER::accept);
 		map.from(this.properties::getReplay).as(String::valueOf).to((value) -> settings.setProperty("replay", value));
 		map.from(this.properties::getReplayLocked)
 			.as(String::valueOf)

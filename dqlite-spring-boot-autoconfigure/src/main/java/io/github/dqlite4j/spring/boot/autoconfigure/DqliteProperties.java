@@ -119,7 +119,8 @@ public class DqliteProperties {
 
 	/**
 	 * Whether texts are sorted by letters, then accents, then case, instead of by code
-	 * point. Indexes do not have that order.
+	 * point. Indexes do not have that order. An explicit false also ends the warning
+	 * about the order of code points.
 	 */
 	private @Nullable Boolean unicodeOrder;
 

@@ -14,7 +14,8 @@ public enum Difference {
 
 	TEXT_ORDER(
 			"Texts are sorted by code point, as with PostgreSQL's locale C: Z comes before a, and letters with accents come last. "
-					+ "For an alphabetical order outside of triggers, set unicodeOrder=true (spring.datasource.dqlite.unicode-order)"),
+					+ "For an alphabetical order outside of triggers, set unicodeOrder=true (spring.datasource.dqlite.unicode-order). "
+					+ "To keep this order without a warning, set that Spring property to false"),
 
 	UNGROUPED("This column is neither in GROUP BY nor in an aggregate, so it has the value of any row of its group. "
 			+ "PostgreSQL refuses that. Add it to GROUP BY, or use an aggregate such as min"),
@@ -128,6 +129,14 @@ public enum Difference {
 
 	Difference(String message) {
 		this.message = message;
+	}
+
+	/**
+	 * Log this difference only at DEBUG from now on, because the application has chosen
+	 * it.
+	 */
+	public void accept() {
+		warned.add(this);
 	}
 
 	/**
