@@ -55,7 +55,7 @@ final class SqlLog {
 		String start = String.join(" ", statement.words());
 		for (String command : OF_ACCESS) {
 			if (start.startsWith(command)) {
-				String warning = command + " has no effect: dqlite has no users. To close a cluster, set a secret"
+				String warning = command + " has no effect: dqlite has no users. To protect a cluster, set a secret"
 						+ " (spring.datasource.dqlite.secret, or DQLITE_SECRET). For read-only access, see 'dqlite reader'";
 				once(warning);
 				return warning;
