@@ -20,6 +20,10 @@ sign() {
 	gpg --quiet --armor --local-user "$fingerprint!" --detach-sign "$1"
 }
 
+can_sign() {
+	sign "$work/key.gpg" && rm "$work/key.gpg.asc"
+}
+
 check_version() {
 	case $version in
 		*SNAPSHOT*) refuse "The version $version is a snapshot, which can't be released. Name one such as 0.1.0." ;;
@@ -45,8 +49,16 @@ find_key() {
 		*) refuse "GnuPG has several secret keys for '$key'. Name one of these:$(printf '\n%s' "$fingerprint")" ;;
 	esac
 	gpg --export "$fingerprint" >"$work/key.gpg"
-	sign "$work/key.gpg" || refuse "The primary key $fingerprint can't sign. Check its passphrase, and run" \
-		"gpg --list-secret-keys to see whether it has expired or lacks the usage S."
+	can_sign || refuse "The primary key $fingerprint can't sign. If it has a passphrase, run this command in a terminal, and enter it." \
+		"Otherwise, run gpg --list-secret-keys to see whether it has expired or lacks the usage S."
+}
+
+# GnuPG forgets a passphrase after ten minutes, and its prompt times out if nobody is there when the build ends.
+await_passphrase() {
+	until can_sign; do
+		echo "release-bundle: The build is done, but the key can't sign. Press Enter to try again." >&2
+		read -r _ || refuse "Nothing was signed. Run this command in a terminal, or raise default-cache-ttl in gpg-agent.conf."
+	done
 }
 
 released_modules() {
@@ -94,9 +106,12 @@ find_key
 
 bundle=target/dqlite4j-$version-bundle.zip
 rm -f "$bundle"
+commit=$(git rev-parse HEAD)
 build "$@"
+echo "release-bundle: Signing and checking the files."
+await_passphrase
 sign_and_pack
 java tests/compatibility-tests/src/test/java/io/github/dqlite4j/compatibility/BundleCheckMain.java "$work/bundle.zip" "$work/key.gpg"
 mkdir -p target
 mv "$work/bundle.zip" "$bundle"
-echo "release-bundle: $bundle is signed with $fingerprint. Nothing was uploaded."
+echo "release-bundle: $bundle is built from $commit, and signed with $fingerprint. Nothing was uploaded."

@@ -180,6 +180,19 @@ class ReleaseBundleTests {
 		run(this.directory, command);
 		assertThat(BundleCheckMain.problemsOf(bundle, shared.resolve("key.gpg"))).isEmpty();
 
+		run(this.directory, """
+				# the first signature after each build fails, as when the prompt for the passphrase times out
+				printf '\\ntouch "%s/forgotten"' "$PWD" >>mvn
+				printf '#!/bin/sh\\n! rm "%s/forgotten" 2>/dev/null && exec %s "$@"' "$PWD" "$(type -P gpg)" >gpg
+				chmod +x gpg
+				""");
+		assertThat(run(this.directory, command + " </dev/null || echo status $?"))
+			.anyMatch((line) -> line.contains("Nothing was signed"))
+			.endsWith("status 2");
+		assertThat(run(this.directory, "echo | " + command + "; rm gpg"))
+			.anyMatch((line) -> line.contains("Press Enter"));
+		assertThat(BundleCheckMain.problemsOf(bundle, shared.resolve("key.gpg"))).isEmpty();
+
 		assertThat(run(this.directory, "rm bundle/$a-javadoc*; " + command + " || echo status $?"))
 			.endsWith("  /io/github/dqlite4j/a/1.0/a-1.0-javadoc.jar is missing.", "status 1");
 		assertThat(bundle).doesNotExist();
