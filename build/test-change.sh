@@ -102,6 +102,13 @@ if [ "${1:-}" = --list ]; then
 	list=true
 	shift
 fi
+if [ $# != 1 ] || ! git rev-parse --quiet --verify --end-of-options "$1^{commit}" >/dev/null; then
+	for path; do
+		[ -e "$path" ] && continue
+		echo "There is no path or commit '$path'. Usage: build/test-change.sh [--list] [COMMIT | PATH ...]" >&2
+		exit 2
+	done
+fi
 paths=$(changed_paths "$@")
 [ -n "$paths" ] || { echo "Nothing has changed. Name a commit to compare with, or paths."; exit 1; }
 chosen=$(while read -r path; do subject_of "$path"; done <<<"$paths" | sort -u |

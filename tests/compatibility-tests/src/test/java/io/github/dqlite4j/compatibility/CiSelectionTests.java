@@ -14,8 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
- * Tests which jobs {@code .ci/run} chooses, in a clone of a repository that has only its
- * scripts.
+ * Tests which jobs {@code .ci/run} and {@code build/test-change.sh} choose, in a clone of
+ * a repository that has only its scripts.
  */
 class CiSelectionTests {
 
@@ -67,6 +67,14 @@ class CiSelectionTests {
 			""")
 	void runsTheJobsWhoseInputsHaveChanged(String path, String jobs) throws Exception {
 		assertThat(String.join(" ", conditionalJobs("commit " + path + "; commit README.md; list"))).isEqualTo(jobs);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "mian", "--help", "build missing.txt" })
+	void testOfAChangeRefusesAnUnknownArgument(String arguments) throws Exception {
+		assertThat(run("cd clone; write new.txt; bash build/test-change.sh --list " + arguments + " || echo status $?"))
+			.anyMatch((line) -> line.startsWith("There is no path or commit"))
+			.endsWith("status 2");
 	}
 
 	@Test
