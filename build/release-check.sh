@@ -39,8 +39,13 @@ use_bundle() {
 	mkdir "$work/released-remote"
 	(cd "$work/released-remote" && jar -xf "$bundle")
 	artifacts=$work/released-remote/io/github/dqlite4j
-	jar -tf "$artifacts/dqlite-native/$release"/*-engine-source.jar | grep -q '^sources/dqlite' ||
-		fail "The bundle lacks the source of dqlite."
+	native=$artifacts/dqlite-native/$release/dqlite-native-$release
+	for entry in sources/dqlite META-INF/LICENSE META-INF/NOTICE; do
+		jar -tf "$native-engine-source.jar" | grep -q "^$entry" || fail "The source of the engine lacks $entry."
+	done
+	for library in dqlite sqlite libuv lz4; do
+		grep -q "pkg:github/.*/$library@" "$native-cyclonedx.json" || fail "The bill of materials lacks $library."
+	done
 	tool=$(java -jar "$artifacts/dqlite-tool/$release/dqlite-tool-$release.jar" --version)
 	echo "$tool" | grep -q "$release.*$(git rev-parse HEAD | cut -c 1-8)" || fail "The tool does not name $release and HEAD: $tool"
 	link_other_artifacts "$work/released"

@@ -200,6 +200,43 @@
 				<plugins>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-antrun-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>license-engine-source</id>
+								<phase>prepare-package</phase>
+								<goals>
+									<goal>run</goal>
+								</goals>
+								<configuration>
+									<target>
+										<copy todir="${project.build.directory}/engine-source/META-INF">
+											<fileset dir="${maven.multiModuleProjectDirectory}" includes="LICENSE,NOTICE"/>
+										</copy>
+									</target>
+								</configuration>
+							</execution>
+							<execution>
+								<!-- after package, which writes that file -->
+								<id>add-engine-to-sbom</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>run</goal>
+								</goals>
+								<configuration>
+									<target>
+										<exec executable="perl" failonerror="true">
+											<arg file="${maven.multiModuleProjectDirectory}/build/add-engine-to-sbom.pl"/>
+											<arg file="${project.basedir}/src/build/sources.properties"/>
+											<arg file="${project.build.directory}/bom.json"/>
+										</exec>
+									</target>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-jar-plugin</artifactId>
 						<executions>
 							<execution>
