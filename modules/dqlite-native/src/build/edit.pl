@@ -3,7 +3,8 @@
 #
 # An edit is a file that begins with a comment, which says what it does and why. Then come these calls:
 #
-#   change FILE, ANCHOR, TEXT   replaces what the anchor matches, which must be there exactly once
+#   change FILE, ANCHOR, TEXT   replaces what the anchor matches, which must be there exactly once. The anchor is a string, or a
+#                               regular expression in qr//. The text is literal, so $1 does not refer to a group.
 #   include FILE, HEADER        includes one of our headers
 #   reveal FILE, FUNCTION       removes "static" from a function, so that our files can call it
 #   needs EDIT                  says that another edit must come before this one
@@ -32,6 +33,7 @@ sub text_of {
 
 sub change {
 	my ($file, $anchor, $text) = @_;
+	$anchor = qr/\Q$anchor\E/ if !ref $anchor;
 	my $found = () = text_of($file) =~ /$anchor/g;
 	die "$file has $found places like $anchor, and must have one\n" if $found != 1;
 	$files{$file} =~ s/$anchor/$text/;

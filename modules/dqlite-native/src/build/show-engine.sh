@@ -20,7 +20,7 @@ missing() {
 message_of() {
 	printf '%s: ' "$1"
 	sed -n '/^#/!q; s/^# \{0,1\}//p' "$here/edits/$1.pl" |
-		perl -0777 -pe 's/\A(.*?)\.\s+/($1 =~ tr{\n}{ }r) . "\n\n"/se'
+		perl -0777 -pe 's/\A(.*?)\.\s+/($1 =~ tr{\n}{ }r) . "\n\n"/se' | { read -r subject && printf '%s\n' "$subject" && fmt -w 72; }
 	echo
 	sed -n "s/^$1  *//p" "$here/edits/series" | tr -s ' ' '\n' | sed 's/^/Test: /'
 }
@@ -31,12 +31,14 @@ commit() {
 	git -c user.name=dqlite4j -c user.email= -c maintenance.auto=false commit --quiet --file=-
 }
 
+# state_of REPOSITORY: changes with each commit, branch, stash and edited file
+state_of() {
+	git -C "$1" show-ref --head
+	git -C "$1" status --porcelain
+}
+
 # Applies the edits again, one at a time, and gives that history to the edited source.
 commit_edits() (
-	# Neither the user's hooks and signing key, nor the repository of a hook that calls us
-	export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
-	# shellcheck disable=SC2046
-	unset $(git rev-parse --local-env-vars)
 	cp -R "$work/original" "$work/history"
 	cd "$work/history"
 	git -c init.defaultBranch=edits init --quiet
@@ -50,12 +52,22 @@ commit_edits() (
 	done
 	mv .git "$work/edited"
 	git -C "$work/edited" diff --stat --exit-code HEAD || fail "The commits do not add up to the source that is compiled."
+	state_of "$work/edited" >"$work/edited/.git/generated-state"
 )
 
 find_architectures || missing "This needs Linux with glibc, on x86-64 or ARM64."
 mkdir -p "$directory"
 directory=$(cd "$directory" && pwd)
 [ -f "$directory/edits.diff" ] || [ -z "$(ls -A "$directory")" ] || fail "$directory has other files. Name an empty directory."
+if has git; then
+	# Neither the user's hooks and signing key, nor the repository of a hook that calls us
+	export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+	# shellcheck disable=SC2046
+	unset $(git rev-parse --local-env-vars)
+	generated=$directory/edited/.git/generated-state
+	[ ! -f "$generated" ] || [ "$(state_of "$directory/edited")" = "$(cat "$generated")" ] ||
+		fail "$directory/edited has your changes, which would be lost. Name another directory, or delete that one."
+fi
 enter_cache
 find_tools
 parts=dqlite

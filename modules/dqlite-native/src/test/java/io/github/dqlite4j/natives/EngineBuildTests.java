@@ -49,6 +49,29 @@ class EngineBuildTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "echo mine >>shown/edited/src/a.c", "git -C shown/edited branch mine" })
+	void keepsARepositoryInWhichSomebodyHasWorked(String work) throws Exception {
+		assumeTrue(this.machine.run("command -v git").status() == 0, "needs Git");
+		this.machine.prepare("cp made/dqlite_* local; " + SHOW + "; " + SHOW + "; " + work);
+		Result result = this.machine.run(SHOW);
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("has your changes");
+		this.machine.prepare("rm -rf shown/edited; " + SHOW);
+	}
+
+	@Test
+	void takesAStringAsALiteralAnchor() throws Exception {
+		this.machine.prepare("""
+				mkdir edits
+				echo 'call(*a);' >a.c
+				echo literal >edits/series
+				echo "change 'a.c', 'call(*', 'other(';" >edits/literal.pl
+				perl build/edit.pl . edits
+				""");
+		assertThat(this.machine.file("a.c")).hasContent("other(a);");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "local/dqlite_1.orig.tar.gz", "mirror/pool/main/d/dqlite/dqlite_1.orig.tar.gz",
 			"web/v1.tar.gz", "web/kept-source" })
 	void refusesASourceWithOtherContent(String place) throws Exception {
