@@ -1,11 +1,13 @@
 package io.github.dqlite4j.engine;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.RawClient;
@@ -36,6 +38,9 @@ class EndedStatementTests {
 
 	private static NodeProcess process;
 
+	@RegisterExtension
+	final Nodes otherNodes = new Nodes();
+
 	private WatchedNode node;
 
 	@BeforeAll
@@ -59,6 +64,50 @@ class EndedStatementTests {
 		this.node.awaitGone("gone");
 		Sql.execute(this.node.url(), "INSERT INTO t VALUES (3, 0)");
 		assertThat(this.node.number("SELECT sum(id + v) FROM t")).isEqualTo(4);
+	}
+
+	/**
+	 * SQLite only calls its progress handler after hundreds of steps. Those would take
+	 * hours here, because each row takes four times as long as the one before.
+	 */
+	@Test
+	void statementWithSlowStepsEndsWhenItsClientDisconnects() throws Exception {
+		try (RawClient client = this.node.client("gone")) {
+			client.sendExec(numbers(9) + "INSERT INTO t (v) SELECT " + slowStep("25000 << i") + " FROM n");
+			this.node.awaitState("gone", "running", Duration.ofMillis(300));
+		}
+		this.node.awaitGone("gone");
+		assertThat(this.node.number("SELECT count(*) FROM t")).isOne();
+	}
+
+	/**
+	 * The old statement keeps its lock for some seconds, so the node can't apply the
+	 * insert of the other leader. No later entry comes that would make it try again.
+	 */
+	@Test
+	@Tag("slow")
+	@Tag("cost")
+	void returningLeaderCatchesUpWhenItsOldStatementHasEnded() throws Exception {
+		ClusterProcesses cluster = this.otherNodes.cluster();
+		NodeProcess first = cluster.leader();
+		WatchedNode watched = new WatchedNode(first);
+		try (RawClient old = watched.client("old")) {
+			old.sendExec("UPDATE t SET v = " + slowStep("250000"));
+			watched.awaitState("old", "running");
+			cluster.transferLeadershipTo(cluster.others(first).get(0));
+			Sql.execute(watched.url(), "INSERT INTO t VALUES (2, 5)");
+			cluster.transferLeadershipTo(first);
+			try (RawClient reader = watched.client("reader").timeout((int) Awaiting.DEADLINE.toMillis())) {
+				assertThat(reader.values("SELECT sum(v) FROM t")).containsExactly(5L);
+			}
+		}
+	}
+
+	/**
+	 * Return a call that gives 0, can't be interrupted, and takes quadratic time.
+	 */
+	private static String slowStep(String size) {
+		return "instr(hex(zeroblob(2 * (%1$s))), hex(zeroblob(%1$s)) || '1')".formatted(size);
 	}
 
 	@Test
