@@ -33,9 +33,10 @@ final class Passwords {
 			}
 		}
 		if (!warned.getAndSet(true)) {
-			logger
-				.warn("The password for {} protects nothing, because dqlite has no users. To protect a cluster, give its"
-						+ " nodes a secret from 'dqlite secret', and use that as the password", options.nodes());
+			logger.warn(
+					"The password for {} protects nothing, because dqlite has no users. To protect a cluster, give its"
+							+ " nodes a secret from 'dqlite secret', and use that as the password",
+					options.nodes());
 		}
 		return options;
 	}
