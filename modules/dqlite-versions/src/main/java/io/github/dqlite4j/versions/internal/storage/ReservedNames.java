@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.github.dqlite4j.internal.catalog.SystemTables;
+import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 
 /**
  * Finds what an application has named like a system table, for example {@code vc_fund}.

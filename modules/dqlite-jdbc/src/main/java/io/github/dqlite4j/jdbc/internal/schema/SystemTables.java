@@ -1,4 +1,4 @@
-package io.github.dqlite4j.internal.catalog;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.util.regex.Pattern;
 
