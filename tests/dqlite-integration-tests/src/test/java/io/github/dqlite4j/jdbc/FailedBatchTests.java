@@ -109,6 +109,23 @@ class FailedBatchTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "select 1", "begin", "insert into t values (2); insert into t values (1)" })
+	void anyFailedTextAbortsTheTransaction(String text) throws SQLException {
+		Connection connection = node.connect("?abortOnError=true");
+		try (Statement statement = connection.createStatement()) {
+			statement.execute("create table t (id integer primary key)");
+			connection.setAutoCommit(false);
+			statement.addBatch("insert into t values (1)");
+			statement.addBatch(text);
+			assertThat(catchThrowableOfType(BatchUpdateException.class, statement::executeBatch).getMessage())
+				.startsWith("Statement 2 of the batch failed");
+			Throwable refusal = catchThrowableOfType(SQLException.class, connection::commit);
+			assertThat(refusal).hasFieldOrPropertyWithValue("SQLState", "25P02");
+			assertThat(number(connection, "select count(*) from t")).isZero();
+		}
+	}
+
 	@Test
 	void updateCountsIncludeStatementsBeforeACommit() throws SQLException {
 		Connection connection = node.connect();

@@ -102,7 +102,17 @@ public final class CaughtErrors {
 		boolean ignored = this.running || this.needsHook && !hooked
 				|| this.ignoresQueries && !statement.kind().writes();
 		if (this.failure == null && !ignored && isPartOfTransaction(statement) && !Atomically.isAlone(this.executor)) {
-			this.failure = new Failure(statement, ex);
+			this.failure = new Failure(statement.sql(), ex);
+		}
+	}
+
+	/**
+	 * Note that a batch has stopped halfway. The cause may be harmless by itself, such as
+	 * a query that was refused before it ran, but the texts after it were skipped.
+	 */
+	void batchFailed(SQLException ex) {
+		if (this.failure == null && this.executor.transaction().isActive()) {
+			this.failure = new Failure("an entry of a batch", ex);
 		}
 	}
 
@@ -186,7 +196,7 @@ public final class CaughtErrors {
 		this.laterSavepoints.clear();
 	}
 
-	private record Failure(SqlStatement statement, SQLException exception) {
+	private record Failure(String statement, SQLException exception) {
 
 		private static final int LONGEST = 500;
 
@@ -194,7 +204,7 @@ public final class CaughtErrors {
 		 * The message of the exception is left out, because it can hold values.
 		 */
 		String warning() {
-			String sql = SqlTokens.withoutValues(this.statement.sql());
+			String sql = SqlTokens.withoutValues(this.statement);
 			return "A transaction was committed although one of its statements had failed with SQLState "
 					+ this.exception.getSQLState()
 					+ ". PostgreSQL would have rolled back all of it. To get that, set abortOnError=true "

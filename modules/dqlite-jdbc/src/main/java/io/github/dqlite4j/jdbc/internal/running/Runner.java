@@ -437,7 +437,7 @@ public final class Runner {
 	 */
 	public long[] runBatch(List<Action<Long>> texts, Deadline deadline) throws SQLException {
 		this.sessions.threadUse().countStatement();
-		return new TextBatch(this.executor, texts).run(deadline);
+		return new TextBatch(this.executor, this.errors, texts).run(deadline);
 	}
 
 	private static BatchUpdateException undone(int size, BatchUpdateException failure) {

@@ -18,7 +18,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
  *
  * @param texts what runs each text and returns its update count
  */
-record TextBatch(StatementExecutor executor, List<Action<Long>> texts) {
+record TextBatch(StatementExecutor executor, CaughtErrors errors, List<Action<Long>> texts) {
 
 	long[] run(Deadline deadline) throws SQLException {
 		boolean ownTransaction = Atomically.isAlone(this.executor);
@@ -35,6 +35,7 @@ record TextBatch(StatementExecutor executor, List<Action<Long>> texts) {
 				counts[i] = this.texts.get(i).run();
 			}
 			catch (SQLException ex) {
+				this.errors.batchFailed(ex);
 				boolean commitFailed = settled < i && !transaction.isActive()
 						&& !SqlState.TRANSACTION_RESOLUTION_UNKNOWN.equals(ex.getSQLState());
 				boolean undone = commitFailed || Atomically.isUndone(this.executor, ownTransaction);
