@@ -275,11 +275,6 @@ public final class Session implements Closeable {
 		this.unread.settle(deadline);
 		Response response = begins ? exchangeWithBegin(request, deadline) : this.connection.exchange(request, deadline);
 		this.lastAnswerAt = System.nanoTime();
-		if (begins && response instanceof Response.Failure failure
-				&& failure.code() == FailureKind.SCHEMA_CHANGED_CODE) {
-			// reading the new schema must not determine the snapshot of the transaction
-			rollback(deadline);
-		}
 		if (mayHaveOutdatedSchema(response)) {
 			if (begins) {
 				// the schema check must not determine the snapshot of the transaction

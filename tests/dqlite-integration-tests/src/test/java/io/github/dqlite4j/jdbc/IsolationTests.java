@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.testing.Sql.execute;
@@ -79,6 +80,34 @@ class IsolationTests {
 		assertThat(values(this.second)).containsExactly(10, 20);
 		this.first.rollback();
 		assertThat(values(this.second)).containsExactly(10, 20);
+	}
+
+	/**
+	 * The longer wait exceeds the node's limit for one request, so the write is sent
+	 * again.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "'', 200", "'', 2300", "RETURNING id, 200", "RETURNING id, 2300", "RETURNING *, 200" })
+	void firstWriteWaitsBehindASchemaChangeAndOtherWriters(String returning, int millis) throws Exception {
+		begin(READ_COMMITTED);
+		Connection third = node.connect("?busyTimeout=30s");
+		third.setAutoCommit(false);
+		execute(this.first, "CREATE TABLE other (a INT)");
+		CompletableFuture<Void> waiting = later(() -> {
+			execute(this.second, "UPDATE test SET value = value + 1 WHERE id = 1 " + returning);
+			this.second.commit();
+		});
+		Thread.sleep(millis);
+		CompletableFuture<Void> behind = later(() -> {
+			execute(third, "SELECT value FROM test WHERE id = 2 FOR UPDATE");
+			update(third, 2, 22);
+			third.commit();
+		});
+		Thread.sleep(200);
+		this.first.commit();
+		waiting.join();
+		behind.join();
+		assertThat(values(this.first)).containsExactly(11, 22);
 	}
 
 	@Test

@@ -78,7 +78,7 @@ final class Beginning {
 					session.begin(this.transaction.recording().isStarted() ? Recording.START_SQL : LOCK,
 							this.sessions.exchangeDeadline(deadline));
 				}
-				return write.run(session);
+				return runFirst(session, write, deadline);
 			});
 		}
 		finally {
@@ -90,12 +90,14 @@ final class Beginning {
 	 * Run the first write of a transaction together with its BEGIN.
 	 */
 	Response.Result executeFirst(String sql, Parameters parameters, Deadline deadline) throws SQLException {
+		Exchange<Response.Result> write = (session) -> session.execute(sql, parameters,
+				this.sessions.exchangeDeadline(deadline));
 		try {
 			return this.retry.run(sql, parameters, false, deadline, (session) -> {
 				if (!session.isInTransaction()) {
 					withNext(session);
 				}
-				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
+				return runFirst(session, write, deadline);
 			});
 		}
 		catch (SQLException ex) {
@@ -106,6 +108,22 @@ final class Beginning {
 		}
 		finally {
 			this.transaction.releaseUnlessBegun();
+		}
+	}
+
+	/**
+	 * A write that meets a new schema has taken a snapshot, but not the lock. Its
+	 * transaction begins anew, or the next writer's commit would make it fail.
+	 */
+	private <T> T runFirst(Session session, Exchange<T> write, Deadline deadline) throws IOException, EngineException {
+		try {
+			return write.run(session);
+		}
+		catch (EngineException ex) {
+			if (ex.code() == FailureKind.SCHEMA_CHANGED_CODE && session.isInTransaction()) {
+				session.rollback(this.sessions.exchangeDeadline(deadline));
+			}
+			throw ex;
 		}
 	}
 
