@@ -119,10 +119,18 @@ public final class Archiver {
 	}
 
 	private boolean watch() throws IOException {
-		this.commits.poll();
-		Work current = (this.work != null) ? this.work : begin();
-		current.chores.forEach(Chore::start);
-		current.updateSpool(this.commits.committed());
+		Work current = this.work;
+		try {
+			this.commits.poll();
+			current = (current != null) ? current : begin();
+			current.chores.forEach(Chore::start);
+		}
+		finally {
+			// an engine that does not answer may still hand over segments
+			if (current != null) {
+				current.updateSpool(this.commits.committed());
+			}
+		}
 		this.commits.forget(archived());
 		noteLag(current, this.settings.interval().multipliedBy(BEHIND_INTERVALS));
 		warnIfSlow(current);

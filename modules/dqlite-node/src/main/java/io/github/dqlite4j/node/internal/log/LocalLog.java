@@ -109,7 +109,7 @@ public final class LocalLog {
 	}
 
 	private @Nullable InputStream open(LogFile file) throws IOException {
-		for (Path path : List.of(file.path(), this.spool.file(file.path().getFileName().toString()))) {
+		for (Path path : this.spool.locations(file)) {
 			try {
 				return Files.newInputStream(path);
 			}

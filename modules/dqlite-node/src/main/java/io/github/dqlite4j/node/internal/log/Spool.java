@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
@@ -32,6 +33,9 @@ public final class Spool {
 
 	private final Path directory;
 
+	/** Where the engine links committed segments before it deletes them. */
+	private final Path incoming;
+
 	private final long limit;
 
 	private final long leaveFree;
@@ -51,11 +55,13 @@ public final class Spool {
 		Path own = dataDirectory.resolve(NAME).resolve(history);
 		this.dataDirectory = dataDirectory;
 		this.directory = own;
+		this.incoming = own.resolveSibling("incoming");
 		this.limit = limit;
 		this.leaveFree = leaveFree;
 		Files.createDirectories(own);
 		remove(dataDirectory, (path) -> path.startsWith(own) ? path.getFileName().toString().startsWith(TEMPORARY)
 				: !own.startsWith(path));
+		Files.createDirectories(this.incoming);
 		for (LogFile segment : LogFile.segments(own)) {
 			this.sizes.put(segment, Files.size(segment.path()));
 		}
@@ -93,6 +99,7 @@ public final class Spool {
 				Files.deleteIfExists(segment.path());
 			}
 		}
+		takeIncoming(done, hasRoom);
 		if (!hasRoom || committed <= Math.max(done, this.listed)) {
 			return;
 		}
@@ -103,6 +110,31 @@ public final class Spool {
 			}
 		}
 		this.listed = committed;
+	}
+
+	private void takeIncoming(long done, boolean hasRoom) throws IOException {
+		createIfMissing(this.incoming);
+		boolean fits = hasRoom;
+		for (LogFile segment : incomingSegments()) {
+			try {
+				if (fits && segment.last() > done && !this.sizes.containsKey(segment)) {
+					fits = keep(segment);
+				}
+			}
+			finally {
+				Files.deleteIfExists(segment.path());
+			}
+		}
+	}
+
+	private List<LogFile> incomingSegments() throws IOException {
+		return Files.isDirectory(this.incoming) ? LogFile.segments(this.incoming) : List.of();
+	}
+
+	private void createIfMissing(Path folder) throws IOException {
+		if (!Files.isDirectory(folder) && Files.isDirectory(this.dataDirectory)) {
+			Files.createDirectories(folder);
+		}
 	}
 
 	private boolean keep(LogFile segment) throws IOException {
@@ -117,7 +149,7 @@ public final class Spool {
 			return true;
 		}
 		catch (NoSuchFileException ex) {
-			// the engine was quicker, and the archive may get a gap
+			// the engine was quicker; the next update looks among the incoming ones
 			return true;
 		}
 	}
@@ -139,9 +171,7 @@ public final class Spool {
 	 * Return a new name for a file that the caller deletes, or else the next start.
 	 */
 	public Path temporary() throws IOException {
-		if (!Files.isDirectory(this.directory) && Files.isDirectory(this.dataDirectory)) {
-			Files.createDirectories(this.directory);
-		}
+		createIfMissing(this.directory);
 		return file(TEMPORARY + UUID.randomUUID());
 	}
 
@@ -173,8 +203,18 @@ public final class Spool {
 		return this.sizes.values().stream().mapToLong(Long::longValue).sum();
 	}
 
-	Set<LogFile> segments() {
-		return this.sizes.keySet();
+	List<LogFile> segments() throws IOException {
+		List<LogFile> segments = new ArrayList<>(incomingSegments());
+		segments.addAll(this.sizes.keySet());
+		return segments;
+	}
+
+	/**
+	 * Return where a segment may be by now, in the order in which it moves.
+	 */
+	List<Path> locations(LogFile segment) {
+		Path name = segment.path().getFileName();
+		return List.of(segment.path(), this.incoming.resolve(name), this.directory.resolve(name));
 	}
 
 }
