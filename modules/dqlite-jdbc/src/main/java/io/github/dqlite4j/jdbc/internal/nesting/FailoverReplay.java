@@ -67,7 +67,7 @@ public final class FailoverReplay {
 		SqlStatement statement = step.statement();
 		Bookkeeping bookkeeping = step.bookkeeping();
 		if (step.action() != null || Survey.writesVersions(step)) {
-			throw new NotRepeatableException(Refusal.VERSIONS, "it has called versions");
+			throw new NotRepeatableException(Refusal.VERSIONS, "it has used version control");
 		}
 		if (statement.kind().writes() && !step.changesRows() || bookkeeping != null && bookkeeping.firstId() == 0) {
 			throw new NotRepeatableException(Refusal.DDL, "it has changed the schema or the counter of a table");

@@ -446,7 +446,7 @@ public final class Recording {
 			throw new NotRepeatableException(this.replayRefusal, this.replayClause);
 		}
 		if (!isRecording()) {
-			throw new NotRepeatableException(Refusal.VERSIONS, "it has called versions");
+			throw new NotRepeatableException(Refusal.VERSIONS, "it has used version control");
 		}
 		if (hasManyRows()) {
 			throw new NotRepeatableException(Refusal.TOO_LARGE, MANY_ROWS);
