@@ -7,8 +7,10 @@ import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -99,25 +101,76 @@ final class Pipeline {
 	}
 
 	/**
-	 * Run a BEGIN and a write that returns rows. The schema is checked outside of the
-	 * transaction, whose snapshot must not be older than its lock.
+	 * Run a BEGIN and a write that returns no rows. A write that is repeated for the lock
+	 * has its transaction already.
+	 */
+	Response.Result execute(Request begin, Request write) throws IOException, EngineException {
+		return this.session.expect(Response.Result.class, firstWrite(() -> {
+			if (this.session.isInTransaction()) {
+				return this.session.exchange(write, this.deadlines.get());
+			}
+			List<Response> responses = exchange(List.of(begin, write));
+			if (responses.get(0) instanceof Response.Failure && responses.get(1) instanceof Response.Result) {
+				throw this.connection
+					.broken(new ProtocolException("a write was executed although its BEGIN had failed"));
+			}
+			this.session.expect(Response.Result.class, responses.get(0));
+			this.session.setInTransaction(true);
+			return responses.get(1);
+		}));
+	}
+
+	/**
+	 * Run a BEGIN and a write that returns rows.
 	 */
 	RowStream write(String sql, boolean star, Parameters parameters) throws IOException, EngineException {
-		Deadline deadline = this.deadlines.get();
 		if (star) {
-			this.session.checkSchema(deadline);
+			this.session.checkSchema(this.deadlines.get());
 		}
-		int id = star ? -1 : this.session.preparedStatements().prepareIfUsedAgain(sql, this.session, deadline);
-		Request request = (id >= 0) ? Request.query(id, parameters) : Request.query(sql, parameters);
-		Response response = afterBegin(request);
-		if (Session.mayHaveOutdatedSchema(response)) {
-			if (this.session.isInTransaction()) {
-				this.session.rollback(deadline);
+		Request write = star ? Request.query(sql, parameters) : query(sql, parameters);
+		return this.session.stream(firstWrite(() -> afterBegin(write)), this.deadlines);
+	}
+
+	/**
+	 * Run a write that returns rows once its transaction has begun.
+	 */
+	RowStream writeAfter(String begin, String sql, Parameters parameters) throws IOException, EngineException {
+		Request write = query(sql, parameters);
+		return this.session.stream(firstWrite(() -> {
+			if (!this.session.isInTransaction()) {
+				this.session.begin(begin, this.deadlines.get());
 			}
-			this.session.checkSchema(deadline);
-			response = afterBegin(request);
+			return this.session.exchange(write, this.deadlines.get());
+		}), this.deadlines);
+	}
+
+	private Request query(String sql, Parameters parameters) throws IOException, EngineException {
+		int id = this.session.preparedStatements().prepareIfUsedAgain(sql, this.session, this.deadlines.get());
+		return (id >= 0) ? Request.query(id, parameters) : Request.query(sql, parameters);
+	}
+
+	/**
+	 * A first write that meets a new schema ends its transaction. Reading the schema
+	 * inside it would take a snapshot before the lock, and the next commit of another
+	 * writer would make the write fail.
+	 */
+	private Response firstWrite(Attempt attempt) throws IOException, EngineException {
+		Response response = attempt.run();
+		if (Session.mayHaveOutdatedSchema(response)) {
+			rollBackIfBegun();
+			this.session.checkSchema(this.deadlines.get());
+			response = attempt.run();
 		}
-		return this.session.stream(response, this.deadlines);
+		if (response instanceof Response.Failure failure && failure.code() == FailureKind.SCHEMA_CHANGED_CODE) {
+			rollBackIfBegun();
+		}
+		return response;
+	}
+
+	private void rollBackIfBegun() throws IOException, EngineException {
+		if (this.session.isInTransaction()) {
+			this.session.rollback(this.deadlines.get());
+		}
 	}
 
 	private Response afterBegin(Request request) throws IOException {
@@ -131,6 +184,13 @@ final class Pipeline {
 		this.unread.settle(deadline);
 		this.connection.append(requests);
 		this.connection.send(deadline);
+	}
+
+	@FunctionalInterface
+	private interface Attempt {
+
+		Response run() throws IOException, EngineException;
+
 	}
 
 }

@@ -17,7 +17,6 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.protocol.Parameters;
-import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -244,7 +243,7 @@ public final class Session implements Closeable {
 
 	/**
 	 * Send a BEGIN together with the next statement, in one round trip. The BEGIN takes
-	 * no lock, the statement does.
+	 * no lock, the statement does. {@link #execute} omits it if the transaction is open.
 	 */
 	public void beginWithNext() {
 		beginWithNext(BEGIN);
@@ -272,16 +271,13 @@ public final class Session implements Closeable {
 		boolean begins = takeBegin();
 		int id = this.statements.prepareIfUsedAgain(sql, this, deadline);
 		Request request = (id >= 0) ? Request.execute(id, parameters) : Request.execute(sql, parameters);
-		this.unread.settle(deadline);
-		Response response = begins ? exchangeWithBegin(request, deadline) : this.connection.exchange(request, deadline);
-		this.lastAnswerAt = System.nanoTime();
+		if (begins) {
+			return pipeline(() -> deadline).execute(this.begin, request);
+		}
+		Response response = exchange(request, deadline);
 		if (mayHaveOutdatedSchema(response)) {
-			if (begins) {
-				// the schema check must not determine the snapshot of the transaction
-				rollback(deadline);
-			}
 			checkSchema(deadline);
-			response = begins ? exchangeWithBegin(request, deadline) : exchange(request, deadline);
+			response = exchange(request, deadline);
 		}
 		return expect(Response.Result.class, response);
 	}
@@ -290,19 +286,6 @@ public final class Session implements Closeable {
 		boolean begins = this.beginsWithNext;
 		this.beginsWithNext = false;
 		return begins;
-	}
-
-	private Response exchangeWithBegin(Request request, Deadline deadline) throws IOException, EngineException {
-		this.connection.append(List.of(this.begin, request));
-		this.connection.send(deadline);
-		Response begun = receive(deadline);
-		Response response = receive(deadline);
-		if (begun instanceof Response.Failure && response instanceof Response.Result) {
-			throw this.connection.broken(new ProtocolException("a write was executed although its BEGIN had failed"));
-		}
-		expect(Response.Result.class, begun);
-		this.inTransaction = true;
-		return response;
 	}
 
 	/**
@@ -361,6 +344,15 @@ public final class Session implements Closeable {
 	public RowStream beginWithReturning(String sql, boolean star, Parameters parameters, Supplier<Deadline> deadlines)
 			throws IOException, EngineException {
 		return pipeline(deadlines).write(sql, star, parameters);
+	}
+
+	/**
+	 * Run the first write of a transaction, which returns rows and has no {@code *}.
+	 * @param begin sent first, in a round trip of its own, unless the transaction is open
+	 */
+	public RowStream queryAfterBegin(String begin, String sql, Parameters parameters, Supplier<Deadline> deadlines)
+			throws IOException, EngineException {
+		return pipeline(deadlines).writeAfter(begin, sql, parameters);
 	}
 
 	Pipeline pipeline(Supplier<Deadline> deadlines) {

@@ -71,6 +71,15 @@ class SessionTests extends AbstractSessionTests {
 	}
 
 	@Test
+	void firstWriteThatMeetsANewSchemaEndsItsTransaction() {
+		this.server.on("INSERT", Answer.failure(FailureKind.SCHEMA_CHANGED_CODE, "database schema has changed"));
+		this.session.beginWithNext();
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> execute("INSERT 1"));
+		assertThat(this.session.isInTransaction()).isFalse();
+		assertThat(this.server.statements()).last().asString().endsWith("ROLLBACK");
+	}
+
+	@Test
 	void failureKeepsTheSessionUsable() throws Exception {
 		this.server.on("INSERT", Answer.failure(2067, "UNIQUE constraint failed: t.a"));
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> execute("INSERT 1"))

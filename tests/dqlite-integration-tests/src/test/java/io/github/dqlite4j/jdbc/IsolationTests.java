@@ -11,6 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.InProcessNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,12 +87,12 @@ class IsolationTests {
 	}
 
 	/**
-	 * The longer wait exceeds the node's limit for one request, so the write is sent
-	 * again.
+	 * The node limits the wait of one request. After that, the write is sent again.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "'', 200", "'', 2300", "RETURNING id, 200", "RETURNING id, 2300", "RETURNING *, 200" })
-	void firstWriteWaitsBehindASchemaChangeAndOtherWriters(String returning, int millis) throws Exception {
+	@CsvSource({ "'', 0", "'', 1", "RETURNING id, 0", "RETURNING id, 1", "RETURNING *, 0" })
+	void firstWriteWaitsBehindASchemaChangeAndOtherWriters(String returning, int repeats) throws Exception {
+		long timeouts = lockTimeouts();
 		begin(READ_COMMITTED);
 		Connection third = node.connect("?busyTimeout=30s");
 		third.setAutoCommit(false);
@@ -97,17 +101,50 @@ class IsolationTests {
 			execute(this.second, "UPDATE test SET value = value + 1 WHERE id = 1 " + returning);
 			this.second.commit();
 		});
-		Thread.sleep(millis);
+		Awaiting.until("the write has been repeated", () -> lockTimeouts() >= timeouts + repeats);
+		awaitWaiters(1);
 		CompletableFuture<Void> behind = later(() -> {
 			execute(third, "SELECT value FROM test WHERE id = 2 FOR UPDATE");
 			update(third, 2, 22);
 			third.commit();
 		});
-		Thread.sleep(200);
+		awaitWaiters(2);
 		this.first.commit();
 		waiting.join();
 		behind.join();
 		assertThat(values(this.first)).containsExactly(11, 22);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, ''", "false, RETURNING id", "true, ''", "true, RETURNING id", "true, RETURNING *" })
+	void firstWriteToANewColumnWaitsForAnotherWriter(boolean verbatim, String returning) throws Exception {
+		Connection third = node.connect("?busyTimeout=30s&verbatim=" + verbatim);
+		assertThat(values(third)).containsExactly(10, 20);
+		execute(this.first, "ALTER TABLE test ADD COLUMN added INT");
+		begin(READ_COMMITTED);
+		third.setAutoCommit(false);
+		update(this.first, 1, 11);
+		CompletableFuture<Void> waiting = later(() -> {
+			execute(third, "INSERT INTO test VALUES (3, 30, 0) " + returning);
+			third.commit();
+		});
+		awaitWaiters(1);
+		this.first.commit();
+		waiting.join();
+		assertThat(values(this.first)).containsExactly(11, 20, 30);
+	}
+
+	private static void awaitWaiters(int count) {
+		Awaiting.until(count + " writers wait for the lock",
+				() -> administration().connections().stream().filter(OpenConnection::waitsForLock).count() == count);
+	}
+
+	private static long lockTimeouts() throws Exception {
+		return administration().status(NodeAddress.parse(node.address())).orElseThrow().locks().timeouts();
+	}
+
+	private static ClusterAdministration administration() {
+		return new ClusterAdministration(List.of(NodeAddress.parse(node.address())), Awaiting.DEADLINE);
 	}
 
 	@Test

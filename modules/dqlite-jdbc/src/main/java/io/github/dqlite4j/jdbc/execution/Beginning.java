@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.execution;
 import java.io.IOException;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -71,14 +72,11 @@ final class Beginning {
 	 * round trips, but one exchange: if the leader changes while the write waits for the
 	 * lock, both are repeated on the next one.
 	 */
-	<T> T sendWith(String sql, Parameters parameters, Deadline deadline, Exchange<T> write) throws SQLException {
+	RowStream queryFirst(String sql, Parameters parameters, Deadline deadline) throws SQLException {
 		try {
 			return this.retry.run(sql, parameters, false, deadline, (session) -> {
-				if (!session.isInTransaction()) {
-					session.begin(this.transaction.recording().isStarted() ? Recording.START_SQL : LOCK,
-							this.sessions.exchangeDeadline(deadline));
-				}
-				return runFirst(session, write, deadline);
+				String begin = this.transaction.recording().isStarted() ? Recording.START_SQL : LOCK;
+				return session.queryAfterBegin(begin, sql, parameters, () -> this.sessions.exchangeDeadline(deadline));
 			});
 		}
 		finally {
@@ -90,14 +88,10 @@ final class Beginning {
 	 * Run the first write of a transaction together with its BEGIN.
 	 */
 	Response.Result executeFirst(String sql, Parameters parameters, Deadline deadline) throws SQLException {
-		Exchange<Response.Result> write = (session) -> session.execute(sql, parameters,
-				this.sessions.exchangeDeadline(deadline));
 		try {
 			return this.retry.run(sql, parameters, false, deadline, (session) -> {
-				if (!session.isInTransaction()) {
-					withNext(session);
-				}
-				return runFirst(session, write, deadline);
+				withNext(session);
+				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
 			});
 		}
 		catch (SQLException ex) {
@@ -108,22 +102,6 @@ final class Beginning {
 		}
 		finally {
 			this.transaction.releaseUnlessBegun();
-		}
-	}
-
-	/**
-	 * A write that meets a new schema has taken a snapshot, but not the lock. Its
-	 * transaction begins anew, or the next writer's commit would make it fail.
-	 */
-	private <T> T runFirst(Session session, Exchange<T> write, Deadline deadline) throws IOException, EngineException {
-		try {
-			return write.run(session);
-		}
-		catch (EngineException ex) {
-			if (ex.code() == FailureKind.SCHEMA_CHANGED_CODE && session.isInTransaction()) {
-				session.rollback(this.sessions.exchangeDeadline(deadline));
-			}
-			throw ex;
 		}
 	}
 

@@ -227,7 +227,7 @@ public final class StatementExecutor {
 				this.beginning.send(deadline);
 			}
 			this.recording.add(statement, sql, parameters);
-			rows = bringsBegin ? this.beginning.sendWith(sql, parameters, deadline, exchange)
+			rows = bringsBegin ? this.beginning.queryFirst(sql, parameters, deadline)
 					: this.retry.run(sql, parameters, false, deadline, exchange);
 			this.recording.told(rows);
 		}
