@@ -196,6 +196,8 @@ final class NodeStartup {
 			NodeLauncher launcher = new NodeLauncher(this.engine, this.settings, transport);
 			NodeIdentity identity = identify(stored, address, configured != null, peers, deadline, launcher);
 			EngineAddress listen = transport.engineAddress(address.bind());
+			Archiver.prepareSpool(this.directory.path(), (this.store != null && !isArchiveReadOnly())
+					? new ClusterFile(this.directory.path()).identity() : null);
 			NativeNode node = launcher.launch(this.directory.path(), identity, listen);
 			boolean serves = false;
 			try {

@@ -94,6 +94,20 @@ public final class Archiver {
 	}
 
 	/**
+	 * Prepare for the snapshots that the engine takes before archiving begins.
+	 * @param cluster the cluster to archive, or {@code null} if there is none yet
+	 */
+	public static void prepareSpool(Path directory, @Nullable ClusterIdentity cluster) {
+		try {
+			Spool.prepareIncoming(directory, (cluster != null) ? cluster.toString() : null);
+		}
+		catch (IOException ex) {
+			logger.warn("The folder {} can't be prepared. Check its permissions and the disk",
+					directory.resolve(Spool.NAME), ex);
+		}
+	}
+
+	/**
 	 * Free the disk of a node that no longer has an archive.
 	 */
 	public static void removeSpool(Path directory) {

@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the closed segments that an archive lacks, after the engine has deleted them.
  * They are hard links, so keeping them costs no reading or writing. One thread calls
@@ -28,6 +30,8 @@ public final class Spool {
 	public static final String NAME = "archive-spool";
 
 	private static final String TEMPORARY = "tmp-";
+
+	private static final String INCOMING = "incoming";
 
 	private final Path dataDirectory;
 
@@ -55,15 +59,31 @@ public final class Spool {
 		Path own = dataDirectory.resolve(NAME).resolve(history);
 		this.dataDirectory = dataDirectory;
 		this.directory = own;
-		this.incoming = own.resolveSibling("incoming");
+		this.incoming = own.resolveSibling(INCOMING);
 		this.limit = limit;
 		this.leaveFree = leaveFree;
+		prepareIncoming(dataDirectory, history);
 		Files.createDirectories(own);
 		remove(dataDirectory, (path) -> path.startsWith(own) ? path.getFileName().toString().startsWith(TEMPORARY)
-				: !own.startsWith(path));
+				: !own.startsWith(path) && !path.startsWith(this.incoming));
 		Files.createDirectories(this.incoming);
 		for (LogFile segment : LogFile.segments(own)) {
 			this.sizes.put(segment, Files.size(segment.path()));
+		}
+	}
+
+	/**
+	 * Before the engine starts, let it go on with the spool of its history. What it has
+	 * linked for another history is removed: those entries may have the same numbers.
+	 * @param history the history to archive, or {@code null} if there is none yet
+	 */
+	public static void prepareIncoming(Path dataDirectory, @Nullable String history) throws IOException {
+		Path incoming = dataDirectory.resolve(NAME).resolve(INCOMING);
+		if (history != null && Files.isDirectory(incoming.resolveSibling(history))) {
+			Files.createDirectories(incoming);
+		}
+		else if (Files.exists(incoming)) {
+			remove(dataDirectory, (path) -> path.startsWith(incoming));
 		}
 	}
 
@@ -100,31 +120,38 @@ public final class Spool {
 			}
 		}
 		takeIncoming(done, hasRoom);
-		if (!hasRoom || committed <= Math.max(done, this.listed)) {
-			return;
+		if (hasRoom && committed > Math.max(done, this.listed)
+				&& keepAll(LogFile.segments(this.dataDirectory), done, committed)) {
+			this.listed = committed;
 		}
-		for (LogFile segment : LogFile.segments(this.dataDirectory)) {
-			if (segment.last() > done && segment.last() <= committed && !this.sizes.containsKey(segment)
-					&& !keep(segment)) {
-				return;
-			}
-		}
-		this.listed = committed;
 	}
 
 	private void takeIncoming(long done, boolean hasRoom) throws IOException {
 		createIfMissing(this.incoming);
-		boolean fits = hasRoom;
-		for (LogFile segment : incomingSegments()) {
-			try {
-				if (fits && segment.last() > done && !this.sizes.containsKey(segment)) {
-					fits = keep(segment);
-				}
+		List<LogFile> segments = incomingSegments();
+		try {
+			if (hasRoom) {
+				keepAll(segments, done, Long.MAX_VALUE);
 			}
-			finally {
+		}
+		finally {
+			for (LogFile segment : segments) {
 				Files.deleteIfExists(segment.path());
 			}
 		}
+	}
+
+	/**
+	 * Keep the segments that are needed, and return whether they all fit.
+	 */
+	private boolean keepAll(List<LogFile> segments, long done, long committed) throws IOException {
+		for (LogFile segment : segments) {
+			if (segment.last() > done && segment.last() <= committed && !this.sizes.containsKey(segment)
+					&& !keep(segment)) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	private List<LogFile> incomingSegments() throws IOException {

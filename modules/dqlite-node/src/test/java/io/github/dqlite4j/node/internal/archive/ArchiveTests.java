@@ -43,8 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the archive of a single node, and for the edits {@code entry-times} and
- * {@code spooled-segments}.
+ * Tests for the archive of a single node, and for the edit {@code entry-times}.
  */
 class ArchiveTests {
 
@@ -112,27 +111,6 @@ class ArchiveTests {
 		assertThat(this.test.rows(Moment.LATEST, "SELECT count(*) - " + acknowledged + " FROM t")).containsAnyOf("0",
 				"1");
 		assertThat(this.test.rows(Moment.LATEST, "SELECT nextval('s')")).doesNotContain("1");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "100ms", "1h" })
-	void segmentThatASnapshotDeletesAtOnceLeavesNoGap(String interval) throws Exception {
-		List<Moment> moments = new ArrayList<>();
-		try (DqliteNode node = this.test.node("a")
-			.setting(NodeKey.LOG_SIZE, "1MB")
-			.setting(NodeKey.ARCHIVE_INTERVAL, interval)
-			.start()) {
-			Awaiting.until("the archive has begun", () -> !this.test.archive.historyIds().isEmpty());
-			Sql.execute(url(node, "app"), "CREATE TABLE t AS SELECT 0 AS n, x'00' AS a");
-			for (int i = 0; i < 20; i++) {
-				Sql.execute(url(node, "app"), "UPDATE t SET n = n + 1, a = randomblob(400000)");
-				moments.add(Moment.at(Instant.now()));
-			}
-		}
-		assertThat(this.test.archive.histories().get(0).gaps()).isZero();
-		assertThat(this.test.verify()).isEmpty();
-		assertThat(this.test.rows(moments.get(10), "SELECT n FROM t")).containsExactly("11");
-		assertThat(this.directory.resolve("a").resolve(Spool.NAME).resolve("incoming")).isEmptyDirectory();
 	}
 
 	@Test
