@@ -411,7 +411,7 @@ public final class Cluster {
 		}
 		while (!deadline.isOver());
 		throw new NoLeaderException(this.options.leaderTimeout().toMillis(),
-				Map.of("the search", "another thread is still searching"));
+				Map.of("This client", "another thread is still searching for the leader"));
 	}
 
 	private boolean lockForSearch(Deadline deadline) throws InterruptedIOException {

@@ -314,7 +314,7 @@ class LeaderLocationTests {
 		Await.until("the search began", () -> this.one.count("LEADER") > 0);
 		assertThatExceptionOfType(NoLeaderException.class)
 			.isThrownBy(() -> cluster.openSession(Deadline.after(Duration.ofMillis(50))))
-			.withMessageContaining("another thread is still searching");
+			.withMessageContaining("ms. This client: another thread is still searching for the leader. ");
 		searching.interrupt();
 		searching.join();
 	}
