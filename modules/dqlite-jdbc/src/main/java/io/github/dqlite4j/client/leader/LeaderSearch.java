@@ -208,7 +208,7 @@ public final class LeaderSearch {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			this.reasons.put("the search", "the thread was interrupted");
+			this.reasons.put("This client", "the thread was interrupted");
 		}
 		finally {
 			finish();
