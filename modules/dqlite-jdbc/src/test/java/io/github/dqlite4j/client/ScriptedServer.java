@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSocket;
 
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.testing.FreePort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,8 @@ public final class ScriptedServer implements Closeable {
 
 	private ScriptedServer(@Nullable ServerKeys keys) throws IOException {
 		this.keys = keys;
-		this.listener = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
+		// at a port that was used before, the driver may remember the earlier server
+		this.listener = new ServerSocket(FreePort.next(), 256, InetAddress.getLoopbackAddress());
 		start(this::accept);
 	}
 
