@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSocket;
 
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.testing.FreePort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +34,8 @@ public final class ScriptedServer implements Closeable {
 	private static final Integer OPENED = -1;
 
 	private static final Answer NO_DATABASE = Answer.failure(12, "no database opened");
+
+	private static final Set<Integer> usedPorts = ConcurrentHashMap.newKeySet();
 
 	private final ServerSocket listener;
 
@@ -52,9 +53,23 @@ public final class ScriptedServer implements Closeable {
 
 	private ScriptedServer(@Nullable ServerKeys keys) throws IOException {
 		this.keys = keys;
-		// at a port that was used before, the driver may remember the earlier server
-		this.listener = new ServerSocket(FreePort.next(), 256, InetAddress.getLoopbackAddress());
+		this.listener = listenOnNewPort();
 		start(this::accept);
+	}
+
+	/**
+	 * At a port that was used before, the driver may remember the earlier server.
+	 * {@code FreePort} keeps sockets open, which the tests for leaks would count.
+	 */
+	private static ServerSocket listenOnNewPort() throws IOException {
+		for (int attempt = 0; attempt < 1000; attempt++) {
+			ServerSocket socket = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
+			if (usedPorts.add(socket.getLocalPort())) {
+				return socket;
+			}
+			socket.close();
+		}
+		throw new IOException("No new port was found after " + usedPorts.size() + " servers");
 	}
 
 	/**
