@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.OpenConnection;
@@ -90,9 +91,8 @@ class IsolationTests {
 	 * The node limits the wait of one request. After that, the write is sent again.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "'', 0", "'', 1", "RETURNING id, 0", "RETURNING id, 1", "RETURNING *, 0" })
-	void firstWriteWaitsBehindASchemaChangeAndOtherWriters(String returning, int repeats) throws Exception {
-		long timeouts = lockTimeouts();
+	@CsvSource({ "'', false", "'', true", "RETURNING id, false", "RETURNING id, true", "RETURNING *, false" })
+	void firstWriteWaitsBehindASchemaChangeAndOtherWriters(String returning, boolean repeated) throws Exception {
 		begin(READ_COMMITTED);
 		Connection third = node.connect("?busyTimeout=30s");
 		third.setAutoCommit(false);
@@ -101,7 +101,9 @@ class IsolationTests {
 			execute(this.second, "UPDATE test SET value = value + 1 WHERE id = 1 " + returning);
 			this.second.commit();
 		});
-		Awaiting.until("the write has been repeated", () -> lockTimeouts() >= timeouts + repeats);
+		if (repeated) {
+			awaitRepeatedWait();
+		}
 		awaitWaiters(1);
 		CompletableFuture<Void> behind = later(() -> {
 			execute(third, "SELECT value FROM test WHERE id = 2 FOR UPDATE");
@@ -135,16 +137,21 @@ class IsolationTests {
 	}
 
 	private static void awaitWaiters(int count) {
-		Awaiting.until(count + " writers wait for the lock",
-				() -> administration().connections().stream().filter(OpenConnection::waitsForLock).count() == count);
+		Awaiting.until(count + " writers wait for the lock", () -> waiters().size() == count);
 	}
 
-	private static long lockTimeouts() throws Exception {
-		return administration().status(NodeAddress.parse(node.address())).orElseThrow().locks().timeouts();
+	private static void awaitRepeatedWait() {
+		AtomicLong previous = new AtomicLong();
+		Awaiting.until("the wait has begun anew",
+				() -> waiters().stream()
+					.mapToLong((waiter) -> waiter.stateAge().toMillis())
+					.anyMatch((age) -> age < previous.getAndSet(age)));
 	}
 
-	private static ClusterAdministration administration() {
-		return new ClusterAdministration(List.of(NodeAddress.parse(node.address())), Awaiting.DEADLINE);
+	private static List<OpenConnection> waiters() throws Exception {
+		ClusterAdministration administration = new ClusterAdministration(List.of(NodeAddress.parse(node.address())),
+				Awaiting.DEADLINE);
+		return administration.connections().stream().filter(OpenConnection::waitsForLock).toList();
 	}
 
 	@Test
