@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.github.dqlite4j.oracle.ThreeDatabases.column;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
@@ -67,7 +68,6 @@ class RegexAndDigestTests {
 			select regexp_match('a', 'a', 'g') => flags 'g'
 			select regexp_match('a', lower('A')) => a literal or a parameter
 			select dqlite_regexp_match('a', x'00') => not a compiled
-			select regexp_replace(repeat('a', 30000), 'a.*b|a', '', 'g') => 100 million steps
 			create table refused (s text check (md5(s) <> '')) => in a definition
 			create view refused as select regexp_match('a', 'a') => in a definition
 			""")
@@ -75,6 +75,22 @@ class RegexAndDigestTests {
 		for (Connection connection : databases.ours()) {
 			assertThatThrownBy(() -> Sql.execute(connection, sql)).isInstanceOf(SQLException.class)
 				.hasMessageContaining(message);
+		}
+	}
+
+	/**
+	 * The pattern tries thousands of empty alternatives at each character. These are the
+	 * quickest steps, so both matchers reach the limit long before the read timeout.
+	 */
+	@Test
+	void runawayPatternIsEnded() {
+		for (Connection connection : databases.ours()) {
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(
+						() -> Sql.execute(connection, "select regexp_match(repeat('a', 30000), '(?:(?:|){255}){9}b')"))
+				.withMessageContaining("100 million steps")
+				.extracting(SQLException::getSQLState)
+				.isEqualTo("2201B");
 		}
 	}
 

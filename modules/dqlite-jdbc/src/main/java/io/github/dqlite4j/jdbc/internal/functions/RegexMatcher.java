@@ -3,9 +3,7 @@ package io.github.dqlite4j.jdbc.internal.functions;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.StringJoiner;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -33,7 +31,7 @@ public final class RegexMatcher {
 
 	private static final Op[] OPS = Op.values();
 
-	private final IntBuffer program;
+	private final int[] program;
 
 	private final String text;
 
@@ -43,6 +41,16 @@ public final class RegexMatcher {
 
 	private final boolean[] ends;
 
+	/**
+	 * The instructions that a path has reached without a character, and that are still to
+	 * be followed.
+	 */
+	private final int[] open;
+
+	private Paths paths;
+
+	private Paths moved;
+
 	private int round;
 
 	private int steps;
@@ -51,10 +59,16 @@ public final class RegexMatcher {
 	 * Create the matcher for one call of a function.
 	 */
 	public RegexMatcher(String text, Object program) throws SQLException {
-		this.program = ByteBuffer.wrap((program instanceof byte[] bytes) ? bytes : new byte[0]).asIntBuffer();
+		IntBuffer words = ByteBuffer.wrap((program instanceof byte[] bytes) ? bytes : new byte[0]).asIntBuffer();
+		this.program = new int[words.limit() / 3 * 3];
+		words.get(this.program);
 		this.text = text;
 		require(first(0) > 0 && first(0) <= MOST_INSTRUCTIONS && second(0) >= 0 && second(0) <= MOST_GROUPS);
 		this.visited = new int[first(0) + 1];
+		// In a round, each instruction adds at most one path or open instruction.
+		this.open = new int[first(0) + 1];
+		this.paths = new Paths(first(0) + 1);
+		this.moved = new Paths(first(0) + 1);
 		this.ends = new boolean[text.length() + 1];
 	}
 
@@ -137,13 +151,13 @@ public final class RegexMatcher {
 	 */
 	private int scan(int entry, int exit, int from, int to, Goal goal) throws SQLException {
 		boolean shortest = op(0) == Op.SHORTEST;
-		Deque<Path> paths = new ArrayDeque<>();
+		this.paths.count = 0;
 		int last = -1;
 		for (int at = from;; at = this.text.offsetByCodePoints(at, 1)) {
 			if (at == from || goal == Goal.SEARCH && last < 0) {
-				paths.add(new Path(entry, at));
+				this.paths.add(entry, at);
 			}
-			int start = advance(paths, exit, at);
+			int start = advance(exit, at);
 			last = (start >= 0) ? at : last;
 			if (goal == Goal.ENDS) {
 				this.ends[at] = start >= 0;
@@ -151,9 +165,9 @@ public final class RegexMatcher {
 			if (goal == Goal.SEARCH && start >= 0) {
 				this.bounds[0] = start;
 				this.bounds[1] = at;
-				paths.removeIf((path) -> path.start > start || shortest && path.start == start);
+				this.paths.removeAfter(shortest ? start - 1 : start);
 			}
-			if (at >= to || paths.isEmpty() && (goal != Goal.SEARCH || last >= 0)) {
+			if (at >= to || this.paths.count == 0 && (goal != Goal.SEARCH || last >= 0)) {
 				return last;
 			}
 		}
@@ -163,15 +177,17 @@ public final class RegexMatcher {
 	 * Move the paths over one character.
 	 * @return the earliest start of those that end before it, or -1
 	 */
-	private int advance(Deque<Path> paths, int exit, int at) throws SQLException {
+	private int advance(int exit, int at) throws SQLException {
+		int point = (at < this.text.length()) ? this.text.codePointAt(at) : -1;
+		Paths before = this.paths;
+		Paths after = this.moved;
+		after.count = 0;
 		this.round++;
 		int start = -1;
-		Deque<Integer> open = new ArrayDeque<>();
-		for (int count = paths.size(); count > 0; count--) {
-			Path path = paths.remove();
-			open.push(path.next);
-			while (!open.isEmpty()) {
-				int index = open.pop();
+		for (int i = 0; i < before.count; i++) {
+			this.open[0] = before.next[i];
+			for (int opened = 1; opened > 0;) {
+				int index = this.open[--opened];
 				require(index > 0 && index <= exit);
 				spend(1);
 				if (this.visited[index] == this.round) {
@@ -179,27 +195,36 @@ public final class RegexMatcher {
 				}
 				this.visited[index] = this.round;
 				if (index == exit) {
-					start = path.start;
+					start = before.start[i];
+					continue;
 				}
-				else if (op(index) != Op.CLASS) {
-					follow(index, at, open);
+				Op op = op(index);
+				if (op != Op.CLASS) {
+					opened = follow(op, index, at, opened);
 				}
-				else if (at < this.text.length() && contains(index, this.text.codePointAt(at))) {
-					paths.add(new Path(index + 1, path.start));
+				else if (point >= 0 && contains(index, point)) {
+					after.add(index + 1, before.start[i]);
 				}
 			}
 		}
+		this.paths = after;
+		this.moved = before;
 		return start;
 	}
 
-	private void follow(int index, int at, Deque<Integer> open) throws SQLException {
-		Op op = op(index);
+	/**
+	 * Add the instructions behind one that takes no character to the open ones.
+	 * @return how many are open then
+	 */
+	private int follow(Op op, int index, int at, int opened) throws SQLException {
+		int count = opened;
 		if (op == Op.JUMP || op == Op.FORK || op == Op.EITHER) {
-			open.push(first(index));
+			this.open[count++] = first(index);
 		}
 		if (op != Op.JUMP && (op != Op.START || at == 0) && (op != Op.END || at == this.text.length())) {
-			open.push(index + 1);
+			this.open[count++] = index + 1;
 		}
+		return count;
 	}
 
 	private boolean contains(int index, int point) throws SQLException {
@@ -274,8 +299,8 @@ public final class RegexMatcher {
 	}
 
 	private int word(int index, int field) throws SQLException {
-		require(index >= 0 && index < this.program.limit() / 3);
-		return this.program.get(3 * index + field);
+		require(index >= 0 && 3L * index < this.program.length);
+		return this.program[3 * index + field];
 	}
 
 	private void spend(int count) throws SQLException {
@@ -309,7 +334,34 @@ public final class RegexMatcher {
 
 	}
 
-	private record Path(int next, int start) {
+	/**
+	 * The next instruction of each path, and where in the text it has begun, by ascending
+	 * start.
+	 */
+	private static final class Paths {
+
+		private final int[] next;
+
+		private final int[] start;
+
+		private int count;
+
+		Paths(int most) {
+			this.next = new int[most];
+			this.start = new int[most];
+		}
+
+		void add(int instruction, int position) {
+			this.next[this.count] = instruction;
+			this.start[this.count++] = position;
+		}
+
+		void removeAfter(int position) {
+			while (this.count > 0 && this.start[this.count - 1] > position) {
+				this.count--;
+			}
+		}
+
 	}
 
 }
