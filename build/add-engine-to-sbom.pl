@@ -21,9 +21,8 @@ sub component {
 	my ($owner, $name, $tag) = $pins{"$part.maker"} =~ m{^https://github\.com/([^/]+)/([^/]+)/archive/refs/tags/(.+)\.tar\.gz$}
 		or die "$part.maker is not a tag on GitHub. Add its kind of package URL to $0.\n";
 	my $purl = "pkg:github/$owner/$name\@$tag";
-	my $changes = "With Debian's patches in " . $pins{"$part.patches"} . ($part eq 'dqlite' ? ', and the edits of dqlite4j' : '');
 	return { type => 'library', 'bom-ref' => $purl, purl => $purl, name => $name, version => $pins{"$part.version"},
-		pedigree => { notes => $changes } };
+		$part eq 'dqlite' ? (pedigree => { notes => 'With the edits of dqlite4j' }) : () };
 }
 
 my $json = JSON::PP->new->utf8->canonical->pretty;

@@ -30,8 +30,8 @@
 	<target name="build" depends="bundled, sanitized, without-shell"/>
 
 	<target name="bundled" if="unix">
-		<condition property="first.kind" value="own" else="${engine.kind}">
-			<equals arg1="${engine.kind}" arg2="local"/>
+		<condition property="first.kind" value="release" else="own">
+			<equals arg1="${engine.kind}" arg2="release"/>
 		</condition>
 		<engine kind="${first.kind}"/>
 	</target>
@@ -55,7 +55,9 @@
 		</loadfile>
 		<condition property="optional">
 			<and>
-				<equals arg1="${engine.kind}" arg2="local"/>
+				<not>
+					<equals arg1="${engine.kind}" arg2="release"/>
+				</not>
 				<or>
 					<istrue value="${engine.optional}"/>
 					<and>
@@ -77,7 +79,7 @@
 		<taskdef name="closing-warning" classname="io.github.dqlite4j.natives.ClosingWarning" classpath="${tasks}"/>
 		<loadresource property="warning">
 			<concat>The jars of this build can't start a dqlite node on:
-${lacking}To build and install the engines for all platforms, run this in the root of the project:
+${lacking}On Debian, mvn install builds the engines for all platforms. Elsewhere, run this in the root of the project:
   docker run --rm -v "$${PWD}:/project:ro" -v "$${HOME}/.m2:/root/.m2" debian:12 sh /project/build/install-in-container.sh</concat>
 		</loadresource>
 		<!-- also now, because the Maven of an IDE or a daemon does not exit -->

@@ -45,6 +45,7 @@
 	<properties>
 		<!-- outside of target, so that each machine builds an engine once -->
 		<engine.cache>${user.home}/.cache/dqlite4j</engine.cache>
+		<!-- build/prepare.bsh changes this for mvn verify -->
 		<engine.kind>local</engine.kind>
 		<automatic-module-name>io.github.dqlite4j.natives</automatic-module-name>
 		<!-- without dqlite-test-support, only Surefire prints the stack trace of a failure -->
@@ -98,15 +99,6 @@
 						</configuration>
 					</execution>
 				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<systemPropertyVariables>
-						<engine.cache>${engine.cache}</engine.cache>
-					</systemPropertyVariables>
-				</configuration>
 			</plugin>
 			<plugin>
 				<!-- unlike other plugins that run a script, it can put the script's reason into Maven's last message -->

@@ -6,7 +6,8 @@
 #   own        builds this machine's engine, and lays it out as resources in TARGET/classes, with any others that the cache has.
 #              If this machine can't build it, the resource missing.txt says why.
 #   local      the same for all platforms that this machine has a compiler for. TARGET/lacking.txt says where the jar won't run.
-#   release    the same from the pinned sources for all platforms, or fails. TARGET/engine-source gets all sources.
+#   tested     the same, but only for this machine unless DQLITE_ENGINE_ARCHITECTURES is set
+#   release    as local, but from the pinned sources for all platforms, or fails. TARGET/engine-source gets all sources.
 #   sanitized  puts a build with AddressSanitizer and UBSan, and the libraries of these, into TARGET/sanitized
 #
 # With DQLITE_ENGINE_ARCHITECTURES=own, a local build leaves out the other architecture.
@@ -17,9 +18,9 @@ cache=$3
 . "$here/common.sh"
 
 case $kind in
-	own | local | release) output="$target/classes/io/github/dqlite4j/native" ;;
+	own | local | tested | release) output="$target/classes/io/github/dqlite4j/native" ;;
 	sanitized) output="$target/sanitized" ;;
-	*) fail "The kind of the engine is $kind, and must be own, local, release or sanitized." ;;
+	*) fail "The kind of the engine is $kind, and must be own, local, tested, release or sanitized." ;;
 esac
 rm -rf "$target/engine-source" "$target/other-platform" "$target/lacking.txt"
 
@@ -38,7 +39,7 @@ lacking_platforms() {
 		if ! is_built "$platform"; then
 			case " $wanted " in
 				*" $platform "*) echo "  Linux on $(title_of "$platform"): $obstacle" ;;
-				*) echo "  Linux on $(title_of "$platform"): DQLITE_ENGINE_ARCHITECTURES=own leaves it out." ;;
+				*) echo "  Linux on $(title_of "$platform"): $omission" ;;
 			esac
 		else
 			needs=$(cat "$built/$(folder_of "$platform")/needs.txt")
@@ -54,13 +55,13 @@ lay_out() {
 		empty_output
 		cp -R "$built/." "$output"
 	fi
-	[ "$kind" != local ] || lacking_platforms >"$target/lacking.txt"
-	say "$kind build of $(cat "$output/versions.txt")"
+	case $kind in local | tested) lacking_platforms >"$target/lacking.txt" ;; esac
+	say "$kind build of $(sed 's/, edits: .*/)/' "$output/versions.txt") is ready"
 }
 
 # Ends this script because the machine lacks something. A fault of our own sources is never this, but an error.
 missing() {
-	[ "$kind" = own ] || [ "$kind" = local ] || fail "The engine can't be built. $*"
+	case $kind in release | sanitized) fail "The engine can't be built. $*" ;; esac
 	if is_built "${own:-}"; then
 		obstacle=$*
 		lay_out
@@ -83,17 +84,18 @@ has flock || missing "This machine lacks flock. Install the package util-linux."
 has find || missing "This machine lacks find. Install the package findutils."
 
 checks_other=false
-case $kind-${DQLITE_ENGINE_ARCHITECTURES:-all} in
+case $kind-${DQLITE_ENGINE_ARCHITECTURES:-} in
 	own-* | sanitized-*) wanted=$own ;;
-	local-own) wanted="$own $own-musl" checks_other=true ;;
-	local-all | release-*) wanted=$all_platforms ;;
+	tested-) wanted=$own omission="mvn verify leaves it out, and mvn install adds it." ;;
+	local-own | tested-own) wanted="$own $own-musl" checks_other=true omission="DQLITE_ENGINE_ARCHITECTURES=own leaves it out." ;;
+	local- | local-all | tested-all | release-*) wanted=$all_platforms ;;
 	*) fail "DQLITE_ENGINE_ARCHITECTURES is $DQLITE_ENGINE_ARCHITECTURES, and must be all or own." ;;
 esac
 enter_cache
 
 # Each platform is a folder in there, so that a build adds to what an earlier one has made. A release is compiled like a local
 # build, so it takes the very engines that the tests have run.
-built="$cache/engine-$(echo "$kind" | sed -E 's/own|release/local/')-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
+built="$cache/engine-$(echo "$kind" | sed -E 's/own|tested|release/local/')-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
 
 unbuilt_platforms() {
 	for platform in $wanted; do
@@ -136,7 +138,7 @@ complete_release() {
 		fail "Delete $built, and release on Debian without CC. This release would not run on:$(printf '\n' && lacking_platforms)"
 	mkdir -p "$target/engine-source/sources"
 	cp -R "$here" "$target/engine-source/build"
-	for archive in "$work"/archives/*/source "$work"/archives/*/patches; do
+	for archive in "$work"/archives/*/source; do
 		cp "$(readlink "$archive")" "$target/engine-source/sources"
 	done
 }

@@ -36,6 +36,7 @@ enter_cache() {
 	mkdir -p "$cache"
 	cache=$(cd "$cache" && pwd)
 	exec 9>"$cache/lock"
+	flock -n 9 || say "waiting for another build that uses $cache"
 	flock -w 1800 9 || fail "Another build has been using $cache for half an hour. End it, or set another -Dengine.cache."
 	work="$cache/work"
 	rm -rf "$work"

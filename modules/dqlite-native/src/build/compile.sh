@@ -35,11 +35,11 @@ objects() (
 	cc_with_flags -c "$@"
 )
 
+# Compiles the files of dqlite that the standard input names.
 # shellcheck disable=SC2086
-compile_dqlite() {
+compile_files() {
 	top=../../..
-	cd "$work/dqlite/src"
-	for file in ./*.c lib/*.c client/*.c raft/*.c dqlite4j/*.c; do
+	while read -r file; do
 		strict=
 		[ "$(digest <"$file")" = "$(cat "$work/dqlite-unedited/src/$file" 2>/dev/null | digest)" ] || strict=$warnings
 		# The code of a sanitizer causes false warnings.
@@ -48,6 +48,21 @@ compile_dqlite() {
 			-DRAFT_API= -I$top/dqlite -I$top/dqlite/src -I$top/dqlite/include -isystem $top/libraries/include \
 			"$top/dqlite/src/${file#./}"
 	done
+}
+
+# Gives each core its share of the files.
+compile_dqlite() {
+	cd "$work/dqlite/src"
+	cores=$(nproc) compilers=
+	for core in $(seq "$cores"); do
+		printf '%s\n' ./*.c lib/*.c client/*.c raft/*.c dqlite4j/*.c | sed -n "$core~${cores}p" | compile_files &
+		compilers="$compilers $!"
+	done
+	compiled=true
+	for compiler in $compilers; do
+		wait "$compiler" || compiled=false
+	done
+	$compiled
 	link_engine
 }
 
@@ -76,6 +91,7 @@ compile_engine() {
 	tag="SQLite $(version_of sqlite3), libuv $(version_of libuv1), LZ4 $(version_of lz4),"
 	tag="$tag${unpinned:+ untested sources:$unpinned,} edits: $edits"
 	echo "#define DQLITE_VERSION_BUILD_TAG \"$tag\"" >"$work/tag.h"
+	say "compiling dqlite $(version_of dqlite) with our edits"
 	for_each_platform compile_dqlite "dqlite $(version_of dqlite) with our edits"
 
 	for platform in $platforms; do
@@ -84,6 +100,6 @@ compile_engine() {
 	done
 	echo "dqlite $(version_of dqlite) ($tag)" >"$1/versions.txt"
 	for part in $parts; do
-		tar -xOf "$work/archives/$part/patches" debian/copyright >"$1/$part.copyright"
+		licences_of "$part" >"$1/$part.copyright"
 	done
 }

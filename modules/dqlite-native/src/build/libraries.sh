@@ -5,7 +5,7 @@ sqlite_options="-DSQLITE_THREADSAFE=2 -DSQLITE_DEFAULT_MEMSTATUS=0 -DSQLITE_DEFA
 	-DSQLITE_OMIT_LOAD_EXTENSION -DSQLITE_ENABLE_COLUMN_METADATA -DSQLITE_ENABLE_DBSTAT_VTAB -DSQLITE_ENABLE_FTS3
 	-DSQLITE_ENABLE_FTS3_PARENTHESIS -DSQLITE_ENABLE_FTS5 -DSQLITE_ENABLE_MATH_FUNCTIONS -DSQLITE_ENABLE_RTREE
 	-DSQLITE_ENABLE_UPDATE_DELETE_LIMIT -DSQLITE_MAX_VARIABLE_NUMBER=250000 -DSQLITE_SOUNDEX -DSQLITE_TEMP_STORE=2
-	-DSQLITE_DEFAULT_SYNCHRONOUS=0 -DSQLITE_DEFAULT_WAL_SYNCHRONOUS=0"
+	-DSQLITE_DEFAULT_SYNCHRONOUS=0 -DSQLITE_DEFAULT_WAL_SYNCHRONOUS=0 -DSQLITE_MAX_DEFAULT_PAGE_SIZE=32768"
 
 libuv_for_linux="async core dl epoll fs getaddrinfo getnameinfo linux-core linux-inotify linux-syscalls loop loop-watcher pipe
 	poll process procfs-exepath proctitle random-devurandom random-getrandom random-sysctl-linux signal stream tcp thread tty udp"
@@ -17,12 +17,13 @@ cached_libraries() {
 		compiler_flags
 		"$platform-cc" --version
 		for part in sqlite3 libuv1 lz4; do
-			cat "$work/archives/$part/source" "$work/archives/$part/patches"
+			cat "$work/archives/$part/source"
 		done
 	} | digest | cut -c 1-12)"
 }
 
 prepare_libraries() {
+	say "compiling SQLite, libuv and LZ4, which takes the longest"
 	for part in sqlite3 libuv1 lz4; do
 		unpack "$part" "$work/$part"
 	done

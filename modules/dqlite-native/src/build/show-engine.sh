@@ -1,7 +1,7 @@
 #!/bin/sh
 # Lays out the source of dqlite as it is compiled, and all that we change in it as patches:
 #
-#   DIRECTORY/original     the release with Debian's patches
+#   DIRECTORY/original     the release
 #   DIRECTORY/edited       the same with our edits, and our own files in src/dqlite4j. This is a Git repository with a commit
 #                          for each edit, in which the tag "original" is the release.
 #   DIRECTORY/edits.diff   all changes at once
@@ -42,7 +42,7 @@ commit_edits() (
 	cp -R "$work/original" "$work/history"
 	cd "$work/history"
 	git -c init.defaultBranch=edits init --quiet
-	echo "dqlite $(version_of dqlite) with Debian's patches" | commit
+	echo "dqlite $(version_of dqlite)" | commit
 	git tag original
 	cp -R "$here/c" src/dqlite4j
 	echo "Add our own files, which the edits call" | commit

@@ -1,8 +1,8 @@
-# Finds the sources that sources.properties names, checks them, and lays them out with Debian's patches and our edits.
+# Finds the sources that sources.properties names, checks them, and lays them out with our edits.
 
 parts="dqlite sqlite3 libuv1 lz4"
 
-# pin PART KEY [WORD]: prints a value of sources.properties, or one of its words
+# pin PART KEY [WORDS]: prints the first word of a value in sources.properties, or others as cut names them
 pin() {
 	sed -n "s/^$1\\.$2=//p" "$here/sources.properties" | cut -d ' ' -f "${3:-1}"
 }
@@ -54,43 +54,40 @@ take_local() {
 	take "$cache/sources/$1" "$@" || { [ -n "$local_sources" ] && take "$local_sources/$1" "$@"; }
 }
 
-# find_archive PART KEY: sets $found to the part's "source" or "patches", from the nearest place that has it
+# find_archive PART: sets $found to the part's source, from the nearest place that has it
 find_archive() {
-	name=$(pin "$1" "$2")
-	sha256=$(pin "$1" "$2" 2)
-	maker=$([ "$2" = patches ] || pin "$1" maker)
+	name=$(pin "$1" source)
+	sha256=$(pin "$1" source 2)
 	makers_name="$1-$(pin "$1" version).tar.gz"
 	pool=$(echo "$1" | sed -E 's/^((lib)?.).*/\1/')
-	take_local "$name" file_digest "$sha256" ||
-		{ [ -n "$maker" ] && take_local "$makers_name" archive_digest "$(pin "$1" maker 2)"; } ||
+	take_local "$name" file_digest "$sha256" || take_local "$makers_name" archive_digest "$(pin "$1" maker 2)" || {
+		say "downloading the source of $1 $(pin "$1" version)"
 		{ [ -n "$mirror" ] && take "$mirror/pool/main/$pool/$1/$name" "$name" file_digest "$sha256"; } ||
-		{ [ -n "$maker" ] && take "$maker" "$makers_name" archive_digest "$(pin "$1" maker 2)"; } ||
-		take "https://deb.debian.org/debian/pool/main/$pool/$1/$name" "$name" file_digest "$sha256" ||
-		take "https://snapshot.debian.org/file/$(pin "$1" "$2" 3)" "$name" file_digest "$sha256" ||
-		take "https://launchpad.net/debian/+archive/primary/+files/$name" "$name" file_digest "$sha256"
+			take "$(pin "$1" maker)" "$makers_name" archive_digest "$(pin "$1" maker 2)" ||
+			take "https://deb.debian.org/debian/pool/main/$pool/$1/$name" "$name" file_digest "$sha256" ||
+			take "https://snapshot.debian.org/file/$(pin "$1" source 3)" "$name" file_digest "$sha256" ||
+			take "https://launchpad.net/debian/+archive/primary/+files/$name" "$name" file_digest "$sha256"
+	}
 }
 
-# record PART VERSION SOURCE PATCHES
+# record PART VERSION ARCHIVE
 record() {
 	mkdir -p "$work/archives/$1"
 	echo "$2" >"$work/archives/$1/version"
 	ln -s "$3" "$work/archives/$1/source"
-	ln -s "$4" "$work/archives/$1/patches"
 }
 
 find_pinned() {
-	find_archive "$1" source && source=$found && find_archive "$1" patches && record "$1" "$(pin "$1" version)" "$source" "$found"
+	find_archive "$1" && record "$1" "$(pin "$1" version)" "$found"
 }
 
 find_newer() {
 	newer="$work/newer-$1"
 	debian_source "$(pin "$1" release)" "$newer" "$1" >>"$work/download.log" 2>&1 || return 1
-	version=$(sed -n 's/^Version: //p' "$newer"/*.dsc | head -n 1)
-	pinned=$(pin "$1" patches | sed 's/^[^_]*_//; s/\.debian\.tar\..*//')
-	dpkg --compare-versions "$version" ge "$pinned" || return 1
-	warn "$1 $pinned was found nowhere. This build uses Debian's $version, which has not been tested, and is no release."
-	record "$1" "${version%%[-+]*}" "$(find "$newer" -name '*.orig.tar.*' ! -name '*.asc')" \
-		"$(find "$newer" -name '*.debian.tar.*')"
+	version=$(sed -n 's/^Version: \([^-+]*\).*/\1/p' "$newer"/*.dsc | head -n 1)
+	dpkg --compare-versions "$version" ge "$(pin "$1" version)" || return 1
+	warn "$1 $(pin "$1" version) was found nowhere. This build uses Debian's $version, which has not been tested, and is no release."
+	record "$1" "$version" "$(find "$newer" -name '*.orig.tar.*' ! -name '*.asc')"
 	unpinned="$unpinned $1"
 }
 
@@ -117,18 +114,23 @@ version_of() {
 	cat "$work/archives/$1/version"
 }
 
-# unpack PART DIRECTORY: lays out the source with all patches of Debian
+# unpack PART DIRECTORY
 unpack() {
 	mkdir -p "$2"
 	tar -xf "$work/archives/$1/source" -C "$2" --strip-components=1 --no-same-owner
-	rm -rf "$2/debian"
-	tar -xf "$work/archives/$1/patches" -C "$2" --no-same-owner
-	[ -f "$2/debian/patches/series" ] || return 0
-	sed 's/#.*//' "$2/debian/patches/series" | while read -r patch _ || [ -n "$patch" ]; do
-		[ -z "$patch" ] ||
-			patch --directory="$2" --strip=1 --fuzz=0 --batch --forward --silent --no-backup-if-mismatch \
-				--input="debian/patches/$patch" >&2 ||
-			fail "Debian's patch $patch does not fit the source of $1 $(version_of "$1")."
+}
+
+# licences_of PART: prints its copyrights and licences
+licences_of() {
+	for file in $(pin "$1" licences 1-); do
+		tar -xOf "$work/archives/$1/source" --wildcards --no-wildcards-match-slash "*/$file" >"$work/licence" ||
+			fail "The source of $1 $(version_of "$1") has no $file. Correct $1.licences in sources.properties."
+		printf '==> %s <==\n' "$file"
+		case $file in
+			*.[ch]) sed '\#\*/#q' "$work/licence" ;;
+			*) cat "$work/licence" ;;
+		esac
+		echo
 	done
 }
 

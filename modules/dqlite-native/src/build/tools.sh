@@ -1,6 +1,6 @@
 # Finds the compilers and other tools. On Debian they are unpacked into the cache, elsewhere the installed ones are used.
 
-# Its compilers are the pinned ones, and its musl is the oldest one with which the engine runs.
+# Only this release is pinned, not its packages. Its GCC 12 is "the pinned compiler", and its musl is the oldest one with which the engine runs.
 tools_release=bookworm
 
 # wrap NAME COMMAND: writes $tools/bin/NAME, which runs an unpacked program with its libraries
@@ -43,8 +43,8 @@ unpack_debian_tools() {
 	mkdir -p "$tools/bin" "$root/libraries"
 	case $platform in
 		"$own")
-			unpack_compiler make patch xz-utils gcc-12 libc6-dev || return 1
-			for tool in ar ld make patch readelf xz; do
+			unpack_compiler make xz-utils gcc-12 libc6-dev || return 1
+			for tool in ar ld make readelf xz; do
 				wrap "$tool" "\"\$root/usr/bin/$tool\""
 			done
 			wrap "$own-cc" "$own-linux-gnu-gcc-12 --sysroot=\"\$root\""
@@ -87,9 +87,13 @@ can_link() {
 # Puts Debian's tools for $platform on the PATH. If they can't be fetched, it fails, and $note may say why.
 use_pinned() {
 	unpacked="$cache/tools-$platform-$(digest <"$here/tools.sh" | cut -c 1-12)"
-	if [ ! -d "$unpacked" ] && ! unpack_debian_tools "$unpacked" >"$work/tools.log" 2>&1; then
-		[ ! -s "$work/tools.log" ] || note=" Debian's compiler could not be fetched: $(tail -n 1 "$work/tools.log")"
-		return 1
+	if [ ! -d "$unpacked" ]; then
+		[ -n "$mirror" ] && has apt-get || return 1
+		say "downloading Debian's C compiler for $(title_of "$platform") into $cache"
+		if ! unpack_debian_tools "$unpacked" >"$work/tools.log" 2>&1; then
+			[ ! -s "$work/tools.log" ] || note=" Debian's compiler could not be fetched: $(tail -n 1 "$work/tools.log")"
+			return 1
+		fi
 	fi
 	PATH="$unpacked/bin:$PATH"
 }
@@ -131,10 +135,10 @@ find_tools() {
 
 	lacking=
 	has "$own-cc" || lacking=", a C compiler (${CC:-cc}) with the headers of the C library and of Linux"
-	for tool in make patch perl readelf tar gzip xz find xargs; do
+	for tool in make perl readelf tar gzip xz find xargs; do
 		has "$tool" || lacking="$lacking, $tool"
 	done
 	[ -z "$lacking" ] || missing "This machine lacks${lacking#,}.$note" \
-		"On Ubuntu and Debian, run: apt-get install gcc libc6-dev make patch xz-utils curl." \
-		"On Fedora, run: dnf install gcc make patch perl-interpreter xz tar findutils."
+		"On Ubuntu and Debian, run: apt-get install gcc libc6-dev make xz-utils curl." \
+		"On Fedora, run: dnf install gcc make perl-interpreter xz tar findutils."
 }

@@ -37,15 +37,14 @@ class EngineBuildTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "cp made/dqlite_* local", "cp made/dqlite_* mirror/pool/main/d/dqlite",
 			"mkdir web/deb.debian.org; cp made/dqlite_* web/deb.debian.org",
-			"mkdir web/launchpad.net; cp made/dqlite_* web/launchpad.net",
-			"cp made/v1.tar.gz web; cp made/*.debian.* web/kept-patches",
-			"cp made/*.orig.* web/kept-source; cp made/*.debian.* web/kept-patches" })
+			"mkdir web/launchpad.net; cp made/dqlite_* web/launchpad.net", "cp made/v1.tar.gz web",
+			"cp made/v1.tar.gz local/dqlite-1.tar.gz", "cp made/*.orig.* web/kept-source" })
 	void takesTheSourceFromAnyPlaceAndKeepsIt(String place) throws Exception {
 		this.machine.prepare(place + "; " + SHOW);
-		assertThat(this.machine.file("shown/edited/src/a.c")).hasContent("edited\nfixed\n");
-		assertThat(this.machine.file("shown/edits.diff")).content().contains("-one\n+edited\n fixed\n", "dqlite4j/");
+		assertThat(this.machine.file("shown/edited/src/a.c")).hasContent("edited\ntwo\n");
+		assertThat(this.machine.file("shown/edits.diff")).content().contains("-one\n+edited\n two\n", "dqlite4j/");
 		this.machine.prepare("rm -rf local/* web mirror shown; " + SHOW);
-		assertThat(this.machine.file("shown/edited/src/a.c")).hasContent("edited\nfixed\n");
+		assertThat(this.machine.file("shown/edited/src/a.c")).hasContent("edited\ntwo\n");
 	}
 
 	@ParameterizedTest
@@ -75,8 +74,7 @@ class EngineBuildTests {
 	@ValueSource(strings = { "local/dqlite_1.orig.tar.gz", "mirror/pool/main/d/dqlite/dqlite_1.orig.tar.gz",
 			"web/v1.tar.gz", "web/kept-source" })
 	void refusesASourceWithOtherContent(String place) throws Exception {
-		this.machine
-			.prepare("cp made/*.debian.* local; echo >made/repacked/more; tar czf " + place + " -C made repacked");
+		this.machine.prepare("echo >made/repacked/more; tar czf " + place + " -C made repacked");
 		Result result = this.machine.run(SHOW);
 		assertThat(result.status()).isOne();
 		assertThat(result.output()).contains("is not used: its SHA-256 is", "dqlite_1.orig.tar.gz (SHA-256 ");
@@ -103,7 +101,7 @@ class EngineBuildTests {
 			.containsExactly("second: It goes on", "first: It begins", "Add our own files, which the edits call");
 		assertThat(this.machine.run(git + "show --format=%b").output())
 			.startsWith("That is new.\n\nBefore, it stopped.\n\nTest: SomeTests#one\nTest: SomeTests#two\n")
-			.endsWith("-edited\n+again\n fixed\n");
+			.endsWith("-edited\n+again\n two\n");
 	}
 
 	@Test
@@ -111,9 +109,9 @@ class EngineBuildTests {
 		offerNewerSource("");
 		Result result = this.machine.run(SHOW);
 		assertThat(result.status()).as(result.output()).isZero();
-		assertThat(result.output()).contains("WARNING: dqlite 1-1 was found nowhere. This build uses Debian's 2-1");
+		assertThat(result.output()).contains("WARNING: dqlite 1 was found nowhere. This build uses Debian's 2,");
 
-		offerNewerSource("echo one >>made/dqlite-1/src/a.c; : >made/debian/patches/series");
+		offerNewerSource("echo one >>made/dqlite-1/src/a.c");
 		result = this.machine.run(SHOW);
 		assertThat(result.status()).isOne();
 		assertThat(result.output()).contains("The edit first does not fit: src/a.c has 2 places like");
@@ -134,7 +132,6 @@ class EngineBuildTests {
 				mkdir -p newer
 				echo 'Version: 2-1' >newer/dqlite_2-1.dsc
 				tar czf newer/dqlite_2.orig.tar.gz -C made dqlite-1
-				tar czf newer/dqlite_2-1.debian.tar.gz -C made debian
 				""");
 		this.machine.install("apt-get",
 				"case $* in *--download-only*) cp '%s'/* . ;; esac".formatted(this.machine.file("newer")));
@@ -186,6 +183,29 @@ class EngineBuildTests {
 		assertThat(architecturesAfter(build("local"))).hasSize(4);
 		assertThat(architecturesAfter(build("own"))).hasSize(4);
 		assertThat(this.machine.file("cache/compiled")).content().hasLineCount(4);
+	}
+
+	@Test
+	void buildForTestsMakesOneEngineUnlessItIsAskedForMore() throws Exception {
+		provideCrossCompiler("exit 0");
+		assertThat(architecturesAfter(build("tested"))).hasSize(1);
+		assertThat(this.machine.file(LACKING)).content().hasLineCount(3).contains("mvn install adds it");
+		assertThat(architecturesAfter(OWN + build("tested"))).hasSize(2);
+		assertThat(architecturesAfter("DQLITE_ENGINE_ARCHITECTURES=all " + build("tested"))).hasSize(4);
+		assertThat(this.machine.file("cache/compiled")).content().hasLineCount(4);
+	}
+
+	@Test
+	void releaseNeedsOnlyTheArchivesOfTheMakers() throws Exception {
+		provideCrossCompiler("exit 0");
+		this.machine.prepare("rm local/*; cp made/v1.tar.gz web");
+		Result result = this.machine.run(build("release"));
+		assertThat(result.status()).as(result.output()).isZero();
+		assertThat(result.output()).contains("downloading the source of lz4 1", "compiling dqlite 1")
+			.doesNotContain("WARNING");
+		assertThat(this.machine.file(MISSING).resolveSibling("lz4.copyright")).content()
+			.contains("Use it freely.", "/* By others,\n * also free. */")
+			.doesNotContain("int code");
 	}
 
 	@Test

@@ -24,23 +24,21 @@ final class Machine {
 			rm build/edits/*
 			echo first >build/edits/series
 			echo "change 'src/a.c', qr/one/, 'edited';" >build/edits/first.pl
-			mkdir -p bin web mirror/pool/main/d/dqlite local made/dqlite-1/src made/debian/patches
+			mkdir -p bin web mirror/pool/main/d/dqlite local made/dqlite-1/src
 			cd made
 			printf 'one\\ntwo\\n' >dqlite-1/src/a.c
-			touch debian/copyright
-			echo fix >debian/patches/series
-			printf -- '--- a/src/a.c\\n+++ b/src/a.c\\n@@ -1,2 +1,2 @@\\n one\\n-two\\n+fixed\\n' >debian/patches/fix
+			echo 'Use it freely.' >dqlite-1/LICENSE
+			printf '/* By others,\\n * also free. */\\nint code;\\n' >dqlite-1/src/other.h
 			tar czf dqlite_1.orig.tar.gz dqlite-1
-			tar czf dqlite_1-1.debian.tar.gz debian
 			cp -R dqlite-1 repacked
 			tar czf v1.tar.gz repacked
 			sum() { sha256sum | cut -d ' ' -f 1; }
 			cat >../build/sources.properties <<END
 			dqlite.version=1
 			dqlite.source=dqlite_1.orig.tar.gz $(sum <dqlite_1.orig.tar.gz) kept-source
-			dqlite.patches=dqlite_1-1.debian.tar.gz $(sum <dqlite_1-1.debian.tar.gz) kept-patches
-			dqlite.maker=maker:/v1.tar.gz $(cd repacked && sha256sum ./src/a.c | sum)
+			dqlite.maker=maker:/v1.tar.gz $(cd repacked && sha256sum ./LICENSE ./src/a.c ./src/other.h | sum)
 			dqlite.release=forky
+			dqlite.licences=LICENSE src/other.h
 			END
 			""";
 
@@ -72,12 +70,6 @@ final class Machine {
 		for (String compiler : MUSL_COMPILERS) {
 			install(compiler, "exit 1");
 		}
-		// a machine without patch has it in the cache of the real build
-		install("patch", """
-				PATH="%s"
-				for tools in "%s"/tools-*/bin; do PATH="$PATH:$tools"; done
-				exec patch "$@"
-				""".formatted(System.getenv("PATH"), System.getProperty("engine.cache")));
 	}
 
 	void install(String command, String script) throws IOException {
