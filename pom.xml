@@ -272,6 +272,24 @@
 		</pluginManagement>
 		<plugins>
 			<plugin>
+				<groupId>org.codehaus.mojo</groupId>
+				<artifactId>build-helper-maven-plugin</artifactId>
+				<!-- the newest that runs on Maven 3.8.7 -->
+				<version>3.6.2</version>
+				<executions>
+					<execution>
+						<id>prepare</id>
+						<phase>validate</phase>
+						<goals>
+							<goal>bsh-property</goal>
+						</goals>
+						<configuration>
+							<source>source(session.getRequest().getMultiModuleProjectDirectory() + "/build/prepare.bsh");</source>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-enforcer-plugin</artifactId>
 				<version>3.6.3</version>
@@ -292,25 +310,6 @@
 								<banDuplicatePomDependencyVersions/>
 								<dependencyConvergence/>
 							</rules>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.codehaus.mojo</groupId>
-				<artifactId>properties-maven-plugin</artifactId>
-				<version>1.3.1</version>
-				<executions>
-					<execution>
-						<id>read-old-files</id>
-						<phase>validate</phase>
-						<goals>
-							<goal>read-project-properties</goal>
-						</goals>
-						<configuration>
-							<files>
-								<file>${maven.multiModuleProjectDirectory}/build/old-files.properties</file>
-							</files>
 						</configuration>
 					</execution>
 				</executions>
@@ -418,7 +417,7 @@
 								<configuration>
 									<configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
 									<suppressionsLocation>${maven.multiModuleProjectDirectory}/build/checkstyle-suppressions.xml</suppressionsLocation>
-									<propertiesLocation>${maven.multiModuleProjectDirectory}/build/old-files.properties</propertiesLocation>
+									<propertyExpansion>old-files=${old-files}</propertyExpansion>
 									<includeTestSourceDirectory>true</includeTestSourceDirectory>
 									<violationSeverity>warning</violationSeverity>
 									<consoleOutput>true</consoleOutput>

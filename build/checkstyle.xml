@@ -12,7 +12,7 @@
 		<property name="checks" value="FileLength"/>
 		<property name="files" value="Dqlite(ResultSet|Connection|Statement|PreparedStatement|DatabaseMetaData)\.java$"/>
 	</module>
-	<!-- What the files in old-files.properties are excused from -->
+	<!-- What the files in old-files.txt are excused from -->
 	<module name="SuppressionSingleFilter">
 		<property name="id" value="newCode"/>
 		<property name="files" value="[\\/](${old-files})\.java$"/>
@@ -84,7 +84,7 @@
 			<property name="message" value="Name the locale."/>
 		</module>
 
-		<!-- For files that are not in old-files.properties -->
+		<!-- For files that are not in old-files.txt -->
 		<module name="CovariantEquals">
 			<property name="id" value="newCode"/>
 		</module>

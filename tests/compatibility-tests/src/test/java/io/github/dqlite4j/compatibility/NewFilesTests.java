@@ -1,13 +1,11 @@
 package io.github.dqlite4j.compatibility;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@code build/old-files.properties} and the files that it does not list.
+ * Tests for {@code build/old-files.txt} and the files that it does not list.
  */
 class NewFilesTests {
 
@@ -36,22 +34,20 @@ class NewFilesTests {
 	private static final Set<String> oldFiles = new HashSet<>();
 
 	/**
-	 * The Java files of all modules, by their names in the style of the list.
+	 * The Java files of all modules, by their paths in the project.
 	 */
 	private static final Map<String, Path> files = new TreeMap<>();
 
 	@BeforeAll
 	static void read() throws IOException {
-		Properties properties = new Properties();
-		try (Reader reader = Files.newBufferedReader(ROOT.resolve("build/old-files.properties"))) {
-			properties.load(reader);
-		}
-		oldFiles.addAll(List.of(properties.getProperty("old-files").split("\\|")));
-		oldFiles.remove("target.generated-sources.*");
+		Files.readAllLines(ROOT.resolve("build/old-files.txt"))
+			.stream()
+			.filter((line) -> !line.startsWith("#"))
+			.forEach(oldFiles::add);
 		for (Path module : modules()) {
 			try (Stream<Path> sources = Files.walk(module.resolve("src"))) {
 				sources.filter((file) -> file.toString().endsWith(".java"))
-					.forEach((file) -> files.put(nameOf(module.getParent().relativize(file)), file));
+					.forEach((file) -> files.put(ROOT.relativize(file).toString(), file));
 			}
 		}
 	}
@@ -65,16 +61,16 @@ class NewFilesTests {
 			.toList();
 	}
 
-	private static String nameOf(Path file) {
-		return file.toString().replaceFirst("\\.java$", "").replaceAll("[\\\\/]", ".");
+	private static String nameOf(String path) {
+		return path.replaceAll("^(modules|tests)/|\\.java$", "").replace('/', '.');
 	}
 
 	@Test
 	void listOfOldFilesOnlyShrinks() {
-		assertThat(oldFiles.size()).as("Entries of build/old-files.properties. Mend a new file instead of listing it.")
+		assertThat(oldFiles.size()).as("Entries of build/old-files.txt. Mend a new file instead of listing it.")
 			.isLessThanOrEqualTo(MOST_OLD_FILES);
 		assertThat(oldFiles.stream().filter((name) -> !files.containsKey(name)))
-			.as("Entries of build/old-files.properties without a file. Remove them, and lower MOST_OLD_FILES.")
+			.as("Entries of build/old-files.txt without a file. Remove them, and lower MOST_OLD_FILES.")
 			.isEmpty();
 	}
 
@@ -83,9 +79,9 @@ class NewFilesTests {
 		ApiPage page = ApiPage.read();
 		Set<String> undecided = new TreeSet<>();
 		for (Map.Entry<String, Path> file : files.entrySet()) {
-			String name = file.getKey();
+			String name = nameOf(file.getKey());
 			boolean released = name.matches("dqlite-(?!test-support)[a-z-]+\\.src\\.main\\.java\\..*");
-			if (released && !oldFiles.contains(name) && !name.contains(".internal.")
+			if (released && !oldFiles.contains(file.getKey()) && !name.contains(".internal.")
 					&& !page.hasType(name.substring(name.indexOf(ApiPage.BASE)))
 					&& PUBLIC_TYPE.matcher(Files.readString(file.getValue())).find()) {
 				undecided.add(name);
