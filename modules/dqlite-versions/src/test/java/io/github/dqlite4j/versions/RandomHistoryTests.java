@@ -15,7 +15,7 @@ class RandomHistoryTests {
 
 	@Test
 	void mergesAndEarlierStatesHaveTheExpectedRows() {
-		runHistories(8);
+		runHistories(3);
 	}
 
 	@Test

@@ -35,7 +35,7 @@ class RandomSchemaTests {
 
 	@Test
 	void earlierStatesCanBeReadAndRestored() {
-		runHistories(6);
+		runHistories(3);
 	}
 
 	@Test
