@@ -70,7 +70,7 @@ failures_in() {
 # Waits for all jobs, prints the times of the test classes and then what has failed, and fails if a job did.
 end_jobs() {
 	await_jobs
-	build/test-times.sh "$jobs"/*.log
+	! compgen -G "$jobs/*.log" >/dev/null || build/test-times.sh "$jobs"/*.log
 	local failed=() unfinished
 	for unfinished in "$jobs"/*.unfinished; do
 		[ -e "$unfinished" ] || continue

@@ -14,7 +14,7 @@ link_other_artifacts() {
 # link_built_artifacts DIRECTORY: adds what this work tree has packaged, as mvn install would after running every plugin again
 link_built_artifacts() {
 	version=$(project_version)
-	for module in . $(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml); do
+	for module in . $(modules); do
 		artifact=$(artifact_in "$module")
 		place=$1/io/github/dqlite4j/$artifact/$version
 		mkdir -p "$place"
@@ -23,6 +23,11 @@ link_built_artifacts() {
 			[ ! -e "$jar" ] || ln -s "$jar" "$place"
 		done
 	done
+}
+
+# Prints the directories of all modules.
+modules() {
+	sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml
 }
 
 # artifact_in DIRECTORY: prints the name of the module there

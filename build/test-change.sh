@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Formats, lints, builds and tests what has changed. A changed path has a subject, and a subject has tests.
+# Formats, lints, builds and tests what has changed. .ci/map.sh gives a changed path its subject, and a subject has tests.
 # A merge still needs .ci/run.
 #
 # usage: build/test-change.sh [--list] [COMMIT | PATH ...]
@@ -10,29 +10,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . build/jobs.sh
-
-driver=modules/dqlite-jdbc/src/main/java/io/github/dqlite4j
-
-subject_of() {
-	case $1 in
-		*/src/test/java/*/Abstract*) echo "module ${1%%/src/*}" ;;
-		*/src/test/java/*Tests.java) [ ! -e "$1" ] || echo "class $1" ;;
-		*/src/test/record/*) echo sql ;;
-		*.md | docs/*) printf '%s\n' manual "page ${1##*/}" ;;
-		deploy/*) echo "page deploy" ;;
-		$driver/jdbc/execution/* | $driver/jdbc/internal/nesting/*) echo transactions ;;
-		$driver/jdbc/*/*) echo sql ;;
-		$driver/jdbc/*) echo jdbc ;;
-		modules/dqlite-jdbc/src/main/*) echo client ;;
-		modules/dqlite-native/src/build/*) echo engine ;;
-		modules/dqlite-node/src/main/*) echo node ;;
-		modules/dqlite-development-node/*) echo development-node ;;
-		dqlite-spring-boot-starter/*) echo "module sample-app" ;;
-		tests/dqlite-test-support/* | modules/dqlite-bom/* | build/* | .ci/* | .mvn/*) echo everything ;;
-		*/src/* | */pom.xml) echo "module ${1%%/src/*}" ;;
-		*) echo everything ;;
-	esac
-}
+. .ci/map.sh
 
 # Prints lines of a module, "quick" or "all" for the tags, and the patterns of its test classes unless it is all of them.
 tests_of() {
@@ -67,6 +45,7 @@ tests_of() {
 		manual)
 			echo 'compatibility-tests quick ManualTests'
 			echo 'dqlite-tool quick ToolPageTests'
+			tests_of page "$2"
 			;;
 		page) { git grep -lE "[\"/]$2[\"/]" -- '*/src/test/*.java' || :; } | while read -r reader; do
 			if [[ $reader = *Tests.java ]]; then
@@ -76,12 +55,13 @@ tests_of() {
 			fi
 		done ;;
 		class)
+			[ -e "$2" ] || return 0
 			local execution=
 			[[ $2 != */dqlite-tool/*JarTests.java ]] || execution=@jar
 			! grep -q '^@Tag("alone")' "$2" || execution=@alone
 			echo "$(artifact_in "${2%%/src/*}")$execution all $(basename "$2" .java)"
 			;;
-		module) echo "$(artifact_in "${2%/pom.xml}") quick" ;;
+		module) echo "$(artifact_in "$2") quick" ;;
 		everything) git ls-files '*/src/test/*Tests.java' ':!build' | sed 's|/src/.*||' | uniq | while read -r module; do
 			tests_of module "$module"
 		done ;;
@@ -111,7 +91,7 @@ if [ $# != 1 ] || ! git rev-parse --quiet --verify --end-of-options "$1^{commit}
 fi
 paths=$(changed_paths "$@")
 [ -n "$paths" ] || { echo "Nothing has changed. Name a commit to compare with, or paths."; exit 1; }
-chosen=$(while read -r path; do subject_of "$path"; done <<<"$paths" | sort -u |
+chosen=$(while read -r path; do map "$path" && echo "$subject"; done <<<"$paths" | sort -u |
 	while read -r subject argument; do tests_of "$subject" "$argument"; done | sort -u |
 	awk '{ key = $1 " " $2; if (NF == 2) whole[key] = 1; classes[key] = classes[key] "," $3 }
 		END { for (key in classes) print key (whole[key] ? "" : " " substr(classes[key], 2)) }' | sort)
@@ -121,7 +101,7 @@ echo "$chosen"
 
 # Only the modules with changed Java files are formatted and linted.
 edited=$(sed -n 's|/src/.*\.java$||p' <<<"$paths" | sed '/^build\//d' | sort -u | paste -sd ,)
-[ -z "$edited" ] || mvn --quiet -pl "$edited" spring-javaformat:apply checkstyle:check@checkstyle-validation -Plint
+[ -z "$edited" ] || mvn --quiet -pl "$edited" spring-javaformat:apply validate -Plint -Denforcer.skip
 mvn --quiet package -DskipTests -Dspring-javaformat.skip -am -pl "$(sed 's/[ @].*//; s/^/:/' <<<"$chosen" | uniq | paste -sd ,)"
 echo "Formatted, linted and built after $SECONDS s."
 

@@ -42,14 +42,15 @@ jobs:
           path: |
             /root/.m2/repository
             /root/.cache/dqlite4j
-          key: build-${{ hashFiles('**/pom.xml', 'modules/dqlite-native/src/build/**') }}
+          # A cache is never overwritten, and this one also has the jobs that have passed.
+          key: build-${{ github.sha }}
           restore-keys: build-
       - name: Run .ci/run
         env:
           LANG: C.UTF-8
-          SCOPE: ${{ github.event_name == 'pull_request' && format('--since={0}', github.event.pull_request.base.sha) || '--all' }}
+          SCOPE: ${{ github.event_name == 'workflow_dispatch' && '--all' || '' }}
         # The runner sets another HOME than Java's user.home, and the scripts share a cache with Maven.
-        run: HOME=/root .ci/run "$SCOPE"
+        run: HOME=/root .ci/run $SCOPE
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
