@@ -22,9 +22,15 @@ compiler_flags() {
 	echo "-std=gnu17 -fPIC -fvisibility=hidden -fno-strict-aliasing -ffp-contract=off -D_GNU_SOURCE $hardening $flags"
 }
 
+# SQLite is one file, which needs a core for longer than all others together. So the compilers of those give way to it.
+priority=
+give_way() {
+	priority=nice
+}
+
 # shellcheck disable=SC2046
 cc_with_flags() {
-	"$platform-cc" $(compiler_flags) "$@"
+	$priority "$platform-cc" $(compiler_flags) "$@"
 }
 
 # objects DIRECTORY ARGUMENT…: compiles files of $work, which is ../../.. from there. No absolute path gets into the library.
@@ -53,6 +59,7 @@ compile_files() {
 # Gives each core its share of the files.
 compile_dqlite() {
 	cd "$work/dqlite/src"
+	give_way
 	cores=$(nproc) compilers=
 	for core in $(seq "$cores"); do
 		printf '%s\n' ./*.c lib/*.c client/*.c raft/*.c dqlite4j/*.c | sed -n "$core~${cores}p" | compile_files &
@@ -63,22 +70,21 @@ compile_dqlite() {
 		wait "$compiler" || compiled=false
 	done
 	$compiled
-	link_engine
 }
 
 # for_each_platform FUNCTION WHAT: runs it for all $platforms at once
 for_each_platform() {
 	processes=
 	for platform in $platforms; do
-		("$1" >"$work/$platform.log" 2>&1; rm "$work/$platform.log") &
+		("$1" >"$work/$1-$platform.log" 2>&1; rm "$work/$1-$platform.log") &
 		processes="$processes $!"
 	done
 	for process in $processes; do
 		wait "$process" || :
 	done
 	for platform in $platforms; do
-		[ ! -f "$work/$platform.log" ] ||
-			fail "$2 does not compile for $platform:$(printf '\n' && tail -n 20 "$work/$platform.log")"
+		[ ! -f "$work/$1-$platform.log" ] ||
+			fail "$2 does not compile for $platform:$(printf '\n' && tail -n 20 "$work/$1-$platform.log")"
 	done
 }
 
@@ -87,12 +93,16 @@ compile_engine() {
 	unpack dqlite "$work/dqlite"
 	cp -R "$work/dqlite" "$work/dqlite-unedited"
 	edit "$work/dqlite"
-	build_libraries
+	prepare_libraries
 	tag="SQLite $(version_of sqlite3), libuv $(version_of libuv1), LZ4 $(version_of lz4),"
 	tag="$tag${unpinned:+ untested sources:$unpinned,} edits: $edits"
 	echo "#define DQLITE_VERSION_BUILD_TAG \"$tag\"" >"$work/tag.h"
 	say "compiling dqlite $(version_of dqlite) with our edits"
-	for_each_platform compile_dqlite "dqlite $(version_of dqlite) with our edits"
+	for_each_platform compile_dqlite "dqlite $(version_of dqlite) with our edits" &
+	dqlite=$!
+	build_libraries
+	wait $dqlite
+	for_each_platform link_engine "The whole engine"
 
 	for platform in $platforms; do
 		mkdir -p "$1/$(folder_of "$platform")"

@@ -22,7 +22,7 @@ cached_libraries() {
 	} | digest | cut -c 1-12)"
 }
 
-prepare_libraries() {
+unpack_libraries() {
 	say "compiling SQLite, libuv and LZ4, which takes the longest"
 	for part in sqlite3 libuv1 lz4; do
 		unpack "$part" "$work/$part"
@@ -30,28 +30,39 @@ prepare_libraries() {
 	(cd "$work/sqlite3" && CC="$own-cc" CC_FOR_BUILD="$own-cc" ./configure --disable-tcl --disable-readline --update-limit &&
 		make sqlite3.c) >"$work/sqlite3.log" 2>&1 ||
 		fail "The source of SQLite could not be prepared:$(printf '\n' && tail -n 20 "$work/sqlite3.log")"
+	mkdir "$work/headers"
+	cp -R "$work/sqlite3/sqlite3.h" "$work"/libuv1/include/* "$work"/lz4/lib/*.h "$work/headers"
+}
+
+# Provides the headers in $work/libraries/include, and a link in $work/libraries/PLATFORM to where the objects are or will be.
+prepare_libraries() {
+	mkdir -p "$work/libraries"
+	for platform in $platforms; do
+		[ -d "$(cached_libraries)" ] || [ -d "$work/headers" ] || unpack_libraries
+		ln -sfn "$(cached_libraries)" "$work/libraries/$platform"
+	done
+	[ -d "$work/headers" ] || cp -R "$(cached_libraries)/include" "$work/headers"
+	ln -sfn ../headers "$work/libraries/include"
 }
 
 # shellcheck disable=SC2086,SC2046
 compile_libraries() {
 	[ ! -d "$(cached_libraries)" ] || return 0
 	top=../../..
+	objects sqlite3 $sqlite_options $top/sqlite3/sqlite3.c &
+	sqlite=$!
+	give_way
 	objects libuv1 -D_FILE_OFFSET_BITS=64 -I$top/libuv1/include -I$top/libuv1/src \
 		$(printf "$top/libuv1/src/unix/%s.c " $libuv_for_linux) $(cd "$work" && printf "$top/%s " libuv1/src/*.c)
 	objects lz4 $(printf "$top/lz4/lib/%s.c " lz4 lz4hc lz4frame xxhash)
-	objects sqlite3 $sqlite_options $top/sqlite3/sqlite3.c
-	mkdir "$work/objects/$platform/include"
-	cp -R "$work/sqlite3/sqlite3.h" "$work"/libuv1/include/* "$work"/lz4/lib/*.h "$work/objects/$platform/include"
-	mv "$work/objects/$platform" "$(cached_libraries)"
+	wait $sqlite
+	cd "$work/objects/$platform"
+	mkdir complete
+	mv sqlite3 libuv1 lz4 complete
+	cp -R "$work/headers" complete/include
+	mv complete "$(cached_libraries)"
 }
 
-# Provides the objects for $platforms in $work/libraries/PLATFORM, and the headers in $work/libraries/include.
 build_libraries() {
-	mkdir -p "$work/libraries"
-	for platform in $platforms; do
-		[ -d "$(cached_libraries)" ] || [ -d "$work/sqlite3" ] || prepare_libraries
-		ln -sfn "$(cached_libraries)" "$work/libraries/$platform"
-		ln -sfn "$platform/include" "$work/libraries/include"
-	done
 	for_each_platform compile_libraries "SQLite, libuv or LZ4"
 }

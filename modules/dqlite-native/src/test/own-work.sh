@@ -18,6 +18,7 @@ take_from_cache() {
 	find_tools
 	find_sources false
 	platforms=$own
+	prepare_libraries
 	build_libraries
 
 	rm -rf "$directory/work"

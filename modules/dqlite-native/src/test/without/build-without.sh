@@ -22,6 +22,10 @@ here="$work/build"
 
 # In place of those of the build: the libraries are there, and a file is compiled once for all engines in which it is the same.
 build_libraries() {
+	:
+}
+
+prepare_libraries() {
 	headers=$({ "$own-cc" --version && cat "$here/compile.sh" && readlink "$work/libraries/$own" &&
 		find "$work/dqlite/src" "$work/dqlite/include" -name '*.h' | sort | xargs cat; } | digest)
 }
@@ -32,7 +36,7 @@ objects() (
 	shift
 	for file; do :; done
 	object="$directory/objects/$({ echo "$headers $file" && cat "$file" && ! grep -q BUILD_TAG "$file" || cat "$work/tag.h"; } | digest).o"
-	[ -f "$object" ] || { cc_with_flags -c "$@" -o new && mv new "$object"; }
+	[ -f "$object" ] || { cc_with_flags -c "$@" -o "${file##*/}.new" && mv "${file##*/}.new" "$object"; }
 	ln -s "$object" "$(basename "$file" .c).o"
 )
 

@@ -267,8 +267,10 @@ class EngineBuildTests {
 				"case $PWD in *-musl) ;; *) printf 'Name: GLIBC_%s\\n' 2.3 $NEEDED 2.9 ;; esac");
 		this.machine.prepare("""
 				cat >>build/compile.sh <<'END'
-				build_libraries() { :; }
-				compile_dqlite() {
+				prepare_libraries() { :; }
+				compile_libraries() { :; }
+				compile_dqlite() { :; }
+				link_engine() {
 					mkdir -p "$work/objects/$platform"
 					cd "$work/objects/$platform"
 					echo "$platform" | tee libdqlite.so.0 >>"$cache/compiled"
