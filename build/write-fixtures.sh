@@ -62,10 +62,15 @@ elif [ "$release" = bc6fa852 ]; then
 	write snapshots stopped app bounded-sequences definitions
 	write snapshots versions versions merged backup-versions
 	write development development app bounded-sequences definitions ticks versions
-else
+elif [ "$release" = d49a5745 ]; then
 	write snapshots stopped app bounded-sequences definitions schemas-and-arrays
 	write snapshots versions versions merged altered backup-versions
 	write development development app bounded-sequences definitions schemas-and-arrays ticks versions
+else
+	write snapshots stopped app bounded-sequences definitions schemas-and-arrays decimals-and-copies
+	write snapshots versions versions merged altered migrated backup-versions
+	write development development app bounded-sequences definitions schemas-and-arrays decimals-and-copies ticks versions
+	write log failover gap receipt kill
 fi
 cp -R fixtures/stopped fixtures/killed
 write snapshots stopped ticks backup
@@ -128,6 +133,30 @@ else
 	api POST 'teams?branch=plans' '{"name": "Planned"}'
 fi
 stop
+
+# start_archiving DIRECTORY ARGUMENT...
+start_archiving() {
+	start 'Started dqlite node .*127.0.0.1:' "$tool" server --disk-reserve 0 \
+		--archive "file:$PWD/fixtures/shared-archive" --archive-interval 100ms --data-dir "$@"
+}
+
+# A second cluster is restored from the archive of the first, which then runs again without a commit.
+write_a_shared_archive() {
+	mkdir fixtures/shared-archive
+	start_archiving production
+	dqlite sql -d app -c "CREATE TABLE t AS SELECT 'first' AS a"
+	stop
+	start_archiving staging --restore latest
+	dqlite sql -d app -c "INSERT INTO t VALUES ('staging')"
+	stop
+	start_archiving production
+	dqlite sql -d app -c 'SELECT count(*) FROM t'
+	stop
+}
+case $release in
+	42fc9f2 | 619ad047 | bc6fa852 | d49a5745) ;;
+	*) write_a_shared_archive ;;
+esac
 
 write_with_a_secret() {
 	# the same as Fixtures.SECRET

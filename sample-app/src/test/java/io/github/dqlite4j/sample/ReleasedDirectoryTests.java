@@ -13,7 +13,6 @@ import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,14 +44,22 @@ class ReleasedDirectoryTests {
 				assertThat(read(api, "/api/teams?branch=plans", "$[*].name")).contains("Planned", "Upgraders");
 				assertThat(read(api, "/api/versions/commits", "$[*].message")).contains("Hire and retire");
 			}
+			if (Fixtures.since(Fixtures.FIFTH_RELEASE).contains(release)) {
+				assertEvents(api, context.getBean(DataSource.class));
+			}
 			assertBranchesHaveTheirOwnIds(api);
 			assertForeignKeys(api, context.getBean(DataSource.class));
 		}
 	}
 
-	@Test
-	void instanceOfTheClusterStartsWithItsHeartbeats(@TempDir Path directory) throws Exception {
-		Fixtures.unpack(Fixtures.FOURTH_RELEASE, "sample-cluster", directory);
+	static List<String> sinceTheFourthRelease() {
+		return Fixtures.since(Fixtures.FOURTH_RELEASE);
+	}
+
+	@ParameterizedTest
+	@MethodSource("sinceTheFourthRelease")
+	void instanceOfTheClusterStartsWithItsHeartbeats(String release, @TempDir Path directory) throws Exception {
+		Fixtures.unpack(release, "sample-cluster", directory);
 		String node = FreePort.address();
 		try (ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class,
 				"--spring.profiles.active=cluster", "--server.address=127.0.0.1", "--server.port=0",
@@ -95,6 +102,20 @@ class ReleasedDirectoryTests {
 				"Product", "Upgraders");
 		assertThat(read(api, "/api/teams/summary", "$[*].members[*].id")).containsExactly(9, 10, 5, 8, 1, 4, 5, 3, 6, 7,
 				8, 11, 13);
+	}
+
+	/**
+	 * Each of the seven requests that wrote the fixture has left an event. A new one
+	 * follows them in the same form, so that instances of that release can read it.
+	 */
+	private static void assertEvents(ApiClient api, DataSource dataSource) throws SQLException {
+		String events = "SELECT count(*), type, payload FROM vc_dqlite_event WHERE type GLOB 'event:*' GROUP BY 2, 3";
+		String event = "|event:io.github.dqlite4j.sample.live.DataChanged|{}";
+		try (Connection connection = dataSource.getConnection()) {
+			assertThat(Sql.rows(connection, events)).containsExactly(7 + event);
+			api.createTeam("Listeners");
+			assertThat(Sql.rows(connection, events)).containsExactly(8 + event);
+		}
 	}
 
 	private static void assertBranchesHaveTheirOwnIds(ApiClient api) {

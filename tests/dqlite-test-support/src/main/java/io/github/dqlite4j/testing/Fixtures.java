@@ -37,11 +37,18 @@ public final class Fixtures {
 	public static final String FOURTH_RELEASE = "d49a5745";
 
 	/**
+	 * The fifth release. It added receipts of commits, gaps of IDs, events, notes in the
+	 * archive, wide decimals and the record of migrations.
+	 */
+	public static final String FIFTH_RELEASE = "58e546e4";
+
+	/**
 	 * The secret of the fixtures {@code readers} and {@code sample-cluster}.
 	 */
 	public static final String SECRET = "dqsec1_000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f91267e8a";
 
-	private static final List<String> RELEASES = List.of(FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE);
+	private static final List<String> RELEASES = List.of(FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE,
+			FIFTH_RELEASE);
 
 	private Fixtures() {
 	}

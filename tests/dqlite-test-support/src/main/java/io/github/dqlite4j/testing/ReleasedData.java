@@ -50,6 +50,9 @@ public final class ReleasedData {
 		if (Fixtures.since(Fixtures.FOURTH_RELEASE).contains(release)) {
 			verifySchemasAndArrays(url);
 		}
+		if (Fixtures.since(Fixtures.FIFTH_RELEASE).contains(release)) {
+			verifyDecimalsAndCopies(url);
+		}
 	}
 
 	private static void verifyCommonTables(String url) throws SQLException {
@@ -137,6 +140,31 @@ public final class ReleasedData {
 			expectFailure(connection, "INSERT INTO depot.parcel (id, code) VALUES (3, 'x')", "23505");
 			Sql.execute(connection, "ALTER TABLE depot.parcel DROP CONSTRAINT one_code",
 					"INSERT INTO depot.parcel (id, code) VALUES (3, 'x')");
+		}
+	}
+
+	private static void verifyDecimalsAndCopies(String url) throws SQLException {
+		try (Connection connection = DriverManager
+			.getConnection(url + (url.contains("?") ? "&" : "?") + "strict=true")) {
+			expect(connection, "SELECT rate, total FROM loan ORDER BY rate", "1.50|12345678901234567890.10", "10|9.00");
+			expectFailure(connection, "INSERT INTO loan (rate) VALUES (1.500)", "23505");
+			expect(connection, "SELECT total + 0.01, due + 1 FROM saved_loan WHERE total > 10",
+					"12345678901234567890.11|2024-03-01");
+			Sql.execute(connection, "ALTER TYPE risk ADD VALUE 'medium' AFTER 'low'",
+					"UPDATE loan SET risks = risks || '{medium}' WHERE rate = 10");
+			expect(connection, "SELECT r FROM loan, unnest(risks) r WHERE rate = 10 ORDER BY r", "low", "medium",
+					"high");
+			expectFailure(connection, "INSERT INTO payment (net) VALUES (9999999999999.99)", "22003");
+			expect(connection, "SELECT gross FROM payment ORDER BY net", "10.50", "70.00");
+			// only the row "first schema" lets this schema find a table of public
+			Sql.execute(connection, "SET search_path = depot");
+			expect(connection, "SELECT count(*) FROM tick", "60");
+		}
+		try (Connection connection = DriverManager
+			.getConnection(url + (url.contains("?") ? "&" : "?") + "unicodeOrder=true")) {
+			expect(connection, "SELECT code FROM payment ORDER BY code", "Z", "a");
+			Sql.execute(connection, "DELETE FROM paid WHERE net > 9");
+			expect(connection, "SELECT code FROM payment", "a");
 		}
 	}
 

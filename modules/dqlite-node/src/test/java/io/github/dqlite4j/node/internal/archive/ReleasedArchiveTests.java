@@ -10,6 +10,7 @@ import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.ReleasedData;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,16 +69,18 @@ class ReleasedArchiveTests {
 	}
 
 	/**
-	 * Only notes show that the idle first cluster went on, and where the second, which
-	 * has no base, came from.
+	 * Only notes show that the idle first cluster went on, and where the second came
+	 * from, whose base is removed.
 	 */
 	@Test
 	void restoresFormat2() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
-		Fixtures.unpack("archive-2", "archive", test.root);
+		Fixtures.unpack(Fixtures.FIFTH_RELEASE, "shared-archive", test.root);
+		String second = test.archive.historyIds().get(1);
+		TemporaryDirectory.remove(test.root.resolve(second).resolve("base"));
 		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST))
 			.isInstanceOf(AmbiguousRestoreException.class);
-		try (DqliteNode node = test.node("chosen").setting(NodeKey.RESTORE, "latest@092654d05847b770").start()) {
+		try (DqliteNode node = test.node("chosen").setting(NodeKey.RESTORE, "latest@" + second).start()) {
 			assertThat(Sql.rows(url(node, "app"), "SELECT a FROM t")).containsExactly("first", "staging");
 		}
 	}
