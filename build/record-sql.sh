@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Adds the statements of a release's tests that its driver accepts to its record, for ReleasedSqlTests. The release runs with today's
 # engine and libraries, so only its Java is compiled. An interrupted run continues from what is in target/released-sql.
-# The module "scripts" stands for all .sql files of the release. LATER names a recorded release, whose test classes don't run again.
+# The module "scripts" stands for all .sql files of the release. LATER names another recorded release, which may also be an earlier
+# one. Test classes that are the same in both don't run again, unless their cases are in files.
 #
 # usage: mvn package dependency:build-classpath -DskipTests -Dmdep.outputFile=target/cp.txt
 #        [LATER=COMMIT] build/record-sql.sh COMMIT [MODULE ...]
@@ -21,12 +22,12 @@ git cat-file -e "$commit:tests/oracle/src/test/record" 2>/dev/null || oracle=Rep
 # Tests of nodes, networks and load, random tests, and those that repeat the statements of others
 left_out='.*\.(development|engine|failover|fixtures|guard|internal|lane|node|roundtrip|testing|tls|transaction|upgrade|versioned)\..*'
 left_out+='|.*(Backup|BufferedResult|Capacity|Cluster|Concurrent|Delayed|EndedTransaction|Idle|Interrupted|LockTests|LongChain|Overload).*'
-left_out+='|.*(Property|Random|Reader|(?<!Replay)Record|Reflective|Resource|ResultBatches|RewrittenBatch|SmallMessages|StatementEnd).*|.*\.oracle\.(?!'$oracle').*'
+left_out+='|.*(Property|Random|Reader|(?<!Replay)Record|Reflective|Renaming|Resource|ResultBatches|RewrittenBatch|SmallMessages|SpelledKeyBatch|StatementEnd).*|.*\.oracle\.(?!'$oracle').*'
 # Tests that start other processes, whose calls can't be captured, and tests without SQL
 left_out+='|.*\.(architecture|cluster|instances|launcher)\..*|.*\.autoconfigure\.(?!(data|guide|jdbc|jpa|versions)\.).*'
 left_out+='|.*\.tool\.(?!.*(Check|Dump|SavedFiles|SqlCommand)).*|.*\.sample\.(?!.*(Api|Team)).*|.*(Cancellation|Leader|OwnJvm).*'
 if [ -n "${LATER:-}" ]; then
-	unchanged=$({ git ls-tree -r "$commit" && git ls-tree -r "$LATER"; } | grep -v /oracle/ |
+	unchanged=$({ git ls-tree -r "$commit" && git ls-tree -r "$LATER"; } | grep -Ev '/oracle/|/(AlterTable|Answer|DefinitionScript)Tests' |
 		sed -En 's,.* (\w+)\t.*/java/(.*Tests)\.java$,\1 \2,p' | sort | uniq -d | cut -d ' ' -f 2 | tr / . | paste -sd '|')
 	left_out+="|($unchanged)(\\$.*)?"
 fi

@@ -32,7 +32,7 @@ class ReleasedRoutesTests {
 			"DELETE /api/teams/{id}/members/{employeeId}", "GET /api/versions/branches", "POST /api/versions/branches",
 			"GET /api/versions/changes", "GET /api/versions/commits", "POST /api/versions/commits",
 			"POST /api/versions/reset", "POST /api/versions/revert", "POST /api/versions/merge",
-			"GET /api/versions/merge", "DELETE /api/versions/branches");
+			"GET /api/versions/merge", "DELETE /api/versions/branches", "GET /api/changes");
 
 	@Autowired
 	private ApiClient api;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterWide;
 import io.github.dqlite4j.testing.TestCertificates;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.RequiredSearch;
@@ -58,6 +59,7 @@ class MonitoringTests {
 				"--spring.ssl.bundle.pem.node.truststore.certificate=file:" + certificates.cert("ca"),
 				"--spring.datasource.dqlite.node.ssl.bundle=node",
 				"--spring.datasource.dqlite.node.archive=file:" + Files.createDirectory(directory.resolve("archive")),
+				"--spring.datasource.dqlite.node.memory=2GB",
 				"--spring.datasource.dqlite.node.data-dir=" + directory.resolve("data"),
 				"--spring.datasource.dqlite.backup.directory=" + directory.resolve("backups"),
 				"--spring.datasource.dqlite.backup.schedule=* * * * * *");
@@ -111,6 +113,14 @@ class MonitoringTests {
 				BodyHandlers.ofString());
 		assertThat(response.statusCode()).as("status of %s", route).isEqualTo(200);
 		return JsonMapper.shared().readTree(response.body());
+	}
+
+	/**
+	 * Only an application with an event has the meters of events.
+	 */
+	@ClusterWide
+	record Changed() {
+
 	}
 
 	@EnableAutoConfiguration
