@@ -76,9 +76,12 @@ class UpgradeCheck {
 	 * Whether {@code PREVIOUS} names a release without secrets, archives and the log of
 	 * alterations.
 	 */
-	static final boolean BEFORE_FOURTH_RELEASE = Stream
-		.of(Fixtures.FIRST_RELEASE, Fixtures.SECOND_RELEASE, Fixtures.THIRD_RELEASE)
-		.anyMatch((release) -> System.getProperty("dqlite.test.previous", "").contains("/releases/" + release));
+	static final boolean BEFORE_FOURTH_RELEASE = isBefore(Fixtures.FOURTH_RELEASE);
+
+	/**
+	 * Whether {@code PREVIOUS} names a release without receipts and events.
+	 */
+	static final boolean BEFORE_FIFTH_RELEASE = isBefore(Fixtures.FIFTH_RELEASE);
 
 	/**
 	 * The exit status after SIGTERM.
@@ -94,6 +97,13 @@ class UpgradeCheck {
 	 */
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	Path directory;
+
+	private static boolean isBefore(String release) {
+		return Fixtures.releases()
+			.stream()
+			.takeWhile((earlier) -> !earlier.equals(release))
+			.anyMatch((earlier) -> System.getProperty("dqlite.test.previous", "").contains("/releases/" + earlier));
+	}
 
 	@AfterEach
 	void end() {
@@ -131,7 +141,10 @@ class UpgradeCheck {
 		node.kill();
 		node.restart();
 		assertThat(Sql.rows(url, "SELECT sum(price) FROM item")).containsExactly("0.30");
-		assertThat(node.log()).contains(library.toString());
+		assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps"))).contains(library.toString());
+		if (BEFORE_FIFTH_RELEASE) {
+			assertThat(node.log()).as("a warning of what the engine lacks").contains(library.toString());
+		}
 	}
 
 	@ParameterizedTest
@@ -196,7 +209,7 @@ class UpgradeCheck {
 			awaitProgress(20);
 			upgrade(instance);
 			if (instance == order.get(0) && !BEFORE_FOURTH_RELEASE) {
-				assertNoReplayBetweenVersions(cluster, instance.address(), order.get(2).address());
+				assertReplayBetweenVersions(cluster, instance.address(), order.get(2).address());
 			}
 		}
 		awaitProgress(20);
@@ -209,19 +222,27 @@ class UpgradeCheck {
 		}
 		commitAcrossATransfer(cluster, order.get(0).address(), order.get(1).address());
 		try (Connection connection = connect(leader, "transfers")) {
-			assertThat(Sql.number(connection, "SELECT count(*) FROM note")).as("only the last transaction").isOne();
+			assertThat(Sql.rows(connection, "SELECT stage FROM note")).as("each replayed transaction, once")
+				.isEqualTo(Collections.nCopies(BEFORE_FIFTH_RELEASE ? 1 : 3, "2"));
 		}
 		return rows;
 	}
 
 	/**
-	 * An old node keeps no receipts, so a transaction that loses it or meets it fails.
+	 * A transaction continues from an old leader on an upgraded one, and the other way
+	 * round. If the old node keeps no receipts, it fails instead.
 	 */
-	private void assertNoReplayBetweenVersions(ClusterAdministration cluster, String upgraded, String old) {
+	private void assertReplayBetweenVersions(ClusterAdministration cluster, String upgraded, String old)
+			throws Exception {
 		for (List<String> way : List.of(List.of(old, upgraded), List.of(upgraded, old))) {
-			assertThatExceptionOfType(SQLTransactionRollbackException.class)
-				.isThrownBy(() -> commitAcrossATransfer(cluster, way.get(0), way.get(1)))
-				.withMessageContaining("does not run the bundled engine of this release");
+			if (BEFORE_FIFTH_RELEASE) {
+				assertThatExceptionOfType(SQLTransactionRollbackException.class)
+					.isThrownBy(() -> commitAcrossATransfer(cluster, way.get(0), way.get(1)))
+					.withMessageContaining("does not run the bundled engine of this release");
+			}
+			else {
+				commitAcrossATransfer(cluster, way.get(0), way.get(1));
+			}
 		}
 	}
 

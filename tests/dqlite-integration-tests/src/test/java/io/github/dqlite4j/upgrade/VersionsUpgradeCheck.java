@@ -153,7 +153,10 @@ class VersionsUpgradeCheck {
 				Sql.execute(url, event);
 				assertThat(Sql.rows(previous, "SELECT * FROM dolt_status")).isEmpty();
 				Sql.execute(previous, "CALL dolt_merge('draft')", "CALL dolt_reset('--hard', 'HEAD~1')");
-				assertThat(Sql.rows(previous, "SELECT rowid FROM vc_dqlite_event")).containsExactly("1", "2");
+				// a release that has events announces the merge and the reset
+				assertThat(Sql.rows(previous, "SELECT rowid, type FROM vc_dqlite_event"))
+					.isEqualTo(UpgradeCheck.BEFORE_FIFTH_RELEASE ? List.of("1|type", "2|type") : List.of("1|type",
+							"2|type", "3|" + EventTable.DATA_REWRITTEN, "4|" + EventTable.DATA_REWRITTEN));
 			}
 		}
 	}
