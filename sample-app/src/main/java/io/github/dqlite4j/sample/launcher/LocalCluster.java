@@ -73,6 +73,7 @@ public final class LocalCluster {
 		this.layout.createFiles();
 		Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
 		say("%nStarting three instances. Their data, secret, archive and logs are in %s", this.layout.directory());
+		say("On a small machine, this takes about a minute.");
 		for (Instance instance : this.instances) {
 			instance.start();
 			this.starting.add(instance);
