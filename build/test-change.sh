@@ -72,8 +72,8 @@ changed_paths() {
 	if [ $# != 0 ] && [ -e "$1" ]; then
 		realpath --relative-to=. "$@"
 	else
-		git diff --name-only --no-renames "${1:-$(git merge-base HEAD '@{upstream}' 2>/dev/null || echo HEAD)}" --
-		git ls-files --others --exclude-standard
+		git -c core.quotePath=false diff --name-only --no-renames "${1:-$(git merge-base HEAD '@{upstream}' 2>/dev/null || echo HEAD)}" --
+		git -c core.quotePath=false ls-files --others --exclude-standard
 	fi
 }
 
