@@ -1,0 +1,457 @@
+/*
+ * Preloaded into a process, this library lets calls fail that change files below the directory FAILING_DISK_ROOT. It knows no
+ * particular file. FailingDisk.java sets the rules at any time, in the file FAILING_DISK, which is mapped as a struct control.
+ *
+ * It also notes what a failed sync has lost. Linux then marks the pages as clean: they can still be read, and the next sync
+ * succeeds, but they are not on the disk until they are written again.
+ *
+ * The file FAILING_DISK.log gets a line for each failed call, and for all others while is_tracing is set:
+ *     failed|passed <tab> CALL <tab> PATH below the root
+ */
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <linux/aio_abi.h>
+#include <pthread.h>
+#include <stdarg.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#define REAL(name)                                      \
+	({                                              \
+		static __typeof__(name) *real;          \
+		if (real == NULL) {                     \
+			real = dlsym(RTLD_NEXT, #name); \
+		}                                       \
+		real;                                   \
+	})
+
+#define ALSO(name, other) extern __typeof__(other) other __attribute__((alias(#name)))
+
+/* These are in the order of the enums in FailingDisk.java. */
+enum call { CREATE, ALLOCATE, WRITE, TRUNCATE, SYNC, RENAME, LINK, DELETE };
+enum effect { NOTHING, HALF, ALL };
+
+enum { RULES = 4, RANGES = 64, SECTOR = 512 };
+
+struct rule {
+	int32_t calls; /* a bit for each enum call */
+	int32_t error;
+	int32_t effect;
+	int32_t skipped; /* so many more calls pass first */
+	int32_t failing; /* then so many fail */
+	char pattern[236];
+};
+
+/* Bytes of a file that are not on the disk. The entry is free if from == to. */
+struct range {
+	int64_t inode;
+	int64_t from;
+	int64_t to;
+	int64_t is_lost; /* otherwise the next sync writes them */
+};
+
+struct control {
+	struct rule rules[RULES];
+	struct range ranges[RANGES];
+	int32_t is_tracing;
+};
+
+/* What happens to one call */
+struct fate {
+	int error;
+	enum effect effect;
+};
+
+static const struct fate PASSES = { 0, ALL };
+
+static struct control *control;
+static const char *root;
+static int log_file;
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+
+/* The engine has one asynchronous write under way at a time. */
+static struct iocb *failing_request;
+static int request_error;
+
+__attribute__((constructor)) static void map_control(void)
+{
+	char log_path[PATH_MAX];
+	snprintf(log_path, sizeof log_path, "%s.log", getenv("FAILING_DISK"));
+	log_file = REAL(open)(log_path, O_WRONLY | O_APPEND | O_CLOEXEC);
+	const int fd = REAL(open)(getenv("FAILING_DISK"), O_RDWR | O_CLOEXEC);
+	control = mmap(NULL, sizeof *control, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	if (control == MAP_FAILED || log_file < 0) {
+		perror("failing disk");
+		abort();
+	}
+	close(fd);
+	root = getenv("FAILING_DISK_ROOT");
+}
+
+static const char *below_root(const char *path)
+{
+	const size_t length = root != NULL ? strlen(root) : 0;
+	return length > 0 && strncmp(path, root, length) == 0 && path[length] == '/' ? path + length + 1 : NULL;
+}
+
+static struct fate decide(enum call call, const char *path)
+{
+	static const char *const names[] = { "CREATE", "ALLOCATE", "WRITE", "TRUNCATE", "SYNC", "RENAME", "LINK", "DELETE" };
+	const char *name = below_root(path);
+	struct fate fate = PASSES;
+	if (name == NULL) {
+		return fate;
+	}
+	pthread_mutex_lock(&mutex);
+	for (struct rule *rule = control->rules; rule < control->rules + RULES && fate.error == 0; rule++) {
+		if ((rule->calls & 1 << call) == 0 || rule->failing == 0 || fnmatch(rule->pattern, name, 0) != 0) {
+			continue;
+		}
+		if (rule->skipped > 0) {
+			rule->skipped--;
+		} else {
+			rule->failing--;
+			fate = (struct fate){ rule->error, rule->effect };
+		}
+	}
+	pthread_mutex_unlock(&mutex);
+	if (fate.error != 0 || control->is_tracing) {
+		char line[PATH_MAX + 32];
+		const int length = snprintf(line, sizeof line, "%s\t%s\t%s\n", fate.error ? "failed" : "passed", names[call], name);
+		REAL(write)(log_file, line, (size_t)length);
+	}
+	return fate;
+}
+
+static void path_of(int fd, char path[PATH_MAX])
+{
+	char link[32];
+	snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+	const ssize_t length = readlink(link, path, PATH_MAX - 1);
+	path[length > 0 ? length : 0] = 0;
+	char *remark = strstr(path, " (deleted)");
+	if (remark != NULL) {
+		*remark = 0;
+	}
+}
+
+/* Sets the inode of a file below the root, and otherwise 0. */
+static struct fate decide_for_descriptor(enum call call, int fd, int64_t *inode)
+{
+	char path[PATH_MAX] = "";
+	struct stat status;
+	/* The output of the process may go to a file below the root. */
+	if (fd > STDERR_FILENO && fstat(fd, &status) == 0 && (S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))) {
+		path_of(fd, path);
+	}
+	*inode = below_root(path) != NULL ? (int64_t)status.st_ino : 0;
+	return decide(call, path);
+}
+
+static struct fate decide_for_name(enum call call, int directory, const char *name)
+{
+	char path[PATH_MAX] = "";
+	if (name[0] != '/' && directory != AT_FDCWD) {
+		path_of(directory, path);
+		strcat(path, "/");
+	}
+	strncat(path, name, PATH_MAX - 1 - strlen(path));
+	return decide(call, path);
+}
+
+static long finish(struct fate fate, long result)
+{
+	if (fate.error != 0) {
+		errno = fate.error;
+		return -1;
+	}
+	return result;
+}
+
+#define CALL(fate, call) finish(fate, (fate).effect == ALL ? (call) : -1)
+
+#define EACH_RANGE(range, of)                                                                \
+	for (struct range *range = control->ranges; range < control->ranges + RANGES; range++) \
+		if (range->inode == (of) && range->from < range->to)
+
+/* These bytes have been written again or cut off, so what they were is no longer lost. */
+static void replace_bytes(int64_t inode, int64_t from, int64_t to)
+{
+	pthread_mutex_lock(&mutex);
+	EACH_RANGE(range, inode)
+	{
+		if (from <= range->from && to > range->from) {
+			range->from = to < range->to ? to : range->to;
+		} else if (from < range->to && to >= range->to) {
+			range->to = from;
+		}
+	}
+	pthread_mutex_unlock(&mutex);
+}
+
+static void add_range(struct range added)
+{
+	pthread_mutex_lock(&mutex);
+	struct range *place = NULL;
+	for (struct range *range = control->ranges; range < control->ranges + RANGES; range++) {
+		if (range->from == range->to) {
+			place = range;
+		} else if (range->inode == added.inode && range->is_lost == added.is_lost) {
+			added.from = range->from < added.from ? range->from : added.from;
+			added.to = range->to > added.to ? range->to : added.to;
+			place = range;
+			break;
+		}
+	}
+	/* Files that are never synced fill the table, and give way. */
+	for (struct range *range = control->ranges; place == NULL && range < control->ranges + RANGES; range++) {
+		place = range->is_lost ? NULL : range;
+	}
+	if (place != NULL) {
+		*place = added;
+	}
+	pthread_mutex_unlock(&mutex);
+}
+
+static void note_write(int fd, int64_t inode, int64_t offset, int64_t length, bool has_failed)
+{
+	if (inode == 0 || length <= 0) {
+		return;
+	}
+	replace_bytes(inode, offset, offset + length);
+	const bool is_synchronous = (fcntl(fd, F_GETFL) & O_DSYNC) != 0;
+	if (!is_synchronous || has_failed) {
+		add_range((struct range){ inode, offset, offset + length, is_synchronous });
+	}
+}
+
+/* A negative offset is the position of the descriptor. Half of a write is half of the sectors of its first part. */
+static ssize_t write_parts(int fd, const struct iovec *parts, int count, off_t offset)
+{
+	int64_t inode;
+	const struct fate fate = decide_for_descriptor(WRITE, fd, &inode);
+	const struct iovec half = { count > 0 ? parts[0].iov_base : NULL, count > 0 ? parts[0].iov_len / SECTOR / 2 * SECTOR : 0 };
+	if (fate.effect != ALL) {
+		parts = &half;
+		count = fate.effect == HALF ? 1 : 0;
+	}
+	const off_t at = offset < 0 && inode != 0 ? lseek(fd, 0, SEEK_CUR) : offset;
+	const ssize_t written = offset < 0 ? REAL(writev)(fd, parts, count) : REAL(pwritev)(fd, parts, count, offset);
+	const int error = errno;
+	note_write(fd, inode, at, written, fate.error != 0);
+	errno = error;
+	return finish(fate, written);
+}
+
+ssize_t write(int fd, const void *bytes, size_t length)
+{
+	return write_parts(fd, &(struct iovec){ (void *)bytes, length }, 1, -1);
+}
+
+ssize_t pwrite(int fd, const void *bytes, size_t length, off_t offset)
+{
+	return write_parts(fd, &(struct iovec){ (void *)bytes, length }, 1, offset);
+}
+ALSO(pwrite, pwrite64);
+
+ssize_t writev(int fd, const struct iovec *parts, int count)
+{
+	return write_parts(fd, parts, count, -1);
+}
+
+ssize_t pwritev(int fd, const struct iovec *parts, int count, off_t offset)
+{
+	return write_parts(fd, parts, count, offset);
+}
+ALSO(pwritev, pwritev64);
+
+static int sync_file(int fd, int (*sync)(int))
+{
+	int64_t inode;
+	const struct fate fate = decide_for_descriptor(SYNC, fd, &inode);
+	if (inode != 0) {
+		pthread_mutex_lock(&mutex);
+		EACH_RANGE(range, inode)
+		{
+			range->is_lost |= fate.error != 0;
+			range->from = range->is_lost ? range->from : range->to;
+		}
+		pthread_mutex_unlock(&mutex);
+	}
+	return (int)CALL(fate, sync(fd));
+}
+
+int fsync(int fd)
+{
+	return sync_file(fd, REAL(fsync));
+}
+
+int fdatasync(int fd)
+{
+	return sync_file(fd, REAL(fdatasync));
+}
+
+int ftruncate(int fd, off_t size)
+{
+	int64_t inode;
+	const struct fate fate = decide_for_descriptor(TRUNCATE, fd, &inode);
+	if (inode != 0 && fate.effect == ALL) {
+		replace_bytes(inode, size, INT64_MAX);
+	}
+	return (int)CALL(fate, REAL(ftruncate)(fd, size));
+}
+ALSO(ftruncate, ftruncate64);
+
+int posix_fallocate(int fd, off_t offset, off_t length)
+{
+	int64_t inode;
+	const struct fate fate = decide_for_descriptor(ALLOCATE, fd, &inode);
+	return fate.error != 0 ? fate.error : REAL(posix_fallocate)(fd, offset, length);
+}
+
+/* An empty file has lost nothing, whichever file had its inode before. */
+static int opened(struct fate fate, int fd)
+{
+	struct stat status;
+	if (fd >= 0 && root != NULL && fstat(fd, &status) == 0 && status.st_size == 0) {
+		replace_bytes((int64_t)status.st_ino, 0, INT64_MAX);
+	}
+	if (fd >= 0 && fate.error != 0) {
+		close(fd);
+	}
+	return (int)finish(fate, fd);
+}
+
+static int open_file(int directory, const char *name, int flags, mode_t mode)
+{
+	if ((flags & O_CREAT) == 0) {
+		return REAL(openat)(directory, name, flags, mode);
+	}
+	const struct fate fate = decide_for_name(CREATE, directory, name);
+	return opened(fate, fate.effect == ALL ? REAL(openat)(directory, name, flags, mode) : -1);
+}
+
+#define MODE(flags)                                       \
+	({                                                \
+		va_list more;                             \
+		va_start(more, flags);                    \
+		const mode_t mode = va_arg(more, mode_t); \
+		va_end(more);                             \
+		mode;                                     \
+	})
+
+int open(const char *name, int flags, ...)
+{
+	return open_file(AT_FDCWD, name, flags, MODE(flags));
+}
+ALSO(open, open64);
+
+int openat(int directory, const char *name, int flags, ...)
+{
+	return open_file(directory, name, flags, MODE(flags));
+}
+ALSO(openat, openat64);
+
+int mkostemp(char *name, int flags)
+{
+	const struct fate fate = decide(CREATE, name);
+	return opened(fate, fate.effect == ALL ? REAL(mkostemp)(name, flags) : -1);
+}
+
+int mkdir(const char *name, mode_t mode)
+{
+	const struct fate fate = decide(CREATE, name);
+	return (int)CALL(fate, REAL(mkdir)(name, mode));
+}
+
+int renameat(int directory, const char *name, int new_directory, const char *new_name)
+{
+	const struct fate fate = decide_for_name(RENAME, directory, name);
+	return (int)CALL(fate, REAL(renameat)(directory, name, new_directory, new_name));
+}
+
+int rename(const char *name, const char *new_name)
+{
+	return renameat(AT_FDCWD, name, AT_FDCWD, new_name);
+}
+
+int link(const char *name, const char *new_name)
+{
+	const struct fate fate = decide(LINK, new_name);
+	return (int)CALL(fate, REAL(link)(name, new_name));
+}
+
+int unlinkat(int directory, const char *name, int flags)
+{
+	const struct fate fate = decide_for_name(DELETE, directory, name);
+	return (int)CALL(fate, REAL(unlinkat)(directory, name, flags));
+}
+
+int unlink(const char *name)
+{
+	return unlinkat(AT_FDCWD, name, 0);
+}
+
+int rmdir(const char *name)
+{
+	return unlinkat(AT_FDCWD, name, AT_REMOVEDIR);
+}
+
+/* A failing request is written at once, as far as its effect says. The kernel gets an empty one, whose event tells the error. */
+static long submit(long context, long count, struct iocb **requests)
+{
+	struct iocb *request = requests[0];
+	const struct iovec single = { (void *)request->aio_buf, request->aio_nbytes };
+	const struct iovec *part = request->aio_lio_opcode == IOCB_CMD_PWRITEV ? (struct iovec *)request->aio_buf : &single;
+	const int fd = (int)request->aio_fildes;
+	int64_t inode;
+	const struct fate fate = decide_for_descriptor(WRITE, fd, &inode);
+	if (fate.error == 0) {
+		note_write(fd, inode, request->aio_offset, (int64_t)part->iov_len, false);
+	} else {
+		const size_t length = fate.effect == ALL ? part->iov_len : fate.effect == HALF ? part->iov_len / 8192 * 4096 : 0;
+		note_write(fd, inode, request->aio_offset, REAL(pwrite)(fd, part->iov_base, length, request->aio_offset), true);
+		request->aio_nbytes = 0;
+		request_error = fate.error;
+		failing_request = request;
+	}
+	return REAL(syscall)(SYS_io_submit, context, count, requests);
+}
+
+long syscall(long number, ...)
+{
+	long a[6];
+	va_list more;
+	va_start(more, number);
+	for (int i = 0; i < 6; i++) {
+		a[i] = va_arg(more, long);
+	}
+	va_end(more);
+	if (number == SYS_io_submit) {
+		return submit(a[0], a[1], (struct iocb **)a[2]);
+	}
+	if (number == SYS_pwritev) {
+		return write_parts((int)a[0], (struct iovec *)a[1], (int)a[2], a[3]);
+	}
+	const long result = REAL(syscall)(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+	for (long i = 0; number == SYS_io_getevents && i < result; i++) {
+		struct io_event *event = (struct io_event *)a[3] + i;
+		if ((struct iocb *)event->obj == failing_request) {
+			event->res = -request_error;
+			failing_request = NULL;
+		}
+	}
+	return result;
+}
