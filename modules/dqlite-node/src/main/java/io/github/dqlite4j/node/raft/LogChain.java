@@ -56,12 +56,11 @@ final class LogChain {
 		return this.configuration;
 	}
 
-	void follow(List<Segment> segments) {
+	void follow(List<Segment> found) {
+		UnclosedSegments unclosed = new UnclosedSegments(found, this.progress, this.last.index());
+		List<Segment> segments = unclosed.close(this.findings);
 		List<Segment> closed = closed(segments);
-		List<Segment> open = segments.stream()
-			.filter((segment) -> OPEN.matcher(segment.name()).matches())
-			.sorted(Comparator.comparingLong(LogChain::counter))
-			.toList();
+		List<Segment> open = open(segments);
 		long base = this.last.index();
 		List<Segment> older = closed.stream().filter((segment) -> end(segment) <= base).toList();
 		List<Segment> newer = closed.stream().filter((segment) -> end(segment) > base).toList();
@@ -69,6 +68,10 @@ final class LogChain {
 		long keptFrom = (this.last.index() > base) ? first(newer.get(0)) : base + 1;
 		long closedEnd = closed.isEmpty() ? 0 : end(closed.get(closed.size() - 1));
 		checkClosedEnd(closedEnd, hasEntries(open));
+		if (isWhole() && !unclosed.canFollow(this.last.index())) {
+			lose("The open segments before open-" + this.progress.openCounter()
+					+ " were not closed after an error of the disk, and it is unknown where their entries belong.");
+		}
 		long next = Math.max(Math.max(closedEnd, this.last.index()), this.progress.closed()) + 1;
 		for (int i = 0; i < open.size(); i++) {
 			rememberMembers(open.get(i), next);
@@ -78,6 +81,17 @@ final class LogChain {
 		checkEnd();
 		setAsideOlder(older, keptFrom, !newer.isEmpty() || hasEntries(open));
 		this.unreachable.forEach((step) -> this.findings.steps().add(0, step));
+		this.findings.steps().addAll(0, unclosed.steps());
+	}
+
+	/**
+	 * Return the open segments in order.
+	 */
+	static List<Segment> open(List<Segment> segments) {
+		return segments.stream()
+			.filter((segment) -> OPEN.matcher(segment.name()).matches())
+			.sorted(Comparator.comparingLong(LogChain::counter))
+			.toList();
 	}
 
 	/**
@@ -243,19 +257,19 @@ final class LogChain {
 		return closed.rest() == Rest.NOTHING && closed.entries() == end(closed) - first(closed) + 1;
 	}
 
-	private static long first(Segment closed) {
+	static long first(Segment closed) {
 		return Long.parseLong(closed.name().split("-")[0]);
 	}
 
-	private static long end(Segment closed) {
+	static long end(Segment closed) {
 		return Long.parseLong(closed.name().split("-")[1]);
 	}
 
-	private static long counter(Segment open) {
+	static long counter(Segment open) {
 		return Long.parseLong(open.name().split("-")[1]);
 	}
 
-	private static String name(long first, long end) {
+	static String name(long first, long end) {
 		return String.format(Locale.ROOT, "%016d-%016d", first, end);
 	}
 

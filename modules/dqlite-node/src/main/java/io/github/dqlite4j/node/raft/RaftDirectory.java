@@ -61,7 +61,7 @@ public final class RaftDirectory {
 			}
 		}
 		Recorded recorded = new Recorded(progress.node(), Math.max(progress.last(), highestIndex(names)),
-				Math.max(logTerm, progress.vote().term()), progress.vote().version());
+				Math.max(logTerm, progress.vote().term()), progress.vote().version(), progress.stopped());
 		return new RaftState(vote.term(), vote.candidate(), snapshots.position(), log.last(), log.configuration(),
 				valid(databasesOf(segments)), recorded, findings);
 	}

@@ -63,8 +63,9 @@ public record RaftState(long term, long vote, LogPosition snapshot, LogPosition 
 	 * @param last the last entry that it is known to have written
 	 * @param term the highest term in the record and in the log
 	 * @param voteVersion how often it has written term and vote
+	 * @param stopped whether it has stopped in order, without an error of its disk
 	 */
-	public record Recorded(long node, long last, long term, long voteVersion) {
+	public record Recorded(long node, long last, long term, long voteVersion, boolean stopped) {
 
 	}
 

@@ -2,6 +2,8 @@ package io.github.dqlite4j.node.raft;
 
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The readable beginning of a file of the log.
  *
@@ -14,9 +16,29 @@ import java.util.Set;
  * index that counts from 1 in this file
  * @param databases the names of the databases that they change
  * @param rest what follows them
+ * @param time the time of the last one that has a time, or 0
+ * @param withoutLastWrite the same without the entries that were written last, or
+ * {@code null}
  */
 record Segment(String name, long entries, long length, long lastTerm, long highestTerm, Configuration configuration,
-		Set<String> databases, Rest rest) {
+		Set<String> databases, Rest rest, long time, @Nullable Segment withoutLastWrite) {
+
+	boolean isEmpty() {
+		return this.entries == 0;
+	}
+
+	boolean isOlderThan(Segment other) {
+		return (this.lastTerm != other.lastTerm) ? this.lastTerm < other.lastTerm
+				: this.time != 0 && this.time < other.time;
+	}
+
+	/**
+	 * Return the readable entries as a closed segment.
+	 */
+	Segment closedAs(String closedName) {
+		return new Segment(closedName, this.entries, this.length, this.lastTerm, this.highestTerm, this.configuration,
+				this.databases, Rest.NOTHING, this.time, null);
+	}
 
 	/**
 	 * What follows the readable entries.

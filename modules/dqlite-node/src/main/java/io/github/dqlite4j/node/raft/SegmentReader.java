@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 import io.github.dqlite4j.node.raft.Segment.Rest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a segment of a log: a format number, followed by batches of entries. A batch
@@ -77,6 +78,10 @@ final class SegmentReader {
 
 	private Configuration configuration = Configuration.UNKNOWN;
 
+	private long time;
+
+	private @Nullable Segment withoutLastWrite;
+
 	private SegmentReader(FileChannel channel) throws IOException {
 		this.channel = channel;
 		this.size = channel.size();
@@ -92,21 +97,32 @@ final class SegmentReader {
 		String name = file.getFileName().toString();
 		try (FileChannel channel = FileChannel.open(file)) {
 			SegmentReader reader = new SegmentReader(channel);
-			Rest rest = reader.readBatches();
-			return new Segment(name, reader.entries, reader.position, reader.lastTerm, reader.highestTerm,
-					reader.configuration, reader.databases, rest);
+			Rest rest = reader.readBatches(name);
+			return reader.soFar(name, rest, reader.withoutLastWrite);
 		}
 		catch (NoSuchFileException ex) {
 			// a running node has renamed or removed it
-			return new Segment(name, 0, 0, 0, 0, Configuration.UNKNOWN, Set.of(), Rest.DAMAGED);
+			return new Segment(name, 0, 0, 0, 0, Configuration.UNKNOWN, Set.of(), Rest.DAMAGED, 0, null);
 		}
 	}
 
-	private Rest readBatches() throws ClosedChannelException {
+	private Segment soFar(String name, Rest rest, @Nullable Segment shorter) {
+		return new Segment(name, this.entries, this.position, this.lastTerm, this.highestTerm, this.configuration,
+				this.databases, rest, this.time, shorter);
+	}
+
+	private boolean beginsWrite(long batch) throws IOException {
+		return (int) word(batch + PREAMBLE + WORD) >>> Byte.SIZE != SAME_WRITE;
+	}
+
+	private Rest readBatches(String name) throws ClosedChannelException {
 		try {
 			if (this.size >= WORD && word(0) == FORMAT) {
 				this.position = WORD;
 				for (long end = endOfBatch(WORD); end > 0 && hasSoundData(this.position, end); end = endOfBatch(end)) {
+					if (beginsWrite(this.position)) {
+						this.withoutLastWrite = soFar(name, Rest.NOTHING, null);
+					}
 					readEntries();
 					this.position = end;
 				}
@@ -136,7 +152,7 @@ final class SegmentReader {
 			// a batch is skipped, because a stored value in it may look like another one
 			long end = endOfBatch(at);
 			if (end > 0 && hasSoundData(at, end)) {
-				isFollowed |= (int) word(at + PREAMBLE + WORD) >>> Byte.SIZE != SAME_WRITE;
+				isFollowed |= beginsWrite(at);
 				later = membersIn(at, this.entries, later);
 			}
 			at = (end > 0) ? end : at + WORD;
@@ -213,8 +229,8 @@ final class SegmentReader {
 	}
 
 	/**
-	 * Remember the database of an entry. An entry with database pages starts with a word
-	 * for its type and the NUL-terminated name.
+	 * Remember the database and the time of an entry. An entry with database pages starts
+	 * with a word for its type, the NUL-terminated name, and a word for the time.
 	 */
 	private void rememberDatabase(byte[] head) {
 		if (head.length > WORD && head[0] == FORMAT && head[1] == PAGES) {
@@ -223,6 +239,10 @@ final class SegmentReader {
 				end++;
 			}
 			this.databases.add(new String(head, WORD, end - WORD, StandardCharsets.UTF_8));
+			int afterName = end - end % WORD + WORD;
+			if (afterName + WORD <= head.length) {
+				this.time = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getLong(afterName);
+			}
 		}
 	}
 
