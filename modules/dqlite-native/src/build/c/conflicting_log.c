@@ -6,8 +6,10 @@
 /* In the order of the engine's own removal of entries, whose remains the check at the start knows. */
 static int remove_from(struct uv *uv, struct uvSegmentInfo *segments, size_t count, raft_index index, char *error)
 {
-	log_progress_ends_at(uv, index - 1);
-	int rv = segments[0].first_index < index ? uvSegmentTruncate(uv, &segments[0], index) : 0;
+	int rv = log_progress_ends_at(uv, index - 1);
+	if (rv == 0 && segments[0].first_index < index) {
+		rv = uvSegmentTruncate(uv, &segments[0], index);
+	}
 	for (size_t i = count; rv == 0 && i-- > 0;) {
 		rv = segments[i].is_open ? 0 : UvFsRemoveFile(uv->dir, segments[i].filename, error);
 	}

@@ -89,7 +89,7 @@ int large_buffer_write(int fd, const void *buffer, size_t size, off_t offset, ch
 		}
 		if (written <= 0) {
 			const int cause = written < 0 ? errno : ENOSPC;
-			snprintf(error, RAFT_ERRMSG_BUF_SIZE, "error %d after %zu of %zu bytes were written", cause, at, size);
+			snprintf(error, RAFT_ERRMSG_BUF_SIZE, "write: %s, after %zu of %zu bytes", strerror(cause), at, size);
 			return cause == ENOSPC ? RAFT_NOSPACE : RAFT_IOERR;
 		}
 		/* If a full disk has made the write short, the next one says so. */

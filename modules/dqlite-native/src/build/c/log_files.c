@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "../raft/uv_os.h"
+#include "large_buffers.h"
 
 /* So many files are not filled, so that a node starts quickly. */
 enum { UNFILLED_FILES = 3 };
@@ -26,17 +27,17 @@ void log_file_keep_context(aio_context_t context)
 	}
 }
 
-void log_file_fill(int fd, size_t size, unsigned long long counter)
+int log_file_fill(int fd, size_t size, unsigned long long counter, char *error)
 {
 	/* small parts, so that commits are not blocked */
 	static char zeros[256 * 1024];
 	if (counter <= UNFILLED_FILES) {
-		return;
+		return 0;
 	}
-	for (size_t at = 0; at + sizeof zeros <= size; at += sizeof zeros) {
-		if (pwrite(fd, zeros, sizeof zeros, (off_t)at) < 0) {
-			break; /* the space is reserved all the same */
-		}
+	int rv = 0;
+	for (size_t at = 0; rv == 0 && at + sizeof zeros <= size; at += sizeof zeros) {
+		rv = large_buffer_write(fd, zeros, sizeof zeros, (off_t)at, error);
 	}
 	posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
+	return rv;
 }

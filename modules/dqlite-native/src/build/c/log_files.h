@@ -12,7 +12,7 @@ aio_context_t log_file_take_context(void);
 /* Keeps a context that is no longer used, and destroys the one that was kept before. */
 void log_file_keep_context(aio_context_t context);
 
-/* Fills a new file with zeros. The counter is its number since the node started. */
-void log_file_fill(int fd, size_t size, unsigned long long counter);
+/* Fills a new file with zeros. The counter is its number since the node started. Returns a code of Raft. */
+int log_file_fill(int fd, size_t size, unsigned long long counter, char *error);
 
 #endif

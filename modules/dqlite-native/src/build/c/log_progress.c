@@ -9,8 +9,6 @@
 #include "../raft/uv.h"
 #include "../raft/uv_os.h"
 
-static const char NAME[] = "dqlite-node.progress";
-
 enum { FORMAT = 1, WORDS = 11 };
 
 /* The three bytes after the type of the first entry, which Raft does not read. */
@@ -29,6 +27,7 @@ static bool store(const struct log_progress *progress)
 		bytePut64(&cursor, values[i]);
 	}
 	bytePut64(&cursor, byteCrc32(content, sizeof values, 0));
+	errno = ENOSPC; /* for a short write */
 	return pwrite(progress->fd, content, sizeof content, 0) == (ssize_t)sizeof content;
 }
 
@@ -42,12 +41,18 @@ static struct log_marks *begin_change(struct uv *uv)
 	return &uv->progress.marks;
 }
 
-/* If this fails, the file keeps its older marks. That is only wrong where they were to be lowered. */
-static bool end_change(struct uv *uv)
+/* Returns a code of Raft. A failure is a fault of the node. */
+static int end_change(struct uv *uv, bool syncs)
 {
-	bool stored = store(&uv->progress);
+	int error = store(&uv->progress) ? 0 : errno;
 	pthread_mutex_unlock(&uv->progress.mutex);
-	return stored;
+	if (error == 0 && syncs && fdatasync(uv->progress.fd) != 0) {
+		error = errno;
+	}
+	if (error != 0) {
+		node_fault_of_disk(uv, "write " LOG_PROGRESS_NAME, strerror(error));
+	}
+	return error != 0 ? RAFT_IOERR : 0;
 }
 
 static void copy_vote(struct log_marks *marks, const struct uvMetadata *metadata)
@@ -61,12 +66,12 @@ int log_progress_open(struct uv *uv)
 {
 	struct log_progress *progress = &uv->progress;
 	char path[UV__PATH_SZ];
-	if (UvOsJoin(uv->dir, NAME, path) != 0) {
+	if (UvOsJoin(uv->dir, LOG_PROGRESS_NAME, path) != 0) {
 		return RAFT_INVALID;
 	}
 	progress->fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
 	if (progress->fd < 0) {
-		ErrMsgPrintf(uv->io->errmsg, "open %s: %s", NAME, strerror(errno));
+		ErrMsgPrintf(uv->io->errmsg, "open %s: %s", LOG_PROGRESS_NAME, strerror(errno));
 		return RAFT_IOERR;
 	}
 	/* loading has renamed the open segments, which must be on the disk before they count as closed */
@@ -75,7 +80,7 @@ int log_progress_open(struct uv *uv)
 	progress->marks = (struct log_marks){ .node = uv->id, .last = last, .closed = last };
 	copy_vote(&progress->marks, &uv->metadata);
 	if (rv == 0 && (!store(progress) || fdatasync(progress->fd) != 0)) {
-		ErrMsgPrintf(uv->io->errmsg, "write %s: %s", NAME, strerror(errno));
+		ErrMsgPrintf(uv->io->errmsg, "write %s: %s", LOG_PROGRESS_NAME, strerror(errno));
 		rv = RAFT_IOERR;
 	}
 	if (rv != 0) {
@@ -94,7 +99,7 @@ void log_progress_written(struct uv *uv, uint64_t counter, uint64_t first, uint6
 		marks->open_counter = counter;
 		marks->open_first = first;
 		marks->last = last;
-		end_change(uv);
+		end_change(uv, false);
 	}
 }
 
@@ -103,7 +108,7 @@ void log_progress_voted(struct uv *uv)
 	struct log_marks *marks = begin_change(uv);
 	if (marks != NULL) {
 		copy_vote(marks, &uv->metadata);
-		end_change(uv);
+		end_change(uv, false);
 	}
 }
 
@@ -112,34 +117,29 @@ void log_progress_closed(struct uv *uv, uint64_t last)
 	struct log_marks *marks = begin_change(uv);
 	if (marks != NULL) {
 		marks->closed = last;
-		end_change(uv);
-		fdatasync(uv->progress.fd);
+		end_change(uv, true);
 	}
 }
 
-void log_progress_ends_at(struct uv *uv, uint64_t last)
+int log_progress_ends_at(struct uv *uv, uint64_t last)
 {
 	struct log_marks *marks = begin_change(uv);
 	if (marks == NULL) {
-		return;
+		return 0;
 	}
 	marks->last = last;
 	marks->closed = last;
 	marks->open_counter = 0;
 	marks->open_first = 0;
-	if (!end_change(uv) || fdatasync(uv->progress.fd) != 0) {
-		/* no record is better than one that claims too much */
-		char ignored[RAFT_ERRMSG_BUF_SIZE];
-		UvFsRemoveFile(uv->dir, NAME, ignored);
-	}
+	return end_change(uv, true);
 }
 
 void log_progress_close(struct uv *uv)
 {
 	struct log_marks *marks = begin_change(uv);
 	if (marks != NULL) {
-		marks->stopped = 1;
-		end_change(uv);
+		marks->stopped = !node_fault_exists(uv);
+		end_change(uv, false);
 		close(uv->progress.fd);
 		pthread_mutex_destroy(&uv->progress.mutex);
 		uv->progress.is_open = false;

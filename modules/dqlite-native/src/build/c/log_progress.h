@@ -15,11 +15,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#define LOG_PROGRESS_NAME "dqlite-node.progress"
+
 struct uv;
 
 struct log_marks {
 	uint64_t node;
-	uint64_t stopped;       /* 1 after an orderly stop */
+	uint64_t stopped;       /* 1 after an orderly stop without a fault */
 	uint64_t last;          /* the entries up to this one were written */
 	uint64_t closed;        /* those up to this one are in closed segments or a snapshot */
 	uint64_t open_counter;  /* the open segment that was written last, or 0 */
@@ -48,8 +50,8 @@ void log_progress_voted(struct uv *uv);
 /* A segment has got its final name. Waits for the disk. */
 void log_progress_closed(struct uv *uv, uint64_t last);
 
-/* The log is about to end at this entry, and no segment is being written. Waits for the disk. */
-void log_progress_ends_at(struct uv *uv, uint64_t last);
+/* The log is about to end at this entry, and no segment is being written. Waits for the disk, and returns a code of Raft. */
+int log_progress_ends_at(struct uv *uv, uint64_t last);
 
 void log_progress_close(struct uv *uv);
 

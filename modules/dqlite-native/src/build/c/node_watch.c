@@ -144,14 +144,8 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 {
 	struct raft *raft = &node->raft;
 	struct node_watch *watch = &node->watch;
-	if (raft_state(raft) == RAFT_UNAVAILABLE && !watch->raft_has_stopped) {
-		watch->raft_has_stopped = true;
-		notices_add(&node->config.notices, NOTICE_ERROR,
-			    "The dqlite node at %s has stopped replicating, because it could not store or apply something after entry"
-			    " %" PRIu64 " of its log (%s). It does not vote or serve requests. Check its disk and restart it.",
-			    node->config.address, (uint64_t)raft_last_applied(raft),
-			    raft_errmsg(raft)[0] != '\0' ? raft_errmsg(raft) : "the engine does not say why");
-	}
+	node_fault_watch(node);
+	snapshot_retry_watch(node);
 	if (!is_stalled(node)) {
 		watch->applied_index = raft_last_applied(raft);
 		watch->progress_at = now;

@@ -3,7 +3,6 @@
 
 /* Looks at the clients of a node and at its Raft ten times a second, and enforces the limits on time and locks. */
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <uv.h>
 
@@ -14,7 +13,6 @@ struct node_watch {
 	uint64_t connections; /* the last ID of a connection */
 	uint64_t applied_index;
 	uint64_t progress_at; /* when no entry waited, or one was applied */
-	bool raft_has_stopped;
 };
 
 void node_watch_start(struct dqlite_node *node);

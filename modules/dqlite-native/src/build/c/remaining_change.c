@@ -1,6 +1,5 @@
 #include "remaining_change.h"
 
-#include "../raft/convert.h"
 #include "../raft/log.h"
 #include "../raft/membership.h"
 
@@ -16,18 +15,4 @@ int remaining_change_restore(struct raft *r, raft_index first_replaced)
 		}
 	}
 	return membershipRollback(r);
-}
-
-void remaining_change_after_failed_write(struct raft *r, raft_index first_unwritten)
-{
-	if (r->state == RAFT_UNAVAILABLE || r->configuration_uncommitted_index < first_unwritten) {
-		return;
-	}
-	/* A leader and a candidate have arrays with a place for each member. */
-	if (r->state != RAFT_FOLLOWER) {
-		convertToFollower(r);
-	}
-	if (remaining_change_restore(r, first_unwritten) != 0) {
-		convertToUnavailable(r);
-	}
 }

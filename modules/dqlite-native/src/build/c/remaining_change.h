@@ -6,7 +6,4 @@
 /* Gives a follower the last membership that its log has before `first_replaced`, whether it has applied that entry or not. */
 int remaining_change_restore(struct raft *r, raft_index first_replaced);
 
-/* The same for a node that could not write what it had appended as the leader. It must still have these entries. */
-void remaining_change_after_failed_write(struct raft *r, raft_index first_unwritten);
-
 #endif

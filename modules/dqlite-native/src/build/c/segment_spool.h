@@ -7,8 +7,9 @@
 
 /*
  * Links the closed segments up to the committed entry `last_index` into the folder archive-spool/incoming, which the class
- * Spool creates and empties. Does nothing without that folder, or on a file system without hard links.
+ * Spool creates and empties. Does nothing without that folder, or on a file system without hard links. After an error of the
+ * disk it returns a code of Raft, and the segments must stay.
  */
-void segment_spool_link(const struct uv *uv, const struct uvSegmentInfo *segments, size_t count, raft_index last_index);
+int segment_spool_link(const struct uv *uv, const struct uvSegmentInfo *segments, size_t count, raft_index last_index, char *error);
 
 #endif

@@ -183,7 +183,7 @@ bool shortage_holds_log(void)
 
 bool shortage_keeps_from_leading(const struct raft *r)
 {
-	return shortage_holds_log() && configurationVoterCount(&r->configuration) > 1;
+	return (shortage_holds_log() || snapshot_retry_keeps_from_leading(r)) && configurationVoterCount(&r->configuration) > 1;
 }
 
 /*

@@ -25,6 +25,9 @@ bool snapshot_pace_is_due(const struct raft *r)
 	if (r->last_applied <= logSnapshotIndex(r->log)) {
 		return false;
 	}
+	if (snapshot_retry_is_needed(r)) {
+		return snapshot_retry_is_due(r);
+	}
 	const bool has_enough_entries = r->last_applied - logSnapshotIndex(r->log) >= r->snapshot.threshold;
 	return r->snapshot.pace.applied >= (has_enough_entries ? least_growth(r) : snapshot_pace_limit(r));
 }

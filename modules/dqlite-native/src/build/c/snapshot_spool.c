@@ -73,9 +73,8 @@ static int create(struct spool *spool, const char *directory, size_t size)
 	if (spool->file < 0) {
 		return errno;
 	}
-	unlink(path);
 	spool->size = size;
-	spool->data = mmap(NULL, size, PROT_READ, MAP_SHARED, spool->file, 0);
+	spool->data = unlink(path) == 0 ? mmap(NULL, size, PROT_READ, MAP_SHARED, spool->file, 0) : MAP_FAILED;
 	if (spool->data == MAP_FAILED) {
 		const int error = errno;
 		UvOsClose(spool->file);

@@ -97,8 +97,14 @@ static int prepare(struct snapshot_stream *s)
 	if (!restart(s)) {
 		return RAFT_IOERR;
 	}
+	if (s->left <= PIECE) {
+		return RAFT_OK;
+	}
 	/* A slow follower must not keep a descriptor that the log needs. */
-	return s->left <= PIECE || (spare_descriptors_refill() && verify(s)) ? RAFT_OK : RAFT_IOERR;
+	if (!spare_descriptors_refill()) {
+		return RAFT_NOMEM;
+	}
+	return verify(s) ? RAFT_OK : RAFT_IOERR;
 }
 
 int snapshot_stream_open(const char *directory, const char *name, struct snapshot_stream **stream, char *error)

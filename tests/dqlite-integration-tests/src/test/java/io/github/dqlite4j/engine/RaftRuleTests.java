@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the edits {@code single-votes}, {@code sole-voters}, {@code early-changes},
- * {@code stuck-elections}, {@code replaced-entries}, {@code unwritten-changes} and
+ * {@code stuck-elections}, {@code replaced-entries}, {@code disk-errors} and
  * {@code conflicting-logs}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
@@ -231,10 +231,10 @@ class RaftRuleTests {
 	}
 
 	/**
-	 * The member that was to be removed still counts, and is asked for its vote.
+	 * It would otherwise count votes by a membership that no log may have.
 	 */
 	@Test
-	void leaderThatCannotWriteAChangeOfMembershipKeepsTheOneBeforeIt() throws Exception {
+	void leaderThatCannotWriteAChangeOfMembershipStops() throws Exception {
 		start(ScriptedCluster.PATIENT);
 		this.cluster.follow(this.cluster.voters(1, this.a, this.b));
 		this.cluster.elect(this.a);
@@ -246,10 +246,7 @@ class RaftRuleTests {
 		try (RawClient operator = this.cluster.client()) {
 			assertThat(operator.request(REMOVE, words(this.b.id()))).startsWith("failure ");
 		}
-		assertThat(members()).extracting(NodeInfo::id).containsExactly(ScriptedCluster.NODE, this.a.id(), this.b.id());
-		this.a.append(4, new Position(3, 3), 3);
-		this.a.send(ScriptedPeer.TAKE_OVER, 4, 3, 3);
-		this.b.await((message) -> message.type() == ScriptedPeer.VOTE && message.term() == 5);
+		assertThat(RaftView.status(this.cluster.node).raft()).isEqualTo(Raft.STOPPED);
 	}
 
 	/**
@@ -265,7 +262,7 @@ class RaftRuleTests {
 		Path data = this.cluster.node.directory();
 		Path obstacle = Files.createDirectory(data.resolve("0000000000000000-0000000000000000"));
 		this.a.sendSnapshot(4, new Position(3, 2), membership, words(1, 0));
-		this.cluster.awaitLog("the leader's snapshot up to entry 3 could not be written");
+		this.cluster.awaitLog("could not delete the files that a snapshot has replaced");
 		this.cluster.node.kill();
 		this.cluster.node.awaitEnd();
 		this.a.disconnect();

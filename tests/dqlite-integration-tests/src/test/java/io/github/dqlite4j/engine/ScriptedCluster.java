@@ -41,6 +41,10 @@ final class ScriptedCluster implements AutoCloseable {
 	final ScriptedPeer c;
 
 	ScriptedCluster(Path directory, int latency, String... settings) throws IOException {
+		this(List.of(), directory, latency, settings);
+	}
+
+	ScriptedCluster(List<String> wrapper, Path directory, int latency, String... settings) throws IOException {
 		String address = FreePort.address();
 		List<String> arguments = new ArrayList<>(List.of("--id", Long.toString(NODE), "--address", address, "--listen",
 				address, "--latency", Integer.toString(latency)));
@@ -48,7 +52,8 @@ final class ScriptedCluster implements AutoCloseable {
 		this.a = new ScriptedPeer(11, address);
 		this.b = new ScriptedPeer(12, address);
 		this.c = new ScriptedPeer(13, address);
-		this.node = NodeProcess.launch(BareNodeMain.PROGRAM, directory.resolve("node"), arguments).awaitReady();
+		this.node = NodeProcess.launch(BareNodeMain.PROGRAM.wrappedBy(wrapper), directory.resolve("node"), arguments)
+			.awaitReady();
 	}
 
 	Member self(Role role) {
