@@ -106,7 +106,7 @@ final class DirectoryCheck {
 		}
 		catch (IOException ex) {
 			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE,
-					"The damaged files in " + this.directory.path() + " can't be set aside: " + ex + ".",
+					"The files in " + this.directory.path() + " can't be repaired or written again: " + ex + ".",
 					"Check the free space and the permissions of the directory, and start the node again.", ex);
 		}
 	}

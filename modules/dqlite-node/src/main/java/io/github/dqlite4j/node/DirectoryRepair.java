@@ -2,6 +2,7 @@ package io.github.dqlite4j.node;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -11,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.StreamSupport;
 
 import io.github.dqlite4j.node.directory.AtomicFile;
 import io.github.dqlite4j.node.directory.IdentityFile;
@@ -53,6 +55,22 @@ final class DirectoryRepair {
 			for (Map.Entry<String, byte[]> file : state.newVoteFiles().entrySet()) {
 				copyAside(file.getKey());
 				AtomicFile.write(this.directory.resolve(file.getKey()), file.getValue());
+			}
+		}
+		if (!state.recorded().stopped()) {
+			writeAgain();
+		}
+	}
+
+	/**
+	 * After a failed sync, the system may keep bytes in its cache that it will never
+	 * write. A start would read them, and confirm entries or a vote that the next power
+	 * failure takes away. Only these files are read back without a sync that succeeded.
+	 */
+	private void writeAgain() throws IOException {
+		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.directory, "{metadata[12],open-[0-9]*}")) {
+			for (Path file : StreamSupport.stream(files.spliterator(), false).toList()) {
+				AtomicFile.writeAgain(file);
 			}
 		}
 	}

@@ -24,6 +24,7 @@ import io.github.dqlite4j.node.engine.Engine;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.archive.NodeStore;
+import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A dqlite node that runs in this process, from {@link Builder#start()} to
- * {@link #close()}. It is suspended while its disk is
+ * {@link #close()}. It is suspended while its disk fails or is
  * {@linkplain Builder#diskReserve(long) nearly full}, and while it waits for the other
  * members to replace its damaged data. A process can run several nodes. Thread-safe.
  */
@@ -61,7 +62,7 @@ public final class DqliteNode implements RunningNode {
 
 	private final ExitHook exitHook;
 
-	private final @Nullable DiskWatch diskWatch;
+	private final DiskWatch diskWatch;
 
 	private final BackgroundTask rejoining = new BackgroundTask("dqlite-rejoin");
 
@@ -88,7 +89,7 @@ public final class DqliteNode implements RunningNode {
 		this.restart = restart;
 		SuspectStatements.SHARED.keepIn(directory.path());
 		this.exitHook = new ExitHook(toString(), this::close);
-		this.diskWatch = (reserve != null) ? new DiskWatch(reserve, new DiskGuarded()) : null;
+		this.diskWatch = new DiskWatch(directory.path(), reserve, new DiskGuarded());
 	}
 
 	/**
@@ -104,7 +105,7 @@ public final class DqliteNode implements RunningNode {
 			@Nullable DiskReserve reserve, NodeStartup restart) {
 		DqliteNode node = new DqliteNode(directory, engine, service.identity(), reserve, restart);
 		node.adopt(service);
-		node.watchDisk();
+		node.diskWatch.start();
 		return node;
 	}
 
@@ -132,12 +133,6 @@ public final class DqliteNode implements RunningNode {
 		this.problem = null;
 	}
 
-	private void watchDisk() {
-		if (this.diskWatch != null) {
-			this.diskWatch.start();
-		}
-	}
-
 	private void waitBecause(@Nullable String why) {
 		this.problem = "waiting to get its data from the other members. " + why;
 	}
@@ -155,7 +150,7 @@ public final class DqliteNode implements RunningNode {
 					pause = tryToRejoin();
 				}
 			}
-			watchDisk();
+			this.diskWatch.start();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -249,13 +244,21 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	/**
-	 * Return why the node is suspended: its disk is nearly full, or its files are damaged
-	 * and the other members have no leader. The node starts by itself when that is over.
+	 * Return why the node is suspended: its disk fails or is nearly full, its directory
+	 * is gone, or its files are damaged and the other members have no leader. The node
+	 * starts by itself when that is over.
 	 * @return a description of the problem and its remedy, or {@code null} if there is
 	 * none
 	 */
 	public @Nullable String problem() {
 		return this.problem;
+	}
+
+	@Override
+	public @Nullable String diskWarning() {
+		NodeService last = this.service;
+		String warning = (last != null) ? last.engine().warning() : null;
+		return (warning != null) ? warning : RepeatedWrites.warningFor(dataDirectory());
 	}
 
 	@Override
@@ -348,9 +351,7 @@ public final class DqliteNode implements RunningNode {
 		this.closed = true;
 		this.rejoining.close();
 		this.closing.countDown();
-		if (this.diskWatch != null) {
-			this.diskWatch.close();
-		}
+		this.diskWatch.close();
 		try {
 			NodeService running = this.service;
 			if (running != null && this.problem == null) {
@@ -363,6 +364,11 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	private void release() {
+		NodeService last = this.service;
+		if (last != null) {
+			last.engine().releaseMemory();
+		}
+		RepeatedWrites.dropIn(dataDirectory());
 		SuspectStatements.SHARED.leave(dataDirectory());
 		if (!isAbandoned()) {
 			this.directory.close();
@@ -394,15 +400,26 @@ public final class DqliteNode implements RunningNode {
 	 */
 	private final class DiskGuarded implements DiskWatch.Guarded {
 
+		private @Nullable DirectoryRescue rescue;
+
 		@Override
-		public void suspend(String why) {
+		public @Nullable String fault() {
+			NodeService running = DqliteNode.this.service;
+			return (running != null) ? running.engine().fault() : null;
+		}
+
+		@Override
+		public long suspend(String why) {
 			DqliteNode.this.lock.lock();
 			try {
 				NodeService running = DqliteNode.this.service;
 				if (running != null && isRunning()) {
 					DqliteNode.this.problem = why;
-					running.stop(DqliteNode.this.databases, running.handover()::run);
+					this.rescue = new DirectoryRescue(DqliteNode.this.directory, running);
+					running.suspend(DqliteNode.this.databases);
+					RepeatedWrites.dropIn(dataDirectory());
 				}
+				return (running != null) ? running.engine().storedIndex() : -1;
 			}
 			finally {
 				DqliteNode.this.lock.unlock();
@@ -410,29 +427,36 @@ public final class DqliteNode implements RunningNode {
 		}
 
 		@Override
-		public void resume() throws NodeStartException {
+		public void explain(String why) {
+			DqliteNode.this.problem = why;
+		}
+
+		@Override
+		public void findDirectory() throws IOException {
+			unlessClosed(DirectoryRescue::findDirectory);
+		}
+
+		@Override
+		public void resume() throws IOException {
+			unlessClosed((files) -> {
+				if (isAbandoned()) {
+					throw new IOException("The engine did not stop. Restart this process.");
+				}
+				files.run();
+				adopt(DqliteNode.this.restart.start());
+			});
+		}
+
+		private void unlessClosed(DirectoryRescue.Step step) throws IOException {
 			DqliteNode.this.lock.lock();
 			try {
-				if (!DqliteNode.this.closed) {
-					adopt(startAgain());
+				if (!DqliteNode.this.closed && this.rescue != null) {
+					step.run(this.rescue);
 				}
-			}
-			catch (NodeStartException ex) {
-				DqliteNode.this.problem = "stopped because its disk was nearly full, and can't be started again: "
-						+ ex.getMessage();
-				throw ex;
 			}
 			finally {
 				DqliteNode.this.lock.unlock();
 			}
-		}
-
-		private NodeService startAgain() throws NodeStartException {
-			if (isAbandoned()) {
-				throw new NodeStartException(NodeStartException.Reason.ENGINE_FAILED,
-						"The engine did not stop when the disk was nearly full.", "Restart this process.");
-			}
-			return DqliteNode.this.restart.start();
 		}
 
 		@Override

@@ -161,8 +161,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	/**
 	 * Set how much disk space the node reserves, as a file in its data directory. When
 	 * less than half of this size is free, the node deletes the file and stops in an
-	 * orderly way, because a full disk can crash the engine and damage its files. The
-	 * node restarts by itself when twice this size is free.
+	 * orderly way, because it can't write to a full disk. The node restarts by itself
+	 * when twice this size is free.
 	 * @param bytes 0 for none, or at least 32 MiB, to which sizes from 16 MiB are raised;
 	 * 64 MiB by default
 	 * @return this builder

@@ -43,7 +43,10 @@ record NodeService(NodeIdentity identity, NativeNode engine, Transport transport
 		}
 		finally {
 			try {
-				if (this.archiver != null) {
+				if (this.archiver != null && this.engine.fault() != null) {
+					this.archiver.stopAfterFault(this::stopEngine);
+				}
+				else if (this.archiver != null) {
 					this.archiver.stop(this::stopEngine);
 				}
 				else {
@@ -54,6 +57,15 @@ record NodeService(NodeIdentity identity, NativeNode engine, Transport transport
 				this.handover.releaseWriters();
 			}
 		}
+	}
+
+	/**
+	 * Stop the node for a while. An engine with a fault can't hand over, and keeps its
+	 * memory in case its files are lost.
+	 * @param databases the databases whose writers are held back
+	 */
+	void suspend(Collection<DatabaseName> databases) {
+		stop(databases, (this.engine.fault() != null) ? this.engine::keepMemory : this.handover::run);
 	}
 
 	/**

@@ -57,6 +57,15 @@ public interface RunningNode extends AutoCloseable {
 	}
 
 	/**
+	 * Return what the node can't write to its disk while it runs, such as snapshots. It
+	 * keeps trying.
+	 * @return a description of the failure, or {@code null} if there is none
+	 */
+	default @Nullable String diskWarning() {
+		return null;
+	}
+
+	/**
 	 * Hand over leadership and stop the node. Does nothing if the node is already closed.
 	 */
 	@Override

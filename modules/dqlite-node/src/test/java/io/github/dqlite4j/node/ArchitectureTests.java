@@ -42,8 +42,9 @@ class ArchitectureTests {
 	@ParameterizedTest
 	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, ''", "internal.log, raft raft.internal directory",
 			"internal.archive, archive internal.log raft directory transport", "internal.libraries, failure",
-			"engine, failure internal.libraries", "tls, engine", "directory, engine failure",
-			"transport, tls engine failure", "internal.cluster, transport directory failure",
+			"engine, failure internal.libraries", "tls, engine", "internal.disk, ''",
+			"directory, engine failure internal.disk", "transport, tls engine failure",
+			"internal.cluster, transport directory failure internal.disk",
 			"membership, transport directory raft failure internal.cluster" })
 	void packagesOnlyUseLowerPackages(String name, String below) {
 		String[] allowed = Stream.of((name + " " + below).split(" "))

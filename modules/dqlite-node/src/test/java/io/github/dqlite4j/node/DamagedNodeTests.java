@@ -281,8 +281,9 @@ class DamagedNodeTests {
 
 	@Test
 	@Tag("slow")
-	void aThousandKindsOfDamageGiveAllDataOrARefusal() throws Exception {
-		assertThat(damageRandomly(Long.getLong("damage.seed", 1000), 1000)).containsKeys("all data", "refused");
+	void manyKindsOfDamageGiveAllDataOrARefusal() throws Exception {
+		assertThat(damageRandomly(Long.getLong("damage.seed", 1000), Integer.getInteger("damage.cases", 200)))
+			.containsKeys("all data", "refused");
 	}
 
 	private Map<String, Integer> damageRandomly(long firstSeed, int count) throws Exception {

@@ -98,6 +98,11 @@ final class EmbeddedNode implements NodeStatus, ArchivingNode, AutoCloseable {
 	}
 
 	@Override
+	public @Nullable String diskWarning() {
+		return this.started.node().diskWarning();
+	}
+
+	@Override
 	public String describe() {
 		return this.started.status().describe();
 	}

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Status of the embedded node.
  */
@@ -18,6 +20,14 @@ public interface NodeStatus {
 	 */
 	default boolean stillAcceptsPlainText() {
 		return false;
+	}
+
+	/**
+	 * Return what the node can't write to its disk while it runs.
+	 * @return a description of the failure, or {@code null} if there is none
+	 */
+	default @Nullable String diskWarning() {
+		return null;
 	}
 
 }

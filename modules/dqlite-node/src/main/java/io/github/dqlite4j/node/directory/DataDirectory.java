@@ -50,7 +50,7 @@ public final class DataDirectory implements AutoCloseable {
 
 	private final Deque<Path> createdDirectories;
 
-	private final DirectoryLock lock;
+	private volatile DirectoryLock lock;
 
 	private final IdentityFile identityFile;
 
@@ -185,6 +185,32 @@ public final class DataDirectory implements AutoCloseable {
 	 */
 	public boolean isFresh() {
 		return this.fresh;
+	}
+
+	/**
+	 * Return whether the path still leads to the directory that was locked.
+	 * @throws IOException if the disk does not tell
+	 */
+	public boolean isInPlace() throws IOException {
+		return this.lock.isInPlace();
+	}
+
+	/**
+	 * Return whether a directory that is not in its place was moved or unmounted, and not
+	 * deleted.
+	 * @throws IOException if the disk does not tell
+	 */
+	public boolean existsElsewhere() throws IOException {
+		return this.lock.existsAnywhere();
+	}
+
+	/**
+	 * Lock the directory that has taken the place of this one. Creates it if necessary.
+	 * @throws IOException if it cannot be created, or is locked
+	 */
+	public void lockAgain() throws IOException {
+		Files.createDirectories(this.path);
+		this.lock = this.lock.renew();
 	}
 
 	public MembersFile membersFile() {

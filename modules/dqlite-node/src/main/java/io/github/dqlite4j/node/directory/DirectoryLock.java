@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -40,7 +41,11 @@ public final class DirectoryLock implements AutoCloseable {
 
 	private final boolean created;
 
-	private DirectoryLock(Path directory, FileChannel channel, boolean created) {
+	/** Tells the locked file from another one of the same name. */
+	private final Object key;
+
+	private DirectoryLock(Path directory, FileChannel channel, Object key, boolean created) {
+		this.key = key;
 		this.directory = directory;
 		this.file = directory.resolve(NAME);
 		this.channel = channel;
@@ -92,7 +97,7 @@ public final class DirectoryLock implements AutoCloseable {
 			channel.truncate(0);
 			channel.write(StandardCharsets.US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0);
 			acquired = true;
-			return new DirectoryLock(directory, channel, created);
+			return new DirectoryLock(directory, channel, key, created);
 		}
 		finally {
 			if (!acquired) {
@@ -108,6 +113,40 @@ public final class DirectoryLock implements AutoCloseable {
 		catch (NoSuchFileException ex) {
 			return null;
 		}
+	}
+
+	/**
+	 * Return whether the path still leads to the locked directory.
+	 */
+	boolean isInPlace() throws IOException {
+		return this.key.equals(fileKey(this.file));
+	}
+
+	/**
+	 * Return whether the locked file still has a name somewhere. Only its descriptor can
+	 * tell, which a channel does not reveal.
+	 */
+	boolean existsAnywhere() throws IOException {
+		try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+			for (Path descriptor : descriptors) {
+				if (this.key.equals(fileKey(descriptor))) {
+					return (Integer) Files.getAttribute(descriptor, "unix:nlink") > 0;
+				}
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Lock the directory that is now at the path, and release the former one.
+	 */
+	DirectoryLock renew() throws IOException {
+		DirectoryLock renewed = tryAcquire(this.directory);
+		if (renewed == null) {
+			throw inUse(this.directory, "a process that is starting");
+		}
+		this.channel.close();
+		return renewed;
 	}
 
 	private static String read(FileChannel channel) throws IOException {

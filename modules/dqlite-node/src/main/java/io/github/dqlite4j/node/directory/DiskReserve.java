@@ -14,9 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A file in the data directory that reserves disk space. It is deleted when the disk is
- * nearly full, so that the node can still write while it stops. If the engine can't write
- * its log, it loses leadership, may need a restart, and may leave files that prevent its
- * next start.
+ * nearly full, so that the node can still write while it stops. An engine that can't
+ * write its log stops at once, without handing over.
  * <p>
  * The file is kept while the node is stopped, so that other programs can't use the space.
  * The engine ignores it.
@@ -113,7 +112,7 @@ public final class DiskReserve {
 			throw new NodeStartException(Reason.DISK_FULL,
 					"The disk of the data directory " + this.directory + " has " + megabytes(left)
 							+ " left, and the dqlite node there does not start with less than " + megabytes(least)
-							+ ": a full disk may crash the engine and damage the node's data.",
+							+ ": it could not write its log and snapshots.",
 					"Free space on that disk (old logs and backups first, never files of the data directory), or give"
 							+ " the node a larger one. If the disk is small on purpose, lower disk-reserve, which is "
 							+ megabytes(this.size) + ".");

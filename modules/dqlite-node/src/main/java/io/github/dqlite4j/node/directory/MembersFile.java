@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.slf4j.Logger;
@@ -98,6 +99,14 @@ public final class MembersFile {
 		}
 		AtomicFile.write(this.file,
 				"# The last known members of the cluster. Checksum " + checksum(text.toString()) + "\n" + text);
+	}
+
+	/**
+	 * Write the members of a running node now, or else as soon as the disk works.
+	 * @param members the members
+	 */
+	public void writeOrRepeat(List<NodeInfo> members) {
+		RepeatedWrites.write(this.file, () -> write(members));
 	}
 
 	/**

@@ -44,11 +44,15 @@ public final class Engine {
 
 	private final @Nullable EngineExtensions extensions;
 
+	private final @Nullable EngineFaults faults;
+
 	private final String version;
 
 	private final String origin;
 
-	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, String version, String origin) {
+	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, @Nullable EngineFaults faults,
+			String version, String origin) {
+		this.faults = faults;
 		this.library = library;
 		this.extensions = extensions;
 		this.version = version;
@@ -70,8 +74,8 @@ public final class Engine {
 		String version = version(handle);
 		List<String> functions = Arrays.stream(EngineLibrary.class.getDeclaredMethods()).map(Method::getName).toList();
 		functions.forEach(handle::getFunction);
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions(handle, name), version,
-				origin);
+		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions(handle, name),
+				faults(handle, name), version, origin);
 	}
 
 	private static @Nullable EngineExtensions extensions(NativeLibrary handle, String name) {
@@ -82,6 +86,17 @@ public final class Engine {
 		catch (UnsatisfiedLinkError ex) {
 			logger.warn("{} is not the bundled engine. It has no limits on memory, idle transactions and old readers,"
 					+ " and its statements run on after a timeout.", name);
+			return null;
+		}
+	}
+
+	private static @Nullable EngineFaults faults(NativeLibrary handle, String name) {
+		try {
+			handle.getFunction("dqlite_node_fault");
+			return Native.load(name, EngineFaults.class, LOAD_OPTIONS);
+		}
+		catch (UnsatisfiedLinkError ex) {
+			logger.warn("A node with the engine {} does not restart by itself after an error of its disk.", name);
 			return null;
 		}
 	}
@@ -119,6 +134,10 @@ public final class Engine {
 
 	@Nullable EngineExtensions extensions() {
 		return this.extensions;
+	}
+
+	@Nullable EngineFaults faults() {
+		return this.faults;
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -11,8 +12,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import com.sun.jna.Memory;
+import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.PointerByReference;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
@@ -36,6 +40,8 @@ public final class NativeNode implements AutoCloseable {
 	private static final long VOTER = 0;
 
 	private static final long CLUSTER_JOINING = -1;
+
+	private static final int LONGEST_FAULT = 512;
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -64,6 +70,9 @@ public final class NativeNode implements AutoCloseable {
 
 	private boolean closed;
 
+	/** Whether {@link #close()} leaves the destruction to {@link #releaseMemory()}. */
+	private boolean keepsMemory;
+
 	private NativeNode(Engine engine, Pointer node) {
 		this.engine = engine;
 		this.node = node;
@@ -85,8 +94,11 @@ public final class NativeNode implements AutoCloseable {
 		int code = engine.library().dqlite_node_create(id, address, dataDirectory.toString(), out);
 		Pointer node = out.getValue();
 		if (code != 0) {
-			// not destroyed, because the engine's list of file systems still points to it
 			String message = (node != null) ? engine.library().dqlite_node_errmsg(node) : null;
+			// in other engines, the list of file systems still points to it
+			if (node != null && engine.faults() != null) {
+				engine.library().dqlite_node_destroy(node);
+			}
 			throw new NativeException("create the node in " + dataDirectory, code, message);
 		}
 		return new NativeNode(engine, node);
@@ -264,6 +276,87 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Return why the node has stopped replicating. Any thread may call this at any time.
+	 * @return a clause that continues "because", or {@code null} if it has not, or is
+	 * closed
+	 */
+	public @Nullable String fault() {
+		return text((faults, bytes) -> faults.dqlite_node_fault(this.node, bytes, bytes.length));
+	}
+
+	/**
+	 * Return what the node can't write while it goes on. Any thread may call this at any
+	 * time.
+	 * @return sentences, or {@code null} if there is nothing
+	 */
+	public @Nullable String warning() {
+		return text((faults, bytes) -> faults.dqlite_node_warning(this.node, bytes, bytes.length));
+	}
+
+	/**
+	 * Have the node take a new snapshot, because its newest one is damaged. Any thread
+	 * may call this at any time.
+	 */
+	public void replaceSnapshot() {
+		unlessClosed((faults) -> faults.dqlite_node_replace_snapshot(this.node));
+	}
+
+	private @Nullable String text(BiConsumer<EngineFaults, byte[]> call) {
+		byte[] bytes = new byte[LONGEST_FAULT];
+		unlessClosed((faults) -> call.accept(faults, bytes));
+		return (bytes[0] != 0) ? Native.toString(bytes, "UTF-8") : null;
+	}
+
+	private void unlessClosed(Consumer<EngineFaults> call) {
+		EngineFaults faults = this.engine.faults();
+		this.closing.lock();
+		try {
+			if (faults != null && !this.closed) {
+				call.accept(faults);
+			}
+		}
+		finally {
+			this.closing.unlock();
+		}
+	}
+
+	/**
+	 * Let a node with a {@linkplain #fault() fault} keep its data when it is closed,
+	 * until {@link #releaseMemory()}.
+	 */
+	public void keepMemory() {
+		this.keepsMemory = true;
+	}
+
+	/**
+	 * Return the last entry that a closed node has stored.
+	 * @return its index, or -1 if the node has nothing that it could {@link #rescue()}
+	 */
+	public long storedIndex() {
+		EngineFaults faults = this.engine.faults();
+		return (faults != null && this.keepsMemory) ? faults.dqlite_node_stored_index(this.node) : -1;
+	}
+
+	/**
+	 * Write the data of a closed node from memory into its directory, which must have no
+	 * log and no snapshot.
+	 * @throws NativeException if the engine reports an error
+	 */
+	public void rescue() throws NativeException {
+		check("write its data from memory", Objects.requireNonNull(this.engine.faults()).dqlite_node_rescue(this.node));
+	}
+
+	/**
+	 * Destroy a closed node if it has kept its memory.
+	 */
+	public void releaseMemory() {
+		if (this.keepsMemory && this.closed) {
+			this.keepsMemory = false;
+			this.engine.library().dqlite_node_destroy(this.node);
+		}
+	}
+
+	/**
 	 * Stop and destroy the node. This closes the connections of its clients. If the node
 	 * does not stop in time, it is {@linkplain #isAbandoned() abandoned}.
 	 */
@@ -277,10 +370,12 @@ public final class NativeNode implements AutoCloseable {
 			this.notices.close();
 		}
 		if (!stopped) {
+			this.keepsMemory = false;
 			abandoned.add(this);
-			return;
 		}
-		this.engine.library().dqlite_node_destroy(this.node);
+		else if (!this.keepsMemory) {
+			this.engine.library().dqlite_node_destroy(this.node);
+		}
 	}
 
 	/**

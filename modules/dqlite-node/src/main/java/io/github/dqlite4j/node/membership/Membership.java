@@ -115,13 +115,7 @@ public final class Membership {
 			return;
 		}
 		this.members = List.copyOf(named);
-		try {
-			this.file.write(named);
-		}
-		catch (IOException ex) {
-			logger.warn("The dqlite node at {} cannot write the members of its cluster to disk",
-					this.identity.address(), ex);
-		}
+		this.file.writeOrRepeat(this.members);
 	}
 
 	/**

@@ -105,7 +105,8 @@ public final class ChildMain {
 
 	private void report(DqliteNode node) {
 		reportArchive(node);
-		send(Message.of(Message.Kind.PROBLEM, Objects.requireNonNullElse(node.problem(), "")));
+		send(Message.of(Message.Kind.PROBLEM, Objects.requireNonNullElse(node.problem(), ""),
+				Objects.requireNonNullElse(node.diskWarning(), "")));
 		send(new Message(Message.Kind.DEAD_THREADS, BackgroundTask.deaths()));
 	}
 

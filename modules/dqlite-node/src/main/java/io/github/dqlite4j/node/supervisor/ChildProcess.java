@@ -73,6 +73,8 @@ final class ChildProcess {
 
 	private volatile @Nullable String problem;
 
+	private volatile @Nullable String diskWarning;
+
 	private final @Nullable ArchiveStore store;
 
 	private volatile @Nullable ArchiveStatus archiveStatus;
@@ -175,6 +177,7 @@ final class ChildProcess {
 		}
 		else if (message.kind() == Message.Kind.PROBLEM) {
 			this.problem = message.field(0).isEmpty() ? null : message.field(0);
+			this.diskWarning = message.field(1).isEmpty() ? null : message.field(1);
 		}
 		else if (message.kind() == Message.Kind.ARCHIVE) {
 			this.archiveStatus = new ArchiveStatus(Duration.parse(message.field(0)), Long.parseLong(message.field(1)),
@@ -279,6 +282,10 @@ final class ChildProcess {
 	 */
 	@Nullable String problem() {
 		return this.problem;
+	}
+
+	@Nullable String diskWarning() {
+		return this.diskWarning;
 	}
 
 	@Nullable ArchiveStatus archiveStatus() {

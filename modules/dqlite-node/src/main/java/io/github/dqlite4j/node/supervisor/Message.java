@@ -91,7 +91,10 @@ record Message(Kind kind, List<String> fields) {
 		 */
 		FAILED,
 
-		/** From the node: why it is suspended, or an empty text if it is running. */
+		/**
+		 * From the node: why it is suspended, and its warning about the disk. Each may be
+		 * empty.
+		 */
 		PROBLEM,
 
 		/** From the node: one field for each of its background threads that has died. */

@@ -150,6 +150,11 @@ public final class SupervisedNode implements RunningNode {
 		return this.child.archiveStatus();
 	}
 
+	@Override
+	public @Nullable String diskWarning() {
+		return this.child.diskWarning();
+	}
+
 	private void renew(KeyMaterial material) throws TlsException {
 		this.child.send(Message.of(Message.Kind.CERTIFICATES, KeyMaterialText.encode(material)));
 	}

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
@@ -68,6 +69,10 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 				.withDetail("access", "The node still accepts plain text. Remove the word plain from its secret"
 						+ " once all nodes and clients connect with the secret.");
 		}
+		this.node.stream()
+			.map(NodeStatus::diskWarning)
+			.filter(Objects::nonNull)
+			.forEach((warning) -> builder.status(WARNING).withDetail("disk", warning));
 		List<String> deaths = BackgroundTask.deaths();
 		if (!deaths.isEmpty()) {
 			// not DOWN: one cause may hit all instances, which can still serve

@@ -138,8 +138,8 @@ class ClusterAlarmTests {
 	}
 
 	@Test
-	void raftOfTheEmbeddedNodeStops(CapturedOutput log) throws Exception {
-		Alarm stopped = Alarm.named("stopped Raft");
+	void diskOfTheEmbeddedNodeFailsAndRecovers(CapturedOutput log) throws Exception {
+		Alarm stopped = Alarm.named("failing disk");
 		Alarm missing = Alarm.named("missing voter");
 		start(2);
 		Path data = this.directory.resolve("own");
@@ -147,16 +147,21 @@ class ClusterAlarmTests {
 			missing.awaitSilence(application);
 			Monitored.awaitHealth(application, Status.UP, "");
 			lead(this.nodes.get(0));
+			Path obstacle = Files.createDirectory(data.resolve("tmp-disk-probe.new"));
 			for (String name : List.of("metadata1", "metadata2")) {
 				// the node can't store the next term
 				Files.deleteIfExists(data.resolve(name));
 				Files.createDirectory(data.resolve(name));
 			}
 			lead(this.nodes.get(1));
-			Health health = Monitored.awaitHealth(application, new Status(stopped.names("DOWN")), "Raft");
+			Health health = Monitored.awaitHealth(application, Monitored.WARNING, "does not respond");
 			assertThat(health.getDetails()).containsKey("leader");
+			assertThat(health.getDetails().get("node")).asString().contains("could not store its term and vote");
 			missing.awaitFiring(application);
-			assertThat(log).contains(stopped.names("its Raft has stopped"));
+			assertThat(log).contains(stopped.names("has stopped replicating"));
+			Files.delete(obstacle);
+			missing.awaitSilence(application);
+			Monitored.awaitHealth(application, Status.UP, "");
 		});
 	}
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.micrometer.metrics.autoconfigure.ssl.SslMetricsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -90,6 +91,18 @@ class NodeAlarmTests {
 				FillingDiskMain.class.getName(), this.directory.resolve("disk").toString())))
 			.contains(FillingDiskMain.DONE)
 			.contains(Alarm.named("node stopped by a full disk").names("DiskWatch"));
+	}
+
+	@Test
+	void runningNodeCannotWriteAFile() throws Exception {
+		String detail = Alarm.named("failing disk").names("`disk`").replace("`", "");
+		Path obstacle = Files.createDirectories(this.directory.resolve("data/dqlite-members.txt.new"));
+		embedded().run((application) -> {
+			assertThat(Monitored.awaitHealth(application, Monitored.WARNING, "").getDetails().get(detail)).asString()
+				.contains("dqlite-members.txt can't be written");
+			Files.delete(obstacle);
+			Monitored.awaitHealth(application, Status.UP, "");
+		});
 	}
 
 	@Test

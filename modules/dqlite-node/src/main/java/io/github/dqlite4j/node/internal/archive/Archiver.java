@@ -39,6 +39,8 @@ public final class Archiver {
 
 	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(15);
 
+	private static final Duration FLUSH_TIMEOUT_AFTER_FAULT = Duration.ofSeconds(1);
+
 	/** How long a stop waits for a store that fails all the time. */
 	private static final Duration FAILING_TIMEOUT = Duration.ofSeconds(3);
 
@@ -237,6 +239,18 @@ public final class Archiver {
 	 * @param stopEngine stops the engine
 	 */
 	public void stop(Runnable stopEngine) {
+		stop(stopEngine, FLUSH_TIMEOUT);
+	}
+
+	/**
+	 * The same after a fault of the engine. Its last entries may only be readable after
+	 * the next start, which should not wait long for that.
+	 */
+	public void stopAfterFault(Runnable stopEngine) {
+		stop(stopEngine, FLUSH_TIMEOUT_AFTER_FAULT);
+	}
+
+	private void stop(Runnable stopEngine, Duration timeout) {
 		try (this.commits) {
 			this.watching.stop(THREAD_TIMEOUT);
 			watch();
@@ -250,18 +264,18 @@ public final class Archiver {
 		finally {
 			Work current = this.work;
 			if (current != null) {
-				finish(current);
+				finish(current, timeout);
 			}
 		}
 	}
 
-	private void finish(Work current) {
+	private void finish(Work current, Duration timeout) {
 		try {
 			if (this.commits.leads() && current.log.written() > this.commits.committed() && isOnlyVoter()) {
 				this.commits.advance(current.log.written());
 			}
 			this.hasStopped = true;
-			if (!awaitUploads(current) && archived() < this.commits.committed()) {
+			if (!awaitUploads(current, timeout) && archived() < this.commits.committed()) {
 				logger.error(
 						"The node has stopped, and the archive {} may lack the commits of the last {} s. Keep the data"
 								+ " directory: the next start tries again. {}",
@@ -293,8 +307,8 @@ public final class Archiver {
 			.count() == 1;
 	}
 
-	private boolean awaitUploads(Work current) {
-		Deadline deadline = Deadline.within(FLUSH_TIMEOUT);
+	private boolean awaitUploads(Work current, Duration timeout) {
+		Deadline deadline = Deadline.within(timeout);
 		Deadline failing = Deadline.within(FAILING_TIMEOUT);
 		long cursor = current.shipper.cursor();
 		while (!current.keeper.hasFinished() || !current.overlaps.hasFinished()) {

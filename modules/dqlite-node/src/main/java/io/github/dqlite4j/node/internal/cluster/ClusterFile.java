@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.node.directory.AtomicFile;
 import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,6 +107,10 @@ public final class ClusterFile {
 				+ "\n";
 		AtomicFile.write(this.file, "# The cluster of the dqlite node in this directory. Do not change it.\n" + text
 				+ "checksum=" + checksum(text) + "\n");
+	}
+
+	void writeOrRepeat(Content content) {
+		RepeatedWrites.write(this.file, () -> write(content));
 	}
 
 	private static String checksum(String text) {

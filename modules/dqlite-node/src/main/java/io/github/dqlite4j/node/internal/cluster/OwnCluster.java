@@ -117,12 +117,7 @@ public final class OwnCluster {
 			logger.info("The cluster of this dqlite node has the identity {}", identity);
 		}
 		Content stored = new Content(identity, true);
-		try {
-			this.file.write(stored);
-		}
-		catch (IOException ex) {
-			logger.warn("A dqlite node cannot write the identity {} of its cluster to disk", identity, ex);
-		}
+		this.file.writeOrRepeat(stored);
 		this.content = stored;
 	}
 

@@ -9,16 +9,13 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
 
 /**
  * The file in a data directory that names the SQLite with which the indexes were last
  * found correct. A file that is missing or damaged only causes another check.
  */
 final class CheckedVersion {
-
-	private static final Logger logger = LoggerFactory.getLogger(CheckedVersion.class);
 
 	private static final String NAME = "dqlite-node.checked";
 
@@ -66,13 +63,9 @@ final class CheckedVersion {
 	}
 
 	void setCurrent(boolean current) {
-		try {
-			Files.write(this.file, current ? content() : new byte[0], StandardOpenOption.CREATE,
-					StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-		}
-		catch (IOException ex) {
-			logger.warn("The file {}, which says whether the indexes were checked, can't be written", this.file, ex);
-		}
+		RepeatedWrites.write(this.file,
+				() -> Files.write(this.file, current ? content() : new byte[0], StandardOpenOption.CREATE,
+						StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, StandardOpenOption.SYNC));
 	}
 
 	private byte[] content() {
