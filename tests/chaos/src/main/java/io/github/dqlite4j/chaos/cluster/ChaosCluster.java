@@ -29,6 +29,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.FailingDisk;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.PreloadedLibrary;
@@ -84,6 +85,8 @@ public final class ChaosCluster implements AutoCloseable {
 	private final List<SmallDisk> disks = new ArrayList<>();
 
 	private final List<WriteCache> caches = new ArrayList<>();
+
+	private final List<FailingDisk> failingDisks = new ArrayList<>();
 
 	private final List<SlowDisk> slowDisks = new ArrayList<>();
 
@@ -167,6 +170,9 @@ public final class ChaosCluster implements AutoCloseable {
 		if (this.topology == Topology.SMALL_DISKS) {
 			this.disks.add(SmallDisk.mount(Files.createDirectories(place(number))));
 		}
+		if (this.topology == Topology.FAILING_DISKS) {
+			this.failingDisks.add(new FailingDisk(place(number)));
+		}
 		if (this.topology == Topology.WRITE_CACHES) {
 			Path library = PreloadedLibrary.compile("write-cache", Files.createDirectories(place(number)));
 			this.caches.add(new WriteCache(library, nextDirectory(number)));
@@ -177,6 +183,7 @@ public final class ChaosCluster implements AutoCloseable {
 	private NodeProcess launch(int number, List<String> arguments) {
 		List<String> wrapper = new ArrayList<>(switch (this.topology) {
 			case SMALL_DISKS -> this.disks.get(number).wrapper();
+			case FAILING_DISKS -> this.failingDisks.get(number).wrapper();
 			case WRITE_CACHES -> this.caches.get(number).wrapper();
 			default -> List.<String>of();
 		});
@@ -452,6 +459,15 @@ public final class ChaosCluster implements AutoCloseable {
 	 */
 	public SlowDisk slowDisk(Member member) {
 		return this.slowDisks.get(member.number());
+	}
+
+	/**
+	 * Return the errors of a member's disk.
+	 * @param member the member
+	 * @throws IndexOutOfBoundsException if the topology has no failing disks
+	 */
+	public FailingDisk failingDisk(Member member) {
+		return this.failingDisks.get(member.number());
 	}
 
 	/**

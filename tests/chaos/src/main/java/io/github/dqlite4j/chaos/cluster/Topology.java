@@ -28,6 +28,11 @@ public enum Topology {
 	SMALL_DISKS("on small disks"),
 
 	/**
+	 * Regular nodes whose calls to their disks can be made to fail.
+	 */
+	FAILING_DISKS("on disks that fail"),
+
+	/**
 	 * Regular nodes whose unsynced writes are known, so that they can be lost. Only
 	 * {@code lost-writer-timeout} frees the write lock of a silent client in time.
 	 */

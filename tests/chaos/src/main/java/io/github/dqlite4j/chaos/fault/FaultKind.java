@@ -56,6 +56,9 @@ public enum FaultKind {
 	/** Fills the disk of a node for a while. */
 	DISK_FULL("disk full"),
 
+	/** Lets calls to the disks of nodes fail for a while. */
+	DISK_ERRORS("disk errors"),
+
 	/** Delays syncs and synchronous writes, alone and during half of the other faults. */
 	SLOW_DISK("slow disks"),
 

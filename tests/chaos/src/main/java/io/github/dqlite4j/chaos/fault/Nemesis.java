@@ -136,6 +136,7 @@ public final class Nemesis {
 			case CUT_CLIENTS -> new BrokenConnectionFault(this.burst, false);
 			case LATE_REQUESTS -> new BrokenConnectionFault(this.burst, true);
 			case DISK_FULL -> new DiskFullFault();
+			case DISK_ERRORS -> new DiskErrorFault();
 			case SLOW_DISK -> SlowDiskFault.alone();
 			case MEMBERSHIP -> new MembershipFault();
 			case DAMAGE -> new DamageFault();
