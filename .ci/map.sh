@@ -5,7 +5,7 @@ driver=modules/dqlite-jdbc/src/main/java/io/github/dqlite4j
 
 # map PATH: sets two variables. The first pattern that matches counts.
 #
-#   input    which jobs of .ci/run can be affected:
+#   input    which jobs of .ci/run can be affected, as one of these or several with commas:
 #              all           every job
 #              code MODULE   the jobs of that module, and of all modules that use it
 #              tests MODULE  the jobs of that module
@@ -18,8 +18,11 @@ map() {
 		build/sample-check.sh) input='job readme' subject=everything ;;
 		build/tutorial-check.sh) input='job tutorial' subject=everything ;;
 		build/* | .ci/* | .mvn/* | modules/dqlite-bom/* | tests/dqlite-test-support/*) input=all subject=everything ;;
+		# these two modules have no tests of their own
 		dqlite-spring-boot-starter/*) input=all subject='module sample-app' ;;
+		modules/dqlite-development-node/pom.xml) input=all subject=development-node ;;
 		*/pom.xml) input=all subject="module ${1%/*}" ;;
+		docs/tutorial.md) input='job tutorial,page tutorial.md' subject='manual tutorial.md' ;;
 		docs/upgrading/*) input='page upgrading' subject="manual upgrading" ;;
 		docs/* | README.md | CONTRIBUTING.md | SECURITY.md) input="page ${1##*/}" subject="manual ${1##*/}" ;;
 		deploy/*) input='page deploy' subject='page deploy' ;;
@@ -49,6 +52,12 @@ map_source() {
 		*) subject="module $module" ;;
 	esac
 	[ -e "$module/pom.xml" ] || input=all subject=everything
+}
+
+# Prints a line with a source of a test and the NAME of a page for each path in it, such as "docs/tool.md" or "deploy".
+readers_of_pages() {
+	{ git grep --untracked -IoE '["/]([A-Za-z0-9-]+\.md|upgrading|deploy)["/]' -- '*/src/test/*.java' || :; } |
+		sed -E 's/:.(.*).$/ \1/' | uniq
 }
 
 # artifacts_of JOB: prints the modules whose tests or jars it runs

@@ -16,7 +16,6 @@ inputs_of() {
 	local -A seen
 	artifacts=($(artifacts_of "$1"))
 	printf '%s\n' all "job $1"
-	[ "$1" != tutorial ] || echo 'page tutorial.md'
 	for artifact in "${artifacts[@]}"; do
 		echo "tests ${module_of[$artifact]:?is no module. Add the job $1 to artifacts_of in .ci/map.sh.}"
 		echo "${pages_of[${module_of[$artifact]}]:-}"
@@ -55,9 +54,9 @@ read_files() {
 	[ "$tree" != "$before" ] || return 0
 	files=$(files_in "$tree")
 	declare -gA pages_of=()
-	while IFS=: read -r _ file page; do
+	while read -r file page; do
 		pages_of[${file%%/src/*}]+="page $page"$'\n'
-	done < <(git grep -IoE '[A-Za-z0-9-]+\.md\b|\b(upgrading|deploy)\b' "$tree" -- '*/src/test/*.java')
+	done < <(readers_of_pages)
 }
 
 machine=$({ uname -m && mvn --batch-mode --version 2>&1 && echo "$DQLITE_ENGINE_ARCHITECTURES ${CC:-}"; } | grep -v '^OS name')
@@ -69,7 +68,8 @@ hash_of() {
 	[ "$1" != readme ] || listed=$(files_in HEAD)
 	{
 		echo "$machine"
-		awk -F '\t' 'NR == FNR { wanted[$0]; next } $1 in wanted' <(echo "$inputs") - <<<"$listed"
+		awk -F '\t' 'NR == FNR { wanted[$0]; next }
+			{ for (i = split($1, own, ","); i > 0; i--) if (own[i] in wanted) { print; next } }' <(echo "$inputs") - <<<"$listed"
 	} | sha256sum | cut -c 1-16
 }
 

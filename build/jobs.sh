@@ -4,6 +4,10 @@
 . build/local-repository.sh
 jobs=$PWD/target/jobs
 slots=${JOBS:-$(nproc)}
+[[ $slots =~ ^[1-9][0-9]{0,3}$ ]] || {
+	echo "JOBS is '$slots'. Set it to the number of jobs that run at once, from 1 to 9999, or unset it for one on each core." >&2
+	exit 2
+}
 # further options for each call of Maven
 properties=()
 

@@ -47,7 +47,8 @@ tests_of() {
 			echo 'dqlite-tool quick ToolPageTests'
 			tests_of page "$2"
 			;;
-		page) { git grep -lE "[\"/]$2[\"/]" -- '*/src/test/*.java' || :; } | while read -r reader; do
+		page) readers_of_pages | while read -r reader page; do
+			[ "$page" = "$2" ] || continue
 			if [[ $reader = *Tests.java ]]; then
 				tests_of class "$reader"
 			else
@@ -102,7 +103,8 @@ echo "$chosen"
 # Only the modules with changed Java files are formatted and linted.
 edited=$(sed -n 's|/src/.*\.java$||p' <<<"$paths" | sed '/^build\//d' | sort -u | paste -sd ,)
 [ -z "$edited" ] || mvn --quiet -pl "$edited" spring-javaformat:apply validate -Plint -Denforcer.skip
-mvn --quiet package -DskipTests -Dspring-javaformat.skip -am -pl "$(sed 's/[ @].*//; s/^/:/' <<<"$chosen" | uniq | paste -sd ,)"
+mvn --quiet package -DskipTests -Dengine.kind=tested -Dspring-javaformat.skip \
+	-am -pl "$(sed 's/[ @].*//; s/^/:/' <<<"$chosen" | uniq | paste -sd ,)"
 echo "Formatted, linted and built after $SECONDS s."
 
 begin_jobs

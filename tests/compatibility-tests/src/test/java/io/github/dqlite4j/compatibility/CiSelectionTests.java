@@ -127,6 +127,25 @@ class CiSelectionTests {
 	}
 
 	@Test
+	void tutorialIsAlsoAnInputOfTestsThatNameIt() throws Exception {
+		assertThat(run("""
+				page=docs/tutorial.md
+				write modules/dqlite-flyway/src/test/java/GuideTests.java '"'$page'"'
+				bash .ci/run >../named.log 2>&1
+				write $page
+				list
+				""")).containsExactly("boot-4.0", "flyway", "tutorial", "api-calls");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "abc", "0", "-1", "1.5" })
+	void refusesAnInvalidNumberOfJobs(String number) throws Exception {
+		assertThat(String.join(" ", run("JOBS=" + number + " bash .ci/run --list || echo $?")))
+			.startsWith("JOBS is '" + number + "'.")
+			.endsWith(" 2");
+	}
+
+	@Test
 	void takesJobsByTheirNames() throws Exception {
 		assertThat(run("list s3 node")).containsExactly("s3", "node");
 		assertThat(String.join(" ", run("bash .ci/run nod || echo $?"))).startsWith("There is no job or option nod.")
@@ -137,6 +156,7 @@ class CiSelectionTests {
 	@CsvSource(textBlock = """
 			modules/dqlite-node/src/main/A.java, dqlite-node all
 			modules/dqlite-s3/pom.xml, dqlite-s3 quick
+			dqlite-spring-boot-starter/pom.xml, sample-app quick
 			modules/dqlite-s3/src/test/java/ATests.java, dqlite-s3 all ATests
 			deploy/Dockerfile, dqlite-tool all PageTests
 			""")
