@@ -89,7 +89,7 @@ class ArchiveApplicationTests {
 		try (ConfigurableApplicationContext staging = start(archive(), "restore=latest", "archive-read-only=true",
 				"data-dir=" + this.directory.resolve("reading"))) {
 			assertThat(new JdbcTemplate(staging.getBean(DataSource.class)).update("DELETE FROM life")).isEqualTo(2);
-			assertThat(health(staging)).startsWith("UP");
+			assertThat(health(staging)).startsWith("UP").contains("readOnly=true");
 		}
 		start(archive(), "restore=latest", "data-dir=" + this.directory.resolve("writing")).close();
 		try (ConfigurableApplicationContext production = start(archive(),
