@@ -163,7 +163,7 @@
 				<test.tags>any() | none()</test.tags>
 				<development-node.phase>test</development-node.phase>
 				<forkCount>1</forkCount>
-				<argLine>-Ddqlite.test.rows-per-writer=200 -Ddqlite.test.repetitions=20
+				<argLine>-Ddqlite.test.rows-per-writer=200 -Ddqlite.test.repetitions=20 -Drounds=3000
 					-Ddqlite.test.least-ratio=1 -Ddqlite.test.longest-failover-millis=1000</argLine>
 			</properties>
 		</profile>

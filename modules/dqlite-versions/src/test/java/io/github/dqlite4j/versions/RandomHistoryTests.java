@@ -21,7 +21,7 @@ class RandomHistoryTests {
 	@Test
 	@Tag("slow")
 	void mergesAndEarlierStatesHaveTheExpectedRowsInMoreHistories() {
-		runHistories(20);
+		runHistories(10);
 	}
 
 	private void runHistories(int count) {

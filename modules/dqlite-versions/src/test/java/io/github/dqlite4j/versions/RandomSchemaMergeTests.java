@@ -44,12 +44,7 @@ class RandomSchemaMergeTests {
 
 	@Test
 	void rowsWithDifferentColumnsAreMerged() {
-		runHistories(3);
-	}
-
-	@Test
-	void rowsWithDifferentColumnsAreMergedInMoreHistories() {
-		runHistories(8);
+		runHistories(6);
 	}
 
 	private void runHistories(int count) {

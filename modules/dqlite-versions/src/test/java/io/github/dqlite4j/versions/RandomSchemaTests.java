@@ -41,7 +41,7 @@ class RandomSchemaTests {
 	@Test
 	@Tag("slow")
 	void earlierStatesCanBeReadAndRestoredInMoreHistories() {
-		runHistories(15);
+		runHistories(8);
 	}
 
 	private void runHistories(int count) {

@@ -207,7 +207,7 @@ class EndedStatementTests {
 	@Test
 	@Tag("slow")
 	void answerSaysWhetherAnEndedWriteWasAppliedInManyRounds() throws Exception {
-		endAtRandomTimes(1000);
+		endAtRandomTimes(250 * Integer.getInteger("dqlite.test.repetitions", 1));
 	}
 
 	/**

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -49,9 +50,13 @@ class SharedCommitModelTests {
 
 	@Tag("slow")
 	@ParameterizedTest
-	@ValueSource(longs = { 2, 3, 4 })
+	@MethodSource("seeds")
 	void manyTransactions(long seed) throws Exception {
 		run(seed, 400);
+	}
+
+	static LongStream seeds() {
+		return LongStream.range(2, 2 + Integer.getInteger("dqlite.test.repetitions", 1));
 	}
 
 	private void run(long seed, int transactions) throws Exception {

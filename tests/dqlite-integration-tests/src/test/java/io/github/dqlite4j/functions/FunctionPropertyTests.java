@@ -50,7 +50,7 @@ class FunctionPropertyTests {
 	@Test
 	@Tag("slow")
 	void manyCases() throws IOException {
-		check(Long.getLong("seed", 2), Integer.getInteger("rounds", 3000));
+		check(Long.getLong("seed", 2), Integer.getInteger("rounds", 500));
 	}
 
 	@Test

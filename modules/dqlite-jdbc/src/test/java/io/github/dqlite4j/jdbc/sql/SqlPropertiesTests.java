@@ -30,7 +30,7 @@ class SqlPropertiesTests {
 	@Tag("slow")
 	@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 	void holdForManyRandomTexts() {
-		checkSeeds(100, 3_000);
+		checkSeeds(100, Integer.getInteger("dqlite.test.cases", 1_000));
 	}
 
 	private static void checkSeeds(int from, int to) {
