@@ -128,6 +128,8 @@
 							</includes>
 							<excludes>
 								<exclude>**/RewrittenBatchTests.java</exclude>
+								<!-- compares the driver with itself -->
+								<exclude>**/RenamingTests.java</exclude>
 								<exclude>**/*RecordTests.java</exclude>
 							</excludes>
 							<excludedGroups>alone</excludedGroups>

@@ -48,10 +48,12 @@ class AnswerRecordTests {
 					run(record, connection, each.steps());
 					connection.rollback();
 				}
-				try (Connection connection = connect(indexed, each)) {
-					record.repeat("## with indexes", connection);
-					run(record, connection, each.steps());
-					connection.rollback();
+				if (AnswerTests.usesItem(each)) {
+					try (Connection connection = connect(indexed, each)) {
+						record.repeat("## with indexes", connection);
+						run(record, connection, each.steps());
+						connection.rollback();
+					}
 				}
 			}
 			record.check(file.name());

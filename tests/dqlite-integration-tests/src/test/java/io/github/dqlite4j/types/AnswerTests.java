@@ -16,6 +16,7 @@ import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -89,10 +90,19 @@ class AnswerTests {
 		for (CaseFile file : CaseFile.in("answers")) {
 			for (CaseFile.Case each : file.cases()) {
 				cases.add(Arguments.of(each.title(), false, each.steps()));
-				cases.add(Arguments.of(each.title(), true, each.steps()));
+				if (usesItem(each)) {
+					cases.add(Arguments.of(each.title(), true, each.steps()));
+				}
 			}
 		}
 		return cases;
+	}
+
+	/**
+	 * Only that table gets indexes, so any other case would just run twice.
+	 */
+	static boolean usesItem(CaseFile.Case each) {
+		return each.steps().stream().anyMatch((step) -> step.toLowerCase(Locale.ROOT).contains("item"));
 	}
 
 	@ParameterizedTest(name = "{0}, indexed: {1}")
