@@ -186,8 +186,14 @@
 									<includes>
 										<include>**/engine/*Tests.java</include>
 										<include>**/guard/*Tests.java</include>
+										<include>**/failover/ClusterIdentityTests.java</include>
+										<include>**/failover/TransactionReplayTests.java</include>
+										<include>**/functions/FunctionExampleTests.java</include>
+										<include>**/functions/SchemaMarkTests.java</include>
 										<include>**/transaction/GroupCommitTests.java</include>
 										<include>**/transaction/LeaderLostInTransactionTests.java</include>
+										<include>**/transaction/NestedLockTests.java</include>
+										<include>**/types/ZeroCharacterTests.java</include>
 									</includes>
 									<!-- a sanitizer makes these too slow, or changes what they count -->
 									<excludedGroups>alone,cost</excludedGroups>

@@ -262,6 +262,7 @@ class ConnectionLimitTests {
 	}
 
 	@Test
+	@Tag("cost")
 	void idleTransactionIsRolledBackByDefault() throws Exception {
 		WatchedNode usual = new WatchedNode(nodes.single());
 		try (RawClient idle = usual.client("forgetful")) {
@@ -272,6 +273,7 @@ class ConnectionLimitTests {
 	}
 
 	@Test
+	@Tag("cost")
 	void runawayIsStoppedByDefault() throws Exception {
 		try (RawClient client = new WatchedNode(nodes.single()).client("runaway")) {
 			assertThat(client.query(SORT)).startsWith(TOO_MUCH_MEMORY).contains("512 MB");

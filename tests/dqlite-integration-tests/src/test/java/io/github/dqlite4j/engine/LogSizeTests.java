@@ -59,6 +59,7 @@ class LogSizeTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("cost")
 	void keepsAllEntriesWithoutALimit() throws Exception {
 		try (DqliteNode node = start("0")) {
 			Sql.execute(url(node) + "?readTimeout=5m", "CREATE TABLE t (v)",
