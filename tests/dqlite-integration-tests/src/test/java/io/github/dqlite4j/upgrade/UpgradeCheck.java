@@ -47,8 +47,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -147,19 +145,31 @@ class UpgradeCheck {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void supportsARollingUpgrade(boolean leaderFirst) throws Exception {
-		upgradeAll(start(3), leaderFirst);
+	@Test
+	void supportsARollingUpgrade() throws Exception {
+		upgradeAll(start(3), false);
+	}
+
+	@Test
+	void upgradesTheRecommendedConfiguration() throws Exception {
+		upgradeRecommended(true);
+	}
+
+	@Test
+	void leaderCanBeTheFirst() throws Exception {
+		upgradeAll(start(3), true);
+	}
+
+	@Test
+	void leaderOfTheRecommendedConfigurationCanBeTheLast() throws Exception {
+		upgradeRecommended(false);
 	}
 
 	/**
 	 * With {@code strict}, a secret and an archive, to which leaders of both versions
 	 * write.
 	 */
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void upgradesTheRecommendedConfiguration(boolean leaderFirst) throws Exception {
+	private void upgradeRecommended(boolean leaderFirst) throws Exception {
 		assumeFalse(BEFORE_FOURTH_RELEASE, "the previous release has no secrets");
 		this.secret = ClusterSecret.generate();
 		String url = "file:" + Files.createDirectory(this.directory.resolve("archive"));
