@@ -73,7 +73,7 @@ class ClusterTests {
 
 	@Test
 	void serviceContinuesAfterTheLeaderIsKilled() throws Exception {
-		new LeaderFailure(cluster, "killed", SampleInstance::kill, SampleInstance::start, LONGEST_OUTAGE).repeat();
+		new LeaderFailure(cluster, "killed", SampleInstance::kill, SampleInstance::launch, LONGEST_OUTAGE).repeat();
 	}
 
 	@Test
@@ -138,7 +138,7 @@ class ClusterTests {
 					boolean led = cluster.leader() == instance;
 					instance.terminate();
 					load.awaitProgress();
-					instance.start();
+					load.easeDuring(instance::start);
 					load.awaitProgress();
 					logger.info("Round {}: restarted {}{}: {}", round, instance, led ? ", the leader" : "", load);
 					assertThat(load.failures()).as(cluster::logs).isEmpty();

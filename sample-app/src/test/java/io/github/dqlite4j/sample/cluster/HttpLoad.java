@@ -45,6 +45,8 @@ final class HttpLoad implements AutoCloseable {
 
 	private static final Duration THINKING = Duration.ofMillis(20);
 
+	private static final Duration LONG_THINKING = Duration.ofMillis(200);
+
 	private static final Duration ARRIVALS = Duration.ofMillis(50);
 
 	/** The response time that a user considers a failure. */
@@ -78,6 +80,8 @@ final class HttpLoad implements AutoCloseable {
 	private final ExecutorService executor = Executors.newCachedThreadPool();
 
 	private volatile boolean stopping;
+
+	private volatile Duration thinking = THINKING;
 
 	/**
 	 * Start the clients.
@@ -150,8 +154,21 @@ final class HttpLoad implements AutoCloseable {
 	/**
 	 * Pause briefly, so that the instances get enough processor time.
 	 */
-	private static void think() {
-		LockSupport.parkNanos(THINKING.toNanos());
+	private void think() {
+		LockSupport.parkNanos(this.thinking.toNanos());
+	}
+
+	/**
+	 * Send fewer requests while an instance returns. Its JVM needs the processor time.
+	 */
+	void easeDuring(Runnable start) {
+		this.thinking = LONG_THINKING;
+		try {
+			start.run();
+		}
+		finally {
+			this.thinking = THINKING;
+		}
 	}
 
 	private void read(AtomicInteger counter) {

@@ -73,7 +73,7 @@ final class LeaderFailure {
 				assertThat(this.cluster.leaderAmong(this.cluster.others(leader))).isNotSameAs(leader);
 				Duration trouble = load.troubleSince(failed);
 				this.recovery.run(leader);
-				leader.awaitReady();
+				load.easeDuring(leader::awaitReady);
 				load.awaitProgress();
 				load.stopAndVerify();
 				note(run, outage, contention);
