@@ -66,6 +66,14 @@ change $file, qr/\tdqlite_assert\(i < n_segments\);\n\tlog_progress_ends_at\(.*\
 	}
 C
 change $file, qr/(?=\ttruncate->status = rv;\n)/, "\tnode_fault_of_disk(uv, \"remove entries that the leader has replaced\", errmsg);\n";
+# sm_done asserts that a success could have followed, which ended the process after each failure.
+change $file, qr/\tsm_done\(.*\n/, <<'C';
+	if (status != 0) {
+		sm_fail(&trunc->orig->sm, TRUNC_FAIL, status);
+	} else {
+		sm_move(&trunc->orig->sm, TRUNC_DONE);
+	}
+C
 change $file, qr/(?=\tif \(truncate->status != 0\))/, "\tnode_fault_stops_raft(uv);\n";
 
 # Snapshots. If one of the node's own can't be written, no other file has changed, and the edit failed-snapshots repeats it.

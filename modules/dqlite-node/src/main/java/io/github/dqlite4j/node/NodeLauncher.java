@@ -153,12 +153,14 @@ final class NodeLauncher {
 		}
 	}
 
-	private static void start(NativeNode node, EngineAddress listen) throws NativeException {
+	private void start(NativeNode node, EngineAddress listen) throws NativeException {
 		try {
 			node.start();
 		}
 		catch (NativeException ex) {
-			listen.abandon();
+			if (!this.engine.cleansUpFailedStarts()) {
+				listen.abandon();
+			}
 			throw ex;
 		}
 	}

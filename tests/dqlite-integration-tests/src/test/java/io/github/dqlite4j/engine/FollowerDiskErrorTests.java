@@ -88,7 +88,8 @@ class FollowerDiskErrorTests {
 		FutureTask<Boolean> answer = new FutureTask<>(exchange);
 		new Thread(answer).start();
 		Awaiting.until("the node answers or stops",
-				() -> answer.isDone() || cluster.node.log().contains("has stopped replicating"));
+				() -> answer.isDone() || cluster.node.log().contains("has stopped replicating") || !cluster.node.isAlive());
+		assertThat(cluster.node.isAlive()).as(cluster.node.log()).isTrue();
 		return !answer.cancel(true) && answer.get();
 	}
 

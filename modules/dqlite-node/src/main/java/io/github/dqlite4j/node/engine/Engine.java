@@ -136,6 +136,13 @@ public final class Engine {
 		return this.extensions;
 	}
 
+	/**
+	 * Return whether a node that could not be created or started frees all that it has.
+	 */
+	public boolean cleansUpFailedStarts() {
+		return this.faults != null;
+	}
+
 	@Nullable EngineFaults faults() {
 		return this.faults;
 	}

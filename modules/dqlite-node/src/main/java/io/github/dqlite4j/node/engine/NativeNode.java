@@ -96,7 +96,7 @@ public final class NativeNode implements AutoCloseable {
 		if (code != 0) {
 			String message = (node != null) ? engine.library().dqlite_node_errmsg(node) : null;
 			// in other engines, the list of file systems still points to it
-			if (node != null && engine.faults() != null) {
+			if (node != null && engine.cleansUpFailedStarts()) {
 				engine.library().dqlite_node_destroy(node);
 			}
 			throw new NativeException("create the node in " + dataDirectory, code, message);

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes the socket that the engine leaves open when a node fails to start. Otherwise its
+ * Closes the socket that other engines leave open when a node fails to start. Otherwise its
  * port would stay in use until the process ends.
  */
 final class AbandonedListener {

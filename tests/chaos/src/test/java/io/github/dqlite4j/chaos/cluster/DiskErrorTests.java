@@ -117,7 +117,7 @@ class DiskErrorTests {
 		logger.info("{} kinds of calls, of which these did not recur: {}", sites.size(), missed);
 		// a node creates these files once, and the archive works at its own pace
 		assertThat(missed).allMatch((site) -> site.toString().matches("CREATE data/metadata.*|.*archive.*"));
-		assertThat(node.descriptors()).isLessThan(descriptors + 10);
+		assertThat(Awaiting.holdsWithin(Duration.ofSeconds(10), () -> node.descriptors() <= descriptors)).isTrue();
 		assertArchiveIsWhole(this.directory.resolve("0"));
 		assertRowsOutliveAKill();
 	}
@@ -230,14 +230,14 @@ class DiskErrorTests {
 		Node node = start(1).get(0);
 		sitesOf(node);
 		long descriptors = node.descriptors();
-		for (Fault fault : List.of(Fault.of("data/.probe", Call.CREATE), Fault.of("data/*.progress", Call.CREATE),
+		for (Fault fault : List.of(Fault.of("data/.probe", Call.CREATE), Fault.of("data/dqlite-lock", Call.CREATE), Fault.of("data/*.progress", Call.CREATE),
 				Fault.of("data/metadata?", Call.SYNC))) {
 			node.disk().fail(STOPPING);
 			node.disk().fail(fault.only(0, 1));
 			insert(2);
 			node.disk().recover();
 		}
-		assertThat(node.process().log().split("can't be started again", -1)).hasSize(4);
+		assertThat(node.process().log().split("can't be started again", -1)).hasSize(5);
 		assertThat(Awaiting.holdsWithin(Duration.ofSeconds(10), () -> node.descriptors() <= descriptors)).isTrue();
 	}
 
