@@ -7,12 +7,16 @@ import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
 
 import org.slf4j.Logger;
@@ -22,6 +26,10 @@ import org.slf4j.LoggerFactory;
  * A store in a directory. A volume that is not mounted must not pass for an empty store.
  * So the directory itself is never created. What is in it gets the directory's group and
  * mode, without the rights of others.
+ * <p>
+ * If the sync of a folder fails, its new name is visible, but may be gone after a power
+ * failure. A second sync can succeed without writing anything. So such an object is
+ * written again before it is listed, and such a folder is created again.
  */
 final class FileStore implements ArchiveStore {
 
@@ -40,8 +48,18 @@ final class FileStore implements ArchiveStore {
 
 	private final Path root;
 
+	private final Sync sync;
+
+	/** The objects and folders whose names may not be on the disk. */
+	private final Set<Path> unsynced = ConcurrentHashMap.newKeySet();
+
 	private FileStore(Path root) {
+		this(root, FileStore::force);
+	}
+
+	FileStore(Path root, Sync sync) {
 		this.root = root.toAbsolutePath().normalize();
+		this.sync = sync;
 	}
 
 	static FileStore of(String url) {
@@ -75,9 +93,9 @@ final class FileStore implements ArchiveStore {
 				Files.copy(file, out);
 			}
 			setRights(temporary, FILE_RIGHTS);
-			sync(temporary);
+			this.sync.run(temporary);
 			Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-			sync(folder);
+			syncName(target);
 		}
 		finally {
 			Files.deleteIfExists(temporary);
@@ -90,13 +108,54 @@ final class FileStore implements ArchiveStore {
 			return;
 		}
 		create(parent);
-		if (!Files.isDirectory(folder)) {
+		if (this.unsynced.contains(folder)) {
+			removeIfEmpty(folder);
+		}
+		if (!Files.isDirectory(folder) || this.unsynced.contains(folder)) {
 			checkRoot();
 			Files.createDirectories(folder);
-			sync(parent);
+			syncName(folder);
 		}
 		// also closes a folder in which an earlier release has left readable logs
 		setRights(folder, FOLDER_RIGHTS);
+	}
+
+	private static void removeIfEmpty(Path folder) throws IOException {
+		try {
+			Files.deleteIfExists(folder);
+		}
+		catch (DirectoryNotEmptyException ex) {
+			logger.trace("Another node already uses {}", folder, ex);
+		}
+	}
+
+	private void syncName(Path path) throws IOException {
+		try {
+			this.sync.run(path.resolveSibling(""));
+			this.unsynced.remove(path);
+		}
+		catch (IOException ex) {
+			this.unsynced.add(path);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Return whether the name of an object is on the disk, if need be by writing it
+	 * again. An object for which that fails is not listed, so its writer repeats it and
+	 * hears of the error. The listing goes on, because a full store needs it for pruning.
+	 */
+	private boolean isDurable(Path object) {
+		try {
+			if (this.unsynced.contains(object)) {
+				put(this.root.relativize(object).toString(), object);
+			}
+			return true;
+		}
+		catch (IOException ex) {
+			logger.debug("{} can't be written again", object, ex);
+			return false;
+		}
 	}
 
 	private void setRights(Path path, int most) {
@@ -131,7 +190,7 @@ final class FileStore implements ArchiveStore {
 		}
 	}
 
-	private static void sync(Path path) throws IOException {
+	private static void force(Path path) throws IOException {
 		try (FileChannel channel = FileChannel.open(path)) {
 			channel.force(true);
 		}
@@ -156,8 +215,7 @@ final class FileStore implements ArchiveStore {
 			for (Path file : files) {
 				String name = file.getFileName().toString();
 				if (name.compareTo(after) > 0) {
-					boolean isFolder = Files.isDirectory(file);
-					each.accept(isFolder ? name + "/" : name, isFolder ? 0 : file.toFile().length());
+					describe(file, name, each);
 				}
 			}
 		}
@@ -169,6 +227,21 @@ final class FileStore implements ArchiveStore {
 		}
 		catch (DirectoryIteratorException ex) {
 			throw new IOException("The folder " + folder + " of " + this + " can't be listed", ex);
+		}
+	}
+
+	private void describe(Path file, String name, ObjLongConsumer<String> each) throws IOException {
+		try {
+			BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+			if (attributes.isDirectory()) {
+				each.accept(name + "/", 0);
+			}
+			else if (isDurable(file)) {
+				each.accept(name, attributes.size());
+			}
+		}
+		catch (NoSuchFileException ex) {
+			logger.trace("{} was deleted during the listing", file, ex);
 		}
 	}
 
@@ -190,6 +263,16 @@ final class FileStore implements ArchiveStore {
 	@Override
 	public String toString() {
 		return "file:" + this.root;
+	}
+
+	/**
+	 * Forces a file or folder to the disk.
+	 */
+	@FunctionalInterface
+	interface Sync {
+
+		void run(Path path) throws IOException;
+
 	}
 
 }

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,46 @@ class FileStoreTests {
 				.map((name) -> PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(name))))
 				.containsExactly(ofRoot, ofFolder, ofFolder, ofFile);
 		}
+	}
+
+	@Test
+	void objectWhoseFolderWasNotSyncedIsWrittenAgainBeforeItIsListed() throws IOException {
+		Path folder = Files.createDirectory(this.directory.resolve("log"));
+		Path content = Files.writeString(this.directory.resolve("content"), "abc");
+		Set<Path> failing = new HashSet<>(Set.of(folder));
+		ArchiveStore store = storeThatCannotSync(failing);
+		assertThatIOException().isThrownBy(() -> store.put("log/1", content));
+		Map<String, Long> listed = new HashMap<>();
+		store.list("log", "", listed::put);
+		assertThat(listed).isEmpty();
+		Path doubtful = Files.createLink(this.directory.resolve("doubtful"), folder.resolve("1"));
+		failing.clear();
+		store.list("log", "", listed::put);
+		assertThat(listed).isEqualTo(Map.of("1", 3L));
+		assertThat(folder.resolve("1")).hasContent("abc");
+		assertThat(Files.isSameFile(doubtful, folder.resolve("1"))).isFalse();
+	}
+
+	@Test
+	void folderThatWasNotSyncedTakesNoObjectUntilItIs() throws IOException {
+		Path history = Files.createDirectory(this.directory.resolve("history"));
+		Path content = Files.writeString(this.directory.resolve("content"), "abc");
+		Set<Path> failing = new HashSet<>(Set.of(history));
+		ArchiveStore store = storeThatCannotSync(failing);
+		for (int attempt = 0; attempt < 2; attempt++) {
+			assertThatIOException().isThrownBy(() -> store.put("history/log/1", content));
+		}
+		failing.clear();
+		store.put("history/log/1", content);
+		assertThat(history.resolve("log/1")).hasContent("abc");
+	}
+
+	private ArchiveStore storeThatCannotSync(Set<Path> failing) {
+		return new FileStore(this.directory, (path) -> {
+			if (failing.contains(path)) {
+				throw new IOException("Input/output error");
+			}
+		});
 	}
 
 	@Test

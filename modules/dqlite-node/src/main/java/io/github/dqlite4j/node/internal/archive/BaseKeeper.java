@@ -131,7 +131,7 @@ final class BaseKeeper {
 			return true;
 		}
 		finally {
-			Files.deleteIfExists(scratch);
+			this.spool.discard(scratch);
 		}
 	}
 
@@ -194,7 +194,7 @@ final class BaseKeeper {
 				putBase(snapshot.last(), held);
 			}
 			finally {
-				Files.deleteIfExists(held);
+				this.spool.discard(held);
 			}
 		}
 	}
@@ -243,7 +243,7 @@ final class BaseKeeper {
 			}
 		}
 		finally {
-			Files.deleteIfExists(held);
+			this.spool.discard(held);
 		}
 	}
 

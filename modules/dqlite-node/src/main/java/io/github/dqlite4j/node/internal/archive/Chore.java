@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A step that a thread repeats. Its failure is logged, and kept until it succeeds again.
+ * A step that a thread repeats. Its failure is kept until it succeeds again. It is logged
+ * at most once a minute, and afterwards if it has passed by then.
  */
 final class Chore {
 
@@ -37,6 +38,9 @@ final class Chore {
 	private Deadline silence = Deadline.within(Duration.ZERO);
 
 	private boolean hasWarned;
+
+	/** A failure that came too soon after a warning to be logged. */
+	private @Nullable String unlogged;
 
 	private volatile @Nullable String problem;
 
@@ -77,6 +81,11 @@ final class Chore {
 				this.hasWarned = false;
 				this.problem = null;
 			}
+			if (this.unlogged != null && this.problem == null && this.silence.isOver()) {
+				logger.warn("{} That has passed by now.", this.unlogged);
+				this.silence = Deadline.within(LOG_INTERVAL);
+				this.unlogged = null;
+			}
 		}
 		catch (IOException | RuntimeException | OutOfMemoryError ex) {
 			// the message of a file system is often just a path
@@ -90,6 +99,10 @@ final class Chore {
 					.log("{} The node keeps trying.", this.problem);
 				this.silence = Deadline.within(LOG_INTERVAL);
 				this.hasWarned = true;
+				this.unlogged = null;
+			}
+			else if (!this.hasWarned) {
+				this.unlogged = this.problem;
 			}
 		}
 	}

@@ -93,7 +93,7 @@ record HistoryName(long number, String id, long begun) {
 					file);
 		}
 		finally {
-			Files.deleteIfExists(file);
+			spool.discard(file);
 		}
 	}
 

@@ -116,6 +116,7 @@ final class LogShipper {
 		long before = this.cursor;
 		this.hasFailed = true;
 		if (before < 0) {
+			Origin.sendWaiting(this.history, this.spool);
 			HistoryName.announce(this.history, this.begun, this.spool);
 		}
 		lookIfDue(committed);
@@ -251,7 +252,7 @@ final class LogShipper {
 			throw ex;
 		}
 		finally {
-			Files.deleteIfExists(file);
+			this.spool.discard(file);
 		}
 	}
 

@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.directory.AtomicFile;
+import io.github.dqlite4j.node.internal.log.Spool;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the notes in the folder of a history say about its place among the others. The
@@ -19,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param notes the names of the notes
  */
 public record Origin(List<String> notes) {
+
+	private static final Logger logger = LoggerFactory.getLogger(Origin.class);
+
+	/** A file in the spool with the names of notes. */
+	private static final String WAITING = "waiting-notes";
 
 	private static final String RESTORED = "restored-from-";
 
@@ -37,23 +46,39 @@ public record Origin(List<String> notes) {
 	}
 
 	/**
-	 * Note from where a founder has its data, before its engine starts.
+	 * Note from where a founder has its data, before its engine starts. A full store must
+	 * not keep a cluster from coming back. So notes that it refuses wait in the spool for
+	 * {@link #sendWaiting}.
 	 * @param source the moment of the archive, or {@code null} for backups
 	 * @param isEnd whether that moment was the end of its history
 	 * @param scratch a file to write
 	 */
 	public static void noteRestore(ArchiveStore store, String id, @Nullable Replayed source, boolean isEnd,
-			Path scratch) throws IOException {
-		HistoryStore history = new HistoryStore(store, id);
-		if (source == null) {
-			put(history, BACKUPS, scratch);
-			return;
-		}
-		Position position = new Position(source.history(), source.entry());
-		put(history, RESTORED + position, scratch);
-		if (isEnd) {
+			Path scratch, Path dataDirectory) throws IOException {
+		List<String> notes = List.of(BACKUPS);
+		if (source != null) {
+			Position position = new Position(source.history(), source.entry());
 			// a commit that has arrived during the restore is one that this cluster lacks
-			put(history, AFTER + position, scratch);
+			notes = isEnd ? List.of(RESTORED + position, AFTER + position) : List.of(RESTORED + position);
+		}
+		try {
+			for (String note : notes) {
+				put(new HistoryStore(store, id), note, scratch);
+			}
+		}
+		catch (IOException ex) {
+			logger.warn("The origin of the new cluster can't be noted in the archive {} yet: {}", store, ex.toString());
+			AtomicFile.write(new Spool(dataDirectory, id, 0, 0).file(WAITING), String.join("\n", notes));
+		}
+	}
+
+	static void sendWaiting(HistoryStore history, Spool spool) throws IOException {
+		Path waiting = spool.file(WAITING);
+		if (!Files.notExists(waiting)) {
+			for (String note : Files.readAllLines(waiting)) {
+				put(history, note, spool.temporary());
+			}
+			Files.delete(waiting);
 		}
 	}
 

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -115,7 +114,7 @@ final class Pruner {
 			logger.error("{} The archive {} keeps the base before it.", ex.getMessage(), this.history.store());
 		}
 		finally {
-			Files.deleteIfExists(scratch);
+			this.spool.discard(scratch);
 		}
 	}
 

@@ -1,16 +1,20 @@
 package io.github.dqlite4j.node.internal.log;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -47,6 +51,9 @@ public final class Spool {
 	private final NavigableMap<LogFile, Long> sizes = new ConcurrentSkipListMap<>(
 			Comparator.comparingLong(LogFile::last));
 
+	/** Temporary files whose deletion has failed. */
+	private final Set<Path> leftovers = ConcurrentHashMap.newKeySet();
+
 	/** The entry up to which the closed segments have been dealt with. */
 	private long listed;
 
@@ -79,10 +86,10 @@ public final class Spool {
 	 */
 	public static void prepareIncoming(Path dataDirectory, @Nullable String history) throws IOException {
 		Path incoming = dataDirectory.resolve(NAME).resolve(INCOMING);
-		if (history != null && Files.isDirectory(incoming.resolveSibling(history))) {
+		if (history != null && !Files.notExists(incoming.resolveSibling(history))) {
 			Files.createDirectories(incoming);
 		}
-		else if (Files.exists(incoming)) {
+		else if (!Files.notExists(incoming)) {
 			remove(dataDirectory, (path) -> path.startsWith(incoming));
 		}
 	}
@@ -110,42 +117,81 @@ public final class Spool {
 	 * @param done the last entry that is not needed
 	 * @param committed an entry in a closed segment that was committed before this call;
 	 * the engine may still replace later ones
+	 * @throws IOException if a step has failed. No needed segment is lost by that, and
+	 * the next call repeats the step
 	 */
 	public void update(long done, long committed) throws IOException {
 		boolean hasRoom = hasRoomFor(0);
+		List<IOException> failures = new ArrayList<>();
 		for (LogFile segment : this.sizes.keySet()) {
 			if (segment.last() <= done || !hasRoom) {
-				this.sizes.remove(segment);
-				Files.deleteIfExists(segment.path());
+				attempt(failures, () -> {
+					Files.deleteIfExists(segment.path());
+					this.sizes.remove(segment);
+				});
 			}
 		}
-		takeIncoming(done, hasRoom);
-		if (hasRoom && committed > Math.max(done, this.listed)
-				&& keepAll(LogFile.segments(this.dataDirectory), done, committed)) {
+		for (Path file : this.leftovers) {
+			attempt(failures, () -> {
+				Files.deleteIfExists(file);
+				this.leftovers.remove(file);
+			});
+		}
+		attempt(failures, () -> createIfMissing(this.directory));
+		attempt(failures, () -> createIfMissing(this.incoming));
+		takeIncoming(hasRoom ? done : Long.MAX_VALUE, failures);
+		if (!failures.isEmpty()) {
+			throw failures.get(0);
+		}
+		if (hasRoom && committed > Math.max(done, this.listed) && keepClosed(done, committed)) {
 			this.listed = committed;
 		}
 	}
 
-	private void takeIncoming(long done, boolean hasRoom) throws IOException {
-		createIfMissing(this.incoming);
-		List<LogFile> segments = incomingSegments();
+	/**
+	 * A file that can't be changed must not keep the spool from dealing with the others,
+	 * or it would grow beyond its limit.
+	 */
+	private static void attempt(List<IOException> failures, Step step) {
 		try {
-			if (hasRoom) {
-				keepAll(segments, done, Long.MAX_VALUE);
-			}
+			step.run();
 		}
-		finally {
-			for (LogFile segment : segments) {
-				Files.deleteIfExists(segment.path());
-			}
+		catch (IOException ex) {
+			failures.add(ex);
 		}
 	}
 
 	/**
-	 * Keep the segments that are needed, and return whether they all fit.
+	 * A needed segment counts as kept before it is moved. So a reader finds it in either
+	 * place, and one that can't be moved yet counts against the limit.
 	 */
-	private boolean keepAll(List<LogFile> segments, long done, long committed) throws IOException {
-		for (LogFile segment : segments) {
+	private void takeIncoming(long done, List<IOException> failures) throws IOException {
+		boolean fits = true;
+		for (LogFile segment : incomingSegments()) {
+			LogFile kept = inSpool(segment);
+			boolean isNeeded = segment.last() > done;
+			if (isNeeded && fits && !this.sizes.containsKey(kept)) {
+				long size = Files.size(segment.path());
+				fits = bytes() + size <= this.limit;
+				if (fits) {
+					this.sizes.put(kept, size);
+				}
+			}
+			attempt(failures, () -> {
+				if (isNeeded && this.sizes.containsKey(kept)) {
+					Files.move(segment.path(), kept.path(), StandardCopyOption.ATOMIC_MOVE);
+				}
+				// a move onto another link to the same file leaves both names
+				Files.deleteIfExists(segment.path());
+			});
+		}
+	}
+
+	/**
+	 * Keep the engine's segments that are needed, and return whether they all fit.
+	 */
+	private boolean keepClosed(long done, long committed) throws IOException {
+		for (LogFile segment : LogFile.segments(this.dataDirectory)) {
 			if (segment.last() > done && segment.last() <= committed && !this.sizes.containsKey(segment)
 					&& !keep(segment)) {
 				return false;
@@ -154,8 +200,17 @@ public final class Spool {
 		return true;
 	}
 
+	private LogFile inSpool(LogFile segment) {
+		return new LogFile(this.directory.resolve(segment.path().getFileName()), segment.first(), segment.last());
+	}
+
 	private List<LogFile> incomingSegments() throws IOException {
-		return Files.isDirectory(this.incoming) ? LogFile.segments(this.incoming) : List.of();
+		try {
+			return LogFile.segments(this.incoming);
+		}
+		catch (NoSuchFileException | NotDirectoryException ex) {
+			return List.of();
+		}
 	}
 
 	private void createIfMissing(Path folder) throws IOException {
@@ -170,19 +225,28 @@ public final class Spool {
 			if (bytes() + size > this.limit) {
 				return false;
 			}
-			Path kept = Files.move(hold(segment.path()), this.directory.resolve(segment.path().getFileName()),
-					StandardCopyOption.ATOMIC_MOVE);
-			this.sizes.put(new LogFile(kept, segment.first(), segment.last()), size);
+			LogFile kept = inSpool(segment);
+			Path held = hold(segment.path());
+			try {
+				Files.move(held, kept.path(), StandardCopyOption.ATOMIC_MOVE);
+			}
+			finally {
+				discard(held);
+			}
+			this.sizes.put(kept, size);
 			return true;
 		}
 		catch (NoSuchFileException ex) {
+			if (!Files.notExists(segment.path())) {
+				throw ex;
+			}
 			// the engine was quicker; the next update looks among the incoming ones
 			return true;
 		}
 	}
 
 	/**
-	 * Give a file of the engine a second, temporary name, which the caller deletes.
+	 * Give a file of the engine a second, temporary name, which the caller discards.
 	 */
 	public Path hold(Path file) throws IOException {
 		try {
@@ -190,12 +254,36 @@ public final class Spool {
 		}
 		catch (FileSystemException | UnsupportedOperationException ex) {
 			requireRoomFor(Files.size(file));
-			return Files.copy(file, temporary(), StandardCopyOption.COPY_ATTRIBUTES);
+			return copy(file);
+		}
+	}
+
+	private Path copy(Path file) throws IOException {
+		Path copy = temporary();
+		try (FileChannel channel = FileChannel.open(Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES))) {
+			channel.force(true);
+			return copy;
+		}
+		catch (IOException ex) {
+			discard(copy);
+			throw ex;
 		}
 	}
 
 	/**
-	 * Return a new name for a file that the caller deletes, or else the next start.
+	 * Delete a temporary file. If that fails, {@link #update} repeats it, and reports it.
+	 */
+	public void discard(Path file) {
+		try {
+			Files.deleteIfExists(file);
+		}
+		catch (IOException ex) {
+			this.leftovers.add(file);
+		}
+	}
+
+	/**
+	 * Return a new name for a file that the caller discards, or else the next start.
 	 */
 	public Path temporary() throws IOException {
 		createIfMissing(this.directory);
@@ -219,8 +307,10 @@ public final class Spool {
 		}
 	}
 
-	private boolean hasRoomFor(long bytes) {
-		return this.dataDirectory.toFile().getUsableSpace() - bytes >= this.leaveFree;
+	private boolean hasRoomFor(long bytes) throws IOException {
+		// the cheap call returns 0 for an error too, which must not empty the spool
+		long free = this.dataDirectory.toFile().getUsableSpace();
+		return ((free > 0) ? free : Files.getFileStore(this.dataDirectory).getUsableSpace()) - bytes >= this.leaveFree;
 	}
 
 	/**
@@ -242,6 +332,13 @@ public final class Spool {
 	List<Path> locations(LogFile segment) {
 		Path name = segment.path().getFileName();
 		return List.of(segment.path(), this.incoming.resolve(name), this.directory.resolve(name));
+	}
+
+	@FunctionalInterface
+	private interface Step {
+
+		void run() throws IOException;
+
 	}
 
 }

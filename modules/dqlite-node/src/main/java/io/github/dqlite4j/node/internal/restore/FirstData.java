@@ -99,7 +99,7 @@ public final class FirstData {
 	 * @throws NodeStartException if the directory can't be changed
 	 */
 	public static void discardUnfinished(DataDirectory directory) throws NodeStartException {
-		if (!Files.isDirectory(directory.path().resolve(WORK))) {
+		if (Files.notExists(directory.path().resolve(WORK))) {
 			return;
 		}
 		NodeIdentity identity = directory.readIdentity();
@@ -165,14 +165,8 @@ public final class FirstData {
 		if (this.source.isFixed()) {
 			new RestoreRecord(archive, this.source).write(history, work);
 		}
-		try {
-			Origin.noteRestore(archive, history, replayed, Moment.LATEST.equals(this.source.moment()),
-					Files.createTempFile(work, "note", ""));
-		}
-		catch (IOException ex) {
-			// a full store must not keep a cluster from coming back
-			logger.warn("The origin of the new cluster can't be noted in the archive {}: {}", archive, sentence(ex));
-		}
+		Origin.noteRestore(archive, history, replayed, Moment.LATEST.equals(this.source.moment()),
+				Files.createTempFile(work, "note", ""), this.directory.path());
 	}
 
 	private boolean beginsEmpty(ArchiveStore archive, boolean hasJoin) throws NodeStartException {

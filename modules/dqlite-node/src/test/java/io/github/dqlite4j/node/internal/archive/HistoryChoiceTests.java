@@ -184,6 +184,7 @@ class HistoryChoiceTests {
 			this.test.store.refuses = (name) -> false;
 			this.test.commit(node, "INSERT INTO t VALUES ('second')");
 		}
+		assertThat(this.test.archive.origin(id(1))).startsWith("restored from entry");
 		assertThat(live("third", "latest")).containsExactly("first", "second");
 	}
 

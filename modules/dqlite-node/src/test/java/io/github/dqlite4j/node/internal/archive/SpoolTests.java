@@ -16,6 +16,7 @@ import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.node.internal.archive.TestArchive.url;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests for the way of segments into the {@link Spool}, and for the edit
@@ -86,6 +88,66 @@ class SpoolTests {
 		spool.update(0, 0);
 		assertThat(spool.bytes()).isZero();
 		assertThat(segment).doesNotExist();
+	}
+
+	@Test
+	void failingMovesWhileTheStoreIsAwayLeaveNoGap() throws Exception {
+		List<Moment> moments = new ArrayList<>();
+		try (DqliteNode node = this.test.node("a").setting(NodeKey.LOG_SIZE, "1MB").start()) {
+			this.test.commit(node, "CREATE TABLE t AS SELECT 0 AS n, x'00' AS a");
+			this.test.store.fails = () -> true;
+			Path folder = incoming(this.directory.resolve("a")).resolveSibling(this.test.history().id());
+			Awaiting.until("a file is in the place of the spool", () -> {
+				TemporaryDirectory.remove(folder);
+				return Files.exists(Files.createFile(folder));
+			});
+			for (int i = 0; i < 20; i++) {
+				Sql.execute(url(node, "app"), "UPDATE t SET n = n + 1, a = randomblob(400000)");
+				moments.add(Moment.at(Instant.now()));
+			}
+			Awaiting.until("the status names the spool",
+					() -> String.valueOf(node.archiveStatus().problem()).contains(folder.toString()));
+			Files.delete(folder);
+			this.test.store.fails = () -> false;
+			Awaiting.until("all is well",
+					() -> node.archiveStatus().lag().isZero() && node.archiveStatus().problem() == null);
+		}
+		assertThat(this.test.archive.histories().get(0).gaps()).isZero();
+		assertThat(this.test.rows(moments.get(5), "SELECT n FROM t")).containsExactly("6");
+	}
+
+	@Test
+	void segmentThatCannotBeMovedWaitsWithinTheLimit() throws IOException {
+		Spool spool = new Spool(this.directory, "own", 10, 0);
+		Path first = Files.writeString(incoming(this.directory).resolve(SEGMENT), "entries");
+		Path second = Files.writeString(first.resolveSibling("0000000000001002-0000000000001003"), "entries");
+		Path obstacle = Files.createDirectory(spool.file(SEGMENT));
+		assertThatIOException().isThrownBy(() -> spool.update(0, 0));
+		assertThat(first).exists();
+		assertThat(second).doesNotExist();
+		assertThat(spool.bytes()).isEqualTo(7);
+		Files.delete(obstacle);
+		spool.update(0, 0);
+		assertThat(spool.file(SEGMENT)).hasContent("entries");
+		assertThat(incoming(this.directory)).isEmptyDirectory();
+	}
+
+	@Test
+	void failedDeletionIsRepeated() throws IOException {
+		Spool spool = new Spool(this.directory, "own", Long.MAX_VALUE, 0);
+		Files.writeString(incoming(this.directory).resolve(SEGMENT), "entries");
+		spool.update(0, 0);
+		Files.delete(spool.file(SEGMENT));
+		Path temporary = spool.temporary();
+		List<Path> obstacles = List.of(Files.createDirectories(spool.file(SEGMENT).resolve("obstacle")),
+				Files.createDirectories(temporary.resolve("obstacle")));
+		spool.discard(temporary);
+		for (Path obstacle : obstacles) {
+			assertThatIOException().isThrownBy(() -> spool.update(2000, 0));
+			Files.delete(obstacle);
+		}
+		spool.update(2000, 0);
+		assertThat(temporary.getParent()).isEmptyDirectory();
 	}
 
 	@Test
