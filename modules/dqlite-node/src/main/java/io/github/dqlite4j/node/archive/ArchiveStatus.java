@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * or zero. A follower looks less often than the leader uploads, so up to four intervals
  * are normal
  * @param spoolBytes the size of the log that the node keeps for the archive
- * @param gaps how many gaps the node has recorded since it started
- * @param problem why the last attempt failed, or that another cluster writes to the
- * archive; otherwise {@code null}
+ * @param gaps how many gaps the node has recorded since it started, and how often it has
+ * found the archive emptied
+ * @param problem why the last attempt failed, that another cluster writes to the archive,
+ * or that it has lost objects; otherwise {@code null}
  */
 public record ArchiveStatus(Duration lag, long spoolBytes, long gaps, @Nullable String problem) {
 

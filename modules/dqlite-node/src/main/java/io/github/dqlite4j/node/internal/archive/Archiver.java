@@ -182,10 +182,10 @@ public final class Archiver {
 		LocalLog log = new LocalLog(this.directory, spool);
 		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool, begun);
 		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
-		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin);
+		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin, keeper::losses);
 		Pruner pruner = new Pruner(history, this.settings, shipper, spool);
 		OverlapWatch overlaps = new OverlapWatch(history, this.settings, this.commits, spool,
-				identity.recoveredFrom().orElse(null));
+				identity.recoveredFrom().orElse(null), keeper::noteUnnamed);
 		Work started = new Work(spool, log, shipper, keeper, overlaps,
 				List.of(new Chore("log", history.store(), () -> shipper.run(this.hasStopped)),
 						new Chore("base", history.store(), () -> keeper.run(this.hasStopped)),
@@ -230,8 +230,9 @@ public final class Archiver {
 			return new ArchiveStatus(lag(), 0, 0, problem);
 		}
 		problem = (problem != null) ? problem : current.problem();
+		problem = (problem != null) ? problem : current.overlaps.problem();
 		return new ArchiveStatus(lag(), current.spool.bytes(), current.keeper.gaps(),
-				(problem != null) ? problem : current.overlaps.problem());
+				(problem != null) ? problem : current.keeper.problem());
 	}
 
 	/**

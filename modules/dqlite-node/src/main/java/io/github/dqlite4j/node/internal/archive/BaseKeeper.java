@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.net.Deadline;
@@ -29,6 +31,11 @@ final class BaseKeeper {
 	private static final Logger logger = LoggerFactory.getLogger(BaseKeeper.class);
 
 	private static final int AUDIT_INTERVALS = 150;
+
+	private static final int UPLOADER_AUDIT_INTERVALS = 15;
+
+	/** How long the status shows a loss: a new base is there too soon to be noticed. */
+	private static final int LOSS_INTERVALS = 1800;
 
 	private static final int WAIT_INTERVALS = 5;
 
@@ -65,11 +72,25 @@ final class BaseKeeper {
 
 	private volatile boolean hasLastAudit;
 
+	private final AtomicBoolean isUnnamed = new AtomicBoolean();
+
+	private final AtomicLong losses = new AtomicLong();
+
+	/** Whether the history has been whole since the start, or since its last loss. */
+	private boolean wasWhole;
+
+	/** What the last audit has missed in a history that had been whole. */
+	private volatile @Nullable String hole;
+
+	private volatile Deadline lossShown = Deadline.within(Duration.ZERO);
+
 	private long auditedCursor = -1;
 
 	private Deadline nextAttempt = Deadline.within(Duration.ZERO);
 
 	private Deadline nextAudit = this.nextAttempt;
+
+	private Deadline nextIdleAudit = this.nextAttempt;
 
 	/** Until when a follower leaves a hole to the leader. */
 	private @Nullable Deadline patience;
@@ -103,7 +124,34 @@ final class BaseKeeper {
 	}
 
 	long gaps() {
-		return this.gaps.size();
+		return this.gaps.size() + losses();
+	}
+
+	/**
+	 * Return how often the history has lost all its bases. Thread-safe.
+	 */
+	long losses() {
+		return this.losses.get();
+	}
+
+	/**
+	 * Return what the history lacks, or has lately lost. Thread-safe.
+	 */
+	@Nullable String problem() {
+		String current = this.hole;
+		return (current != null || this.lossShown.isOver()) ? current
+				: loss() + " It has a new base with all data, but earlier moments may be gone.";
+	}
+
+	private String loss() {
+		return "The archive " + this.history.store() + " has lost its base. Check what deletes from the store.";
+	}
+
+	/**
+	 * Hear that the folder of histories lacks this one, and check it soon. Thread-safe.
+	 */
+	void noteUnnamed() {
+		this.isUnnamed.set(true);
 	}
 
 	/**
@@ -117,7 +165,8 @@ final class BaseKeeper {
 			this.hasLastAudit = true;
 		}
 		boolean isInDoubt = this.checkedBreaks != this.shipper.breaks();
-		boolean isAuditDue = this.nextAudit.isOver() && this.shipper.cursor() != this.auditedCursor;
+		boolean isAuditDue = this.isUnnamed.get() || this.nextIdleAudit.isOver()
+				|| this.nextAudit.isOver() && this.shipper.cursor() != this.auditedCursor;
 		if (!this.shipper.hasRun() || !(isLast ? isInDoubt : this.nextAttempt.isOver())) {
 			return false;
 		}
@@ -142,9 +191,8 @@ final class BaseKeeper {
 		Item base = tail.baseFor(Long.MAX_VALUE).orElse(null);
 		boolean isOurs = isLast || this.commits.leads() || this.shipper.uploads();
 		if (base == null || tail.reach(base.last()) < cursor) {
-			if (base == null && this.checkedBreaks >= 0) {
-				logger.warn("The archive {} has lost its base, and gets a new one. Check what deletes from the store.",
-						this.history.store());
+			if (this.wasWhole) {
+				noteHole(tail, base);
 			}
 			this.checkedBreaks = -1;
 			this.patience = (this.patience != null) ? this.patience : this.settings.afterIntervals(AUDIT_INTERVALS);
@@ -153,7 +201,15 @@ final class BaseKeeper {
 			}
 			return;
 		}
-		HistoryName.announce(this.history, this.begun, this.spool);
+		if (this.isUnnamed.get() || this.checkedBreaks != breaks) {
+			HistoryName.announce(this.history, this.begun, this.spool);
+			this.isUnnamed.set(false);
+		}
+		if (!this.wasWhole && losses() > 0) {
+			this.lossShown = this.settings.afterIntervals(LOSS_INTERVALS);
+		}
+		this.wasWhole = true;
+		this.hole = null;
 		this.checkedBreaks = breaks;
 		this.patience = null;
 		if (isOurs && !isLast) {
@@ -166,7 +222,20 @@ final class BaseKeeper {
 		// a short log is cheap to list, so the uploader soon notices a lost object
 		int requests = 1 + tail.logs().size() / NAMES_PER_REQUEST;
 		this.nextAudit = this.settings
-			.withinBasePeriod(isOurs ? Math.min(AUDIT_INTERVALS, WAIT_INTERVALS * requests) : AUDIT_INTERVALS);
+			.withinBasePeriod(isOurs ? Math.min(AUDIT_INTERVALS, UPLOADER_AUDIT_INTERVALS * requests) : AUDIT_INTERVALS);
+		this.nextIdleAudit = this.settings.afterIntervals(AUDIT_INTERVALS);
+	}
+
+	private void noteHole(Catalog tail, @Nullable Item base) {
+		if (base != null) {
+			this.hole = "The archive " + this.history.store() + " lacks entry " + (tail.reach(base.last()) + 1)
+					+ ", so later commits can't be restored until the leader has mended that.";
+			return;
+		}
+		this.hole = loss() + " Nothing can be restored until the leader has sent a new base.";
+		this.wasWhole = false;
+		this.losses.incrementAndGet();
+		logger.warn("{}", this.hole);
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.archive.ArchiveStore;
@@ -31,9 +32,13 @@ public final class JoinNotice implements Chore.Step {
 
 	private Deadline pause = Deadline.within(Duration.ZERO);
 
-	private boolean written;
+	private final LongSupplier losses;
 
-	JoinNotice(ArchiveSettings settings, String history, Spool spool, BooleanSupplier lacksJoin) {
+	/** How often the history had vanished when the notice was written, or -1. */
+	private long writtenAfter = -1;
+
+	JoinNotice(ArchiveSettings settings, String history, Spool spool, BooleanSupplier lacksJoin, LongSupplier losses) {
+		this.losses = losses;
 		this.settings = settings;
 		this.history = history;
 		this.scratch = spool.file(NAME);
@@ -51,14 +56,15 @@ public final class JoinNotice implements Chore.Step {
 
 	@Override
 	public boolean run() throws IOException {
-		if (this.written || !this.lacksJoin.getAsBoolean() || !this.pause.isOver()) {
+		long lost = this.losses.getAsLong();
+		if (this.writtenAfter == lost || !this.lacksJoin.getAsBoolean() || !this.pause.isOver()) {
 			return false;
 		}
 		this.pause = this.settings.afterIntervals(1);
 		Files.writeString(this.scratch,
 				"This cluster has several members. Only a node with the setting join restores it.\n");
 		this.settings.store().put(this.history + "/" + NAME, this.scratch);
-		this.written = true;
+		this.writtenAfter = lost;
 		return true;
 	}
 

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Looks for other clusters in the archive, also while nothing is committed. A leader that
  * finds a newer history notes that it still runs. Otherwise an idle cluster would pass
- * for a lost one, and its next restore would take the data of the other.
+ * for a lost one, and its next restore would take the data of the other. The same
+ * listing shows if the node's own history has vanished.
  */
 final class OverlapWatch {
 
@@ -32,6 +33,8 @@ final class OverlapWatch {
 
 	private final HistoryChoice choice;
 
+	private final Runnable whenUnnamed;
+
 	/** The cluster from which this one was recovered, until that is noted. */
 	private @Nullable String recovered;
 
@@ -42,7 +45,8 @@ final class OverlapWatch {
 	private volatile boolean hasFinished;
 
 	OverlapWatch(HistoryStore history, ArchiveSettings settings, CommitWatch commits, Spool spool,
-			@Nullable String recovered) {
+			@Nullable String recovered, Runnable whenUnnamed) {
+		this.whenUnnamed = whenUnnamed;
 		this.history = history;
 		this.settings = settings;
 		this.commits = commits;
@@ -65,6 +69,9 @@ final class OverlapWatch {
 		int place = names.stream().map(HistoryName::id).toList().indexOf(this.history.id());
 		if (place >= 0) {
 			look(names, place);
+		}
+		else {
+			this.whenUnnamed.run();
 		}
 		this.nextLook = this.settings.afterIntervals(LOOK_INTERVALS);
 		this.hasFinished = isLast;

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.node.internal.archive.TestArchive.url;
@@ -114,17 +115,21 @@ class ArchiveTests {
 	}
 
 	@Test
-	void nodeThatOnlyReadsOnlyListsTheHistories() throws Exception {
+	void nodeThatOnlyReadsOnlyListsTheHistoriesBetweenItsChecks() throws Exception {
 		try (DqliteNode node = this.test.node("a").start()) {
 			this.test.commit(node, CREATE);
-			Awaiting.until("there is no lag", () -> node.archiveStatus().lag().isZero());
-			// one check of the history follows the last commit
-			Awaiting.until("a second passes without a call", () -> {
-				long calls = this.test.store.calls.get();
-				return !Awaiting.holdsWithin(Duration.ofSeconds(1),
-						() -> Sql.number(url(node, "app"), COUNT) > 0 || this.test.store.calls.get() > calls);
-			});
+			awaitQuiet(node);
 		}
+	}
+
+	private void awaitQuiet(DqliteNode node) {
+		Awaiting.until("there is no lag", () -> node.archiveStatus().lag().isZero());
+		// one check of the history follows the last commit
+		Awaiting.until("two seconds pass without a call", () -> {
+			long calls = this.test.store.calls.get();
+			return !Awaiting.holdsWithin(Duration.ofSeconds(2),
+					() -> Sql.number(url(node, "app"), COUNT) < 0 || this.test.store.calls.get() > calls);
+		});
 	}
 
 	@ParameterizedTest
@@ -226,6 +231,28 @@ class ArchiveTests {
 			Sql.execute(url(node, "app"), INSERT);
 		}
 		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("1");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 4", "true, 1024", "false, 4" })
+	void archiveThatVanishesWhileNobodyWritesGetsANewBase(boolean withHistories, int snapshotThreshold)
+			throws Exception {
+		try (DqliteNode node = this.test.node("a")
+			.snapshots(snapshotThreshold, 1024)
+			.setting(NodeKey.ARCHIVE_INTERVAL, withHistories ? "100ms" : "20ms")
+			.start()) {
+			Sql.execute(url(node, "app"), CREATE, INSERT, INSERT, INSERT, INSERT, INSERT);
+			this.test.commit(node, INSERT);
+			awaitQuiet(node);
+			Files.move(withHistories ? this.test.root : this.test.root.resolve(this.test.history().id()),
+					this.directory.resolve("gone"));
+			Files.createDirectories(this.test.root);
+			Awaiting.until("the node warns, and has mended the archive",
+					() -> String.valueOf(node.archiveStatus().problem()).matches(".*has lost its base.*has a new base.*"));
+			assertThat(node.archiveStatus().gaps()).isOne();
+			assertThat(this.test.verify()).isEmpty();
+			assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("6");
+		}
 	}
 
 	@Test
