@@ -29,6 +29,7 @@ import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import io.github.dqlite4j.node.internal.restore.FirstData;
+import io.github.dqlite4j.node.internal.restore.SuccessorCheck;
 import io.github.dqlite4j.node.membership.ClusterJoin;
 import io.github.dqlite4j.node.membership.Formation;
 import io.github.dqlite4j.node.membership.Handover;
@@ -179,6 +180,9 @@ final class NodeStartup {
 		AdvertisedAddress configured = AdvertisedAddress.configured(this.settings);
 		List<NodeAddress> join = parse(this.settings.list(NodeKey.JOIN));
 		NodeIdentity stored = this.directory.readIdentity();
+		if (stored != null && this.store != null && !isArchiveReadOnly()) {
+			SuccessorCheck.run(this.store, this.directory.path());
+		}
 		AddressSelection selection = new AddressSelection(this.directory, stored, configured);
 		LoopbackName loopback = null;
 		try (PortReservation port = selection.reserve()) {

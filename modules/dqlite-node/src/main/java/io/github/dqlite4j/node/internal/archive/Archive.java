@@ -101,6 +101,15 @@ public final class Archive {
 		return (name != null) ? new HistoryChoice(this.store).stillRunningAt(name, names) : List.of();
 	}
 
+	/**
+	 * Return the histories that have gone on from the very end of one, if any of them has
+	 * commits. There are none if its cluster is known to have run beside them.
+	 * @param directory a place for downloads
+	 */
+	public List<String> successors(String historyId, Path directory) throws IOException {
+		return new HistoryChoice(this.store).successors(historyId, directory);
+	}
+
 	private HistoryStore named(String id) throws IOException {
 		List<String> ids = historyIds();
 		if (!ids.contains(id)) {

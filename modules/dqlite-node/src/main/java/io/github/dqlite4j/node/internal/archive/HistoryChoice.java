@@ -96,6 +96,34 @@ final class HistoryChoice {
 		return running;
 	}
 
+	/**
+	 * A history also succeeds one through others, as when a volume is missing for two
+	 * boots, and nothing is committed in the first.
+	 * @see Archive#successors
+	 */
+	List<String> successors(String id, Path directory) throws IOException {
+		HistoryStore own = new HistoryStore(this.store, id);
+		List<HistoryName> later = HistoryName.list(this.store)
+			.stream()
+			.dropWhile((name) -> !name.id().equals(id))
+			.skip(1)
+			.toList();
+		List<String> successors = new ArrayList<>();
+		boolean hasCommits = false;
+		for (HistoryName newer : later) {
+			Origin origin = Origin.of(history(newer));
+			Origin.Position source = origin.restoredFrom().orElse(null);
+			boolean continuesOwn = source != null && source.history().equals(id)
+					&& own.list(Item.Kind.LOG, source.entry() + 1).stream().noneMatch(Item::hasData);
+			if ((continuesOwn || origin.parent().filter(successors::contains).isPresent())
+					&& !Origin.of(own).ranBeside(newer.id())) {
+				successors.add(newer.id());
+				hasCommits = hasCommits || history(newer).hasCommits(directory);
+			}
+		}
+		return hasCommits ? successors : List.of();
+	}
+
 	private boolean hasCommittedSince(HistoryStore older, HistoryName newer, Origin origin) throws IOException {
 		List<String> pair = List.of(older.id(), newer.id());
 		if (origin.describe().isEmpty() && origin.endOf(older.id()).isPresent()) {

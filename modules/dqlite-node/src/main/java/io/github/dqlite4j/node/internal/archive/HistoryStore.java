@@ -68,19 +68,25 @@ record HistoryStore(ArchiveStore store, String id) {
 			return false;
 		}
 		Catalog catalog = catalog();
-		if (catalog.reach(Seed.INDEX) < catalog.end()) {
-			return false;
-		}
+		return catalog.reach(Seed.INDEX) >= catalog.end() && !hasCommits(directory);
+	}
+
+	/**
+	 * Return whether the log has a commit besides that of the cluster's identity, or may
+	 * have one in an object that is damaged.
+	 * @param directory a place for downloads
+	 */
+	boolean hasCommits(Path directory) throws IOException {
 		try {
-			for (Item log : catalog.logs()) {
+			for (Item log : list(Item.Kind.LOG, 0)) {
 				if (!commits(log, directory).stream().map(Entry::database).allMatch(Replay.CLUSTER_DATABASE::equals)) {
-					return false;
+					return true;
 				}
 			}
-			return true;
+			return false;
 		}
 		catch (BadItemException ex) {
-			return false;
+			return true;
 		}
 	}
 

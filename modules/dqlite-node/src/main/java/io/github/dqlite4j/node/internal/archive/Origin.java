@@ -125,6 +125,13 @@ public record Origin(List<String> notes) {
 	}
 
 	/**
+	 * Return the history from which this one was restored or recovered.
+	 */
+	Optional<String> parent() {
+		return restoredFrom().map(Position::history).or(() -> values(RECOVERED).findFirst());
+	}
+
+	/**
 	 * Return the last entry that an older history had when this one began.
 	 */
 	Optional<Long> endOf(String older) {

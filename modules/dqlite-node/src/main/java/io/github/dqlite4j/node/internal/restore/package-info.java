@@ -1,5 +1,6 @@
 /**
- * Gives a new cluster its first data, from an archive or from backups.
+ * Gives a new cluster its first data, from an archive or from backups, and keeps the
+ * cluster that it replaces from starting again.
  */
 @NullMarked
 package io.github.dqlite4j.node.internal.restore;

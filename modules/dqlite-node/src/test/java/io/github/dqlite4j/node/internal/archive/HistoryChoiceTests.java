@@ -77,9 +77,9 @@ class HistoryChoiceTests {
 
 	@Test
 	void removalOfTheOtherHistoryEndsWarningAndRefusal() throws Exception {
-		live("staging", "latest");
-		String staging = id(1);
 		try (DqliteNode production = this.test.node("production").start()) {
+			live("staging", "latest");
+			String staging = id(1);
 			awaitWarning(production, staging);
 			remove(".*-" + staging + "-.*archive-1");
 			TemporaryDirectory.remove(this.test.root.resolve(staging));
@@ -94,15 +94,21 @@ class HistoryChoiceTests {
 		live("staging", "latest");
 		remove(notes);
 		assertThat(this.test.rows(Moment.LATEST, ROWS)).containsExactly("first", "staging");
-		live("production", "latest");
+		this.test.store.fails = () -> true;
+		try (DqliteNode production = this.test.node("production").start()) {
+			this.test.store.fails = () -> false;
+			this.test.commit(production, "INSERT INTO t VALUES ('production')");
+		}
 		remove(notes);
 		assertAmbiguous(Moment.LATEST);
 	}
 
 	@Test
 	void rehearsalFromANamedHistoryDoesNotUseThatNameUp() throws Exception {
-		live("staging", "latest@" + id(0));
-		live("production", "latest");
+		try (DqliteNode production = this.test.node("production").start()) {
+			live("staging", "latest@" + id(0));
+			this.test.commit(production, "INSERT INTO t VALUES ('production')");
+		}
 		assertAmbiguous(Moment.LATEST);
 		assertThat(live("second", "latest@" + id(0))).containsExactly("first", "production");
 	}
