@@ -20,6 +20,8 @@ public record ArchiveSettings(ArchiveStore store, Duration interval, Duration re
 
 	private static final long LEAST_FREE = 64L << 20;
 
+	private static final int MERGED_LOGS_PER_BASE = 24;
+
 	Deadline afterIntervals(int count) {
 		return Deadline.within(this.interval.multipliedBy(count));
 	}
@@ -35,6 +37,14 @@ public record ArchiveSettings(ArchiveStore store, Duration interval, Duration re
 	Duration basePeriod() {
 		Duration quarter = this.retention.dividedBy(4);
 		return (quarter.isZero() || quarter.toDays() > 0) ? Duration.ofDays(1) : quarter;
+	}
+
+	/**
+	 * Return the longest time whose commits one merged log holds: an hour, or less with a
+	 * short retention, which pruning exceeds by up to two of these.
+	 */
+	Duration mergeSpan() {
+		return basePeriod().dividedBy(MERGED_LOGS_PER_BASE);
 	}
 
 	/**

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Archives the commits of a running node. One thread follows the engine and fills the
- * spool, one uploads the log, and one the bases. Others prune, and look for other
+ * spool, one uploads the log, and one the bases. Others prune, merge, and look for other
  * clusters. The engine waits for none of them.
  */
 public final class Archiver {
@@ -184,6 +184,7 @@ public final class Archiver {
 		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
 		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin, keeper::losses);
 		Pruner pruner = new Pruner(history, this.settings, shipper, spool);
+		LogMerger merger = new LogMerger(history, this.settings, spool, shipper.recent(), LogMerger.FEWEST_LOGS, System::nanoTime);
 		OverlapWatch overlaps = new OverlapWatch(history, this.settings, this.commits, spool,
 				identity.recoveredFrom().orElse(null), keeper::noteUnnamed);
 		Work started = new Work(spool, log, shipper, keeper, overlaps,
@@ -191,6 +192,8 @@ public final class Archiver {
 						new Chore("base", history.store(), () -> keeper.run(this.hasStopped)),
 						new Chore("prune", history.store(),
 								() -> !this.hasStopped && pruner.run(archived() < this.commits.committed())),
+						new Chore("merge", history.store(),
+								() -> !this.hasStopped && merger.run(shipper.uploads(), shipper.cursor())),
 						new Chore("overlap", history.store(), () -> overlaps.run(this.hasStopped)),
 						new Chore("notice", history.store(), notice)));
 		this.work = started;

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -35,6 +36,21 @@ record Catalog(List<Item> bases, List<Item> gaps, List<Item> logs) {
 		Predicate<Item> other = Predicate.not(item::equals);
 		return new Catalog(this.bases.stream().filter(other).toList(), this.gaps,
 				this.logs.stream().filter(other).toList());
+	}
+
+	/**
+	 * Leave out each log whose entries are all in another, as during a merge.
+	 */
+	static List<Item> widest(List<Item> logs) {
+		List<Item> widest = new ArrayList<>();
+		for (Item log : logs.stream()
+			.sorted(Comparator.comparingLong(Item::first).thenComparingLong((each) -> -each.last()))
+			.toList()) {
+			if (widest.isEmpty() || log.last() > widest.get(widest.size() - 1).last()) {
+				widest.add(log);
+			}
+		}
+		return widest;
 	}
 
 	/**

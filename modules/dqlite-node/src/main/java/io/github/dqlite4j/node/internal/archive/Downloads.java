@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches objects a few ahead of their reader. A day has tens of thousands of small logs,
+ * Fetches objects a few ahead of their reader. The last hour has thousands of small logs,
  * so a distant store's latency would decide the time of a restore.
  */
 final class Downloads implements Closeable {

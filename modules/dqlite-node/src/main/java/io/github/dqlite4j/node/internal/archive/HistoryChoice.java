@@ -165,7 +165,9 @@ final class HistoryChoice {
 		}
 		for (HistoryName newer : names.subList(place + 1, names.size())) {
 			if (!goesOn && newer.begun() - CommitTimes.SKEW > time
-					&& times(newer).anyMatch((each) -> each > reached && each <= time)) {
+					&& history(newer).list(Item.Kind.LOG, 0)
+						.stream()
+						.anyMatch((log) -> log.latest() > reached && log.earliest() <= time)) {
 				return true;
 			}
 		}

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.log.Entry;
@@ -90,8 +91,22 @@ record HistoryStore(ArchiveStore store, String id) {
 		}
 	}
 
-	void put(Item item, Path content) throws IOException {
-		this.store.put(item.sealed(this.id, content).name(this.id), content);
+	/**
+	 * Return the log into which a missing one has been merged since it was listed.
+	 */
+	Optional<Item> mergedInto(BadItemException bad) throws IOException {
+		return bad.isMissing() ? list(Item.Kind.LOG, bad.item().last()).stream()
+			.filter((log) -> log.replaces(bad.item()))
+			.findFirst() : Optional.empty();
+	}
+
+	/**
+	 * Store an item, and return it with its checksum and size.
+	 */
+	Item put(Item item, Path content) throws IOException {
+		Item sealed = item.sealed(this.id, content);
+		this.store.put(sealed.name(this.id), content);
+		return sealed;
 	}
 
 	/**
@@ -103,7 +118,7 @@ record HistoryStore(ArchiveStore store, String id) {
 			this.store.get(item.name(this.id), file);
 		}
 		catch (NoSuchFileException ex) {
-			throw bad(item, "is missing");
+			throw new BadItemException(item, describe(item, "is missing"), true);
 		}
 		if (item.sealed(this.id, file).checksum() != item.checksum()) {
 			throw bad(item, "is damaged: its checksum is wrong");
@@ -115,7 +130,11 @@ record HistoryStore(ArchiveStore store, String id) {
 	}
 
 	BadItemException bad(Item item, String what) {
-		return new BadItemException(item, "The object " + item.name(this.id) + " " + what + ".");
+		return new BadItemException(item, describe(item, what), false);
+	}
+
+	private String describe(Item item, String what) {
+		return "The object " + item.name(this.id) + " " + what + ".";
 	}
 
 	/**
@@ -127,9 +146,16 @@ record HistoryStore(ArchiveStore store, String id) {
 
 		private final transient Item item;
 
-		private BadItemException(Item item, String message) {
+		private final boolean isMissing;
+
+		private BadItemException(Item item, String message, boolean isMissing) {
 			super(message);
 			this.item = item;
+			this.isMissing = isMissing;
+		}
+
+		boolean isMissing() {
+			return this.isMissing;
 		}
 
 		Item item() {

@@ -78,6 +78,14 @@ record Item(Kind kind, long first, long last, long earliest, long latest, long m
 		return this.mark != 0 && otherMark != 0 && this.mark != otherMark;
 	}
 
+	/**
+	 * Return whether this log has all entries of another, and more.
+	 */
+	boolean replaces(Item other) {
+		return this.kind == Kind.LOG && other.kind == Kind.LOG && this.first <= other.first && other.last <= this.last
+				&& this.last - this.first > other.last - other.first;
+	}
+
 	boolean hasData() {
 		return this.latest > 0;
 	}

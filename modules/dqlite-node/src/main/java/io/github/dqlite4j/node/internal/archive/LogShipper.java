@@ -51,6 +51,8 @@ final class LogShipper {
 
 	private final Spool spool;
 
+	private final RecentLogs recent = new RecentLogs();
+
 	private final long begun;
 
 	private final AtomicLong rewind = new AtomicLong(Long.MAX_VALUE);
@@ -234,9 +236,10 @@ final class LogShipper {
 			if (item.last() == this.cursor) {
 				return false;
 			}
-			this.history.put(item, file);
+			Item stored = this.history.put(item, file);
 			this.mark = item.mark();
 			this.cursor = item.last();
+			this.recent.add(stored, file);
 			return true;
 		}
 		catch (FormatException ex) {
@@ -283,6 +286,10 @@ final class LogShipper {
 	 */
 	void rewind(long entry) {
 		this.rewind.accumulateAndGet(entry, Math::min);
+	}
+
+	RecentLogs recent() {
+		return this.recent;
 	}
 
 	long cursor() {

@@ -5,9 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Entry;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the databases of a history as they were at a moment. If an object turns out to
  * be bad, it begins again without it, because an older base or another member's upload
- * may do as well.
+ * may do as well. If the cluster has merged it meanwhile, the merged log takes its place.
  */
 final class Replay {
 
@@ -39,6 +41,8 @@ final class Replay {
 	private final List<String> faults = new ArrayList<>();
 
 	private final List<String> warnings = new ArrayList<>();
+
+	private final Set<Item> unusable = new HashSet<>();
 
 	private Catalog catalog;
 
@@ -113,10 +117,27 @@ final class Replay {
 						: this.moment.equals(Moment.LATEST) ? this.end : this.moment.entry());
 			}
 			catch (HistoryStore.BadItemException ex) {
-				this.faults.add(String.valueOf(ex.getMessage()));
-				this.catalog = this.catalog.without(ex.item());
+				doWithout(ex);
 			}
 		}
+	}
+
+	/**
+	 * Take all logs that have been merged by now, so as not to begin again for each.
+	 */
+	private void doWithout(HistoryStore.BadItemException bad) throws IOException {
+		this.unusable.add(bad.item());
+		this.catalog = this.catalog.without(bad.item());
+		if (!isMerged(bad)) {
+			this.faults.add(String.valueOf(bad.getMessage()));
+			return;
+		}
+		this.catalog = new Catalog(this.catalog.bases(), this.catalog.gaps(), Catalog.widest(
+				this.history.list(Item.Kind.LOG, 0).stream().filter((log) -> !this.unusable.contains(log)).toList()));
+	}
+
+	private boolean isMerged(HistoryStore.BadItemException bad) throws IOException {
+		return this.history.mergedInto(bad).filter((log) -> !this.unusable.contains(log)).isPresent();
 	}
 
 	/**
@@ -181,6 +202,9 @@ final class Replay {
 			warnIfEstimated(commits(next).get(0));
 		}
 		catch (HistoryStore.BadItemException ex) {
+			if (isMerged(ex)) {
+				throw ex;
+			}
 			this.warnings.add(ex.getMessage() + " It has only later commits.");
 		}
 	}

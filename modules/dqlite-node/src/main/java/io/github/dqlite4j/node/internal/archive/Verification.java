@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.node.internal.log.Seed;
@@ -23,7 +24,10 @@ final class Verification {
 
 	private final Catalog catalog;
 
-	private final long total;
+	/** The logs into which listed ones have been merged meanwhile. */
+	private final List<Item> merged = new ArrayList<>();
+
+	private long total;
 
 	private long done;
 
@@ -41,6 +45,12 @@ final class Verification {
 		}
 		read(this.catalog.gaps());
 		read(this.catalog.logs());
+		for (int i = 0; i < this.merged.size(); i++) {
+			if (!this.catalog.logs().contains(this.merged.get(i))) {
+				this.total += this.merged.get(i).size();
+				read(List.of(this.merged.get(i)));
+			}
+		}
 		return findHoles();
 	}
 
@@ -52,7 +62,7 @@ final class Verification {
 					decode(item, downloads.next(), before);
 				}
 				catch (HistoryStore.BadItemException ex) {
-					if (!isPruned(item)) {
+					if (!isMerged(ex) && !isPruned(item)) {
 						this.faults.add(String.valueOf(ex.getMessage()));
 					}
 				}
@@ -73,6 +83,15 @@ final class Verification {
 				throw this.history.bad(item, Replay.DIVERGED);
 			}
 		}
+	}
+
+	private boolean isMerged(HistoryStore.BadItemException bad) throws IOException {
+		if (bad.isMissing() && this.merged.stream().anyMatch((log) -> log.replaces(bad.item()))) {
+			return true;
+		}
+		Optional<Item> log = this.history.mergedInto(bad);
+		log.ifPresent(this.merged::add);
+		return log.isPresent();
 	}
 
 	/**

@@ -1,6 +1,9 @@
 package io.github.dqlite4j.node.internal.archive;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -9,12 +12,18 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
@@ -30,7 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Compares restores with a model, after seeded histories of three nodes in separate
  * processes with killed leaders and a failing store. {@code -Darchive.seeds} sets the
  * number of histories, {@code -Darchive.seed} the first, and {@code -Darchive.steps}
- * their length. Even seeds have a spool that overflows.
+ * their length. Even seeds have a spool that overflows. Two more mergers run all the
+ * time, as rival leaders would, and lose their state at many failures, as in a crash.
  */
 @Tag("slow")
 class ArchiveModelTests {
@@ -46,12 +56,20 @@ class ArchiveModelTests {
 
 	private final List<SupervisedNode> nodes = new ArrayList<>();
 
+	private final ExecutorService mergers = Executors.newCachedThreadPool();
+
 	@TempDir
 	private Path directory;
 
 	static LongStream seeds() {
 		long first = Long.getLong("archive.seed", 1);
 		return LongStream.range(first, first + Integer.getInteger("archive.seeds", 1));
+	}
+
+	@AfterEach
+	void stopMergers() {
+		this.mergers.shutdown();
+		Awaiting.until("the mergers have ended", this.mergers::isTerminated);
 	}
 
 	@AfterEach
@@ -78,8 +96,14 @@ class ArchiveModelTests {
 		}
 		Instant begun = Instant.now();
 		ModelWorkload model = new ModelWorkload(addresses(), random);
+		List<Future<?>> merging = new ArrayList<>();
 		try (model) {
 			test.awaitCommitAfter(begun);
+			for (int i = 0; i < 2; i++) {
+				Random crashes = new Random(seed + i);
+				Duration span = Duration.ofMillis(1500 + 1000 * i + crashes.nextInt(1000));
+				merging.add(this.mergers.submit(() -> merge(test, span, crashes)));
+			}
 			strike(test, model, random);
 		}
 		test.store.fails = () -> false;
@@ -106,10 +130,38 @@ class ArchiveModelTests {
 					.isBefore(time);
 			}
 		}
+		Awaiting.until("logs have been merged", () -> test.store.deletions.get() > 0);
+		stopMergers();
+		for (Future<?> merger : merging) {
+			merger.get();
+		}
+		assertThat(test.verify()).isEmpty();
+		assertThat(test.archive.histories().get(0).spans()).extracting(History.Span::lastEntry)
+			.isEqualTo(spans.stream().map(History.Span::lastEntry).toList());
+		Instant early = model.times().get(0);
+		model.check(test, test.replay(Moment.at(early)), early);
 		if (!overflows) {
 			assertThat(spans).hasSize(1);
 			checkWithJumpingClocks(test, model, random);
 		}
+	}
+
+	private Void merge(TestArchive test, Duration span, Random crashes) throws IOException {
+		HistoryStore history = new HistoryStore(test.store, test.history().id());
+		ArchiveSettings settings = new ArchiveSettings(test.store, Duration.ofMillis(1), span.multipliedBy(4 * 24), 0, 0);
+		Spool spool = new Spool(Files.createTempDirectory(this.directory, "merger"), history.id(), 0, 0);
+		Supplier<LogMerger> start = () -> new LogMerger(history, settings, spool, new RecentLogs(), 2, System::nanoTime);
+		LogMerger merger = start.get();
+		while (!this.mergers.isShutdown()) {
+			try {
+				merger.run(true, System.nanoTime());
+			}
+			catch (IOException ex) {
+				merger = (crashes.nextInt(4) == 0) ? start.get() : merger;
+			}
+			LockSupport.parkNanos(10_000_000);
+		}
+		return null;
 	}
 
 	private void strike(TestArchive test, ModelWorkload model, Random random) throws Exception {

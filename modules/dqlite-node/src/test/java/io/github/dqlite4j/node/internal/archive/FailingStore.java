@@ -19,6 +19,8 @@ final class FailingStore implements ArchiveStore {
 	/** Leaves out the listings of the histories. */
 	final AtomicLong calls = new AtomicLong();
 
+	final AtomicLong deletions = new AtomicLong();
+
 	/** Is also asked after a change, so a failed call may have had its effect. */
 	volatile BooleanSupplier fails = () -> false;
 
@@ -61,6 +63,7 @@ final class FailingStore implements ArchiveStore {
 	public void delete(String name) throws IOException {
 		check();
 		this.store.delete(name);
+		this.deletions.incrementAndGet();
 		check();
 	}
 
