@@ -184,7 +184,8 @@ public final class Archiver {
 		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
 		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin, keeper::losses);
 		Pruner pruner = new Pruner(history, this.settings, shipper, spool);
-		LogMerger merger = new LogMerger(history, this.settings, spool, shipper.recent(), LogMerger.FEWEST_LOGS, System::nanoTime);
+		LogMerger merger = new LogMerger(history, this.settings, spool, shipper.recent(), LogMerger.FEWEST_LOGS,
+				System::nanoTime);
 		OverlapWatch overlaps = new OverlapWatch(history, this.settings, this.commits, spool,
 				identity.recoveredFrom().orElse(null), keeper::noteUnnamed);
 		Work started = new Work(spool, log, shipper, keeper, overlaps,
@@ -289,7 +290,7 @@ public final class Archiver {
 			current.updateSpool(this.commits.committed());
 			noteLag(current, Duration.ZERO);
 		}
-		catch (IOException ex) {
+		catch (IOException | UncheckedIOException ex) {
 			logger.error("The node has stopped, and the archive {} may lack the last commits", this.settings.store(),
 					ex);
 		}

@@ -221,8 +221,8 @@ final class BaseKeeper {
 		this.auditedCursor = cursor;
 		// a short log is cheap to list, so the uploader soon notices a lost object
 		int requests = 1 + tail.logs().size() / NAMES_PER_REQUEST;
-		this.nextAudit = this.settings
-			.withinBasePeriod(isOurs ? Math.min(AUDIT_INTERVALS, UPLOADER_AUDIT_INTERVALS * requests) : AUDIT_INTERVALS);
+		this.nextAudit = this.settings.withinBasePeriod(
+				isOurs ? Math.min(AUDIT_INTERVALS, UPLOADER_AUDIT_INTERVALS * requests) : AUDIT_INTERVALS);
 		this.nextIdleAudit = this.settings.afterIntervals(AUDIT_INTERVALS);
 	}
 

@@ -95,9 +95,9 @@ record HistoryStore(ArchiveStore store, String id) {
 	 * Return the log into which a missing one has been merged since it was listed.
 	 */
 	Optional<Item> mergedInto(BadItemException bad) throws IOException {
-		return bad.isMissing() ? list(Item.Kind.LOG, bad.item().last()).stream()
-			.filter((log) -> log.replaces(bad.item()))
-			.findFirst() : Optional.empty();
+		return bad.isMissing()
+				? list(Item.Kind.LOG, bad.item().last()).stream().filter((log) -> log.replaces(bad.item())).findFirst()
+				: Optional.empty();
 	}
 
 	/**

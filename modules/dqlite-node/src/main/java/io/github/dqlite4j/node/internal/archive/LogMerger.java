@@ -77,7 +77,8 @@ final class LogMerger {
 
 	private boolean hasFailed;
 
-	LogMerger(HistoryStore history, ArchiveSettings settings, Spool spool, RecentLogs recent, int fewestLogs, LongSupplier nanoTime) {
+	LogMerger(HistoryStore history, ArchiveSettings settings, Spool spool, RecentLogs recent, int fewestLogs,
+			LongSupplier nanoTime) {
 		this.history = history;
 		this.settings = settings;
 		this.spool = spool;
@@ -155,7 +156,8 @@ final class LogMerger {
 		try {
 			Item stored = this.history.put(write(group, source, target), target);
 			this.unusable.remove(stored);
-			this.merged.add(new Merged(stored, group.covered().stream().filter(stored::replaces).toList(), after(pause())));
+			this.merged
+				.add(new Merged(stored, group.covered().stream().filter(stored::replaces).toList(), after(pause())));
 			this.recent.forget(stored.last());
 		}
 		finally {
@@ -237,7 +239,8 @@ final class LogMerger {
 					bad.getMessage(), this.history.store());
 			this.unusable.add(bad.item());
 		}
-		planAgain(Math.min(bad.item().first(), this.planned.isEmpty() ? Long.MAX_VALUE : this.planned.element().first()));
+		planAgain(
+				Math.min(bad.item().first(), this.planned.isEmpty() ? Long.MAX_VALUE : this.planned.element().first()));
 	}
 
 	private void planAgain(long from) {

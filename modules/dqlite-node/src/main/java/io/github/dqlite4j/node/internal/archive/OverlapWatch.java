@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Looks for other clusters in the archive, also while nothing is committed. A leader that
  * finds a newer history notes that it still runs. Otherwise an idle cluster would pass
- * for a lost one, and its next restore would take the data of the other. The same
- * listing shows if the node's own history has vanished.
+ * for a lost one, and its next restore would take the data of the other. The same listing
+ * shows if the node's own history has vanished.
  */
 final class OverlapWatch {
 

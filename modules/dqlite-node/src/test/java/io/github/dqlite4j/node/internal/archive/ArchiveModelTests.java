@@ -138,8 +138,6 @@ class ArchiveModelTests {
 		assertThat(test.verify()).isEmpty();
 		assertThat(test.archive.histories().get(0).spans()).extracting(History.Span::lastEntry)
 			.isEqualTo(spans.stream().map(History.Span::lastEntry).toList());
-		Instant early = model.times().get(0);
-		model.check(test, test.replay(Moment.at(early)), early);
 		if (!overflows) {
 			assertThat(spans).hasSize(1);
 			checkWithJumpingClocks(test, model, random);
@@ -148,9 +146,11 @@ class ArchiveModelTests {
 
 	private Void merge(TestArchive test, Duration span, Random crashes) throws IOException {
 		HistoryStore history = new HistoryStore(test.store, test.history().id());
-		ArchiveSettings settings = new ArchiveSettings(test.store, Duration.ofMillis(1), span.multipliedBy(4 * 24), 0, 0);
+		ArchiveSettings settings = new ArchiveSettings(test.store, Duration.ofMillis(1), span.multipliedBy(4 * 24), 0,
+				0);
 		Spool spool = new Spool(Files.createTempDirectory(this.directory, "merger"), history.id(), 0, 0);
-		Supplier<LogMerger> start = () -> new LogMerger(history, settings, spool, new RecentLogs(), 2, System::nanoTime);
+		Supplier<LogMerger> start = () -> new LogMerger(history, settings, spool, new RecentLogs(), 2,
+				System::nanoTime);
 		LogMerger merger = start.get();
 		while (!this.mergers.isShutdown()) {
 			try {

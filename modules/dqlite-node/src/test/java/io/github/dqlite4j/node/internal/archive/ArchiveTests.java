@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.node.internal.archive.TestArchive.url;
@@ -234,21 +234,28 @@ class ArchiveTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true, 4", "true, 1024", "false, 4" })
-	void archiveThatVanishesWhileNobodyWritesGetsANewBase(boolean withHistories, int snapshotThreshold)
-			throws Exception {
-		try (DqliteNode node = this.test.node("a")
-			.snapshots(snapshotThreshold, 1024)
-			.setting(NodeKey.ARCHIVE_INTERVAL, withHistories ? "100ms" : "20ms")
-			.start()) {
+	@ValueSource(ints = { 4, 1024 })
+	@Tag("slow")
+	void archiveThatVanishesWhileNobodyWritesGetsANewBase(int snapshotThreshold) throws Exception {
+		assertMendedWithoutCommits(this.test.node("a").snapshots(snapshotThreshold, 1024), () -> this.test.root);
+	}
+
+	@Test
+	@Tag("slow")
+	void historyThatVanishesButKeepsItsNameGetsANewBase() throws Exception {
+		assertMendedWithoutCommits(this.test.node("a"), () -> this.test.root.resolve(this.test.history().id()));
+	}
+
+	private void assertMendedWithoutCommits(DqliteNode.Builder builder, Callable<Path> vanishing) throws Exception {
+		try (DqliteNode node = builder.start()) {
 			Sql.execute(url(node, "app"), CREATE, INSERT, INSERT, INSERT, INSERT, INSERT);
 			this.test.commit(node, INSERT);
 			awaitQuiet(node);
-			Files.move(withHistories ? this.test.root : this.test.root.resolve(this.test.history().id()),
-					this.directory.resolve("gone"));
+			Files.move(vanishing.call(), this.directory.resolve("gone"));
 			Files.createDirectories(this.test.root);
 			Awaiting.until("the node warns, and has mended the archive",
-					() -> String.valueOf(node.archiveStatus().problem()).matches(".*has lost its base.*has a new base.*"));
+					() -> String.valueOf(node.archiveStatus().problem())
+						.matches(".*has lost its base.*has a new base.*"));
 			assertThat(node.archiveStatus().gaps()).isOne();
 			assertThat(this.test.verify()).isEmpty();
 			assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("6");

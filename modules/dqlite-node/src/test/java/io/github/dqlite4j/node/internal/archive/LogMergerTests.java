@@ -215,7 +215,8 @@ class LogMergerTests {
 		for (long entry = 1; entry <= 100; entry++) {
 			logs.add(new Item(Item.Kind.LOG, entry, entry, entry, entry, entry, 0, 1 << 20));
 		}
-		assertThat(MergeGroup.of(logs, Long.MAX_VALUE)).isNotEmpty().allMatch((group) -> group.covered().size() < LogMerger.FEWEST_LOGS);
+		assertThat(MergeGroup.of(logs, Long.MAX_VALUE)).isNotEmpty()
+			.allMatch((group) -> group.covered().size() < LogMerger.FEWEST_LOGS);
 	}
 
 	@Test

@@ -75,8 +75,8 @@ class SuccessorTests {
 		assertThat(assertRefused(node("volume")).remedy())
 			.contains("remove " + successors.get(0).id() + " and " + successors.get(1).id());
 		for (HistoryName name : successors) {
-			this.test.store
-				.delete("histories/" + Item.digits(name.number()) + "-" + name.id() + "-" + name.begun() + ".archive-1");
+			this.test.store.delete(
+					"histories/" + Item.digits(name.number()) + "-" + name.id() + "-" + name.begun() + ".archive-1");
 			TemporaryDirectory.remove(this.test.root.resolve(name.id()));
 		}
 		assertThat(live(node("volume"), "third")).containsExactly("first");
