@@ -1,6 +1,7 @@
 package io.github.dqlite4j.node.internal.memory;
 
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
@@ -80,18 +81,31 @@ public enum Hosting {
 	}
 
 	/**
-	 * Return the memory of the container, or else of the machine.
+	 * Return the lowest limit of the process's cgroup and its parents, or else the memory
+	 * of the machine.
 	 * @return bytes, and no more than {@code -XX:MaxRAM}; {@link Long#MAX_VALUE} if the
 	 * runtime lacks the module that knows it
 	 */
 	public static long containerMemory() {
+		return containerMemory(Path.of("/"));
+	}
+
+	static long containerMemory(Path root) {
 		try {
-			return Math.min(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize(),
-					maxRam());
+			long ofTheJvm = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+			return Math.min(Math.min(ofTheJvm, maxRam()), cgroupLimit(root));
 		}
 		catch (NoClassDefFoundError ex) {
 			return UNKNOWN;
 		}
+	}
+
+	private static long cgroupLimit(Path root) {
+		Cgroups cgroups = Cgroups.of(root, "memory");
+		// only version 1 also tells the limit of parents that are hidden from a container
+		long version1 = Math.min(cgroups.lowest("memory.limit_in_bytes", ""),
+				cgroups.lowest("memory.stat", "hierarchical_memory_limit"));
+		return Math.min(version1, cgroups.lowest("memory.max", ""));
 	}
 
 	private static long maxRam() {
