@@ -13,12 +13,14 @@ import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.readiness.Readiness;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a node in its own process. Prints {@code ready} and the node's address once it
- * accepts requests. SIGTERM and SIGINT stop the node.
+ * accepts requests and has the data that its role needs. SIGTERM and SIGINT stop the
+ * node.
  */
 public final class DqliteNodeMain {
 
@@ -96,12 +98,17 @@ public final class DqliteNodeMain {
 		try {
 			DqliteNode node = arguments.node().start();
 			arguments.databases().forEach((database) -> node.holdBackWritersOf(database.value()));
+			Readiness.awaitData(node.address());
 			out.println("ready " + node.address());
 			out.flush();
 			return 0;
 		}
 		catch (NodeStartException ex) {
 			err.println(ex.getMessage());
+			return START_FAILED;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 			return START_FAILED;
 		}
 	}

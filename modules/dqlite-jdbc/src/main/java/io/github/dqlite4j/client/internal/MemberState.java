@@ -21,7 +21,7 @@ public enum MemberState {
 	OK,
 
 	/**
-	 * It lacks much of what is committed, or does not apply it.
+	 * It lacks all or much of what is committed, or does not apply it.
 	 */
 	BEHIND,
 
@@ -45,9 +45,23 @@ public enum MemberState {
 	private static final Duration STUCK = Duration.ofSeconds(10);
 
 	/**
+	 * Return the role by which to judge a member. A spare needs no data, and a leader
+	 * that wants it to vote first makes it a standby. But the leader may not reach it, or
+	 * be of an earlier release. Two voters are never enough for three members, so a spare
+	 * beside them is missing as a voter.
+	 * @param role the role of the member
+	 * @param members all members
+	 * @return the role
+	 */
+	public static NodeRole dueRole(NodeRole role, List<NodeInfo> members) {
+		long voters = members.stream().filter((member) -> member.role() == NodeRole.VOTER).count();
+		return (role == NodeRole.SPARE && voters == 2) ? NodeRole.VOTER : role;
+	}
+
+	/**
 	 * Judge a member that has responded. What it has applied counts, since it may confirm
 	 * entries to the leader that it never applies.
-	 * @param role its role
+	 * @param role its {@linkplain #dueRole due role}
 	 * @param report its status, or {@code null} if its engine has none
 	 * @param committed what the leader had committed before the member was asked; 0 if
 	 * that is not known
@@ -60,7 +74,9 @@ public enum MemberState {
 		if (report.raft() == NodeReport.Raft.STOPPED) {
 			return STOPPED;
 		}
-		if (role != NodeRole.SPARE && (committed - report.applied() > FAR || report.stalled().compareTo(STUCK) >= 0)) {
+		boolean isEmpty = report.applied() == 0 && committed > 0;
+		if (role != NodeRole.SPARE
+				&& (isEmpty || committed - report.applied() > FAR || report.stalled().compareTo(STUCK) >= 0)) {
 			return BEHIND;
 		}
 		return (report.raft() == NodeReport.Raft.CANDIDATE && committed > 0) ? ISOLATED : OK;

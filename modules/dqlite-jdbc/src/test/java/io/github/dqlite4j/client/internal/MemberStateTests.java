@@ -1,7 +1,9 @@
 package io.github.dqlite4j.client.internal;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -25,6 +27,15 @@ class MemberStateTests {
 		NodeReport report = new NodeReport(raft, Duration.ofSeconds(stalledSeconds), NodeReport.LockUse.NONE, Map.of(),
 				5, 5, null);
 		assertThat(MemberState.of(role, report, committed)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "STANDBY, 1, 4, BEHIND", "VOTER, 3, 4, BEHIND", "VOTER, 3, 0, OK", "SPARE, 1, 4, OK",
+			"SPARE, 2, 4, BEHIND", "SPARE, 3, 4, OK" })
+	void memberWithoutData(NodeRole role, int voters, long committed, MemberState expected) {
+		NodeReport empty = new NodeReport(NodeReport.Raft.FOLLOWER, Duration.ZERO, NodeReport.LockUse.NONE, Map.of());
+		List<NodeInfo> members = Collections.nCopies(voters, new NodeInfo(1, "db:9001", NodeRole.VOTER));
+		assertThat(MemberState.of(MemberState.dueRole(role, members), empty, committed)).isEqualTo(expected);
 	}
 
 	@ParameterizedTest

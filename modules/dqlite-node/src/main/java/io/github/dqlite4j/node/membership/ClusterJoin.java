@@ -199,18 +199,23 @@ public final class ClusterJoin {
 	}
 
 	/**
-	 * Wait until the leader has given the node a role. The node also starts without one.
+	 * Wait until the leader has given the node its role, and the data for it. The node
+	 * also starts without them.
 	 */
 	private List<NodeInfo> awaitRole(ClusterAdministration administration, Deadline deadline)
 			throws IOException, EngineException {
 		while (true) {
 			List<NodeInfo> members = administration.members();
 			NodeRole role = self(members).map(NodeInfo::role).orElse(NodeRole.SPARE);
-			boolean settled = role != NodeRole.SPARE || this.policy.isFull(members);
+			boolean settled = switch (role) {
+				case VOTER -> true;
+				case STANDBY -> this.policy.hasEnoughVoters(members) && self(this.node.members()).isPresent();
+				case SPARE -> this.policy.isFull(members);
+			};
 			if (settled || deadline.isOver()) {
 				logger.info("The dqlite node {} at {} joined a cluster of {} others as {}{}", this.identity.displayId(),
-						this.address, members.size() - 1, role,
-						settled ? "" : "; the leader at " + administration.leader() + " has not given it another role");
+						this.address, members.size() - 1, role, settled ? "" : "; the leader at "
+								+ administration.leader() + " has not given it its role and the data yet");
 				return members;
 			}
 			LockSupport.parkNanos(PAUSE.toNanos());

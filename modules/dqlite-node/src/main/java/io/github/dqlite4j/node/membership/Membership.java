@@ -18,6 +18,8 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.transport.NodeEndpoint;
+import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.node.transport.Parallel;
 import io.github.dqlite4j.node.transport.Parallel.Answer;
 import io.github.dqlite4j.node.transport.Transport;
@@ -237,16 +239,35 @@ public final class Membership {
 	}
 
 	private @Nullable View askLeader(Response.Leader leader) {
-		try {
-			NodeClient query = new NodeClient(this.transport.endpointOf(NodeAddress.parse(leader.address())),
-					ANSWER_TIMEOUT);
-			Response.Leader answer = query.ask(Request.leaderAndCluster(), Response.Leader.class);
-			return (answer.id() == leader.id()) ? new View(ClusterIdentity.of(answer), query.members()) : null;
+		try (NodeSession session = new NodeSession(endpointOf(leader), ANSWER_TIMEOUT)) {
+			Response.Leader answer = session.ask(Request.leaderAndCluster(), Response.Leader.class);
+			return (answer.id() == leader.id()) ? new View(ClusterIdentity.of(answer),
+					session.ask(Request.members(), Response.Members.class).nodes()) : null;
 		}
 		catch (IOException ex) {
 			logger.debug("The leader at {} does not report the members: {}", leader.address(), ex.getMessage());
 			return null;
 		}
+	}
+
+	/**
+	 * Return how to reach a leader.
+	 * @param leader the leader
+	 * @return its endpoint
+	 * @throws IOException if its host cannot be resolved at the moment
+	 */
+	public NodeEndpoint endpointOf(Response.Leader leader) throws IOException {
+		return this.transport.endpointOf(NodeAddress.parse(leader.address()));
+	}
+
+	/**
+	 * Return whether the node's own log has the entry that added it. It then also has
+	 * everything that was committed before.
+	 * @param logged the members according to that log
+	 * @return whether the node is among them
+	 */
+	public boolean isLogged(List<NodeInfo> logged) {
+		return logged.stream().anyMatch((member) -> member.id() == this.identity.id());
 	}
 
 	/**

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -45,6 +48,8 @@ public final class NodeAgent implements AutoCloseable {
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final int PAIR = 2;
+
+	private static final Map<String, NodeAgent> running = new ConcurrentHashMap<>();
 
 	private final NodeIdentity identity;
 
@@ -107,9 +112,27 @@ public final class NodeAgent implements AutoCloseable {
 		this.thread = this.task.thread(this::run);
 	}
 
+	/**
+	 * Return the agent of a node of this process.
+	 * @param address the address of the node
+	 * @return the agent; empty while the node is stopped or suspended
+	 */
+	public static Optional<NodeAgent> at(String address) {
+		return Optional.ofNullable(running.get(address));
+	}
+
+	public NodeEndpoint endpoint() {
+		return this.endpoint;
+	}
+
+	public Membership membership() {
+		return this.membership;
+	}
+
 	public void start() {
 		this.checkedAt = System.nanoTime() - this.interval.toNanos();
 		this.thread.start();
+		running.put(this.identity.address(), this);
 	}
 
 	private void run() {
@@ -261,6 +284,7 @@ public final class NodeAgent implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		running.remove(this.identity.address(), this);
 		this.task.close();
 		this.lock.lock();
 		try {

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.node.membership;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,6 +11,7 @@ import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,12 @@ public final class RoleKeeper {
 	private final NodeClient commands;
 
 	private final Transport transport;
+
+	/**
+	 * The last member whose change was not answered in time. Others are tried first, so
+	 * that a member that never gets the data does not keep them from voting.
+	 */
+	private long tooSlow;
 
 	/**
 	 * Create the role keeper.
@@ -58,25 +67,53 @@ public final class RoleKeeper {
 		if (change.isEmpty()) {
 			return true;
 		}
-		for (NodeInfo candidate : change.get().candidates()) {
-			try {
-				this.commands.assign(candidate.id(), change.get().role());
-				logger.info("The dqlite node at {} is now a {} (previously a {})", candidate.address(),
-						change.get().role(), candidate.role());
+		NodeRole role = change.get().role();
+		List<NodeInfo> candidates = new ArrayList<>(change.get().candidates());
+		candidates.sort(Comparator.comparing((candidate) -> role == NodeRole.VOTER && candidate.id() == this.tooSlow));
+		for (NodeInfo candidate : candidates) {
+			if (assign(candidate, role)) {
 				return false;
-			}
-			catch (RefusedException ex) {
-				if (ex.isBusy() || !ex.isAboutCandidate()) {
-					throw ex;
-				}
-				if (!this.commands.members().contains(candidate)) {
-					return false;
-				}
-				logger.warn("The dqlite node at {} cannot become a {} now: {}", candidate.address(),
-						change.get().role(), ex.getMessage());
 			}
 		}
 		return true;
+	}
+
+	/**
+	 * Assign a role. The engine makes a member a voter only when it has the data. A spare
+	 * waits for that as a standby, so that everybody can tell it from one that needs no
+	 * data.
+	 * @return whether the member has changed, if only by somebody else
+	 */
+	private boolean assign(NodeInfo candidate, NodeRole role) throws IOException {
+		NodeInfo expected = candidate;
+		try {
+			if (candidate.role() == NodeRole.SPARE && role == NodeRole.VOTER) {
+				if (!this.commands.members().contains(candidate)) {
+					// it may vote by now, and must not lose its vote
+					return true;
+				}
+				this.commands.assign(candidate.id(), NodeRole.STANDBY);
+				expected = new NodeInfo(candidate.id(), candidate.address(), NodeRole.STANDBY);
+			}
+			this.commands.assign(candidate.id(), role);
+			logger.info("The dqlite node at {} is now a {} (previously a {})", candidate.address(), role,
+					candidate.role());
+			return true;
+		}
+		catch (RefusedException ex) {
+			if (ex.isBusy() || !ex.isAboutCandidate()) {
+				throw ex;
+			}
+			if (!this.commands.members().contains(expected)) {
+				return true;
+			}
+			logger.warn("The dqlite node at {} cannot become a {} now: {}", candidate.address(), role, ex.getMessage());
+			return false;
+		}
+		catch (IOException ex) {
+			this.tooSlow = candidate.id();
+			throw ex;
+		}
 	}
 
 }

@@ -45,9 +45,13 @@ public record RolePolicy(int voters, int standbys) {
 	 * @return whether there are enough
 	 */
 	boolean isFull(List<NodeInfo> members) {
-		return members.stream().filter((member) -> member.role() == NodeRole.VOTER).count() >= votersAmong(
-				members.size())
+		return hasEnoughVoters(members)
 				&& members.stream().filter((member) -> member.role() == NodeRole.STANDBY).count() >= this.standbys;
+	}
+
+	boolean hasEnoughVoters(List<NodeInfo> members) {
+		return members.stream().filter((member) -> member.role() == NodeRole.VOTER).count() >= votersAmong(
+				members.size());
 	}
 
 	/**

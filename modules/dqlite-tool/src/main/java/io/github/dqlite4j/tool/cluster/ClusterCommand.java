@@ -56,7 +56,7 @@ public final class ClusterCommand implements Callable<Integer> {
 			NodeReport report = response.report();
 			// the address that the leader advertises may be hidden from here
 			MemberState state = (response.answers() || member.address().equals(leader))
-					? MemberState.of(member.role(), report, committed) : MemberState.GONE;
+					? MemberState.of(MemberState.dueRole(member.role(), members), report, committed) : MemberState.GONE;
 			states.put(member, state);
 			Map<String, @Nullable Object> row = new LinkedHashMap<>();
 			row.put("id", Members.id(member));

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.development.DevelopmentNode;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -188,6 +191,52 @@ class ReadyCommandTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "io.github.dqlite4j.node.DqliteNodeMain", "io.github.dqlite4j.tool.DqliteTool server" })
+	@Tag("slow")
+	void newMemberIsReadyOnlyWithTheData(String main) throws Exception {
+		String listen = FreePort.address();
+		try (CuttingProxy link = new CuttingProxy(listen);
+				DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start()) {
+			String nodes = first.address();
+			link.cutFrom((peer) -> peer != 0);
+			try (NodeProcess second = NodeProcess.launch(NodeProcess.Program.of(main.split(" ")),
+					this.directory.resolve("b"),
+					List.of("--address", link.address(), "--bind", listen, "--join", nodes))) {
+				Awaiting.until("it has started",
+						() -> second.log().contains("does not have the data") || second.log().contains("\nready "));
+				assertThat(member(nodes, link.address()).get("state").asString()).isEqualTo("behind");
+				Tool.run("ready", link.address(), "--nodes", nodes, "--timeout", "3s")
+					.failed(ExitStatus.FAILED, "is behind: it has applied 0 of");
+				assertThat(second.log()).doesNotContain("\nready ");
+				link.heal();
+				second.awaitReady();
+				Tool.run("ready", link.address(), "--nodes", nodes).ok();
+				assertThat(member(nodes, link.address()).get("state").asString()).isEqualTo("ok");
+			}
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void spareBesideTwoVotersIsNotReady() throws Exception {
+		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a"))
+			.voters(1)
+			.standbys(0)
+			.rolesInterval(Duration.ofHours(1))
+			.start(); DqliteNode second = spare("b", first).start(); DqliteNode third = spare("c", first).start()) {
+			// as if the leader did not reach the third node, or ran an earlier release
+			Awaiting.until("the second node votes", () -> {
+				Tool.run("assign", second.address(), "voter", "--nodes", first.address());
+				return state(first.address(), third).equals("behind")
+						&& Tool.run("ready", third.address(), "--nodes", first.address(), "--timeout", "3s")
+							.err()
+							.contains("is behind: it has applied 0 of");
+			});
+			assertThat(member(first.address(), third.address()).get("role").asString()).isEqualTo("spare");
+		}
+	}
+
 	@Test
 	@Tag("slow")
 	void nodeOfAnotherClusterAtTheAddressOfAVoterIsGoneAndIsReplaced() throws Exception {
@@ -228,6 +277,10 @@ class ReadyCommandTests {
 
 	private DqliteNode join(String name, DqliteNode member) throws IOException {
 		return DqliteNode.builder(this.directory.resolve(name)).join(List.of(member.address())).start();
+	}
+
+	private DqliteNode.Builder spare(String name, DqliteNode member) {
+		return DqliteNode.builder(this.directory.resolve(name)).voters(1).standbys(0).join(List.of(member.address()));
 	}
 
 	private static JsonNode member(String nodes, String address) {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
  * {@code ready}: checks one node, for a readiness probe.
  */
 @Command(name = "ready", description = { "Check that a node runs, that its Raft works, and that there is a leader.",
-		"Exit code 1 if its Raft has stopped or it is a voter that has not caught up, 3 if it can't be reached or there is no leader." })
+		"Exit code 1 if its Raft has stopped or it needs the data and has not caught up, 3 if it can't be reached or there is no leader." })
 public final class ReadyCommand implements Callable<Integer> {
 
 	private static final Duration PAUSE = Duration.ofMillis(100);
@@ -70,7 +70,7 @@ public final class ReadyCommand implements Callable<Integer> {
 			throws IOException, EngineException {
 		long committed = committed(within(cluster, deadline));
 		if (first.applied() >= committed && !isFarBehind(first, committed)
-				|| !votes(within(cluster, deadline).members(), node)) {
+				|| !needsData(within(cluster, deadline).members(), node)) {
 			return;
 		}
 		// a voter learns of the last commit with the next heartbeat, and after a restart
@@ -82,7 +82,7 @@ public final class ReadyCommand implements Callable<Integer> {
 				return;
 			}
 			if (isFarBehind(report, committed) || patience.isOver()) {
-				throw new CommandFailure("The voter " + node
+				throw new CommandFailure("The node " + node
 						+ (isFarBehind(report, committed) ? " is far behind" : " is behind") + ": it has applied "
 						+ report.applied() + " of " + Math.max(committed, report.committed())
 						+ " entries of the log. Stop no other node until it has"
@@ -93,7 +93,8 @@ public final class ReadyCommand implements Callable<Integer> {
 	}
 
 	private static boolean isFarBehind(NodeReport report, long committed) {
-		return MemberState.of(NodeRole.VOTER, report, committed) == MemberState.BEHIND;
+		// a node that has just started has applied nothing, and may need only a moment
+		return report.applied() > 0 && MemberState.of(NodeRole.VOTER, report, committed) == MemberState.BEHIND;
 	}
 
 	private static long committed(ClusterAdministration administration) {
@@ -109,9 +110,10 @@ public final class ReadyCommand implements Callable<Integer> {
 	/**
 	 * A node that was asked at another address than its own may be any member.
 	 */
-	private static boolean votes(List<NodeInfo> members, NodeAddress node) {
+	private static boolean needsData(List<NodeInfo> members, NodeAddress node) {
 		List<NodeInfo> named = members.stream().filter((member) -> member.address().equals(node.toString())).toList();
-		return (named.isEmpty() ? members : named).stream().allMatch((member) -> member.role() == NodeRole.VOTER);
+		return (named.isEmpty() ? members : named).stream()
+			.allMatch((member) -> MemberState.dueRole(member.role(), members) != NodeRole.SPARE);
 	}
 
 	private static ClusterAdministration within(Cluster cluster, Deadline deadline) {
