@@ -71,7 +71,7 @@ spec:
             - |
               # the pod's own name is in /etc/hosts, while DNS may still have the IP address of its predecessor
               exec dqlite server --data-dir /var/lib/dqlite/data --address "$POD_NAME.dqlite:9001" \
-                --bind "$POD_NAME:9001" --join "$DQLITE_NODES" --join-timeout 50m
+                --bind "$POD_NAME:9001" --join "$DQLITE_NODES" --join-timeout 50m --ready-file /run/dqlite/ready
           ports:
             - name: dqlite
               containerPort: 9001
@@ -82,17 +82,19 @@ spec:
               port: dqlite
             periodSeconds: 5
             failureThreshold: 720
-          # ready if the node of this pod works and the cluster has a leader
+          # the node keeps this file fresh while it works, has the data, and the cluster has a leader; its log says why not
           readinessProbe:
             exec:
-              command: ["/bin/sh", "-c", "exec dqlite ready \"$POD_NAME.dqlite:9001\" --timeout 3s"]
+              command: ["/bin/sh", "-c", "find /run/dqlite/ready -newermt '10 seconds ago' | grep -q ."]
             periodSeconds: 10
             timeoutSeconds: 10
-          # alive if it accepts connections: a restart does not help a cluster without a leader
+          # Alive if it accepts connections: a restart does not help a cluster without a leader. A node closes its port
+          # while its disk is full or fails, and gets five minutes to return by itself.
           livenessProbe:
             tcpSocket:
               port: dqlite
             periodSeconds: 10
+            failureThreshold: 30
           lifecycle:
             preStop:
               exec:
@@ -115,9 +117,15 @@ spec:
             # for the unpacked engine
             - name: temporary
               mountPath: /tmp
+            - name: run
+              mountPath: /run/dqlite
       volumes:
         - name: temporary
           emptyDir: {}
+        - name: run
+          emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -89,9 +89,8 @@ class DeployFilesTests {
 		Matcher server = Pattern.compile("exec dqlite (server .*)").matcher(yaml.replace("\\\n", ""));
 		assertThat(server.find()).isTrue();
 		assertThat(parse(server.group(1)).subcommand().hasMatchedOption("--join")).isTrue();
-		Matcher probe = Pattern.compile("\"exec dqlite (ready .*)\"]").matcher(yaml);
-		assertThat(probe.find()).isTrue();
-		assertThat(parse(probe.group(1).replace("\\", "")).subcommand().hasMatchedPositional(0)).isTrue();
+		Path ready = parse(server.group(1)).subcommand().matchedOptionValue("--ready-file", Path.of("none"));
+		assertThat(yaml).contains("\"find " + ready + " ", "mountPath: " + ready.getParent(), "medium: Memory");
 		assertThat(yaml).contains("podManagementPolicy: Parallel");
 		Matcher stop = Pattern.compile("\"dqlite (transfer .*?) \\|\\| true\"").matcher(yaml);
 		assertThat(stop.find()).isTrue();

@@ -5,6 +5,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -82,10 +84,14 @@ class StatefulSetTests {
 		awaitAllReady();
 		sql("CREATE TABLE t (x); INSERT INTO t VALUES (1)");
 
+		third.hang();
+		assertThat(third.isReady()).isFalse();
 		third.kill();
 		Awaiting.until("the others are ready", first::isReady);
-		assertThat(third.isReady()).isFalse();
 		assertThat(third.passes("livenessProbe")).isFalse();
+		second.kill();
+		Awaiting.until("the last pod has no leader", () -> !Files.exists(first.readyFile()));
+		assertThat(first.isReady()).isFalse();
 
 		killPods();
 		Files.delete(third.volume().resolve("data/metadata1"));
@@ -94,9 +100,12 @@ class StatefulSetTests {
 		third.start();
 		Awaiting.until("a pod without a leader has started", () -> second.passes("startupProbe"));
 		assertThat(second.passes("livenessProbe")).isTrue();
+		Awaiting.until("it says why it is not ready", () -> second.log().contains("is not ready: it finds no leader"));
 		assertThat(second.isReady()).isFalse();
 		Awaiting.until("the damaged pod waits for a leader", () -> third.log().contains("have no leader"));
 		assertThat(third.passes("startupProbe")).isFalse();
+		assertThat(third.isReady()).isFalse();
+		assertThat(third.log()).doesNotContain("ready " + third.name);
 		awaitAllReady();
 		sql("INSERT INTO t VALUES (2)");
 
@@ -152,6 +161,10 @@ class StatefulSetTests {
 			return file("volume");
 		}
 
+		Path readyFile() {
+			return file("run").resolve("ready");
+		}
+
 		private Path file(String suffix) {
 			return StatefulSetTests.this.directory.resolve(this.name + "." + suffix);
 		}
@@ -164,6 +177,7 @@ class StatefulSetTests {
 				return;
 			}
 			Files.createDirectories(volume());
+			Files.createDirectories(file("run"));
 			List<String> command = new ArrayList<>(texts(StatefulSetTests.this.container.get("command")));
 			command.addAll(texts(StatefulSetTests.this.container.get("args")));
 			this.process = builder(command).redirectErrorStream(true).redirectOutput(file("log").toFile()).start();
@@ -175,6 +189,16 @@ class StatefulSetTests {
 				all.addAll(this.process.descendants().toList());
 				all.forEach(ProcessHandle::destroyForcibly);
 				Awaiting.until(this.name + " is gone", () -> !this.process.isAlive());
+			}
+		}
+
+		/**
+		 * Freeze the process, and let as much time pass as the probe allows.
+		 */
+		void hang() throws IOException {
+			exec(List.of("sh", "-c", "kill -STOP " + this.process.pid())).ok();
+			if (Files.exists(readyFile())) {
+				Files.setLastModifiedTime(readyFile(), FileTime.from(Instant.now().minusSeconds(11)));
 			}
 		}
 
@@ -245,6 +269,7 @@ class StatefulSetTests {
 				.replaceAll((pod) -> StatefulSetTests.this.pods.get(Integer.parseInt(pod.group(1))).name)
 				.replace(".dqlite:", ":")
 				.replace(":9001", ":" + StatefulSetTests.this.port)
+				.replace("/run/dqlite", file("run").toString())
 				.replace("/var/lib/dqlite", volume().toString());
 		}
 

@@ -17,6 +17,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.readiness.Readiness;
 import io.github.dqlite4j.node.internal.restore.RestoreSource;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -34,9 +35,10 @@ import picocli.CommandLine.Spec;
 /**
  * {@code server}: runs a node.
  */
-@Command(name = "server", description = { "Run a node until SIGTERM or SIGINT.",
-		"The secret of the cluster is read from DQLITE_SECRET.",
-		"Prints 'ready' and the address of the node when it has started. Transfers leadership before it stops." })
+@Command(name = "server",
+		description = { "Run a node until SIGTERM or SIGINT.", "The secret of the cluster is read from DQLITE_SECRET.",
+				"Prints 'ready' and the address of the node when it has started, and has the data that its role needs.",
+				"Transfers leadership before it stops." })
 public final class ServerCommand implements Callable<Integer> {
 
 	private final Map<NodeKey, OptionSpec> settings = new EnumMap<>(NodeKey.class);
@@ -55,6 +57,11 @@ public final class ServerCommand implements Callable<Integer> {
 			description = "Databases whose writes are paused, for at most two seconds, while the node transfers"
 					+ " leadership and stops.")
 	private List<String> databases = new ArrayList<>();
+
+	@Option(names = "--ready-file", paramLabel = "FILE",
+			description = "File for a readiness probe. It is written every two seconds while the node is ready, and"
+					+ " deleted while it is not. Put it on a file system in memory.")
+	private @Nullable Path readyFile;
 
 	@Option(names = "--ssl-cert", paramLabel = "FILE",
 			description = "PEM file with the certificate of the node, for TLS with other nodes and clients. It must"
@@ -117,6 +124,7 @@ public final class ServerCommand implements Callable<Integer> {
 	public Integer call() throws NodeStartException, InterruptedException {
 		DqliteNode.Builder builder;
 		List<DatabaseName> names;
+		ReadyFile ready;
 		try {
 			ClusterSecret secret = ClusterSecret.fromEnvironment();
 			builder = DqliteNode.builder(options().standAlone()).tls((secret != null) ? secret.forNode(tls()) : tls());
@@ -126,12 +134,14 @@ public final class ServerCommand implements Callable<Integer> {
 				builder.archiveStore(this.store.open(options().get(NodeKey.ARCHIVE)));
 			}
 			names = SettingText.entries(this.databases).stream().map(DatabaseName::new).toList();
+			ready = (this.readyFile != null) ? new ReadyFile(this.readyFile) : null;
 		}
 		catch (IllegalArgumentException ex) {
 			throw new CommandFailure(ExitStatus.USAGE, String.valueOf(ex.getMessage()), ex);
 		}
 		DqliteNode node = builder.start();
 		names.forEach((name) -> node.holdBackWritersOf(name.value()));
+		Readiness.awaitData(node.address());
 		this.output.say("ready " + node.address());
 		if (this.output.isJson()) {
 			Map<String, Object> row = new LinkedHashMap<>();
@@ -141,6 +151,9 @@ public final class ServerCommand implements Callable<Integer> {
 			row.put("data_directory", node.dataDirectory().toString());
 			row.put("engine", node.engineVersion());
 			this.output.row(row);
+		}
+		if (ready != null) {
+			ready.follow(node);
 		}
 		// the threads of the node do not keep the process alive
 		new CountDownLatch(1).await();

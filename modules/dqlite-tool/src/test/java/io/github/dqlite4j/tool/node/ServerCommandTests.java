@@ -58,7 +58,8 @@ class ServerCommandTests {
 
 	@ParameterizedTest
 	@CsvSource({ "--voters, 2, odd and positive", "--snapshot-trailing, many, 'many'' of snapshot-trailing'",
-			"--snapshot-threshold, 2000, they are 2000 and 1024", "--database, a b, the database name" })
+			"--snapshot-threshold, 2000, they are 2000 and 1024", "--database, a b, the database name",
+			"--ready-file, /no/such/ready, The --ready-file /no/such/ready", "--ready-file, src, Name a file in" })
 	void invalidValueStartsNothing(String flag, String value, String message) {
 		Tool.run("server", "--data-dir", this.directory.toString(), flag, value).failed(ExitStatus.USAGE, message);
 		assertThat(this.directory).isEmptyDirectory();
