@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import io.github.dqlite4j.node.internal.memory.Cgroups;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,29 +58,9 @@ record ConnectionBudget(long descriptors, long threads, long heap, long memory) 
 	static ConnectionBudget read(Path root, long memory) {
 		List<String> limits = lines(root.resolve("proc/self/limits"));
 		String[] open = root.resolve("proc/self/fd").toFile().list();
+		long threads = Cgroups.of(root, "pids").lowest("pids.max", "");
 		return new ConnectionBudget(numberAfter("Max open files", limits) - ((open != null) ? open.length : 0),
-				Math.min(numberAfter("Max processes", limits), cgroupThreads(root)), Runtime.getRuntime().maxMemory(),
-				memory);
-	}
-
-	/**
-	 * Return the lowest {@code pids.max} of the process's cgroup and its parents. The
-	 * cgroup is listed as {@code 0::/path} in version 2, and {@code 5:pids:/path} in 1.
-	 */
-	private static long cgroupThreads(Path root) {
-		long lowest = UNLIMITED;
-		for (String line : lines(root.resolve("proc/self/cgroup"))) {
-			if (line.matches("\\d+:(pids)?:/\\p{Print}*")) {
-				String[] fields = line.split(":", 3);
-				Path top = root.resolve("sys/fs/cgroup").resolve(fields[1]);
-				Path group = top.resolve(fields[2].substring(1));
-				while (group != null && group.startsWith(top)) {
-					lowest = Math.min(lowest, numberAfter("", lines(group.resolve("pids.max"))));
-					group = group.getParent();
-				}
-			}
-		}
-		return lowest;
+				Math.min(numberAfter("Max processes", limits), threads), Runtime.getRuntime().maxMemory(), memory);
 	}
 
 	private static long numberAfter(String label, List<String> lines) {

@@ -181,7 +181,7 @@ final class MemberProbe implements AutoCloseable {
 		for (NodeInfo member : members) {
 			NodeReport report = reports.get(member.id());
 			MemberState state = (report == null && missing.contains(member.id())) ? MemberState.GONE
-					: MemberState.of(member.role(), report, committed);
+					: MemberState.of(MemberState.dueRole(member.role(), members), report, committed);
 			states.put(member, state);
 			byAddress.put(member.address(), state);
 		}
