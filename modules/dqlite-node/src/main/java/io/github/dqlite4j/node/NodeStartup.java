@@ -316,7 +316,7 @@ final class NodeStartup {
 					identity.address(), this.directory.path(),
 					(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
 			NodeService service = new NodeService(identity, node, transport, agent, membership,
-					new Handover(identity, own, transport), indexes, startArchiver(own, membership));
+					new Handover(identity, own, transport), indexes, startArchiver(own, membership, node));
 			serves = true;
 			return service;
 		}
@@ -328,7 +328,7 @@ final class NodeStartup {
 		}
 	}
 
-	private @Nullable Archiver startArchiver(NodeEndpoint own, Membership membership) {
+	private @Nullable Archiver startArchiver(NodeEndpoint own, Membership membership, NativeNode node) {
 		if (this.store == null || isArchiveReadOnly()) {
 			if (this.store != null) {
 				logger.info("Nothing is archived to {}, because archive-read-only is set", this.store);
@@ -340,7 +340,7 @@ final class NodeStartup {
 				this.settings.time(NodeKey.ARCHIVE_RETENTION), this.settings.number(NodeKey.ARCHIVE_SPOOL),
 				this.settings.number(NodeKey.DISK_RESERVE));
 		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
-				() -> !hasJoin() && membership.members().size() > 1);
+				() -> !hasJoin() && membership.members().size() > 1, node::replaceSnapshot);
 		archiver.start();
 		return archiver;
 	}

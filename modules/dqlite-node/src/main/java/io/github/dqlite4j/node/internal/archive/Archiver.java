@@ -63,6 +63,8 @@ public final class Archiver {
 
 	private final BooleanSupplier lacksJoin;
 
+	private final Runnable replaceSnapshot;
+
 	private final CommitWatch commits;
 
 	private final Chore watching;
@@ -84,9 +86,11 @@ public final class Archiver {
 	 * @param own the node's engine
 	 * @param cluster tells the identity of the cluster, once it has one
 	 * @param lacksJoin tells whether the node has other members, and no addresses to join
+	 * @param replaceSnapshot has the engine replace a damaged snapshot
 	 */
 	public Archiver(ArchiveSettings settings, Path directory, NodeEndpoint own,
-			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin) {
+			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, Runnable replaceSnapshot) {
+		this.replaceSnapshot = replaceSnapshot;
 		this.lacksJoin = lacksJoin;
 		this.settings = settings;
 		this.directory = directory;
@@ -181,7 +185,7 @@ public final class Archiver {
 				Micros.of(Files.getLastModifiedTime(this.directory.resolve(DataDirectory.CLUSTER_FILE)).toInstant()));
 		LocalLog log = new LocalLog(this.directory, spool);
 		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool, begun);
-		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
+		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun, this.replaceSnapshot);
 		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin, keeper::losses);
 		Pruner pruner = new Pruner(history, this.settings, shipper, spool);
 		LogMerger merger = new LogMerger(history, this.settings, spool, shipper.recent(), LogMerger.FEWEST_LOGS,

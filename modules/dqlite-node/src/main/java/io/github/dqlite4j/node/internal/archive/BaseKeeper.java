@@ -63,6 +63,8 @@ final class BaseKeeper {
 
 	private final long begun;
 
+	private final Runnable replaceSnapshot;
+
 	private final Set<Long> gaps = ConcurrentHashMap.newKeySet();
 
 	/**
@@ -96,7 +98,8 @@ final class BaseKeeper {
 	private @Nullable Deadline patience;
 
 	BaseKeeper(HistoryStore history, ArchiveSettings settings, CommitWatch commits, LogShipper shipper, LocalLog log,
-			Spool spool, long begun) {
+			Spool spool, long begun, Runnable replaceSnapshot) {
+		this.replaceSnapshot = replaceSnapshot;
 		this.history = history;
 		this.settings = settings;
 		this.commits = commits;
@@ -284,6 +287,7 @@ final class BaseKeeper {
 			RaftDirectory.verifySnapshot(snapshot);
 		}
 		catch (FormatException ex) {
+			this.replaceSnapshot.run();
 			throw new IOException("The node's snapshot at entry " + index + " is damaged: " + ex.getMessage(), ex);
 		}
 		long time = Math.max(0, Micros.of(Files.getLastModifiedTime(snapshot).toInstant())) + TICK_MICROS;

@@ -157,7 +157,8 @@ class SpoolTests {
 		try (DqliteNode node = this.test.node("a").archiveStore(null).start()) {
 			archiver = new Archiver(
 					new ArchiveSettings(this.test.store, Duration.ofMillis(100), Duration.ofDays(1), 1, 0), data,
-					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false);
+					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false, () -> {
+});
 			archiver.start();
 			this.test.commit(node, CREATE);
 		}
