@@ -53,6 +53,10 @@ public final class Archiver {
 
 	private static final int BEHIND_INTERVALS = 5;
 
+	private static final long PAUSE_MILLIS = 50;
+
+	private static final long LONGEST_PAUSE_MILLIS = 1000;
+
 	private static final Duration SLOW = Duration.ofMinutes(1);
 
 	private final ArchiveSettings settings;
@@ -96,7 +100,7 @@ public final class Archiver {
 		this.directory = directory;
 		this.cluster = cluster;
 		this.commits = new CommitWatch(own);
-		this.watching = new Chore("watch", settings.store(), this::watch);
+		this.watching = chore("watch", this::watch);
 	}
 
 	/**
@@ -136,6 +140,20 @@ public final class Archiver {
 	 */
 	public void start() {
 		this.watching.start();
+	}
+
+	private Chore chore(String name, Chore.Step step) {
+		return new Chore(name, this.settings.store(), this::pause, step);
+	}
+
+	/**
+	 * The first commit after a quiet interval is uploaded at once, so it is in time even
+	 * if two threads in a row notice it a quarter of an interval late.
+	 */
+	private Duration pause() {
+		long quarter = this.settings.interval().toMillis() / 4;
+		boolean isIdle = !this.hasStopped && this.commits.isQuietFor(this.settings.interval());
+		return Duration.ofMillis(Math.max(PAUSE_MILLIS, isIdle ? Math.min(quarter, LONGEST_PAUSE_MILLIS) : 0));
 	}
 
 	private boolean watch() throws IOException {
@@ -193,14 +211,12 @@ public final class Archiver {
 		OverlapWatch overlaps = new OverlapWatch(history, this.settings, this.commits, spool,
 				identity.recoveredFrom().orElse(null), keeper::noteUnnamed);
 		Work started = new Work(spool, log, shipper, keeper, overlaps,
-				List.of(new Chore("log", history.store(), () -> shipper.run(this.hasStopped)),
-						new Chore("base", history.store(), () -> keeper.run(this.hasStopped)),
-						new Chore("prune", history.store(),
-								() -> !this.hasStopped && pruner.run(archived() < this.commits.committed())),
-						new Chore("merge", history.store(),
-								() -> !this.hasStopped && merger.run(shipper.uploads(), shipper.cursor())),
-						new Chore("overlap", history.store(), () -> overlaps.run(this.hasStopped)),
-						new Chore("notice", history.store(), notice)));
+				List.of(chore("log", () -> shipper.run(this.hasStopped)),
+						chore("base", () -> keeper.run(this.hasStopped)),
+						chore("prune", () -> !this.hasStopped && pruner.run(archived() < this.commits.committed())),
+						chore("merge", () -> !this.hasStopped && merger.run(shipper.uploads(), shipper.cursor())),
+						chore("overlap", () -> overlaps.run(this.hasStopped)),
+						chore("notice", notice)));
 		this.work = started;
 		logger.info("Archiving to {} as the history {}", history.store(), history.id());
 		return started;
@@ -284,6 +300,7 @@ public final class Archiver {
 				this.commits.advance(current.log.written());
 			}
 			this.hasStopped = true;
+			current.chores.forEach(Chore::endPause);
 			if (!awaitUploads(current, timeout) && archived() < this.commits.committed()) {
 				logger.error(
 						"The node has stopped, and the archive {} may lack the commits of the last {} s. Keep the data"

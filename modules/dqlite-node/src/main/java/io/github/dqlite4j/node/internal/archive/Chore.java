@@ -3,8 +3,9 @@ package io.github.dqlite4j.node.internal.archive;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
@@ -23,17 +24,19 @@ final class Chore {
 
 	private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
-	private static final int PAUSE_MILLIS = 50;
-
 	private final ArchiveStore store;
 
 	private final Step step;
+
+	private final Supplier<Duration> pause;
 
 	private final BackgroundTask task;
 
 	private final Thread thread;
 
-	private final CountDownLatch stopping = new CountDownLatch(1);
+	private final Semaphore wakeUp = new Semaphore(0);
+
+	private volatile boolean isStopping;
 
 	private Deadline silence = Deadline.within(Duration.ZERO);
 
@@ -44,7 +47,8 @@ final class Chore {
 
 	private volatile @Nullable String problem;
 
-	Chore(String name, ArchiveStore store, Step step) {
+	Chore(String name, ArchiveStore store, Supplier<Duration> pause, Step step) {
+		this.pause = pause;
 		this.store = store;
 		this.step = step;
 		this.task = new BackgroundTask("dqlite-archive-" + name);
@@ -64,8 +68,9 @@ final class Chore {
 		try {
 			do {
 				attempt();
+				this.wakeUp.tryAcquire(this.pause.get().toNanos(), TimeUnit.NANOSECONDS);
 			}
-			while (!this.stopping.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+			while (!this.isStopping);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -93,7 +98,7 @@ final class Chore {
 					&& ex.getMessage() != null;
 			this.problem = ("Archiving to " + this.store + " fails: " + (explains ? ex.getMessage() : ex))
 				.replaceFirst("\\.?$", ".");
-			if (this.silence.isOver() && this.stopping.getCount() > 0) {
+			if (this.silence.isOver() && !this.isStopping) {
 				logger.atWarn()
 					.setCause((ex instanceof IOException) ? null : ex)
 					.log("{} The node keeps trying.", this.problem);
@@ -108,10 +113,14 @@ final class Chore {
 	}
 
 	@Nullable String problem() {
-		if (this.thread.getState() == Thread.State.TERMINATED && this.stopping.getCount() > 0) {
+		if (this.thread.getState() == Thread.State.TERMINATED && !this.isStopping) {
 			return "The thread " + this.thread.getName() + " has ended. Restart the node.";
 		}
 		return this.problem;
+	}
+
+	void endPause() {
+		this.wakeUp.release();
 	}
 
 	/**
@@ -120,7 +129,8 @@ final class Chore {
 	 */
 	void stop(Duration patience) {
 		this.task.close();
-		this.stopping.countDown();
+		this.isStopping = true;
+		endPause();
 		try {
 			TimeUnit.NANOSECONDS.timedJoin(this.thread, patience.toNanos());
 		}

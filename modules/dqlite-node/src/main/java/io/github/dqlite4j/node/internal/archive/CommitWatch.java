@@ -35,6 +35,8 @@ final class CommitWatch implements AutoCloseable {
 
 	private volatile long committed;
 
+	private volatile long advancedAt = System.nanoTime();
+
 	private volatile boolean leads;
 
 	CommitWatch(NodeEndpoint own) {
@@ -70,11 +72,16 @@ final class CommitWatch implements AutoCloseable {
 			this.sightings.put(index,
 					new Sighting(Micros.now(), (merged != null) ? merged.getValue().nanos() : System.nanoTime()));
 			this.committed = index;
+			this.advancedAt = System.nanoTime();
 		}
 	}
 
 	long committed() {
 		return this.committed;
+	}
+
+	boolean isQuietFor(Duration time) {
+		return System.nanoTime() - this.advancedAt > time.toNanos();
 	}
 
 	boolean leads() {

@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
-import io.github.dqlite4j.node.internal.log.LogFile;
 import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.node.transport.NodeSession;
@@ -251,10 +250,13 @@ class ArchiveTests {
 	@Tag("slow")
 	void damagedSnapshotIsReplacedForANewBase() throws Exception {
 		assertMendedWithoutCommits(this.test.node("a").snapshots(4, 1024), () -> {
-			Path snapshot = LogFile.newestSnapshot(this.directory.resolve("a")).orElseThrow().path();
-			byte[] bytes = Files.readAllBytes(snapshot);
-			bytes[bytes.length - 1] ^= 1;
-			Files.write(snapshot, bytes);
+			try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(this.directory.resolve("a"), "snapshot*[0-9]")) {
+				for (Path snapshot : snapshots) {
+					byte[] bytes = Files.readAllBytes(snapshot);
+					bytes[bytes.length - 1] ^= 1;
+					Files.write(snapshot, bytes);
+				}
+			}
 			return this.test.root;
 		});
 	}
