@@ -63,8 +63,9 @@ class ChaosTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "WRITE_CACHES, POWER", "WRITE_CACHES, LOST_MACHINE", "PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY",
-			"SMALL_LIMITS, PAUSED_CLIENT", "SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
+	@CsvSource({ "WRITE_CACHES, POWER", "WRITE_CACHES, LOST_MACHINE", "FAILING_DISKS, DISK_ERRORS",
+			"PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY", "SMALL_LIMITS, PAUSED_CLIENT",
+			"SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
 	@Tag("cost")
 	void survivesOneFaultOfADiskOrAnApplication(Topology topology, FaultKind fault) throws Exception {
 		survives(topology, fault, WritePath.USUAL);

@@ -87,8 +87,8 @@ class FollowerDiskErrorTests {
 	private static boolean isConfirmed(ScriptedCluster cluster, Callable<Boolean> exchange) throws Exception {
 		FutureTask<Boolean> answer = new FutureTask<>(exchange);
 		new Thread(answer).start();
-		Awaiting.until("the node answers or stops",
-				() -> answer.isDone() || cluster.node.log().contains("has stopped replicating") || !cluster.node.isAlive());
+		Awaiting.until("the node answers or stops", () -> answer.isDone()
+				|| cluster.node.log().contains("has stopped replicating") || !cluster.node.isAlive());
 		assertThat(cluster.node.isAlive()).as(cluster.node.log()).isTrue();
 		return !answer.cancel(true) && answer.get();
 	}

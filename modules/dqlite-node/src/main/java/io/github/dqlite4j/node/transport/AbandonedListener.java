@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes the socket that other engines leave open when a node fails to start. Otherwise its
- * port would stay in use until the process ends.
+ * Closes the socket that other engines leave open when a node fails to start. Otherwise
+ * its port would stay in use until the process ends.
  */
 final class AbandonedListener {
 

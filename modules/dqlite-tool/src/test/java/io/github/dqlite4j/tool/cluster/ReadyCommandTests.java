@@ -9,8 +9,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.engine.EngineLoader;
+import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.CuttingProxy;
 import io.github.dqlite4j.testing.EarlierEngineProxy;
@@ -108,31 +112,38 @@ class ReadyCommandTests {
 	@Test
 	@Tag("slow")
 	void nodeWhoseRaftHasStoppedIsShownAndNotReady() throws Exception {
+		String third = FreePort.address();
+		Path files = Files.createDirectory(this.directory.resolve("c"));
 		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start();
 				DqliteNode second = join("b", first);
-				NodeProcess third = Servers.start(this.directory.resolve("c"), "--join", first.address())) {
+				// the engine alone, because a node would start it again
+				NativeNode engine = NativeNode.create(EngineLoader.shared().load(null), 3, third, files)) {
+			engine.bind(third);
+			engine.start();
+			new ClusterAdministration(NodeAddress.parseList(first.address()), Awaiting.DEADLINE).add(3,
+					NodeAddress.parse(third));
 			Awaiting.until("all vote",
 					() -> member(first.address(), second.address()).get("role").asString().equals("voter")
-							&& member(first.address(), third.address()).get("role").asString().equals("voter"));
+							&& member(first.address(), third).get("role").asString().equals("voter"));
 			Tool.run("transfer", first.address(), "--nodes", first.address()).ok();
 			assertThat(member(first.address(), first.address()).get("raft").asString()).isEqualTo("leader");
-			assertThat(member(first.address(), third.address()).get("raft").asString()).isEqualTo("follower");
+			assertThat(member(first.address(), third).get("raft").asString()).isEqualTo("follower");
 			for (String name : List.of("metadata1", "metadata2")) {
 				// the node can't store the next term
-				Files.deleteIfExists(third.directory().resolve(name));
-				Files.createDirectory(third.directory().resolve(name));
+				Files.deleteIfExists(files.resolve(name));
+				Files.createDirectory(files.resolve(name));
 			}
 			Tool.run("transfer", second.address(), "--nodes", first.address()).ok();
 			Sql.execute("jdbc:dqlite://" + first.address() + "/app", "CREATE TABLE note (text TEXT)");
 			Awaiting.until("its Raft has stopped",
-					() -> member(first.address(), third.address()).get("raft").asString().equals("stopped"));
-			JsonNode stopped = member(first.address(), third.address());
+					() -> member(first.address(), third).get("raft").asString().equals("stopped"));
+			JsonNode stopped = member(first.address(), third);
 			assertThat(stopped.get("answers").asBoolean()).isTrue();
 			assertThat(stopped.get("lag").asLong()).isPositive();
 			Awaiting.until("the others have everything",
 					() -> member(first.address(), first.address()).get("lag").asLong() == 0);
-			Tool.run("ready", third.address(), "--nodes", first.address() + "," + third.address())
-				.failed(ExitStatus.FAILED, "The Raft of the node " + third.address() + " has stopped");
+			Tool.run("ready", third, "--nodes", first.address() + "," + third)
+				.failed(ExitStatus.FAILED, "The Raft of the node " + third + " has stopped");
 			Tool.run("ready", first.address()).ok();
 		}
 	}

@@ -230,8 +230,8 @@ class DiskErrorTests {
 		Node node = start(1).get(0);
 		sitesOf(node);
 		long descriptors = node.descriptors();
-		for (Fault fault : List.of(Fault.of("data/.probe", Call.CREATE), Fault.of("data/dqlite-lock", Call.CREATE), Fault.of("data/*.progress", Call.CREATE),
-				Fault.of("data/metadata?", Call.SYNC))) {
+		for (Fault fault : List.of(Fault.of("data/.probe", Call.CREATE), Fault.of("data/dqlite-lock", Call.CREATE),
+				Fault.of("data/*.progress", Call.CREATE), Fault.of("data/metadata?", Call.SYNC))) {
 			node.disk().fail(STOPPING);
 			node.disk().fail(fault.only(0, 1));
 			insert(2);

@@ -203,7 +203,8 @@ public final class Archiver {
 				Micros.of(Files.getLastModifiedTime(this.directory.resolve(DataDirectory.CLUSTER_FILE)).toInstant()));
 		LocalLog log = new LocalLog(this.directory, spool);
 		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool, begun);
-		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun, this.replaceSnapshot);
+		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun,
+				this.replaceSnapshot);
 		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin, keeper::losses);
 		Pruner pruner = new Pruner(history, this.settings, shipper, spool);
 		LogMerger merger = new LogMerger(history, this.settings, spool, shipper.recent(), LogMerger.FEWEST_LOGS,
@@ -215,8 +216,7 @@ public final class Archiver {
 						chore("base", () -> keeper.run(this.hasStopped)),
 						chore("prune", () -> !this.hasStopped && pruner.run(archived() < this.commits.committed())),
 						chore("merge", () -> !this.hasStopped && merger.run(shipper.uploads(), shipper.cursor())),
-						chore("overlap", () -> overlaps.run(this.hasStopped)),
-						chore("notice", notice)));
+						chore("overlap", () -> overlaps.run(this.hasStopped)), chore("notice", notice)));
 		this.work = started;
 		logger.info("Archiving to {} as the history {}", history.store(), history.id());
 		return started;

@@ -250,7 +250,8 @@ class ArchiveTests {
 	@Tag("slow")
 	void damagedSnapshotIsReplacedForANewBase() throws Exception {
 		assertMendedWithoutCommits(this.test.node("a").snapshots(4, 1024), () -> {
-			try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(this.directory.resolve("a"), "snapshot*[0-9]")) {
+			try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(this.directory.resolve("a"),
+					"snapshot*[0-9]")) {
 				for (Path snapshot : snapshots) {
 					byte[] bytes = Files.readAllBytes(snapshot);
 					bytes[bytes.length - 1] ^= 1;

@@ -158,7 +158,7 @@ class SpoolTests {
 			archiver = new Archiver(
 					new ArchiveSettings(this.test.store, Duration.ofMillis(100), Duration.ofDays(1), 1, 0), data,
 					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false, () -> {
-});
+					});
 			archiver.start();
 			this.test.commit(node, CREATE);
 		}
