@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
@@ -63,6 +64,10 @@ final class ScriptedPeer implements AutoCloseable {
 	private volatile SnapshotReceiver snapshots = InputStream::skipNBytes;
 
 	private volatile boolean answersPulses = true;
+
+	private final AtomicInteger pulsesInARow = new AtomicInteger();
+
+	private volatile long commitIndex;
 
 	ScriptedPeer(long id, String node) throws IOException {
 		this.id = id;
@@ -128,6 +133,20 @@ final class ScriptedPeer implements AutoCloseable {
 		header.writeBytes(membership.content());
 		header.writeBytes(words(size));
 		send(SNAPSHOT, header.toByteArray(), content);
+	}
+
+	/**
+	 * Return the number of pulses since the last other message.
+	 */
+	int pulsesInARow() {
+		return this.pulsesInARow.get();
+	}
+
+	/**
+	 * Return the commit index that the node has last announced.
+	 */
+	long commitIndex() {
+		return this.commitIndex;
 	}
 
 	void ignorePulses() {
@@ -222,9 +241,12 @@ final class ScriptedPeer implements AutoCloseable {
 			}
 			Message message = new Message(type, header.getLong(0), header.getLong(8), header.getLong(16), terms);
 			if (message.second() >= 0) {
+				this.pulsesInARow.set(0);
+				this.commitIndex = (type == APPEND) ? header.getLong(24) : this.commitIndex;
 				this.inbox.add(message);
 			}
 			else if (type == APPEND && this.answersPulses) {
+				this.pulsesInARow.incrementAndGet();
 				reject(message, 0);
 			}
 		}
