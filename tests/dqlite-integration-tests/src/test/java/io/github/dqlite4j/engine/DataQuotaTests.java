@@ -213,7 +213,8 @@ class DataQuotaTests {
 
 	@Test
 	void historyThatIsTooLargeToPruneCanBeGivenUp() throws Exception {
-		NodeProcess node = small();
+		// the default falls to this limit only a moment after the data has grown
+		NodeProcess node = this.nodes.launch("--memory", "38MB", "--transaction-size", "7MB").awaitReady();
 		try (Connection connection = connect(node, "app?versions=true")) {
 			Orders.create(connection);
 			Orders.add(connection, 10);
