@@ -183,6 +183,23 @@ class HistoryChoiceTests {
 		assertThat(live("second", "latest")).containsExactly("first", "recovered");
 	}
 
+	/**
+	 * The text is the fixture of the waiting notes, format 1.
+	 */
+	@Test
+	void notesThatWaitInTheSpoolAreSentAfterAStart() throws Exception {
+		Path waiting = Files.createDirectories(this.directory.resolve("production/archive-spool/" + id(0)))
+			.resolve("waiting-notes");
+		Files.writeString(waiting,
+				"restored-from-0123456789abcdef-0000000000000042\nbegan-after-0123456789abcdef-0000000000000042");
+		try (DqliteNode node = this.test.node("production").start()) {
+			this.test.commit(node, "INSERT INTO t VALUES ('second')");
+		}
+		assertThat(this.test.archive.origin(id(0))).isEqualTo("restored from entry 42 of 0123456789abcdef");
+		assertThat(Origin.of(this.test.history()).endOf("0123456789abcdef")).contains(42L);
+		assertThat(waiting).doesNotExist();
+	}
+
 	@Test
 	void clusterComesBackFromAFullStore() throws Exception {
 		this.test.store.refuses = (name) -> true;
