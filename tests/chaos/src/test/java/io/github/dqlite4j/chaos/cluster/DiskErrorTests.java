@@ -77,7 +77,7 @@ class DiskErrorTests {
 	 */
 	private static final String UNLOGGED = "\\w+ (data/\\.probe|.*archive).*|DELETE (data/open-|.*tmp-).*";
 
-	private static final String DAMAGE = "(is|was) damaged";
+	private static final String FALSE_ALARM = "(is|was) damaged|commits that this node lacks|store is slow";
 
 	private final Random random = new Random(SEED);
 
@@ -373,11 +373,11 @@ class DiskErrorTests {
 
 	private void assertRowsOutliveAKill() throws Exception {
 		for (Node node : this.nodes) {
-			assertThat(node.process().log()).doesNotContainPattern(DAMAGE);
+			assertThat(node.process().log()).doesNotContainPattern(FALSE_ALARM);
 			node.process().kill();
 		}
 		this.nodes.forEach((node) -> node.process().relaunch());
-		this.nodes.forEach((node) -> assertThat(node.process().awaitReady().log()).doesNotContainPattern(DAMAGE));
+		this.nodes.forEach((node) -> assertThat(node.process().awaitReady().log()).doesNotContainPattern(FALSE_ALARM));
 		assertRows();
 		logger.info("{} rows were acknowledged, and {} in doubt", this.acknowledged.size(), this.inDoubt.size());
 	}

@@ -27,6 +27,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Archives the commits of a running node. One thread follows the engine and fills the
@@ -264,7 +265,7 @@ public final class Archiver {
 	 * @param stopEngine stops the engine
 	 */
 	public void stop(Runnable stopEngine) {
-		stop(stopEngine, FLUSH_TIMEOUT);
+		stop(stopEngine, false);
 	}
 
 	/**
@@ -272,16 +273,20 @@ public final class Archiver {
 	 * the next start, which should not wait long for that.
 	 */
 	public void stopAfterFault(Runnable stopEngine) {
-		stop(stopEngine, FLUSH_TIMEOUT_AFTER_FAULT);
+		stop(stopEngine, true);
 	}
 
-	private void stop(Runnable stopEngine, Duration timeout) {
+	private void stop(Runnable stopEngine, boolean hasFault) {
 		try (this.commits) {
 			this.watching.stop(THREAD_TIMEOUT);
 			watch();
 		}
 		catch (IOException | UncheckedIOException | OutOfMemoryError ex) {
-			logger.warn("The archive {} may lack the last commits: {}", this.settings.store(), ex.getMessage());
+			logger.atLevel(hasFault ? Level.DEBUG : Level.WARN)
+				.log("The archive {} may lack the last commits: {}", this.settings.store(), ex.getMessage());
+		}
+		if (hasFault) {
+			this.commits.endLeadership();
 		}
 		try {
 			stopEngine.run();
@@ -289,35 +294,45 @@ public final class Archiver {
 		finally {
 			Work current = this.work;
 			if (current != null) {
-				finish(current, timeout);
+				finish(current, hasFault);
 			}
 		}
 	}
 
-	private void finish(Work current, Duration timeout) {
+	private void finish(Work current, boolean hasFault) {
 		try {
 			if (this.commits.leads() && current.log.written() > this.commits.committed() && isOnlyVoter()) {
 				this.commits.advance(current.log.written());
 			}
 			this.hasStopped = true;
 			current.chores.forEach(Chore::endPause);
-			if (!awaitUploads(current, timeout) && archived() < this.commits.committed()) {
-				logger.error(
-						"The node has stopped, and the archive {} may lack the commits of the last {} s. Keep the data"
-								+ " directory: the next start tries again. {}",
-						this.settings.store(), lag().toSeconds(),
-						Objects.toString(current.problem(), "The store is slow."));
+			if (!awaitUploads(current, hasFault ? FLUSH_TIMEOUT_AFTER_FAULT : FLUSH_TIMEOUT)
+					&& archived() < this.commits.committed()) {
+				logLag(current, hasFault);
 			}
 			current.updateSpool(this.commits.committed());
 			noteLag(current, Duration.ZERO);
 		}
 		catch (IOException | UncheckedIOException ex) {
-			logger.error("The node has stopped, and the archive {} may lack the last commits", this.settings.store(),
-					ex);
+			logger.atLevel(hasFault ? Level.DEBUG : Level.ERROR)
+				.setCause(ex)
+				.log("The node has stopped, and the archive {} may lack the last commits", this.settings.store());
 		}
 		finally {
 			current.chores.forEach((chore) -> chore.stop(THREAD_TIMEOUT));
 		}
+	}
+
+	private void logLag(Work current, boolean hasFault) {
+		if (hasFault) {
+			logger.warn("The archive {} may lack the commits of the last {} s until this node or another goes on",
+					this.settings.store(), lag().toSeconds());
+			return;
+		}
+		logger.error(
+				"The node has stopped, and the archive {} may lack the commits of the last {} s. Keep the data"
+						+ " directory: the next start tries again. {}",
+				this.settings.store(), lag().toSeconds(), Objects.toString(current.problem(), "The store is slow."));
 	}
 
 	/**

@@ -89,6 +89,14 @@ final class CommitWatch implements AutoCloseable {
 	}
 
 	/**
+	 * Note that the engine has a fault. Another node may now lead and be ahead, and the
+	 * next start may not find what this one has last written.
+	 */
+	void endLeadership() {
+		this.leads = false;
+	}
+
+	/**
 	 * Return a time at which an entry had been committed.
 	 */
 	long noticed(long index) {

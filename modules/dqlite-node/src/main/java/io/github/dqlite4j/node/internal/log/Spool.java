@@ -8,10 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +40,8 @@ public final class Spool {
 	private static final String INCOMING = "incoming";
 
 	private final Path dataDirectory;
+
+	private final @Nullable Object dataDirectoryKey;
 
 	private final Path directory;
 
@@ -71,6 +75,7 @@ public final class Spool {
 		this.leaveFree = leaveFree;
 		prepareIncoming(dataDirectory, history);
 		Files.createDirectories(own);
+		this.dataDirectoryKey = keyOf(dataDirectory);
 		remove(dataDirectory, (path) -> path.startsWith(own) ? path.getFileName().toString().startsWith(TEMPORARY)
 				: !own.startsWith(path) && !path.startsWith(this.incoming));
 		Files.createDirectories(this.incoming);
@@ -213,10 +218,18 @@ public final class Spool {
 		}
 	}
 
+	/**
+	 * The mount point of a missing volume must stay empty.
+	 */
 	private void createIfMissing(Path folder) throws IOException {
-		if (!Files.isDirectory(folder) && Files.isDirectory(this.dataDirectory)) {
+		if (!Files.isDirectory(folder) && Files.isDirectory(this.dataDirectory)
+				&& Objects.equals(keyOf(this.dataDirectory), this.dataDirectoryKey)) {
 			Files.createDirectories(folder);
 		}
+	}
+
+	private static @Nullable Object keyOf(Path directory) throws IOException {
+		return Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
 	}
 
 	private boolean keep(LogFile segment) throws IOException {

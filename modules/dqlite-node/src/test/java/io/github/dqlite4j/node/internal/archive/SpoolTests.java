@@ -91,6 +91,17 @@ class SpoolTests {
 	}
 
 	@Test
+	void mountPointOfAMissingVolumeStaysEmpty() throws IOException {
+		Path data = Files.createDirectory(this.directory.resolve("data"));
+		Spool spool = new Spool(data, "own", Long.MAX_VALUE, 0);
+		Files.move(data, this.directory.resolve("away"));
+		Files.createDirectory(data);
+		spool.update(0, 0);
+		assertThat(spool.temporary()).doesNotExist();
+		assertThat(data).isEmptyDirectory();
+	}
+
+	@Test
 	void failingMovesWhileTheStoreIsAwayLeaveNoGap() throws Exception {
 		List<Moment> moments = new ArrayList<>();
 		try (DqliteNode node = this.test.node("a").setting(NodeKey.LOG_SIZE, "1MB").start()) {
