@@ -74,7 +74,8 @@ public enum MemberState {
 		if (report.raft() == NodeReport.Raft.STOPPED) {
 			return STOPPED;
 		}
-		boolean isEmpty = report.applied() == 0 && committed > 0;
+		// a node with a log has applied its first entry, also without a leader
+		boolean isEmpty = report.applied() == 0;
 		if (role != NodeRole.SPARE
 				&& (isEmpty || committed - report.applied() > FAR || report.stalled().compareTo(STUCK) >= 0)) {
 			return BEHIND;

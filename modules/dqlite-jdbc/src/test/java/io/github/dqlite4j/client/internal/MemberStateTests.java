@@ -30,7 +30,7 @@ class MemberStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "STANDBY, 1, 4, BEHIND", "VOTER, 3, 4, BEHIND", "VOTER, 3, 0, OK", "SPARE, 1, 4, OK",
+	@CsvSource({ "STANDBY, 1, 4, BEHIND", "VOTER, 3, 4, BEHIND", "VOTER, 3, 0, BEHIND", "SPARE, 1, 4, OK",
 			"SPARE, 2, 4, BEHIND", "SPARE, 3, 4, OK" })
 	void memberWithoutData(NodeRole role, int voters, long committed, MemberState expected) {
 		NodeReport empty = new NodeReport(NodeReport.Raft.FOLLOWER, Duration.ZERO, NodeReport.LockUse.NONE, Map.of());
