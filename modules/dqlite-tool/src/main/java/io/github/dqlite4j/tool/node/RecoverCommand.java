@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.node.ClusterRecovery;
 import io.github.dqlite4j.node.StoppedNode;
 import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Interaction;
@@ -88,7 +89,9 @@ public final class RecoverCommand implements Callable<Integer> {
 		if (recovery.hasQuorum()) {
 			this.output
 				.say("The data directories of more than half of the voters are here, so no acknowledged data is lost."
-						+ " If these nodes can be started at their addresses, start them instead of running a recovery.");
+						+ (canStart(recovery)
+								? " If these nodes can be started at their addresses, start them instead of running a recovery."
+								: ""));
 		}
 		else if (!recovery.mayLoseData()) {
 			this.output.say("Both voters have stored each transaction, so no acknowledged data is lost.");
@@ -99,6 +102,23 @@ public final class RecoverCommand implements Callable<Integer> {
 		if (!others(recovery).isEmpty()) {
 			this.output.say("Never start the other nodes again with their current data.");
 		}
+	}
+
+	/**
+	 * A node with damaged files waits for a leader, and does not help to elect one.
+	 */
+	private static boolean canStart(ClusterRecovery recovery) {
+		List<Long> sound = recovery.nodes()
+			.stream()
+			.filter((node) -> node.problems().isEmpty())
+			.map(StoppedNode::id)
+			.toList();
+		List<NodeInfo> voters = recovery.survivor()
+			.members()
+			.stream()
+			.filter((member) -> member.role() == NodeRole.VOTER)
+			.toList();
+		return 2 * voters.stream().filter((voter) -> sound.contains(voter.id())).count() > voters.size();
 	}
 
 	private void announceLoss(ClusterRecovery recovery, List<NodeInfo> missing) {

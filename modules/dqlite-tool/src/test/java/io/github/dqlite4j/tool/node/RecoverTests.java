@@ -116,6 +116,11 @@ class RecoverTests {
 			write(one, 20, 40);
 		}
 		TemporaryDirectory.remove(three.directory());
+		assertThat(recover("--dry-run").ok().out()).contains("start them instead");
+		Files.deleteIfExists(two.directory().resolve("metadata1"));
+		Files.deleteIfExists(two.directory().resolve("metadata2"));
+		assertThat(recover("--dry-run").ok().out()).contains("no acknowledged data is lost")
+			.doesNotContain("start them instead");
 		Tool run = recover("--yes", "--json").ok();
 		assertThat(run.json().get("directory").asString()).isEqualTo(one.directory().toRealPath().toString());
 		assertThat(run.json().get("quorum_of_directories").asBoolean()).isTrue();
