@@ -32,7 +32,9 @@ class MigrationFailureAnalyzer extends AbstractFailureAnalyzer<FlywaySqlScriptEx
 		String description = String.format("The migration %s failed at line %d: %s%n%n%s",
 				cause.getResource().getAbsolutePath(), cause.getLineNumber(), refusal.getMessage(),
 				cause.getStatement().indent(4).stripTrailing());
-		return new FailureAnalysis(description, action(findCause(rootFailure, FlywayMigrateException.class)), cause);
+		FlywayMigrateException failure = findCause(rootFailure, FlywayMigrateException.class);
+		return new FailureAnalysis(description, action(refusal, failure != null && failure.isExecutableInTransaction()),
+				cause);
 	}
 
 	private boolean usesDqlite() {
@@ -40,13 +42,17 @@ class MigrationFailureAnalyzer extends AbstractFailureAnalyzer<FlywaySqlScriptEx
 				&& beans.getBeanNamesForType(DqliteConnectionDetails.class, true, false).length > 0;
 	}
 
-	private static String action(@Nullable FlywayMigrateException failure) {
-		if (failure != null && failure.isExecutableInTransaction()) {
-			return "Correct the script and start the application again. The whole script was rolled back, so the "
-					+ "database is unchanged.";
+	static String action(SQLException refusal, boolean isTransactional) {
+		// the classes of lost connections and of transactions that can be repeated
+		boolean isInterrupted = String.valueOf(refusal.getSQLState()).matches("(08|40)...|57P01");
+		String step = isInterrupted
+				? "The cluster has interrupted the script, which may be correct. Start the application again. "
+				: "Correct the script and start the application again. ";
+		if (!isTransactional) {
+			return step + "The script did not run in a transaction, so the statements before the failed one are in the "
+					+ "database: undo them, or make them repeatable.";
 		}
-		return "Correct the script and start the application again. The script did not run in a transaction, so the "
-				+ "statements before the failed one are in the database: undo them, or make them repeatable.";
+		return step + "The whole script was rolled back, so the database is unchanged.";
 	}
 
 }
