@@ -77,6 +77,9 @@ class DiskErrorTests {
 	 */
 	private static final String UNLOGGED = "\\w+ (data/\\.probe|.*archive).*|DELETE (data/open-|.*tmp-).*";
 
+	/** A node creates these files once, and the archive works at its own pace. */
+	private static final String MAY_NOT_RECUR = "CREATE data/metadata.*|.*archive.*";
+
 	private static final String FALSE_ALARM = "(is|was) damaged|commits that this node lacks|store is slow";
 
 	private final Random random = new Random(SEED);
@@ -115,8 +118,7 @@ class DiskErrorTests {
 			}
 		}
 		logger.info("{} kinds of calls, of which these did not recur: {}", sites.size(), missed);
-		// a node creates these files once, and the archive works at its own pace
-		assertThat(missed).allMatch((site) -> site.toString().matches("CREATE data/metadata.*|.*archive.*"));
+		assertThat(missed).allMatch((site) -> site.toString().matches(MAY_NOT_RECUR));
 		assertThat(Awaiting.holdsWithin(Duration.ofSeconds(10), () -> node.descriptors() <= descriptors)).isTrue();
 		assertArchiveIsWhole(this.directory.resolve("0"));
 		assertRowsOutliveAKill();
@@ -320,7 +322,9 @@ class DiskErrorTests {
 		long complaints = node.complaints();
 		node.disk().fail(fault);
 		int stops = 0;
-		for (int attempt = 0; attempt < 5 && !node.disk().hasStruck(fault); attempt++) {
+		// only some starts find a segment that is still empty
+		int attempts = (this.nodes.size() > 1 || site.toString().matches(MAY_NOT_RECUR)) ? 5 : 100;
+		for (int attempt = 0; attempt < attempts && !node.disk().hasStruck(fault); attempt++) {
 			// some calls are only made by a start
 			if (attempt % 2 == 0 && attempt > 0) {
 				node.disk().fail(STOPPING);
