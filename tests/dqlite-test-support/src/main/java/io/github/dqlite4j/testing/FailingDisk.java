@@ -84,16 +84,19 @@ public final class FailingDisk {
 	}
 
 	/**
-	 * Let calls fail, in addition to those that fail already.
+	 * Let calls fail, in addition to those that fail already. A fault that is given again
+	 * begins anew.
 	 * @param fault which calls fail, and how
 	 */
 	public void fail(Fault fault) {
 		byte[] pattern = (fault.pattern() + "\0").getBytes(StandardCharsets.UTF_8);
-		if (this.faults.size() == RULES || pattern.length > RULE_SIZE - PATTERN) {
+		if (!this.faults.contains(fault)) {
+			this.faults.add(fault);
+		}
+		if (this.faults.size() > RULES || pattern.length > RULE_SIZE - PATTERN) {
 			throw new IllegalStateException("There is no room for " + fault);
 		}
-		int at = RULE_SIZE * this.faults.size();
-		this.faults.add(fault);
+		int at = RULE_SIZE * this.faults.indexOf(fault);
 		this.control.putInt(at + 4, fault.error().number)
 			.putInt(at + 8, fault.effect().ordinal())
 			.putInt(at + 12, fault.skipped())

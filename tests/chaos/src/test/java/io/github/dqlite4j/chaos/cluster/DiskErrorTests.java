@@ -294,7 +294,7 @@ class DiskErrorTests {
 		insert(2 * CYCLE);
 		node.disk().trace(true);
 		insert(2 * CYCLE);
-		node.disk().fail(STOPPING);
+		node.stopAtNextWrite();
 		insert(CYCLE);
 		node.disk().recover();
 		awaitEqualMembers();
@@ -322,12 +322,11 @@ class DiskErrorTests {
 		long complaints = node.complaints();
 		node.disk().fail(fault);
 		int stops = 0;
-		// only some starts find a segment that is still empty
 		int attempts = (this.nodes.size() > 1 || site.toString().matches(MAY_NOT_RECUR)) ? 5 : 100;
 		for (int attempt = 0; attempt < attempts && !node.disk().hasStruck(fault); attempt++) {
 			// some calls are only made by a start
 			if (attempt % 2 == 0 && attempt > 0) {
-				node.disk().fail(STOPPING);
+				node.stopAtNextWrite();
 				stops++;
 			}
 			insert(CYCLE);
@@ -459,6 +458,14 @@ class DiskErrorTests {
 	}
 
 	private record Node(NodeProcess process, FailingDisk disk) {
+
+		/**
+		 * Also leaves a segment that is still empty, as only some stops do by themselves.
+		 */
+		void stopAtNextWrite() throws IOException {
+			Files.write(this.process.directory().resolve("open-999999"), new byte[0]);
+			this.disk.fail(STOPPING);
+		}
 
 		long complaints() {
 			return this.process.log().lines().filter((line) -> line.matches(".* (WARN|ERROR) .*")).count();
