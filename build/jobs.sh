@@ -67,7 +67,7 @@ await_jobs() {
 # failures_in LOG: repeats what has failed, with its log. Tests run side by side, so that is seldom at the end.
 failures_in() {
 	{ grep -aoE '\[FAILED\] .*' "$1" || grep -a -A 12 -E -- '-- Time elapsed.*<<< ' "$1" ||
-		grep -a -A 12 'ERROR.*Failed to execute' "$1" || tail -n 40 "$1"; } |
+		grep -a -B 40 -A 12 'ERROR.*Failed to execute' "$1" || tail -n 40 "$1"; } |
 		grep -avE '^\s+at (java|jdk|org)\.|^\[(INFO|TIME)\]' | cut -c 1-400 | sed -n 1,250p
 }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
@@ -85,10 +86,12 @@ public final class FuzzMain {
 		List<String> journal = trial.journal();
 		Path file = this.directory.resolve("seed-" + seed + ".sql");
 		Files.write(file, String.join("\n", journal).getBytes(StandardCharsets.UTF_8));
-		this.out
-			.println("FINDING with seed " + seed + ", after " + this.tally.statements() + " statements: " + finding);
-		this.out.println("The last statements (all are in " + file + "):");
-		journal.subList(Math.max(0, journal.size() - SHOWN_STEPS), journal.size()).forEach(this.out::println);
+		List<String> report = new ArrayList<>();
+		report.add("FINDING with seed " + seed + ", after " + this.tally.statements() + " statements: " + finding);
+		report.add("The last statements (all are in " + file + "):");
+		report.addAll(journal.subList(Math.max(0, journal.size() - SHOWN_STEPS), journal.size()));
+		// CI shows the lines with this mark
+		report.stream().flatMap(String::lines).forEach((line) -> this.out.println("[FAILED] " + line));
 		return false;
 	}
 
