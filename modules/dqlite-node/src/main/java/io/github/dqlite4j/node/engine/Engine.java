@@ -74,29 +74,25 @@ public final class Engine {
 		String version = version(handle);
 		List<String> functions = Arrays.stream(EngineLibrary.class.getDeclaredMethods()).map(Method::getName).toList();
 		functions.forEach(handle::getFunction);
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions(handle, name),
-				faults(handle, name), version, origin);
+		EngineExtensions extensions = ifPresent(handle, name, EngineExtensions.class, "dqlite_node_set_limit",
+				"{} is not the bundled engine. It has no limits on memory, idle transactions and old readers,"
+						+ " and its statements run on after a timeout.");
+		EngineFaults faults = ifPresent(handle, name, EngineFaults.class, "dqlite_node_fault",
+				"A node with the engine {} does not restart by itself after an error of its disk.");
+		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, version, origin);
 	}
 
-	private static @Nullable EngineExtensions extensions(NativeLibrary handle, String name) {
+	/**
+	 * Return a group of functions, or warn if the library lacks the given one of them.
+	 */
+	private static <T extends Library> @Nullable T ifPresent(NativeLibrary handle, String name, Class<T> functions,
+			String function, String warning) {
 		try {
-			handle.getFunction("dqlite_node_set_limit");
-			return Native.load(name, EngineExtensions.class, LOAD_OPTIONS);
+			handle.getFunction(function);
+			return Native.load(name, functions, LOAD_OPTIONS);
 		}
 		catch (UnsatisfiedLinkError ex) {
-			logger.warn("{} is not the bundled engine. It has no limits on memory, idle transactions and old readers,"
-					+ " and its statements run on after a timeout.", name);
-			return null;
-		}
-	}
-
-	private static @Nullable EngineFaults faults(NativeLibrary handle, String name) {
-		try {
-			handle.getFunction("dqlite_node_fault");
-			return Native.load(name, EngineFaults.class, LOAD_OPTIONS);
-		}
-		catch (UnsatisfiedLinkError ex) {
-			logger.warn("A node with the engine {} does not restart by itself after an error of its disk.", name);
+			logger.warn(warning, name);
 			return null;
 		}
 	}
