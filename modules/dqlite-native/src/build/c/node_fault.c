@@ -34,6 +34,11 @@ void node_fault_of_disk(struct uv *uv, const char *step, const char *error)
 	}
 }
 
+void dqlite_node_report_fault(dqlite_node *node, const char *cause)
+{
+	record(&node->config, "%s", cause);
+}
+
 bool node_fault_exists(const struct uv *uv)
 {
 	return uv->node_config != NULL && uv->node_config->fault.exists;

@@ -48,6 +48,9 @@ void node_fault_after_write(struct uv *uv, int status, unsigned long long counte
 /* Notices a directory that vanishes while nothing is written, and a Raft that has stopped by itself. */
 void node_fault_watch(dqlite_node *node);
 
+/* Gives the node a fault that it can't see itself. `cause` continues "because". Any thread may call this. */
+DQLITE_API void dqlite_node_report_fault(dqlite_node *node, const char *cause);
+
 void node_fault_set_warning(struct node_fault *fault, const char *text);
 
 /* These copy a text, which is empty if all is well. Any thread may call them until the node is destroyed. */

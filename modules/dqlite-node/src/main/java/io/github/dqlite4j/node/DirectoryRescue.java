@@ -6,6 +6,7 @@ import java.nio.file.Path;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.node.directory.DataDirectory;
+import io.github.dqlite4j.node.directory.DiskProbe;
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -79,6 +80,27 @@ final class DirectoryRescue {
 			rewrite(engine, stored);
 		}
 		engine.releaseMemory();
+	}
+
+	/**
+	 * Do the same for a node that is being closed, and can't wait for its disk.
+	 */
+	void runForTheLastTime() {
+		NativeNode engine = this.stopped.engine();
+		try {
+			if (engine.storedIndex() >= 0) {
+				findDirectory();
+				DiskProbe.run(this.directory.path());
+				run();
+			}
+		}
+		catch (IOException ex) {
+			logger.error("The dqlite node is closed, and could not make sure that {} has all its data. Its next start"
+					+ " checks the files. The cause: {}", this.directory.path(), ex.toString());
+		}
+		finally {
+			engine.releaseMemory();
+		}
 	}
 
 	private void restoreOwnFiles() throws IOException {

@@ -74,10 +74,15 @@ public final class DqliteNode implements RunningNode {
 	 */
 	private volatile @Nullable NodeService service;
 
+	/** Belongs to that service. Guarded by the lock. */
+	private @Nullable DirectoryRescue rescue;
+
 	/** Why the node is suspended, or {@code null}. */
 	private volatile @Nullable String problem;
 
 	private volatile boolean closed;
+
+	private volatile boolean isOutdated;
 
 	private volatile NodeStore store = new NodeStore(null, false);
 
@@ -130,6 +135,7 @@ public final class DqliteNode implements RunningNode {
 	private void adopt(NodeService started) {
 		this.identity = started.identity();
 		this.service = started;
+		this.rescue = new DirectoryRescue(this.directory, started);
 		this.problem = null;
 	}
 
@@ -141,7 +147,7 @@ public final class DqliteNode implements RunningNode {
 		Deadline silence = Deadline.within(Duration.ZERO);
 		Duration pause = REJOIN_PAUSE;
 		try {
-			while (this.service == null && !this.closed) {
+			while (this.service == null && mayStart()) {
 				if (silence.isOver()) {
 					logger.error("The {} is {} It keeps trying.", this, this.problem);
 					silence = Deadline.within(LOG_INTERVAL);
@@ -163,7 +169,7 @@ public final class DqliteNode implements RunningNode {
 	private Duration tryToRejoin() {
 		this.lock.lock();
 		try {
-			if (!this.closed) {
+			if (mayStart()) {
 				adopt(this.restart.start());
 			}
 			return REJOIN_PAUSE;
@@ -179,6 +185,33 @@ public final class DqliteNode implements RunningNode {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	/**
+	 * Stop serving until the node is closed, because the archive has newer data.
+	 * @param why the problem and its remedy
+	 */
+	void stopAsOutdated(String why) {
+		this.lock.lock();
+		try {
+			NodeService running = isRunning() ? this.service : null;
+			this.isOutdated = true;
+			this.diskWatch.close();
+			this.problem = "stopped, now that its archive has answered. " + why
+					+ " What it has committed since its start is only in its data directory.";
+			logger.error("The {} is {}", this, this.problem);
+			if (running != null) {
+				running.stop(this.databases, () -> {
+				});
+			}
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private boolean mayStart() {
+		return !this.closed && !this.isOutdated;
 	}
 
 	private boolean isAbandoned() {
@@ -246,7 +279,8 @@ public final class DqliteNode implements RunningNode {
 	/**
 	 * Return why the node is suspended: its disk fails or is nearly full, its directory
 	 * is gone, or its files are damaged and the other members have no leader. The node
-	 * starts by itself when that is over.
+	 * starts by itself when that is over. It stays stopped if its archive shows that its
+	 * data is out of date.
 	 * @return a description of the problem and its remedy, or {@code null} if there is
 	 * none
 	 */
@@ -364,9 +398,8 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	private void release() {
-		NodeService last = this.service;
-		if (last != null) {
-			last.engine().releaseMemory();
+		if (this.rescue != null) {
+			this.rescue.runForTheLastTime();
 		}
 		RepeatedWrites.dropIn(dataDirectory());
 		SuspectStatements.SHARED.leave(dataDirectory());
@@ -400,12 +433,10 @@ public final class DqliteNode implements RunningNode {
 	 */
 	private final class DiskGuarded implements DiskWatch.Guarded {
 
-		private @Nullable DirectoryRescue rescue;
-
 		@Override
 		public @Nullable String fault() {
 			NodeService running = DqliteNode.this.service;
-			return (running != null) ? running.engine().fault() : null;
+			return (running != null) ? running.fault() : null;
 		}
 
 		@Override
@@ -415,7 +446,6 @@ public final class DqliteNode implements RunningNode {
 				NodeService running = DqliteNode.this.service;
 				if (running != null && isRunning()) {
 					DqliteNode.this.problem = why;
-					this.rescue = new DirectoryRescue(DqliteNode.this.directory, running);
 					running.suspend(DqliteNode.this.databases);
 					RepeatedWrites.dropIn(dataDirectory());
 				}
@@ -428,7 +458,9 @@ public final class DqliteNode implements RunningNode {
 
 		@Override
 		public void explain(String why) {
-			DqliteNode.this.problem = why;
+			if (mayStart()) {
+				DqliteNode.this.problem = why;
+			}
 		}
 
 		@Override
@@ -450,8 +482,8 @@ public final class DqliteNode implements RunningNode {
 		private void unlessClosed(DirectoryRescue.Step step) throws IOException {
 			DqliteNode.this.lock.lock();
 			try {
-				if (!DqliteNode.this.closed && this.rescue != null) {
-					step.run(this.rescue);
+				if (mayStart() && DqliteNode.this.rescue != null) {
+					step.run(DqliteNode.this.rescue);
 				}
 			}
 			finally {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param identity its identity
  * @param engine the node of the engine
+ * @param files notices that files of the engine are lost
  * @param transport how others reach it
  * @param agent the node's background tasks
  * @param membership the known members
@@ -25,8 +26,17 @@ import org.jspecify.annotations.Nullable;
  * @param indexes checks the indexes after an upgrade
  * @param archiver archives its commits, or {@code null}
  */
-record NodeService(NodeIdentity identity, NativeNode engine, Transport transport, NodeAgent agent,
+record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, Transport transport, NodeAgent agent,
 		Membership membership, Handover handover, IndexUpgrade indexes, @Nullable Archiver archiver) {
+
+	/**
+	 * Return why the node has stopped replicating.
+	 * @return a clause that continues "because", or {@code null} if it has not
+	 */
+	@Nullable String fault() {
+		this.files.checkIfChanged();
+		return this.engine.fault();
+	}
 
 	/**
 	 * Stop the node, even if the preceding action fails. Writers are held back until the
@@ -60,19 +70,27 @@ record NodeService(NodeIdentity identity, NativeNode engine, Transport transport
 	}
 
 	/**
-	 * Stop the node for a while. An engine with a fault can't hand over, and keeps its
-	 * memory in case its files are lost.
+	 * Stop the node for a while. An engine with a fault can't hand over.
 	 * @param databases the databases whose writers are held back
 	 */
 	void suspend(Collection<DatabaseName> databases) {
-		stop(databases, (this.engine.fault() != null) ? this.engine::keepMemory : this.handover::run);
+		stop(databases, () -> {
+			if (this.engine.fault() == null) {
+				this.handover.run();
+			}
+		});
 	}
 
 	/**
 	 * Stop the engine before the transport, so that it can close its connections itself.
+	 * With a fault, it keeps its memory in case its files are lost.
 	 */
 	private void stopEngine() {
 		try {
+			this.files.check();
+			if (this.engine.fault() != null) {
+				this.engine.keepMemory();
+			}
 			this.engine.close();
 		}
 		finally {

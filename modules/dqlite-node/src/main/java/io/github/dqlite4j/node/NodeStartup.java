@@ -67,6 +67,9 @@ final class NodeStartup {
 
 	private final @Nullable ArchiveStore store;
 
+	/** Exists if the node writes to an archive. */
+	private final @Nullable SuccessorCheck successors;
+
 	private final Engine engine;
 
 	private final DataDirectory directory;
@@ -78,11 +81,12 @@ final class NodeStartup {
 
 	private boolean restored;
 
-	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store, Engine engine,
-			DataDirectory directory) {
+	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
+			@Nullable SuccessorCheck successors, Engine engine, DataDirectory directory) {
 		this.settings = settings;
 		this.tls = tls;
 		this.store = store;
+		this.successors = successors;
 		this.engine = engine;
 		this.directory = directory;
 	}
@@ -106,8 +110,14 @@ final class NodeStartup {
 			FirstData.discardUnfinished(directory);
 			DirectoryCheck check = DirectoryCheck.of(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
-			DqliteNode node = new NodeStartup(settings, tls, store, engine, directory).startFirst(check.repair(),
+			Rejoin rejoin = check.repair();
+			SuccessorCheck successors = (store != null && !settings.flag(NodeKey.ARCHIVE_READ_ONLY))
+					? SuccessorCheck.begin(store, directory.path()) : null;
+			DqliteNode node = new NodeStartup(settings, tls, store, successors, engine, directory).startFirst(rejoin,
 					reserve);
+			if (successors != null) {
+				successors.whenOutdated(node::stopAsOutdated);
+			}
 			started = true;
 			return node;
 		}
@@ -139,7 +149,7 @@ final class NodeStartup {
 
 	private NodeStartup again(NodeIdentity identity) {
 		NodeStartup again = new NodeStartup(this.settings.with(NodeKey.ADDRESS, identity.address()), this.tls,
-				this.store, this.engine, this.directory);
+				this.store, this.successors, this.engine, this.directory);
 		again.rejoin = this.rejoin;
 		return again;
 	}
@@ -180,9 +190,6 @@ final class NodeStartup {
 		AdvertisedAddress configured = AdvertisedAddress.configured(this.settings);
 		List<NodeAddress> join = parse(this.settings.list(NodeKey.JOIN));
 		NodeIdentity stored = this.directory.readIdentity();
-		if (stored != null && this.store != null && !isArchiveReadOnly()) {
-			SuccessorCheck.run(this.store, this.directory.path());
-		}
 		AddressSelection selection = new AddressSelection(this.directory, stored, configured);
 		LoopbackName loopback = null;
 		try (PortReservation port = selection.reserve()) {
@@ -200,8 +207,8 @@ final class NodeStartup {
 			NodeLauncher launcher = new NodeLauncher(this.engine, this.settings, transport);
 			NodeIdentity identity = identify(stored, address, configured != null, peers, deadline, launcher);
 			EngineAddress listen = transport.engineAddress(address.bind());
-			Archiver.prepareSpool(this.directory.path(), (this.store != null && !isArchiveReadOnly())
-					? new ClusterFile(this.directory.path()).identity() : null);
+			Archiver.prepareSpool(this.directory.path(),
+					(this.successors != null) ? new ClusterFile(this.directory.path()).identity() : null);
 			NativeNode node = launcher.launch(this.directory.path(), identity, listen);
 			boolean serves = false;
 			try {
@@ -315,8 +322,9 @@ final class NodeStartup {
 			logger.info("Started dqlite node {} at {} in {} ({}), built from commit {}", identity.displayId(),
 					identity.address(), this.directory.path(),
 					(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
-			NodeService service = new NodeService(identity, node, transport, agent, membership,
-					new Handover(identity, own, transport), indexes, startArchiver(own, membership, node));
+			NodeService service = new NodeService(identity, node, new FileWatch(this.directory.path(), node), transport,
+					agent, membership, new Handover(identity, own, transport), indexes,
+					startArchiver(own, membership, node));
 			serves = true;
 			return service;
 		}
@@ -329,16 +337,16 @@ final class NodeStartup {
 	}
 
 	private @Nullable Archiver startArchiver(NodeEndpoint own, Membership membership, NativeNode node) {
-		if (this.store == null || isArchiveReadOnly()) {
+		if (this.successors == null) {
 			if (this.store != null) {
 				logger.info("Nothing is archived to {}, because archive-read-only is set", this.store);
 			}
 			Archiver.removeSpool(this.directory.path());
 			return null;
 		}
-		ArchiveSettings archive = new ArchiveSettings(this.store, this.settings.time(NodeKey.ARCHIVE_INTERVAL),
-				this.settings.time(NodeKey.ARCHIVE_RETENTION), this.settings.number(NodeKey.ARCHIVE_SPOOL),
-				this.settings.number(NodeKey.DISK_RESERVE));
+		ArchiveSettings archive = new ArchiveSettings(this.successors.checkedStore(),
+				this.settings.time(NodeKey.ARCHIVE_INTERVAL), this.settings.time(NodeKey.ARCHIVE_RETENTION),
+				this.settings.number(NodeKey.ARCHIVE_SPOOL), this.settings.number(NodeKey.DISK_RESERVE));
 		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
 				() -> !hasJoin() && membership.members().size() > 1, node::replaceSnapshot);
 		archiver.start();

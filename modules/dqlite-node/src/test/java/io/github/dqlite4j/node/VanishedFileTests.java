@@ -66,12 +66,49 @@ class VanishedFileTests {
 	@ValueSource(strings = { "open-.*", "dqlite-node.progress", "[^.]*" })
 	void singleNodeReplacesDeletedFiles(String pattern) throws Exception {
 		DqliteNode node = startWithData("a");
-		for (String name : DirectoryImage.of(data("a")).names(pattern)) {
-			Files.deleteIfExists(data("a").resolve(name));
-		}
+		delete(data("a"), pattern);
 		Ledger.pay(node.address(), 1);
 		node.close();
 		assertThat(Ledger.payments(start(builder("a")).address())).isEqualTo(PAYMENTS + 1);
+	}
+
+	/**
+	 * The engine has none of these files open.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "snapshot.*|\\d+-\\d+", "snapshot.*", "snapshot.*meta" })
+	void runningNodeReplacesDeletedSnapshotsAndClosedSegments(String pattern) throws Exception {
+		DqliteNode node = startWithData("a");
+		delete(data("a"), pattern);
+		Awaiting.until("the node has its files again", () -> StoppedNode.read(data("a")).isWhole() && node.isRunning());
+		Ledger.pay(node.address(), 1);
+		assertThat(paymentsInACopyOf(data("a"))).isEqualTo(PAYMENTS + 1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "\\d+-\\d+", "open-.*", "metadata.", ".*" })
+	void nodeThatIsClosedAtOnceReplacesDeletedFiles(String pattern) throws Exception {
+		startWithData("a").close();
+		// without another snapshot, the new rows are in a closed and in an open segment
+		DqliteNode.Builder builder = builder("a").snapshots(1024, 1024);
+		try (DqliteNode node = start(builder)) {
+			Ledger.pay(node.address(), 1);
+		}
+		try (DqliteNode node = start(builder)) {
+			Ledger.pay(node.address(), 1);
+			delete(data("a"), pattern);
+		}
+		assertThat(Ledger.payments(start(builder).address())).isEqualTo(PAYMENTS + 2);
+	}
+
+	@Test
+	void nodeThatIsClosedWhileItWaitsWritesItsDataFirst() throws Exception {
+		DqliteNode node = startWithData("a");
+		Files.move(data("a"), data("moved"));
+		Awaiting.until("the node waits", () -> String.valueOf(node.problem()).contains("moved or unmounted"));
+		delete(data("moved"));
+		node.close();
+		assertThat(Ledger.payments(start(builder("a")).address())).isEqualTo(PAYMENTS);
 	}
 
 	/**
@@ -156,9 +193,7 @@ class VanishedFileTests {
 			Files.write(data("a").resolve(file), image.flip(file).bytes(file));
 		}
 		else {
-			for (String name : image.names(damage.startsWith("all") ? "snapshot.*" : snapshot + ".*")) {
-				Files.delete(data("a").resolve(name));
-			}
+			delete(data("a"), damage.startsWith("all") ? "snapshot.*" : snapshot + ".*");
 		}
 		DqliteNode third = start(builder("c").join(List.of(leader.address())));
 		Awaiting.until("the new members have a snapshot",
@@ -166,6 +201,14 @@ class VanishedFileTests {
 						&& !DirectoryImage.of(data("c")).names(DirectoryImage.SNAPSHOT).isEmpty());
 		leader.close();
 		assertThat(Ledger.payments(second.address() + "," + third.address())).isEqualTo(PAYMENTS);
+	}
+
+	private static void delete(Path data, String pattern) throws IOException {
+		List<String> names = DirectoryImage.of(data).names(pattern);
+		assertThat(names).isNotEmpty();
+		for (String name : names) {
+			Files.deleteIfExists(data.resolve(name));
+		}
 	}
 
 	/**

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /**
  * Tries whether a disk works, which is much cheaper than a start that fails.
  */
-final class DiskProbe {
+public final class DiskProbe {
 
 	/** The engine deletes files with this prefix when it starts. */
 	private static final String NAME = "tmp-disk-probe";
@@ -21,7 +21,7 @@ final class DiskProbe {
 	 * Create, write, sync, rename and delete a file.
 	 * @throws IOException if one of these fails
 	 */
-	static void run(Path directory) throws IOException {
+	public static void run(Path directory) throws IOException {
 		Path file = directory.resolve(NAME);
 		AtomicFile.write(file, new byte[SIZE]);
 		Files.delete(file);

@@ -12,6 +12,8 @@ interface EngineFaults extends Library {
 
 	void dqlite_node_fault(Pointer node, byte[] text, long size);
 
+	void dqlite_node_report_fault(Pointer node, String cause);
+
 	void dqlite_node_warning(Pointer node, byte[] text, long size);
 
 	void dqlite_node_replace_snapshot(Pointer node);

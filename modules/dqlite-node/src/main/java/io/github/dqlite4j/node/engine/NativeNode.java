@@ -285,6 +285,14 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Have the node stop replicating. Any thread may call this at any time.
+	 * @param cause a clause that continues "because"
+	 */
+	public void reportFault(String cause) {
+		unlessClosed((faults) -> faults.dqlite_node_report_fault(this.node, cause));
+	}
+
+	/**
 	 * Return what the node can't write while it goes on. Any thread may call this at any
 	 * time.
 	 * @return sentences, or {@code null} if there is nothing

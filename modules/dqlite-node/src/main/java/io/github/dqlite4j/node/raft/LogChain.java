@@ -85,6 +85,20 @@ final class LogChain {
 	}
 
 	/**
+	 * Return how far closed segments continue a snapshot without a gap, by their names.
+	 * @param names the sorted names of all files
+	 */
+	static long closedEnd(List<String> names, long snapshot) {
+		long reached = snapshot;
+		for (String name : names) {
+			if (CLOSED.matcher(name).matches() && first(name) <= reached + 1) {
+				reached = Math.max(reached, end(name));
+			}
+		}
+		return reached;
+	}
+
+	/**
 	 * Return the open segments in order.
 	 */
 	static List<Segment> open(List<Segment> segments) {
@@ -258,11 +272,19 @@ final class LogChain {
 	}
 
 	static long first(Segment closed) {
-		return Long.parseLong(closed.name().split("-")[0]);
+		return first(closed.name());
+	}
+
+	private static long first(String closed) {
+		return Long.parseLong(closed.split("-")[0]);
 	}
 
 	static long end(Segment closed) {
-		return Long.parseLong(closed.name().split("-")[1]);
+		return end(closed.name());
+	}
+
+	private static long end(String closed) {
+		return Long.parseLong(closed.split("-")[1]);
 	}
 
 	static long counter(Segment open) {

@@ -16,6 +16,7 @@ import io.github.dqlite4j.node.raft.RaftState.Findings;
 import io.github.dqlite4j.node.raft.RaftState.Recorded;
 import io.github.dqlite4j.node.raft.RaftState.Step;
 import io.github.dqlite4j.protocol.DatabaseName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and checks the Raft files of a stopped node. Changes nothing, unlike the engine's
@@ -122,6 +123,31 @@ public final class RaftDirectory {
 		Progress progress = Progress.read(directory.resolve(PROGRESS));
 		return new Extent(progress.last(), progress.closed(), directory.resolve("open-" + progress.openCounter()),
 				progress.openFirst());
+	}
+
+	/**
+	 * Tell from the names of its files whether a running node could start again.
+	 * @return a phrase for a file that it would lack, or {@code null}
+	 * @throws FormatException if the record of the progress is damaged, or is just being
+	 * written
+	 */
+	public static @Nullable String missingFile(Path directory) throws IOException {
+		// read first, because it is raised after a file has got its name
+		Progress progress = Progress.read(directory.resolve(PROGRESS));
+		List<String> names = list(directory);
+		long reached = LogChain.closedEnd(names, new Snapshots(directory, names).newestIndex());
+		if (reached < progress.closed()) {
+			return "a snapshot or segment with entry " + (reached + 1) + " of its log";
+		}
+		List<String> needed = new ArrayList<>(List.of(PROGRESS));
+		if (reached < progress.last()) {
+			needed.add("open-" + progress.openCounter());
+		}
+		if (progress.vote().version() > 1) {
+			needed.addAll(List.of("metadata1", "metadata2"));
+		}
+		needed.removeAll(names);
+		return needed.isEmpty() ? null : "its file " + needed.get(0);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,12 +43,20 @@ final class Snapshots {
 	 * Return the file of the snapshot that the engine would load, without reading it.
 	 */
 	@Nullable Path newestFile() {
+		return newestWithBothFiles().map(Name::data).map(this.directory::resolve).orElse(null);
+	}
+
+	/**
+	 * Return the last entry of that snapshot, or 0 if there is none.
+	 */
+	long newestIndex() {
+		return newestWithBothFiles().map((name) -> name.position().index()).orElse(0L);
+	}
+
+	private Optional<Name> newestWithBothFiles() {
 		return newestFirst().stream()
-			.map(Name::data)
-			.filter((data) -> this.names.contains(data) && this.names.contains(data + META))
-			.findFirst()
-			.map(this.directory::resolve)
-			.orElse(null);
+			.filter((name) -> this.names.contains(name.data()) && this.names.contains(name.data() + META))
+			.findFirst();
 	}
 
 	/**

@@ -1,12 +1,16 @@
 package io.github.dqlite4j.node.internal.restore;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.node.archive.ArchiveStore;
@@ -23,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * At the next boot, the volume hides that cluster's commits, and only the archive knows
  * of them.
  * <p>
- * The check comes before the engine starts. A leader would note that it runs beside the
- * newer history, which makes a restore of that one ambiguous.
+ * The node uses its archive only after the answer. Otherwise it would leave commits or a
+ * note there, which make a restore of the newer history ambiguous. Thread-safe.
  */
 public final class SuccessorCheck {
 
@@ -32,54 +36,149 @@ public final class SuccessorCheck {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-	private SuccessorCheck() {
+	private final ArchiveStore store;
+
+	private final Path directory;
+
+	private final String history;
+
+	private final CompletableFuture<List<String>> successors = new CompletableFuture<>();
+
+	private SuccessorCheck(ArchiveStore store, Path directory, String history) {
+		this.store = store;
+		this.directory = directory;
+		this.history = history;
 	}
 
 	/**
-	 * Ask the archive, and change nothing. A store that fails or does not answer in time
-	 * lets the node start.
+	 * Ask the archive before the engine starts, and change nothing. A store that fails or
+	 * does not answer in time lets the node start.
 	 * @throws NodeStartException if a restored cluster has gone on from this one's end
 	 */
-	public static void run(ArchiveStore store, Path dataDirectory) throws NodeStartException {
+	public static SuccessorCheck begin(ArchiveStore store, Path dataDirectory) throws NodeStartException {
 		ClusterIdentity own = new ClusterFile(dataDirectory).identity();
-		List<String> successors = (own != null) ? ask(store, own.toString(), dataDirectory) : List.of();
-		if (!successors.isEmpty()) {
-			String names = String.join(" and ", successors);
-			throw new NodeStartException(Reason.NOT_RESTORED,
-					"The data directory " + dataDirectory + " is out of date. Its cluster " + own
-							+ " was restored from the archive " + store + " as " + names
-							+ ", which has later commits. That happens if a volume was missing at an earlier start.",
-					"To go on with those commits, move the content of the data directory away on all nodes, and start"
-							+ " them with restore set to latest. To go on without them, set archive to another URL on all"
-							+ " nodes, or remove " + names
-							+ " from the archive: the object in 'histories', and then the folder.");
+		SuccessorCheck check = new SuccessorCheck(store, dataDirectory, String.valueOf(own));
+		if (own == null) {
+			check.successors.complete(List.of());
 		}
+		else {
+			check.askInTime();
+		}
+		List<String> found = check.successors.getNow(List.of());
+		if (!found.isEmpty()) {
+			throw check.refusal(found);
+		}
+		return check;
 	}
 
-	private static List<String> ask(ArchiveStore store, String history, Path dataDirectory) {
-		FutureTask<List<String>> answer = new FutureTask<>(() -> new Archive(store).successors(history, dataDirectory));
-		Thread thread = new Thread(answer, "dqlite-archive-successors");
-		thread.setDaemon(true);
-		thread.start();
+	private void askInTime() {
+		FutureTask<List<String>> answer = new FutureTask<>(this::ask);
+		daemon(answer);
 		try {
-			return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException ex) {
-			warn(store, String.valueOf(ex.getCause()));
+			warn(String.valueOf(ex.getCause()));
 		}
 		catch (TimeoutException ex) {
-			warn(store, "no answer in " + TIMEOUT.toSeconds() + " s");
+			warn("no answer in " + TIMEOUT.toSeconds() + " s");
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			warn(store, "the start was interrupted");
+			warn("the start was interrupted");
 		}
 		answer.cancel(true);
-		return List.of();
 	}
 
-	private static void warn(ArchiveStore store, String why) {
-		logger.warn("The node starts without knowing whether the archive {} has newer data: {}", store, why);
+	private static void daemon(Runnable task) {
+		Thread thread = new Thread(task, "dqlite-archive-successors");
+		thread.setDaemon(true);
+		thread.start();
+	}
+
+	private void warn(String why) {
+		logger.warn("The node starts without knowing whether the archive {} has newer data, and asks again: {}",
+				this.store, why);
+	}
+
+	/**
+	 * Threads that have no answer yet ask side by side, so that a call that hangs holds
+	 * up no other.
+	 */
+	private List<String> ask() throws IOException {
+		if (!this.successors.isDone()) {
+			this.successors.complete(new Archive(this.store).successors(this.history, this.directory));
+		}
+		return this.successors.join();
+	}
+
+	private NodeStartException refusal(List<String> found) {
+		String names = String.join(" and ", found);
+		return new NodeStartException(Reason.NOT_RESTORED,
+				"The data directory " + this.directory + " is out of date. Its cluster " + this.history
+						+ " was restored from the archive " + this.store + " as " + names
+						+ ", which has later commits. That happens if a volume was missing at an earlier start.",
+				"To go on with those commits, move the content of the data directory away on all nodes, and start"
+						+ " them with restore set to latest. To go on without them, set archive to another URL on all"
+						+ " nodes, or remove " + names
+						+ " from the archive: the object in 'histories', and then the folder.");
+	}
+
+	/**
+	 * Run an action on a thread of its own if an answer after the start shows that the
+	 * data is out of date.
+	 * @param stop takes the problem and its remedy
+	 */
+	public void whenOutdated(Consumer<String> stop) {
+		this.successors.thenAccept((found) -> {
+			if (!found.isEmpty()) {
+				daemon(() -> stop.accept(refusal(found).getMessage()));
+			}
+		});
+	}
+
+	/**
+	 * Return the store for the node's own use. Until there is an answer, each of its
+	 * calls asks first. They all fail if the data is out of date.
+	 */
+	public ArchiveStore checkedStore() {
+		return new CheckedStore();
+	}
+
+	private final class CheckedStore implements ArchiveStore {
+
+		@Override
+		public void put(String name, Path file) throws IOException {
+			checked().put(name, file);
+		}
+
+		@Override
+		public void get(String name, Path file) throws IOException {
+			checked().get(name, file);
+		}
+
+		@Override
+		public void list(String folder, String after, ObjLongConsumer<String> each) throws IOException {
+			checked().list(folder, after, each);
+		}
+
+		@Override
+		public void delete(String name) throws IOException {
+			checked().delete(name);
+		}
+
+		private ArchiveStore checked() throws IOException {
+			if (!ask().isEmpty()) {
+				throw new IOException("The data directory " + SuccessorCheck.this.directory + " is out of date");
+			}
+			return SuccessorCheck.this.store;
+		}
+
+		@Override
+		public String toString() {
+			return SuccessorCheck.this.store.toString();
+		}
+
 	}
 
 }

@@ -107,20 +107,39 @@ class SuccessorTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Tag("slow")
-	void storeThatAnswersOnlyAfterTheStartCausesAWarning(boolean hangs) throws Exception {
+	void storeThatAnswersOnlyAfterTheStartStopsTheNode(boolean hangs) throws Exception {
 		missOneBoot();
 		CountDownLatch started = new CountDownLatch(1);
 		this.test.store.fails = () -> {
 			Awaiting.until("the store answers", () -> !hangs || started.getCount() == 0);
 			return started.getCount() > 0;
 		};
-		String successor = this.test.archive.historyIds().get(1);
 		try (DqliteNode node = node("volume").start()) {
+			add(url(node, "app"), "outdated");
 			started.countDown();
-			Awaiting.until("the node warns",
-					() -> String.valueOf(node.archiveStatus().problem()).contains("was in use: " + successor));
+			Awaiting.until("the node has stopped", () -> !node.isRunning());
+			assertThat(node.problem()).contains("is out of date", this.test.archive.historyIds().get(1),
+					"only in its data directory");
 		}
-		assertThatExceptionOfType(AmbiguousRestoreException.class).isThrownBy(() -> this.test.replay(Moment.LATEST));
+		// it has left no trace in the archive, so both remedies work
+		assertRefused(node("volume"));
+		assertThat(live(node("new"), "third")).containsExactly("first", "second");
+		assertThat(live(node("volume").setting(NodeKey.ARCHIVE_READ_ONLY, "true"), "fourth")).containsExactly("first",
+				"outdated");
+	}
+
+	@Test
+	@Tag("slow")
+	void nodeThatIsUpToDateArchivesWhenItsStoreAnswers() throws Exception {
+		live(node("volume"), "first");
+		this.test.store.fails = () -> true;
+		try (DqliteNode node = node("volume").start()) {
+			add(url(node, "app"), "second");
+			Awaiting.until("the node warns", () -> node.archiveStatus().problem() != null);
+			this.test.store.fails = () -> false;
+			Awaiting.until("the archive works", () -> node.archiveStatus().problem() == null);
+		}
+		assertThat(live(node("new"), "third")).containsExactly("first", "second");
 	}
 
 	@Test
