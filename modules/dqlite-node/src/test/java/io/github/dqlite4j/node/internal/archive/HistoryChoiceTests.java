@@ -94,9 +94,12 @@ class HistoryChoiceTests {
 		live("staging", "latest");
 		remove(notes);
 		assertThat(this.test.rows(Moment.LATEST, ROWS)).containsExactly("first", "staging");
-		this.test.store.fails = () -> true;
+		// a node of an earlier release starts without looking for a newer history
+		String staging = ".*/histories/.*-" + id(1) + "-.*";
+		Path name = files().stream().filter((file) -> file.toString().matches(staging)).findFirst().orElseThrow();
+		Path hidden = Files.move(name, this.directory.resolve("hidden"));
 		try (DqliteNode production = this.test.node("production").start()) {
-			this.test.store.fails = () -> false;
+			Files.move(hidden, name);
 			this.test.commit(production, "INSERT INTO t VALUES ('production')");
 		}
 		remove(notes);
