@@ -375,6 +375,23 @@ public final class ClusterAdministration {
 		}
 	}
 
+	/**
+	 * Return the connections of the node of a session, without opening another one.
+	 * @throws EngineException if the node rejects the request
+	 */
+	public static List<OpenConnection> connections(Session session, Deadline deadline)
+			throws IOException, EngineException {
+		return OpenConnection.read(session.node().toString(),
+				session.expect(RowBatch.class, session.exchange(Request.connections(), deadline)));
+	}
+
+	/**
+	 * Return the name under which a session is listed. The node may cut off its end.
+	 */
+	public static String clientName(Session session) {
+		return session.introduction().client();
+	}
+
 	private static List<OpenConnection> connections(NodeConnection node, Deadline deadline)
 			throws IOException, EngineException {
 		try {

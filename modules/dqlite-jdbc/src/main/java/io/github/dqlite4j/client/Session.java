@@ -204,6 +204,10 @@ public final class Session implements Closeable {
 		return this.connection.address();
 	}
 
+	Introduction introduction() {
+		return this.introduction;
+	}
+
 	long nodeId() {
 		return this.connection.identity().id();
 	}
