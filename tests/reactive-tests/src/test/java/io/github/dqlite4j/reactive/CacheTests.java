@@ -4,6 +4,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
@@ -20,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -53,6 +59,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 /** An application with R2DBC and no data source. */
 @Timeout(300)
 class CacheTests {
+
+	private static final ThreadLocal<String> tenant = new ThreadLocal<>();
 
 	private final String url = io.github.dqlite4j.testing.SharedNode.createDatabase();
 
@@ -158,9 +166,103 @@ class CacheTests {
 		assertThat(this.prices.get(1).block()).isOne();
 	}
 
+	/** Calls a method for a tenant, and subscribes on another thread. */
+	private static <T> T callAs(String name, boolean eventLoop, Supplier<Mono<T>> method) {
+		Mono<T> called = Mono.fromSupplier(() -> {
+			tenant.set(name);
+			try {
+				return method.get();
+			}
+			finally {
+				tenant.remove();
+			}
+		}).subscribeOn(eventLoop ? Schedulers.parallel() : Schedulers.immediate()).block();
+		return called.subscribeOn(Schedulers.single()).block();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void keyAndMethodSeeTheThreadOfTheCall(boolean eventLoop) {
+		List<Supplier<Mono<String>>> methods = List.of(this.prices::ofTenant, this.prices::ofTenantOnce,
+				() -> this.prices.allOfTenant().single());
+		for (int price = 0; price < 3; price++) {
+			for (Supplier<Mono<String>> method : methods) {
+				for (String name : List.of("x", "y", "x", "y")) {
+					assertThat(callAs(name, eventLoop, method)).isEqualTo(name + price);
+				}
+			}
+			this.b.bean(ReactivePrices.class).raiseAndClear(1).block();
+		}
+	}
+
+	@Test
+	void hitDoesNotRunTheMethod() {
+		for (String name : List.of("x", "y", "x", "y")) {
+			callAs(name, false, this.prices::ofTenant);
+			callAs(name, true, () -> this.prices.get(1));
+		}
+		assertThat(this.prices.calls()).containsExactly("x", "get", "y");
+	}
+
+	@Test
+	void evictionBeforeATransactionalMethodSeesTheThreadOfTheCall() {
+		callAs("x", false, this.prices::ofTenant);
+		callAs("x", false, this.prices::raiseOfTenant);
+		assertThat(callAs("x", false, this.prices::ofTenant)).isEqualTo("x1");
+	}
+
+	@Test
+	void hitThatCannotBeRepeatedForItsTenantFails() {
+		callAs("x", false, this.prices::ofTenant);
+		assertThatException().isThrownBy(() -> callAs("x", false,
+				() -> this.prices.raiseAndClear(1).then(this.prices.ofTenant()).as(transaction(false)::transactional)))
+			.withMessageContaining("depends on the thread of the call");
+		assertThat(callAs("x", false, this.prices::ofTenant)).isEqualTo("x0");
+	}
+
+	@Test
+	void hitOnAnEventLoopIsFreshAndDoesNotBlockIt() {
+		ReactivePrices reader = this.b.bean(ReactivePrices.class);
+		for (int price = 1; price <= 10; price++) {
+			this.prices.raise(1).block();
+			assertThat(Mono.defer(() -> reader.get(1)).subscribeOn(Schedulers.single()).block()).isEqualTo(price);
+		}
+		CompletableFuture<Integer> hit;
+		this.b.poller.lock();
+		try {
+			Awaiting.until("the poller is held", this.b.poller::hasQueuedThreads);
+			hit = Mono.defer(() -> reader.get(1)).subscribeOn(Schedulers.single()).toFuture();
+			assertThat(Mono.fromSupplier(hit::isDone).subscribeOn(Schedulers.single()).block()).isFalse();
+		}
+		finally {
+			this.b.poller.unlock();
+		}
+		assertThat(hit.join()).isEqualTo(10);
+	}
+
+	@Test
+	void hitFromBeforeALockIsCheckedBehindIt() {
+		for (int price = 1; price <= 5; price++) {
+			this.prices.get(1).block();
+			Mono<Integer> locked = this.prices.write(2).then(this.prices.get(1)).as(transaction(false)::transactional);
+			this.b.bean(ReactivePrices.class).raise(1).block();
+			assertThat(locked.block()).isEqualTo(price);
+		}
+	}
+
+	@Test
+	void evictionOutsideATransactionDoesNotWaitForIt() {
+		assertThat(other()).isZero();
+		Mono<Void> detached = Mono.fromFuture(() -> this.prices.forget(1).toFuture());
+		this.prices.write(1).then(detached).as(transaction(false)::transactional).block();
+		Awaiting.until("the other instance is told", () -> other() == 1);
+	}
+
 	private static final class Instance implements EventLog.Subscriber, AutoCloseable {
 
 		private final ConfigurableApplicationContext context;
+
+		private final ReentrantLock poller = new ReentrantLock();
 
 		private volatile long caughtUp = System.nanoTime();
 
@@ -169,8 +271,7 @@ class CacheTests {
 					ReactivePrices.class)
 				.web(WebApplicationType.NONE)
 				.properties("spring.datasource.url=" + url, "spring.datasource.dqlite.strict=true",
-						"spring.datasource.dqlite.cache.enabled=true",
-						"spring.datasource.dqlite.cache.max-staleness=10m",
+						"spring.datasource.dqlite.busy-timeout=10m", "spring.datasource.dqlite.cache.enabled=true",
 						"spring.datasource.dqlite.versions.enabled=" + versions)
 				.run();
 			bean(EventLog.class).subscribe(this);
@@ -201,7 +302,9 @@ class CacheTests {
 
 		@Override
 		public void caughtUp(long nanoTime) {
+			this.poller.lock();
 			this.caughtUp = nanoTime;
+			this.poller.unlock();
 		}
 
 		@Override
@@ -223,6 +326,8 @@ class CacheTests {
 	@CacheConfig("prices")
 	static class ReactivePrices {
 
+		private final List<String> calls = new CopyOnWriteArrayList<>();
+
 		private final DatabaseClient client;
 
 		ReactivePrices(ConnectionFactory connections) {
@@ -237,8 +342,51 @@ class CacheTests {
 			return this.client.sql("update price set amount = amount + 1 where id = " + id).then().then(load(id));
 		}
 
+		public List<String> calls() {
+			return this.calls;
+		}
+
+		public String tenant() {
+			return String.valueOf(tenant.get());
+		}
+
+		@Cacheable(key = "target.tenant()")
+		public Mono<String> ofTenant() {
+			String name = tenant();
+			this.calls.add(name);
+			return load(1).map((price) -> name + price);
+		}
+
+		@Cacheable(key = "'once ' + target.tenant()", sync = true)
+		public Mono<String> ofTenantOnce() {
+			return ofTenant();
+		}
+
+		@Cacheable(key = "'all ' + target.tenant()")
+		public Flux<String> allOfTenant() {
+			return ofTenant().flux();
+		}
+
+		@CacheEvict(key = "target.tenant()", beforeInvocation = true)
+		@Transactional
+		public Mono<Integer> raiseOfTenant() {
+			return write(1);
+		}
+
+		@CacheEvict(allEntries = true)
+		@Transactional
+		public Mono<Integer> raiseAndClear(int id) {
+			return write(id);
+		}
+
+		@CacheEvict
+		public Mono<Void> forget(int id) {
+			return Mono.empty();
+		}
+
 		@Cacheable
 		public Mono<Integer> get(int id) {
+			this.calls.add("get");
 			return load(id);
 		}
 

@@ -14,10 +14,11 @@ public class DqliteCacheProperties {
 	private boolean enabled;
 
 	/**
-	 * How long an instance serves from its caches after it has last heard from the
-	 * database. At least 200ms.
+	 * How long reads may trust the last poll for invalidations. With 0, each hit asks the
+	 * database and is never stale, as in transactions that may write. Otherwise at least
+	 * 200ms.
 	 */
-	private Duration maxStaleness = Duration.ofSeconds(5);
+	private Duration maxStaleness = Duration.ZERO;
 
 	public boolean isEnabled() {
 		return this.enabled;

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import javax.cache.annotation.CacheMethodDetails;
 import javax.cache.annotation.CacheResolverFactory;
@@ -16,13 +17,17 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
+import org.springframework.cache.interceptor.SimpleKeyGenerator;
 import org.springframework.cache.jcache.interceptor.DefaultJCacheOperationSource;
 import org.springframework.cache.jcache.interceptor.JCacheInterceptor;
 import org.springframework.cache.jcache.interceptor.JCacheOperation;
@@ -54,6 +59,11 @@ abstract class CacheAdvice {
 	/** Whether a method puts or evicts, and is never skipped because of a hit. */
 	abstract boolean onlyChanges(Method method, Class<?> targetClass);
 
+	/** Whether a method only reads caches, with keys that may depend on the thread. */
+	boolean readsByThread(Method method, Class<?> targetClass) {
+		return false;
+	}
+
 	/** Like Spring's interceptor, this caches nothing until all singletons exist. */
 	final void start(BeanFactory beans) {
 		if (this.copy == null) {
@@ -66,17 +76,32 @@ abstract class CacheAdvice {
 		if (interceptor == null) {
 			return (part == Part.COVERED) ? invocation.proceed() : this.original.invoke(invocation);
 		}
-		Callers.Work work = (caller, proceeding) -> {
-			Call outer = current.get();
-			current.set(new Call(caller, part));
-			try {
-				return interceptor.invoke(new Relayed(proceeding, target, MethodInvocation::proceed));
+		return this.caches.get().callers().call(invocation, new Callers.Work() {
+
+			@Override
+			public @Nullable Object run(Caller caller, MethodInvocation proceeding) throws Throwable {
+				Call outer = current.get();
+				current.set(new Call(caller, part));
+				try {
+					return interceptor.invoke(new Relayed(proceeding, target, MethodInvocation::proceed));
+				}
+				finally {
+					current.set(outer);
+				}
 			}
-			finally {
-				current.set(outer);
+
+			@Override
+			public boolean readsByThread() {
+				return target != null && CacheAdvice.this.readsByThread(invocation.getMethod(),
+						AopProxyUtils.ultimateTargetClass(target));
 			}
-		};
-		return this.caches.get().callers().call(invocation, work);
+
+			@Override
+			public boolean continuesInTransaction() {
+				return part == Part.OTHERS;
+			}
+
+		});
 	}
 
 	final List<Cache> views(Collection<? extends Cache> resolved, boolean filling) {
@@ -141,6 +166,9 @@ abstract class CacheAdvice {
 	/** For Spring's annotations. */
 	static final class OfSpring extends CacheAdvice {
 
+		/** A class, a bean or the target, through which SpEL can reach a thread-local. */
+		private static final Pattern BEYOND_ARGUMENTS = Pattern.compile("\\bT\\s*\\(|@|\\bnew\\b|[tT]arget");
+
 		private final CacheInterceptor interceptor;
 
 		OfSpring(MethodInterceptor original, Supplier<ClusterCaches> caches) {
@@ -170,9 +198,48 @@ abstract class CacheAdvice {
 
 		@Override
 		boolean onlyChanges(Method method, Class<?> targetClass) {
-			Collection<CacheOperation> operations = Objects.requireNonNull(this.interceptor.getCacheOperationSource())
-				.getCacheOperations(method, targetClass);
-			return operations != null && operations.stream().noneMatch(CacheableOperation.class::isInstance);
+			Collection<CacheOperation> operations = operations(method, targetClass);
+			// a reactive transaction calls what is inside it only at the subscription
+			boolean deferred = Callers.isReactive(method);
+			return !operations.isEmpty() && operations.stream()
+				.noneMatch((operation) -> operation instanceof CacheableOperation
+						|| (deferred && needsThreadOfCall(operation)));
+		}
+
+		private boolean needsThreadOfCall(CacheOperation operation) {
+			return hasOwnResolver(operation) || (operation instanceof CacheEvictOperation eviction
+					&& eviction.isBeforeInvocation() && mayDependOnThread(operation));
+		}
+
+		@Override
+		boolean readsByThread(Method method, Class<?> targetClass) {
+			Collection<CacheOperation> operations = operations(method, targetClass);
+			return operations.stream().allMatch(CacheableOperation.class::isInstance)
+					&& operations.stream().anyMatch(this::mayDependOnThread);
+		}
+
+		private boolean mayDependOnThread(CacheOperation operation) {
+			boolean ownGenerator = !operation.getKeyGenerator().isEmpty() || (operation.getKey().isEmpty()
+					&& this.interceptor.getKeyGenerator().getClass() != SimpleKeyGenerator.class);
+			return ownGenerator || hasOwnResolver(operation)
+					|| BEYOND_ARGUMENTS.matcher(operation.getKey() + " " + operation.getCondition()).find();
+		}
+
+		/** Whether code of the application chooses the cache, perhaps by its tenant. */
+		private boolean hasOwnResolver(CacheOperation operation) {
+			CacheResolver resolver = this.interceptor.getCacheResolver();
+			if (!operation.getCacheResolver().isEmpty() || !operation.getCacheManager().isEmpty()) {
+				return !operation.getCacheResolver().isEmpty();
+			}
+			return resolver != null && !(resolver instanceof SimpleCacheResolver simple
+					&& AopProxyUtils.ultimateTargetClass(simple.getCacheManager())
+						.getName()
+						.startsWith("org.springframework."));
+		}
+
+		private Collection<CacheOperation> operations(Method method, Class<?> targetClass) {
+			return Objects.requireNonNullElse(Objects.requireNonNull(this.interceptor.getCacheOperationSource())
+				.getCacheOperations(method, targetClass), List.of());
 		}
 
 	}

@@ -1,5 +1,13 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cache;
 
+import java.lang.reflect.Method;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.spring.boot.autoconfigure.cache.Caller.Scope;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -39,22 +47,77 @@ final class Callers {
 		this.reactive = REACTOR ? new ReactiveCallers(invalidations, log, beans) : null;
 	}
 
+	static boolean isReactive(Method method) {
+		return REACTOR && ReactiveCallers.handles(method);
+	}
+
 	/** Returns the caller that uses a cache by hand. */
 	Caller current() {
 		Caller caller = ofThread();
-		return mayBeInReactiveTransaction() ? new Caller(Invalidations.UNKNOWN, null, caller.onDefault()) : caller;
+		return mayBeInReactiveTransaction() ? new Caller(Invalidations.UNKNOWN, null, caller.onDefault(), Scope.WRITING)
+				: caller;
 	}
 
 	private Caller ofThread() {
 		Transaction transaction = transaction();
+		Changes changes = (transaction != null) ? transaction.changes : null;
 		long since = (transaction != null) ? transaction.since : this.invalidations.now();
+		Scope scope = (transaction != null) ? Scope.READING : Scope.CALL;
 		Long request = this.requests.get();
 		if (request != null && !TransactionSynchronizationManager.getResourceMap().isEmpty()) {
 			// with open-in-view, the entity manager may have entities from the start of
 			// the request
 			since = Math.min(since, request);
+			scope = Scope.READING;
 		}
-		return new Caller(since, (transaction != null) ? transaction.changes : null, SelectedVersion.current() == null);
+		if ((changes != null && changes.mayReadUncommitted()) || DqliteDataSource.currentThreadHoldsWriteLock()) {
+			scope = Scope.WRITING;
+		}
+		return new Caller(since, changes, SelectedVersion.current() == null, scope);
+	}
+
+	/** Whether a caller has no snapshot or entity yet, from which a load could read. */
+	boolean hasReadNothing(Caller caller) {
+		if (caller.scope() == Scope.CALL) {
+			return true;
+		}
+		Transaction transaction = this.transactions.get();
+		if (transaction == null || transaction.completed || transaction.changes != caller.changes()
+				|| this.requests.get() != null) {
+			return false;
+		}
+		return ThreadTransaction.hasRunNothing();
+	}
+
+	/** Whether a caller may take a value without a further poll. */
+	boolean isTrusted(Caller caller) {
+		return caller.isCaughtUp() || this.log.mayTrustLastPoll(caller);
+	}
+
+	/**
+	 * Waits for a poll if the caller needs one, and this thread may wait.
+	 * @return whether the caller may take a value
+	 */
+	boolean catchUp(Caller caller) {
+		if (isTrusted(caller)) {
+			return true;
+		}
+		if (this.reactive != null && ReactiveCallers.isOnEventLoop()) {
+			return caller.checksLater();
+		}
+		try {
+			if (this.log.catchUp(caller).get(EventLog.CATCH_UP_PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
+				caller.caughtUp();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			// a miss, whose load waits for the database or reports what is wrong with it
+			return false;
+		}
+		return caller.isCaughtUp();
 	}
 
 	private @Nullable Transaction transaction() {
@@ -101,15 +164,16 @@ final class Callers {
 		if (caller.changes() != null) {
 			return work.run(caller, invocation);
 		}
-		if (this.reactive != null && ReactiveCallers.handles(invocation)) {
-			return this.reactive.call(invocation, work, caller.onDefault());
+		if (this.reactive != null && isReactive(invocation.getMethod())) {
+			return this.reactive.call(invocation, work, caller);
 		}
 		if (KotlinDetector.isSuspendingFunction(invocation.getMethod())) {
 			return work.run(current(), invocation);
 		}
 		Changes changes = new Changes(this.invalidations, false);
 		try {
-			return work.run(new Caller(caller.since(), changes, caller.onDefault()), invocation);
+			Scope scope = mayBeInReactiveTransaction() ? Scope.WRITING : caller.scope();
+			return work.run(new Caller(caller.since(), changes, caller.onDefault(), scope), invocation);
 		}
 		finally {
 			changes.end(true);
@@ -175,6 +239,12 @@ final class Callers {
 
 		@Nullable Object run(Caller caller, MethodInvocation invocation) throws Throwable;
 
+		/** Whether it only reads caches, with keys that may depend on the thread. */
+		boolean readsByThread();
+
+		/** Whether our caches are left to a second call inside the transaction. */
+		boolean continuesInTransaction();
+
 	}
 
 	private final class Transaction implements TransactionSynchronization {
@@ -185,6 +255,8 @@ final class Callers {
 		private final long since;
 
 		private boolean committing;
+
+		private boolean skipped;
 
 		private boolean completed;
 
@@ -215,7 +287,29 @@ final class Callers {
 		@Override
 		public void beforeCommit(boolean readOnly) {
 			this.committing = true;
-			Callers.this.log.sendInTransaction(this.changes);
+			if (DqliteDataSource.currentThreadHoldsWriteLock()) {
+				Callers.this.log.addBlocked(this.changes);
+			}
+			sendIfWriting();
+		}
+
+		/** Later callbacks of {@code beforeCommit} may have made the first write. */
+		@Override
+		public void beforeCompletion() {
+			if (this.committing && this.skipped) {
+				sendIfWriting();
+			}
+		}
+
+		/**
+		 * A transaction that only evicts has nothing to commit together, and the holder
+		 * of the write lock may be waiting for it. So it sends after its end.
+		 */
+		private void sendIfWriting() {
+			this.skipped = !this.changes.unsent().isEmpty() && !ThreadTransaction.writes();
+			if (!this.skipped) {
+				Callers.this.log.sendInTransaction(this.changes);
+			}
 		}
 
 		@Override

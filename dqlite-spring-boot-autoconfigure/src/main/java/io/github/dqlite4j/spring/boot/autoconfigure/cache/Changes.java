@@ -30,6 +30,8 @@ final class Changes {
 
 	private final Set<Slots> sent = new HashSet<>();
 
+	private final Set<Integer> shared = new HashSet<>();
+
 	private final Map<Integer, Value> values = new HashMap<>();
 
 	private final Invalidations invalidations;
@@ -86,6 +88,20 @@ final class Changes {
 		locked(() -> !this.ended && !hasChanged(value.slots()) && keep(value));
 	}
 
+	/**
+	 * Notes that others get a loaded value before the commit. A rollback evicts it, since
+	 * it may be an entity with changes that were never flushed.
+	 * @return false if it is too late for that
+	 */
+	boolean share(Slots slots) {
+		return locked(() -> {
+			if (this.uncommitted) {
+				this.shared.add(slots.key());
+			}
+			return !this.ended || !this.uncommitted;
+		});
+	}
+
 	private boolean keep(Value value) {
 		this.empty = false;
 		return this.values.size() < MAX_VALUES && this.values.put(value.slots().key(), value) == null;
@@ -126,6 +142,9 @@ final class Changes {
 		locked(() -> {
 			this.ended = true;
 			this.uncommitted &= !committed;
+			if (this.uncommitted && !this.shared.isEmpty()) {
+				this.invalidations.invalidate(this.shared);
+			}
 			if (!this.empty) {
 				if (!committed) {
 					// the outcome may be unknown, or an inner transaction may have made

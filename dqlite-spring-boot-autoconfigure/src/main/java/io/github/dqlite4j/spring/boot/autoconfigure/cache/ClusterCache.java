@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.jdbc.DqliteDataSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -50,12 +51,15 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
 		Caller caller = caller();
-		ValueWrapper hit = lookUp(caller, key);
+		ValueWrapper hit = lookUp(caller, key, this.filling || this.store.loads());
 		if (hit != null || !this.store.loads()) {
 			return noteMiss(key, hit);
 		}
-		long since = sharesLoads(caller, key) ? caller.since() : Invalidations.UNKNOWN;
-		return noteMiss(key, loadOnce(caller, key, () -> this.stamps.load(this.store, key, slots(key), since)));
+		if (!loadsCommitted(caller, key)) {
+			return noteMiss(key, this.stamps.load(this.store, key, slots(key), Invalidations.UNKNOWN));
+		}
+		return noteMiss(key,
+				loadOnce(caller, key, () -> this.stamps.load(this.store, key, slots(key), caller.since())));
 	}
 
 	@Override
@@ -73,22 +77,27 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	@SuppressWarnings("unchecked")
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
 		Caller caller = caller();
-		ValueWrapper hit = lookUp(caller, key);
-		return (T) unwrap((hit != null) ? hit : loadOnce(caller, key, () -> {
+		boolean trusted = catchUp(caller);
+		ValueWrapper hit = lookUp(caller, key, true);
+		if (hit != null) {
+			return (T) hit.get();
+		}
+		Supplier<@Nullable ValueWrapper> load = () -> {
 			try {
 				T value = loader.call();
-				fill(caller, key, value);
+				fill(caller, key, value, sharesLoad(caller, key));
 				return new SimpleValueWrapper(value);
 			}
 			catch (Exception ex) {
 				throw new ValueRetrievalException(key, loader, ex);
 			}
-		}));
+		};
+		return (T) unwrap((trusted && sharesLoad(caller, key)) ? loadOnce(caller, key, load) : load.get());
 	}
 
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
-		ValueWrapper hit = noteMiss(key, lookUp(caller(), key));
+		ValueWrapper hit = noteMiss(key, lookUp(caller(), key, this.filling));
 		return (hit != null)
 				? CompletableFuture.completedFuture(this.store.cache().isAllowNullValues() ? hit : hit.get()) : null;
 	}
@@ -97,23 +106,77 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	@SuppressWarnings("unchecked")
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
 		Caller caller = caller();
-		ValueWrapper hit = lookUp(caller, key);
+		boolean trusted = catchUp(caller);
+		ValueWrapper hit = lookUp(caller, key, true);
 		if (hit != null) {
 			return CompletableFuture.completedFuture((T) hit.get());
 		}
-		Supplier<CompletableFuture<T>> load = () -> loader.get().thenApply((value) -> {
-			if (value != null || this.store.cache().isAllowNullValues()) {
-				fill(caller, key, value);
-			}
-			return value;
+		Supplier<CompletableFuture<T>> load = () -> {
+			CompletableFuture<T> loading = loader.get();
+			boolean shared = sharesLoad(caller, key);
+			return loading.thenApply((value) -> {
+				if (value != null || this.store.cache().isAllowNullValues()) {
+					fill(caller, key, value, shared);
+				}
+				return value;
+			});
+		};
+		caller.gets(getName(), key, this.caches.invalidations().now());
+		if (!trusted || !sharesLoad(caller, key)) {
+			return load.get();
+		}
+		return this.stamps.share(key, slots(key), caller.since(), () -> {
+			// a load may have ended since the miss
+			ValueWrapper late = this.stamps.has(this.store, key) ? lookUp(caller, key, false) : null;
+			return (late != null) ? CompletableFuture.completedFuture((T) late.get()) : load.get();
 		});
-		return sharesLoads(caller, key) ? this.stamps.share(key, slots(key), caller.since(), load) : load.get();
 	}
 
-	private @Nullable ValueWrapper lookUp(Caller caller, Object key) {
-		if (!caller.onDefault() || !this.caches.invalidations().isInTouch()) {
+	private boolean catchUp(Caller caller) {
+		return caller.onDefault() && this.caches.callers().catchUp(caller);
+	}
+
+	/**
+	 * Returns a value that no finished commit has evicted. Only a hit needs a poll.
+	 * @param loading whether a load follows a miss
+	 */
+	private @Nullable ValueWrapper lookUp(Caller caller, Object key, boolean loading) {
+		caller.asks(this.stamps, key);
+		if (!caller.onDefault()) {
 			return null;
 		}
+		boolean trusted = this.caches.callers().isTrusted(caller) || (hasValue(caller, key) && catchUp(caller));
+		long now = this.caches.invalidations().now();
+		ValueWrapper found = find(caller, key);
+		if (found != null && trusted) {
+			caller.gets(getName(), key, now);
+			return found;
+		}
+		if (loading) {
+			beforeLoad(caller, key);
+		}
+		return null;
+	}
+
+	/**
+	 * The poll of a caller can bring the invalidation that turns its hit into a miss.
+	 * That is older than its load, and must not make the new value look stale.
+	 */
+	private void beforeLoad(Caller caller, Object key) {
+		long now = this.caches.invalidations().now();
+		if (caller.since() != now && !this.caches.invalidations().isCurrent(slots(key), caller.since())
+				&& this.caches.callers().hasReadNothing(caller)) {
+			caller.beginsAt(now);
+		}
+	}
+
+	private boolean hasValue(Caller caller, Object key) {
+		Changes changes = caller.changes();
+		return this.stamps.has(this.store, key)
+				|| (changes != null && !changes.isEmpty() && changes.find(this.stamps, key, slots(key)).isPresent());
+	}
+
+	private @Nullable ValueWrapper find(Caller caller, Object key) {
 		Changes changes = caller.changes();
 		if (changes != null && !changes.isEmpty()) {
 			Slots slots = slots(key);
@@ -137,30 +200,47 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	}
 
 	/** Whether what the caller loads is right for everybody. */
-	private boolean sharesLoads(Caller caller, Object key) {
+	private boolean loadsCommitted(Caller caller, Object key) {
+		Changes changes = caller.changes();
+		return isUnchanged(caller, key) && (changes == null || !changes.mayReadUncommitted());
+	}
+
+	/**
+	 * Whether others may wait for the caller's load, as with {@code sync = true}. They
+	 * can't wait for its commit, so it is enough that it has not written.
+	 */
+	private boolean sharesLoad(Caller caller, Object key) {
+		return loadsCommitted(caller, key)
+				|| (isUnchanged(caller, key) && !DqliteDataSource.currentThreadHoldsWriteLock());
+	}
+
+	private boolean isUnchanged(Caller caller, Object key) {
 		Changes changes = caller.changes();
 		Slots slots = slots(key);
-		return this.caches.invalidations().isInTouch() && this.caches.invalidations().isCurrent(slots, caller.since())
-				&& (changes == null || !(changes.mayReadUncommitted() || changes.hasChanged(slots)));
+		return this.caches.invalidations().isCurrent(slots, caller.since())
+				&& (changes == null || !changes.hasChanged(slots));
 	}
 
 	private @Nullable ValueWrapper loadOnce(Caller caller, Object key, Supplier<@Nullable ValueWrapper> load) {
-		if (!sharesLoads(caller, key)) {
-			return load.get();
-		}
 		return this.stamps.locked(this.store, key, () -> {
-			ValueWrapper hit = this.stamps.has(this.store, key) ? lookUp(caller, key) : null;
-			return (hit != null) ? hit : load.get();
+			ValueWrapper hit = this.stamps.has(this.store, key) ? lookUp(caller, key, false) : null;
+			if (hit != null) {
+				return hit;
+			}
+			beforeLoad(caller, key);
+			return load.get();
 		});
 	}
 
-	private void fill(Caller caller, Object key, @Nullable Object value) {
+	private void fill(Caller caller, Object key, @Nullable Object value, boolean shared) {
 		Changes changes = caller.changes();
-		if (sharesLoads(caller, key)) {
-			this.stamps.put(this.store, key, value, slots(key), caller.since());
+		Slots slots = slots(key);
+		long since = caller.since();
+		if (shared && (changes == null || (!changes.hasChanged(slots) && changes.share(slots)))) {
+			this.stamps.put(this.store, key, value, slots, since);
 		}
 		else if (changes != null) {
-			changes.fill(value(key, value, caller.since()));
+			changes.fill(value(key, value, since));
 		}
 	}
 
@@ -172,11 +252,13 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		if (this.filling) {
-			fill(caller(), key, value);
-		}
-		else {
-			putLocally(caller(), key, value).run();
+		for (Caller owner : caller().owners()) {
+			if (this.filling) {
+				fill(owner, key, value, loadsCommitted(owner, key));
+			}
+			else {
+				putLocally(owner, key, value).run();
+			}
 		}
 	}
 
@@ -193,7 +275,7 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 		List<Runnable> sending = new ArrayList<>();
 		ValueWrapper present = this.stamps.locked(this.store, key, () -> {
 			Caller caller = caller();
-			ValueWrapper hit = lookUp(caller, key);
+			ValueWrapper hit = lookUp(caller, key, false);
 			if (hit == null) {
 				sending.add(putLocally(caller, key, value));
 			}
@@ -213,7 +295,7 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	public boolean evictIfPresent(Object key) {
 		boolean present = this.stamps.has(this.store, key);
 		this.store.cache().evict(key);
-		this.caches.callers().change(caller(), slots(key), null).run();
+		evictSlots(slots(key));
 		return present;
 	}
 
@@ -225,8 +307,14 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	@Override
 	public boolean invalidate() {
 		boolean present = this.store.cache().invalidate();
-		this.caches.callers().change(caller(), Slots.of(getName()), null).run();
+		evictSlots(Slots.of(getName()));
 		return present;
+	}
+
+	private void evictSlots(Slots slots) {
+		Caller caller = caller();
+		caller.evicts(slots);
+		caller.owners().forEach((owner) -> this.caches.callers().change(owner, slots, null).run());
 	}
 
 }

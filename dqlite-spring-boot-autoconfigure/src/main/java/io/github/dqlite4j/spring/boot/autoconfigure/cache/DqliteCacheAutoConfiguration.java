@@ -50,11 +50,12 @@ public final class DqliteCacheAutoConfiguration {
 	@Bean
 	Invalidations dqliteCacheInvalidations(DqliteProperties properties, EventLog events) {
 		Duration limit = properties.getCache().getMaxStaleness();
-		if (limit.toMillis() < MIN_STALENESS_MILLIS) {
+		if (!limit.isZero() && limit.toMillis() < MIN_STALENESS_MILLIS) {
 			throw new DqliteConfigurationException(
 					DqliteProperties.PREFIX + ".cache.max-staleness is " + limit.toMillis()
 							+ "ms, so caches would stop serving between two polls.",
-					"Set it to " + MIN_STALENESS_MILLIS + "ms or more, such as 5s.");
+					"Set it to " + MIN_STALENESS_MILLIS
+							+ "ms or more, such as 5s, or to 0 if hits must never be stale.");
 		}
 		return new Invalidations(limit, events::isActive);
 	}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -15,6 +16,8 @@ import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.DataAccessException;
 
 /**
  * Sends and receives invalidations. An entry such as {@code 17 4711 66000} has a number
@@ -44,21 +47,58 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 
 	private final Set<Integer> backlog = ConcurrentHashMap.newKeySet();
 
+	/** What has been left to the transaction that holds the write lock. */
+	private final Set<Slots> blocked = ConcurrentHashMap.newKeySet();
+
 	private final BackgroundTask task = new BackgroundTask("dqlite-cache-sender");
 
 	private final EventLog log;
 
 	private final Invalidations invalidations;
 
+	private final AwaitedWrites writes;
+
 	private volatile Thread sender = this.task.thread(this::sendBacklog);
 
 	private volatile @Nullable Deadline pause;
+
+	private volatile boolean sentAll;
 
 	private boolean started;
 
 	InvalidationLog(EventLog log, Invalidations invalidations) {
 		this.log = log;
 		this.invalidations = invalidations;
+		this.writes = new AwaitedWrites(log, this.task);
+	}
+
+	/** Whether a caller may take a value without a poll of its own. */
+	boolean mayTrustLastPoll(Caller caller) {
+		return (allowsStaleness(caller) && this.invalidations.isInTouch()) || !this.log.isActive();
+	}
+
+	private boolean allowsStaleness(Caller caller) {
+		return this.invalidations.allowsStaleness() && !caller.mayWrite();
+	}
+
+	/**
+	 * Receives the invalidations of all finished commits, unless the caller is one that
+	 * never waits for that.
+	 * @see EventLog#catchUp()
+	 */
+	CompletableFuture<Boolean> catchUp(Caller caller) {
+		return allowsStaleness(caller) ? CompletableFuture.completedFuture(false) : this.log.catchUp();
+	}
+
+	/**
+	 * Gives the holder of the write lock the evictions that have returned without waiting
+	 * for it. They may be its own work, so nobody must see its commit without them.
+	 */
+	void addBlocked(Changes changes) {
+		for (Slots slots : this.blocked) {
+			this.blocked.remove(slots);
+			changes.change(slots, null);
+		}
 	}
 
 	String entryFor(Changes changes, Set<Integer> slots) {
@@ -100,10 +140,11 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		}
 		changes.markSent(unsent);
 		Set<Integer> slots = Slots.numbers(unsent);
-		if (wait && this.log.isActive()) {
-			sendAlone(entryFor(changes, slots), slots);
+		if (!wait || !this.log.isActive()) {
+			this.backlog.addAll(slots);
 		}
-		else {
+		else if (!this.writes.run(() -> sendAlone(entryFor(changes, slots), slots))) {
+			this.blocked.addAll(unsent);
 			this.backlog.addAll(slots);
 		}
 	}
@@ -173,6 +214,22 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 	}
 
 	@Override
+	public boolean watchesInstances() {
+		return true;
+	}
+
+	/**
+	 * It may have died between a commit and its eviction. The entry is for instances that
+	 * can't watch: readers, and those of earlier releases.
+	 */
+	@Override
+	public void instanceLost() {
+		this.invalidations.invalidate(EVERYTHING);
+		this.backlog.add(Slots.ALL);
+		logger.info("The caches were cleared, because an instance or the leader was lost");
+	}
+
+	@Override
 	public void caughtUp(long nanoTime) {
 		if (!this.started) {
 			this.started = true;
@@ -193,7 +250,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		if (!this.log.isActive()) {
 			return;
 		}
-		Thread last = this.task.thread(this::sendBacklog);
+		Thread last = this.task.thread(this::sendLast);
 		try {
 			this.sender.join(SHUTDOWN_PATIENCE.toMillis());
 			last.start();
@@ -202,12 +259,26 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		if (this.sender.isAlive() || last.isAlive() || !this.backlog.isEmpty()) {
+		if (!this.sentAll) {
 			logger.warn(
-					"This instance stops before it could tell the others of a change to a cache. Clear their caches, or restart them.");
+					"This instance stops before it could tell the others of a change to a cache. With the bundled engine, they notice its end and clear their caches. Otherwise restart them.");
 		}
+		this.writes.close();
 		this.sender.interrupt();
 		last.interrupt();
+	}
+
+	private void sendLast() {
+		sendBacklog();
+		this.sentAll = !this.sender.isAlive() && this.backlog.isEmpty() && this.writes.areDone();
+		try {
+			if (this.sentAll) {
+				this.log.announceStop();
+			}
+		}
+		catch (DataAccessException ex) {
+			logger.debug("The other instances will take this one for lost, and clear their caches", ex);
+		}
 	}
 
 }

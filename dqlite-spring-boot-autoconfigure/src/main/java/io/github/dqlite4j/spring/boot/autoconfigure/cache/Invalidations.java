@@ -83,6 +83,11 @@ final class Invalidations {
 		this.behind = true;
 	}
 
+	/** Whether a read may be served without a poll of its own, if it is in touch. */
+	boolean allowsStaleness() {
+		return this.maxStaleness > 0;
+	}
+
 	/**
 	 * Each hit asks this, since a timer might run after the requests when a paused JVM
 	 * goes on.

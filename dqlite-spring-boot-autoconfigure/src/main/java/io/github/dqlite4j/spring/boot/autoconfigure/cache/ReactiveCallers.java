@@ -1,10 +1,12 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cache;
 
+import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.cache.Caller.Scope;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.ReactiveEventLog;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import org.aopalliance.intercept.MethodInvocation;
@@ -14,8 +16,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.Ordered;
@@ -27,7 +27,8 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 
 /**
  * Does what {@link Callers} does for methods that return a {@code Mono} or {@code Flux}.
- * Their caller is only known at the subscription, so the cache is asked then.
+ * Their transaction is only known at the subscription, where a {@link ReactiveCall} joins
+ * it.
  */
 final class ReactiveCallers implements TransactionExecutionListener {
 
@@ -57,8 +58,8 @@ final class ReactiveCallers implements TransactionExecutionListener {
 		return Schedulers.isInNonBlockingThread();
 	}
 
-	static boolean handles(MethodInvocation invocation) {
-		Class<?> type = invocation.getMethod().getReturnType();
+	static boolean handles(Method method) {
+		Class<?> type = method.getReturnType();
 		return type == Mono.class || type == Flux.class || type == Publisher.class;
 	}
 
@@ -87,35 +88,26 @@ final class ReactiveCallers implements TransactionExecutionListener {
 		}
 	}
 
-	Object call(MethodInvocation invocation, Callers.Work work, boolean threadOnDefault) {
+	/** Runs the cache interceptor on this thread, as Spring does. */
+	@Nullable Object call(MethodInvocation invocation, Callers.Work work, Caller thread) throws Throwable {
+		ReactiveCall call = new ReactiveCall(invocation, work, thread, this.invalidations, this.log);
+		if (!call.start(hasOpenTransactions())) {
+			return null;
+		}
 		Flux<Object> result = Flux.deferContextual((context) -> {
-			boolean onDefault = threadOnDefault && !context.hasKey(SelectedVersion.class);
+			boolean onDefault = thread.onDefault() && !context.hasKey(SelectedVersion.class);
 			return TransactionSynchronizationManager.forCurrentTransaction()
 				.onErrorComplete(NoTransactionException.class)
 				.filter((manager) -> manager.isActualTransactionActive() && manager.isSynchronizationActive())
 				.map(this::transaction)
-				.map((transaction) -> run(invocation, work,
-						new Caller(transaction.since, transaction.changes, onDefault)))
+				.map((transaction) -> call.resultFor(transaction.caller(onDefault)))
 				.defaultIfEmpty(Flux.usingWhen(Mono.fromSupplier(() -> new Changes(this.invalidations, false)),
-						(changes) -> run(invocation, work, new Caller(this.invalidations.now(), changes, onDefault)),
+						(changes) -> call
+							.resultFor(new Caller(this.invalidations.now(), changes, onDefault, Scope.CALL)),
 						(changes) -> end(changes, true)))
 				.flatMapMany((running) -> running);
 		});
 		return (invocation.getMethod().getReturnType() == Mono.class) ? result.singleOrEmpty() : result;
-	}
-
-	private static Flux<Object> run(MethodInvocation invocation, Callers.Work work, Caller caller) {
-		try {
-			// a retry subscribes again, and aspects further on look for the invocation in
-			// their thread
-			MethodInvocation again = ((ProxyMethodInvocation) invocation).invocableClone();
-			Object result = work.run(caller,
-					new CacheAdvice.Relayed(again, again.getThis(), ExposeInvocationInterceptor.INSTANCE));
-			return (result != null) ? Flux.from((Publisher<?>) result) : Flux.empty();
-		}
-		catch (Throwable ex) {
-			return Flux.error(ex);
-		}
 	}
 
 	private Transaction transaction(TransactionSynchronizationManager manager) {
@@ -155,6 +147,11 @@ final class ReactiveCallers implements TransactionExecutionListener {
 
 		Transaction(Changes changes) {
 			this.changes = changes;
+		}
+
+		Caller caller(boolean onDefault) {
+			return new Caller(this.since, this.changes, onDefault,
+					this.changes.mayReadUncommitted() ? Scope.WRITING : Scope.READING);
 		}
 
 		@Override

@@ -32,7 +32,7 @@ class CacheFreshnessTests {
 	private final String url = Instance.newDatabase();
 
 	@Test
-	void hitNeedsNoRoundTrip() throws IOException {
+	void hitThatMayBeStaleNeedsNoRoundTrip() throws IOException {
 		AtomicInteger requests = new AtomicInteger();
 		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
 		try (Relay<Counting> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
@@ -40,7 +40,7 @@ class CacheFreshnessTests {
 				Instance a = new Instance(
 						this.url.replace(node, relay.address()) + (this.url.contains("?") ? "&" : "?")
 								+ "allowedNodes=",
-						List.of(Prices.class), "spring.datasource.hikari.maximum-pool-size=1")) {
+						List.of(Prices.class), Instance.TRUSTING, "spring.datasource.hikari.maximum-pool-size=1")) {
 			a.withoutPolls(() -> {
 				int beforeMiss = requests.get();
 				a.price(1);
@@ -106,7 +106,7 @@ class CacheFreshnessTests {
 
 	@Test
 	void branchesBypassCachesAndRewritesClearThem() {
-		try (Instance a = new Instance(this.url, List.of(Prices.class),
+		try (Instance a = new Instance(this.url, List.of(Prices.class), Instance.TRUSTING,
 				"spring.datasource.dqlite.versions.enabled=true")) {
 			JdbcTemplate jdbc = a.bean(JdbcTemplate.class);
 			VersionsTemplate versions = a.bean(VersionsTemplate.class);

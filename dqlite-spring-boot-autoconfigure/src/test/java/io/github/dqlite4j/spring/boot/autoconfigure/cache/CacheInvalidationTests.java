@@ -59,15 +59,7 @@ class CacheInvalidationTests {
 	}
 
 	private int read(Instance instance, String how, Runnable then) {
-		Prices prices = instance.prices();
-		return switch (how) {
-			case "sync" -> prices.getOnce(this.id, then);
-			case "future" -> prices.future(this.id, then).join();
-			case "sync future" -> prices.futureOnce(this.id, then).join();
-			case "jsr" -> prices.standardGet(this.id, then);
-			case "loader" -> instance.cache().get(this.id, () -> prices.load(this.id, then));
-			default -> prices.get(this.id, then);
-		};
+		return instance.read(how, this.id, then);
 	}
 
 	private void change(String how) {

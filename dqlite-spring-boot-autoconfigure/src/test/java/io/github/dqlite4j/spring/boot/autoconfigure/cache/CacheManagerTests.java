@@ -128,6 +128,12 @@ class CacheManagerTests {
 			Instance.withBrokenLog(this.url, () -> assertThatExceptionOfType(DataAccessException.class)
 				.isThrownBy(() -> a.bean(PriceRepository.class).save(new Price(6))));
 			assertThat(a.price(1)).isEqualTo(5);
+			// a transaction without changes does not need the write lock of its caller
+			a.transaction().executeWithoutResult((caller) -> {
+				a.prices().write(1);
+				Instance.elsewhere(() -> a.transaction().execute((own) -> a.cache().evictIfPresent(1)));
+			});
+			assertThat(a.price(1)).isEqualTo(6);
 		}
 	}
 

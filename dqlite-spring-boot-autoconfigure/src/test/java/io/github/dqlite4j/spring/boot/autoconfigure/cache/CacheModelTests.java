@@ -32,9 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Three instances read and write while leaders are killed. Prices only rise, so the model
- * is a lower bound: a read returns at least what its own instance has committed, and what
- * any instance had committed before the reader's last poll. Writes that are rolled back
- * make a price negative.
+ * is a lower bound: a read returns at least what any instance had committed before it.
+ * Writes that are rolled back make a price negative.
  */
 @Tag("slow")
 @Timeout(600)
@@ -167,16 +166,11 @@ class CacheModelTests {
 			return;
 		}
 		int price = (kind == 1) ? prices.raiseAndClear(id) : (kind < 6) ? prices.raise(id) : prices.raiseAndPut(id);
-		this.writes.add(new Write(instance, id, price, System.nanoTime()));
+		this.writes.add(new Write(id, price));
 	}
 
 	private void read(Instance instance, int id, Random random) {
-		long heard = instance.caughtUpAt();
-		int least = this.writes.stream()
-			.filter((write) -> write.id() == id && (write.instance() == instance || heard - write.time() > 0))
-			.mapToInt(Write::price)
-			.max()
-			.orElse(0);
+		int least = this.writes.stream().filter((write) -> write.id() == id).mapToInt(Write::price).max().orElse(0);
 		// a slow load lets evictions overtake it
 		Runnable then = (random.nextInt(3) == 0) ? instance::catchUp : Instance.NOTHING;
 		int price = random.nextBoolean() ? instance.prices().get(id, then) : instance.prices().getOnce(id, then);
@@ -184,7 +178,7 @@ class CacheModelTests {
 		assertThat(price).as("price %d with seed %d", id, SEED).isGreaterThanOrEqualTo(least);
 	}
 
-	private record Write(Instance instance, int id, int price, long time) {
+	private record Write(int id, int price) {
 	}
 
 }

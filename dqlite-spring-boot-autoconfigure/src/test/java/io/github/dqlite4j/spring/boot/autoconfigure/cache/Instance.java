@@ -42,6 +42,9 @@ final class Instance implements EventLog.Subscriber, AutoCloseable {
 	static final Runnable NOTHING = () -> {
 	};
 
+	/** Lets reads trust the last poll, so that they go on while the poller is held. */
+	static final String TRUSTING = "spring.datasource.dqlite.cache.max-staleness=10m";
+
 	private final ConfigurableApplicationContext context;
 
 	private final ReentrantLock poller = new ReentrantLock();
@@ -54,7 +57,7 @@ final class Instance implements EventLog.Subscriber, AutoCloseable {
 			.registerShutdownHook(false)
 			.properties("spring.datasource.url=" + url, "spring.main.banner-mode=off",
 					"spring.datasource.dqlite.strict=true", "spring.datasource.dqlite.cache.enabled=true",
-					"spring.datasource.dqlite.cache.max-staleness=10m", "spring.cache.type=caffeine")
+					"spring.cache.type=caffeine")
 			.properties(properties)
 			.run();
 		bean(EventLog.class).subscribe(this);
@@ -90,6 +93,17 @@ final class Instance implements EventLog.Subscriber, AutoCloseable {
 		return prices().get(id, NOTHING);
 	}
 
+	int read(String how, int id, Runnable then) {
+		return switch (how) {
+			case "sync" -> prices().getOnce(id, then);
+			case "future" -> prices().future(id, then).join();
+			case "sync future" -> prices().futureOnce(id, then).join();
+			case "jsr" -> prices().standardGet(id, then);
+			case "loader" -> cache().get(id, () -> prices().load(id, then));
+			default -> prices().get(id, then);
+		};
+	}
+
 	Cache cache() {
 		return bean(CacheManager.class).getCache("prices");
 	}
@@ -123,10 +137,6 @@ final class Instance implements EventLog.Subscriber, AutoCloseable {
 		long now = System.nanoTime();
 		Awaiting.until("the instance has caught up", () -> this.caughtUp - now > 0);
 		return this;
-	}
-
-	long caughtUpAt() {
-		return this.caughtUp;
 	}
 
 	void withoutPolls(Runnable work) {

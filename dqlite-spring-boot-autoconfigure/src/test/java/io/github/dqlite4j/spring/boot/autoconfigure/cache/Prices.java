@@ -72,6 +72,15 @@ class Prices {
 		return write(id);
 	}
 
+	@CacheEvict(key = "#id")
+	public void set(int id, int amount) {
+		this.jdbc.update("update price set amount = ? where id = ?", amount, id);
+	}
+
+	@CacheEvict
+	public void forget(int id) {
+	}
+
 	@CachePut
 	@Transactional
 	public int raiseAndPut(int id) {

@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.events.internal;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -23,6 +24,11 @@ public final class EventLog implements AutoCloseable {
 	 * What an entry counts in limits on memory, besides its texts.
 	 */
 	public static final int ENTRY_OVERHEAD = 100;
+
+	/**
+	 * How long it is worth waiting for {@link #catchUp()}.
+	 */
+	public static final Duration CATCH_UP_PATIENCE = LogPoller.TIMEOUT;
 
 	private static final Duration START_PATIENCE = Duration.ofSeconds(2);
 
@@ -76,7 +82,7 @@ public final class EventLog implements AutoCloseable {
 				Cluster cluster = Cluster.shared(main);
 				LogPoller poller = new LogPoller(cluster, this.origin, this.subscribers,
 						new LogPruner(cluster, LogPruner.RETENTION));
-				this.running = new Running(poller, new LogWriter(main, this.origin, poller::hasTable));
+				this.running = new Running(cluster, poller, new LogWriter(main, this.origin, poller::hasTable));
 				poller.start(START_PATIENCE);
 			}
 		}
@@ -119,6 +125,37 @@ public final class EventLog implements AutoCloseable {
 		writer().appendAlone(type, text);
 	}
 
+	/**
+	 * Hand the subscribers all entries that have committed so far. This needs neither the
+	 * pool nor the write lock.
+	 * @return whether that has succeeded. It completes on the thread of the poller, and
+	 * is shared with other callers, so don't cancel it
+	 */
+	public CompletableFuture<Boolean> catchUp() {
+		Running current = this.running;
+		return (current != null) ? current.poller().catchUp() : CompletableFuture.completedFuture(true);
+	}
+
+	/**
+	 * Return whether a transaction of this process holds the write lock, and has sent
+	 * nothing for a time. It is {@code false} if the leader does not tell.
+	 */
+	public boolean isLockHolderIdleInThisProcess(Duration time) {
+		Running current = this.running;
+		return current != null && LockHolders.isIdleInThisProcess(current.cluster(), time);
+	}
+
+	/**
+	 * Tell the instances that watch this one not to take its end for a loss.
+	 */
+	public void announceStop() {
+		Running current = this.running;
+		String name = (current != null) ? current.poller().watchedName() : null;
+		if (name != null) {
+			appendAlone(InstanceWatch.STOPPED, name);
+		}
+	}
+
 	LogWriter writer() {
 		Running current = this.running;
 		if (current == null) {
@@ -137,7 +174,7 @@ public final class EventLog implements AutoCloseable {
 		}
 	}
 
-	private record Running(LogPoller poller, LogWriter writer) {
+	private record Running(Cluster cluster, LogPoller poller, LogWriter writer) {
 	}
 
 	/**
@@ -165,6 +202,20 @@ public final class EventLog implements AutoCloseable {
 		 * @param nanoTime the {@link System#nanoTime()} before the poll was sent
 		 */
 		default void caughtUp(long nanoTime) {
+		}
+
+		/**
+		 * Return whether {@link #instanceLost()} is needed.
+		 */
+		default boolean watchesInstances() {
+			return false;
+		}
+
+		/**
+		 * Learn that an instance may have ended without {@link #announceStop()}. One loss
+		 * can be reported several times.
+		 */
+		default void instanceLost() {
 		}
 
 	}

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.Cluster;
@@ -15,6 +17,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.protocol.Parameters;
@@ -31,28 +34,35 @@ import org.slf4j.LoggerFactory;
  */
 final class LogPoller implements AutoCloseable {
 
+	/**
+	 * How the queries of the pollers of all releases begin, by which they know each
+	 * other.
+	 */
+	static final String SELECT = "SELECT rowid, token";
+
+	/**
+	 * After this time without an answer, the leader is searched again.
+	 */
+	static final Duration TIMEOUT = Duration.ofSeconds(5);
+
 	private static final Logger logger = LoggerFactory.getLogger(LogPoller.class);
 
 	private static final Duration INTERVAL = Duration.ofMillis(50);
 
 	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(200);
 
-	/**
-	 * After this time without an answer, the leader is searched again.
-	 */
-	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+	private static final Duration WATCH_INTERVAL = Duration.ofMillis(500);
 
 	private static final Duration QUIET_FAILURES = Duration.ofSeconds(30);
 
 	private static final int BATCH = 500;
 
-	private static final String NEXT = "SELECT rowid, token, origin, type, iif(rowid = ?1, '', payload) FROM "
-			+ EventTable.NAME + " WHERE rowid >= ?1 ORDER BY rowid LIMIT " + BATCH;
+	private static final String NEXT = SELECT + ", origin, type, iif(rowid = ?1, '', payload) FROM " + EventTable.NAME
+			+ " WHERE rowid >= ?1 ORDER BY rowid LIMIT " + BATCH;
 
-	private static final String LAST = "SELECT rowid, token, type FROM " + EventTable.NAME
-			+ " ORDER BY rowid DESC LIMIT 1";
+	private static final String LAST = SELECT + ", type FROM " + EventTable.NAME + " ORDER BY rowid DESC LIMIT 1";
 
-	private static final String FIND = "SELECT rowid, token FROM " + EventTable.NAME + " WHERE token = ?";
+	private static final String FIND = SELECT + " FROM " + EventTable.NAME + " WHERE token = ?";
 
 	private static final String RESTORING = "SELECT 1 FROM sqlite_schema WHERE name = 'dqlite_unfinished_restore'";
 
@@ -70,7 +80,16 @@ final class LogPoller implements AutoCloseable {
 
 	private final CountDownLatch ready = new CountDownLatch(1);
 
+	private final InstanceWatch watch;
+
+	/**
+	 * What those wait for who have asked for a poll since the last one began.
+	 */
+	private final AtomicReference<@Nullable CompletableFuture<Boolean>> requested = new AtomicReference<>();
+
 	private volatile @Nullable Session session;
+
+	private volatile boolean inTouch;
 
 	private volatile boolean hasTable;
 
@@ -91,11 +110,14 @@ final class LogPoller implements AutoCloseable {
 
 	private boolean warned;
 
+	private Deadline nextWatch = Deadline.within(Duration.ZERO);
+
 	LogPoller(Cluster cluster, long origin, List<EventLog.Subscriber> subscribers, LogPruner pruner) {
 		this.cluster = cluster;
 		this.origin = origin;
 		this.subscribers = subscribers;
 		this.pruner = pruner;
+		this.watch = new InstanceWatch(cluster.options().database().toString());
 	}
 
 	/**
@@ -117,15 +139,68 @@ final class LogPoller implements AutoCloseable {
 		return this.hasTable;
 	}
 
+	/**
+	 * Ask for a poll at once. One that is running does not count, because the node may
+	 * have answered it already. All who ask meanwhile share the next one.
+	 * @return whether it has succeeded; {@code false} at once while polls fail
+	 */
+	CompletableFuture<Boolean> catchUp() {
+		if (!this.inTouch || Thread.currentThread() == this.thread) {
+			return CompletableFuture.completedFuture(false);
+		}
+		CompletableFuture<Boolean> next = Objects.requireNonNull(
+				this.requested.updateAndGet((waiting) -> (waiting != null) ? waiting : new CompletableFuture<>()));
+		LockSupport.unpark(this.thread);
+		return next;
+	}
+
+	/**
+	 * Return the name by which other instances watch this one, or {@code null} if there
+	 * are none, or they can't be told anything now.
+	 */
+	@Nullable String watchedName() {
+		Session current = this.session;
+		return (current != null && this.inTouch && this.watch.seesOthers()) ? ClusterAdministration.clientName(current)
+				: null;
+	}
+
 	private void pollUntilClosed() {
 		try {
 			while (!this.closed) {
-				LockSupport.parkNanos(attempt().toNanos());
+				Duration pause = attemptUntilCaughtUp();
+				if (this.requested.get() == null) {
+					LockSupport.parkNanos(pause.toNanos());
+				}
 			}
 		}
 		finally {
-			disconnect();
+			loseTouch();
 		}
+	}
+
+	private Duration attemptUntilCaughtUp() {
+		CompletableFuture<Boolean> waiting = this.requested.getAndSet(null);
+		Duration pause = Duration.ZERO;
+		try {
+			while (pause.isZero() && !this.closed) {
+				pause = attempt();
+			}
+			return pause;
+		}
+		finally {
+			if (waiting != null) {
+				waiting.complete(this.inTouch && !pause.isZero());
+			}
+		}
+	}
+
+	private void loseTouch() {
+		this.inTouch = false;
+		CompletableFuture<Boolean> waiting = this.requested.getAndSet(null);
+		if (waiting != null) {
+			waiting.complete(false);
+		}
+		disconnect();
 	}
 
 	/**
@@ -142,7 +217,7 @@ final class LogPoller implements AutoCloseable {
 			return caughtUp ? INTERVAL : Duration.ZERO;
 		}
 		catch (IOException | EngineException ex) {
-			disconnect();
+			loseTouch();
 			if (!this.warned && !this.closed && System.nanoTime() - this.answeredAt > QUIET_FAILURES.toNanos()) {
 				this.warned = true;
 				logger.warn("This instance can't receive cluster events, and keeps trying: {}", ex.getMessage());
@@ -177,9 +252,17 @@ final class LogPoller implements AutoCloseable {
 			skipToEnd(session);
 			return false;
 		}
+		List<OpenConnection> connections = listIfDue(session);
 		if (!readAfter(from, session)) {
 			return false;
 		}
+		if (connections != null) {
+			this.nextWatch = Deadline.after(WATCH_INTERVAL);
+			if (this.watch.reportsLoss(connections)) {
+				this.subscribers.forEach(EventLog.Subscriber::instanceLost);
+			}
+		}
+		this.inTouch = true;
 		this.subscribers.forEach((subscriber) -> subscriber.caughtUp(sentAt));
 		Position reached = Objects.requireNonNull(this.position);
 		if (!this.cluster.isReader()) {
@@ -189,6 +272,22 @@ final class LogPoller implements AutoCloseable {
 			this.ready.countDown();
 		}
 		return true;
+	}
+
+	/**
+	 * Other engines have no list of connections, and readers may not see it.
+	 */
+	private @Nullable List<OpenConnection> listIfDue(Session session) throws IOException, EngineException {
+		boolean due = this.nextWatch.isOver() && session.isBundledEngine() && !this.cluster.isReader()
+				&& this.subscribers.stream().anyMatch(EventLog.Subscriber::watchesInstances);
+		try {
+			return due ? ClusterAdministration.connections(session, deadline()) : null;
+		}
+		catch (EngineException ex) {
+			logger.debug("The leader does not list its connections: {}", ex.getMessage());
+			this.nextWatch = Deadline.after(WATCH_INTERVAL);
+			return null;
+		}
 	}
 
 	private void skipToEnd(Session session) throws IOException, EngineException {
@@ -252,7 +351,10 @@ final class LogPoller implements AutoCloseable {
 		boolean own = row.getLong(2) == this.origin;
 		this.position = positionOf(row);
 		this.pruner.count(row.getLength(3) + row.getLength(4));
-		if (!type.isEmpty()) {
+		if (type.equals(InstanceWatch.STOPPED)) {
+			this.watch.stopped(text);
+		}
+		else if (!type.isEmpty()) {
 			this.subscribers.forEach((subscriber) -> subscriber.entry(type, text, own));
 		}
 	}
@@ -297,7 +399,7 @@ final class LogPoller implements AutoCloseable {
 		this.closed = true;
 		this.task.close();
 		this.thread.interrupt();
-		disconnect();
+		loseTouch();
 		this.pruner.close();
 	}
 

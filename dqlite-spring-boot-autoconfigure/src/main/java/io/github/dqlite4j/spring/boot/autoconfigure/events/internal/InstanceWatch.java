@@ -1,0 +1,94 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.events.internal;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.github.dqlite4j.client.internal.OpenConnection;
+
+/**
+ * Notices lost instances in the leader's list of connections, so nobody has to write
+ * heartbeats. Each instance has one connection that polls the log, also if it has no node
+ * or runs an earlier release.
+ * <p>
+ * The connection of a killed instance disappears. That of a machine without power stays
+ * for a while, and falls silent. A new leader has none of the old connections, so a
+ * failover counts as a loss: an instance may have died in it.
+ */
+final class InstanceWatch {
+
+	/**
+	 * The type of the entry by which an instance says that it stops in order. Its text is
+	 * the client name of the poller.
+	 */
+	static final String STOPPED = "stopped";
+
+	private static final Duration SILENCE = Duration.ofSeconds(5);
+
+	private final String database;
+
+	private final Set<String> stopped = new HashSet<>();
+
+	/**
+	 * The pollers of the last list, and whether each was silent.
+	 */
+	private volatile Map<Poller, Boolean> pollers = Map.of();
+
+	private boolean lostBefore;
+
+	InstanceWatch(String database) {
+		this.database = database;
+	}
+
+	void stopped(String client) {
+		if (!this.pollers.isEmpty()) {
+			this.stopped.add(client);
+		}
+	}
+
+	boolean seesOthers() {
+		return this.pollers.size() > 1;
+	}
+
+	/**
+	 * Compare a list with the last one. The log must have been read since the list was
+	 * made. A loss is reported twice, because the last commit of the instance may still
+	 * be on its way the first time.
+	 * @return whether to report a loss
+	 */
+	boolean reportsLoss(List<OpenConnection> connections) {
+		Map<Poller, Boolean> listed = new HashMap<>();
+		for (OpenConnection connection : connections) {
+			Poller poller = new Poller(connection.node(), connection.id(), connection.client());
+			if (this.pollers.containsKey(poller) || isPoller(connection)) {
+				listed.put(poller, connection.stateAge().compareTo(SILENCE) > 0);
+			}
+		}
+		boolean lost = false;
+		for (Poller poller : this.pollers.keySet()) {
+			boolean fellSilent = listed.getOrDefault(poller, false) && !this.pollers.getOrDefault(poller, false);
+			lost |= (fellSilent || !listed.containsKey(poller)) && this.stopped.stream().noneMatch(poller::isNamed);
+		}
+		this.stopped.removeIf((client) -> listed.keySet().stream().noneMatch((poller) -> poller.isNamed(client)));
+		this.pollers = listed;
+		boolean reports = lost || this.lostBefore;
+		this.lostBefore = lost;
+		return reports;
+	}
+
+	private boolean isPoller(OpenConnection connection) {
+		return connection.database().equals(this.database) && connection.statement().startsWith(LogPoller.SELECT);
+	}
+
+	private record Poller(String node, long id, String client) {
+
+		boolean isNamed(String name) {
+			return name.startsWith(this.client);
+		}
+
+	}
+
+}
