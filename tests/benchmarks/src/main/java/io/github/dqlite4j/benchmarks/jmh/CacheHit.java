@@ -1,9 +1,14 @@
 package io.github.dqlite4j.benchmarks.jmh;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cache.DqliteCacheAutoConfiguration;
@@ -35,7 +40,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Measures a cache hit with plain Caffeine, and with invalidation on all instances.
+ * Measures a cache hit with plain Caffeine, and with invalidation on all instances,
+ * beside the cheapest query that a hit could save.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -48,14 +54,19 @@ public class CacheHit {
 
 	private static final int KEYS = 1024;
 
-	@Param({ "false", "true" })
-	boolean invalidation;
+	/**
+	 * The value of {@code cache.max-staleness}, or {@code off} for plain Caffeine.
+	 */
+	@Param({ "off", "5s", "0" })
+	String staleness;
 
 	private ConfigurableApplicationContext context;
 
 	private Application application;
 
 	private Cache cache;
+
+	private DataSource dataSource;
 
 	private int calls;
 
@@ -66,9 +77,12 @@ public class CacheHit {
 	 */
 	@Setup
 	public void start(InProcessNode node) throws SQLException {
+		boolean off = this.staleness.equals("off");
 		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.run("--spring.main.banner-mode=off", "--spring.datasource.url=" + node.connection().getMetaData().getURL(),
-					"--spring.datasource.dqlite.cache.enabled=" + this.invalidation);
+					"--spring.datasource.dqlite.cache.enabled=" + !off,
+					"--spring.datasource.dqlite.cache.max-staleness=" + (off ? "0" : this.staleness));
+		this.dataSource = this.context.getBean(DataSource.class);
 		this.application = this.context.getBean(Application.class);
 		this.cache = Objects.requireNonNull(this.context.getBean(CacheManager.class).getCache("names"));
 		Awaiting.until("the cache is full", () -> IntStream.range(0, KEYS)
@@ -91,6 +105,23 @@ public class CacheHit {
 	@Benchmark
 	public Object byHand() {
 		return Objects.requireNonNull(this.cache.get(this.calls++ & (KEYS - 1)));
+	}
+
+	/**
+	 * Run a query that reads no table, on a connection of the pool.
+	 * @return its value
+	 * @throws SQLException if it fails
+	 */
+	@Benchmark
+	public int query() throws SQLException {
+		try (Connection connection = this.dataSource.getConnection();
+				PreparedStatement statement = connection.prepareStatement("SELECT ?")) {
+			statement.setInt(1, this.calls++);
+			try (ResultSet rows = statement.executeQuery()) {
+				rows.next();
+				return rows.getInt(1);
+			}
+		}
 	}
 
 	/**
