@@ -225,11 +225,11 @@ abstract class CacheAdvice {
 					|| BEYOND_ARGUMENTS.matcher(operation.getKey() + " " + operation.getCondition()).find();
 		}
 
-		/** Whether code of the application chooses the cache, perhaps by its tenant. */
+		/** Whether code of the application may choose the cache, as by its tenant. */
 		private boolean hasOwnResolver(CacheOperation operation) {
 			CacheResolver resolver = this.interceptor.getCacheResolver();
 			if (!operation.getCacheResolver().isEmpty() || !operation.getCacheManager().isEmpty()) {
-				return !operation.getCacheResolver().isEmpty();
+				return true;
 			}
 			return resolver != null && !(resolver instanceof SimpleCacheResolver simple
 					&& AopProxyUtils.ultimateTargetClass(simple.getCacheManager())
