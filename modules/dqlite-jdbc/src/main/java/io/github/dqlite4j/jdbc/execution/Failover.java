@@ -176,7 +176,7 @@ final class Failover {
 			throw new NotRepeatableException(Refusal.LOCK, "it has taken a lock, which was free in between. "
 					+ "If your locks only guard what their own transactions read, set replayLocked=true");
 		}
-		if (this.sessions.threadUse().hasUsedOtherConnection()) {
+		if (this.sessions.threadUse().hasUsedOtherConnection() && !this.transaction.recording().ignoresQueries()) {
 			throw new NotRepeatableException(Refusal.OTHER_CONNECTION,
 					"its thread has used another connection meanwhile");
 		}

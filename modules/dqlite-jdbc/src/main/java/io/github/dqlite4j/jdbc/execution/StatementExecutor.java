@@ -402,7 +402,7 @@ public final class StatementExecutor {
 							SqlState.ACTIVE_SQL_TRANSACTION);
 				}
 				boolean locks = statement.words().stream().anyMatch(LOCKING_MODES::contains);
-				open(this.readOnly || statement.words().contains("DEFERRED"), locks, deadline);
+				open(statement.words().contains("DEFERRED"), locks, deadline);
 			}
 			case COMMIT -> commit(deadline);
 			default -> this.transaction.rollBackAsAsked(deadline);
@@ -412,15 +412,13 @@ public final class StatementExecutor {
 	private void open(boolean snapshot, boolean locks, Deadline deadline) throws SQLException {
 		int level = this.isolation.effective();
 		snapshot |= level == Connection.TRANSACTION_SERIALIZABLE && !locks && this.sessions.cluster().isReader();
-		this.transaction.open(snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
-		if (!this.readOnly) {
-			this.recording.start(snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);
-		}
+		this.transaction.open(this.readOnly || snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
+		this.recording.start(this.readOnly, snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);
 		recordForReplay();
 		if (locks) {
 			this.recording.lockedExplicitly();
 		}
-		if (!snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
+		if (!this.readOnly && !snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
 			lock(deadline);
 		}
 	}
@@ -476,7 +474,7 @@ public final class StatementExecutor {
 		}
 		if (!this.transaction.isActive() && statement.kind().beginsTransaction()) {
 			if (!this.autoCommit) {
-				open(this.readOnly, false, deadline);
+				open(false, false, deadline);
 			}
 			else if (statement.kind() == StatementKind.SAVEPOINT) {
 				throw SqlExceptions.state("A savepoint needs a transaction: call setAutoCommit(false) first",

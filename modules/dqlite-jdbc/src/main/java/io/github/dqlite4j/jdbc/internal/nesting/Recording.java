@@ -76,6 +76,8 @@ public final class Recording {
 
 	private boolean isolated;
 
+	private boolean ignoresQueries;
+
 	private boolean locked;
 
 	private boolean paused;
@@ -91,13 +93,22 @@ public final class Recording {
 	private String replayClause = "";
 
 	/**
-	 * Start to record a transaction that may write.
+	 * Note how a transaction begins, and start to record it if it may write.
 	 * @param isolated whether it is more than READ COMMITTED
 	 */
-	public void start(boolean isolated) {
-		this.started = true;
+	public void start(boolean readOnly, boolean isolated) {
+		this.started = !readOnly;
 		this.isolated = isolated;
 		this.locked = isolated;
+		this.ignoresQueries = readOnly && !isolated;
+	}
+
+	/**
+	 * Return whether the transaction is read-only with READ COMMITTED. That level allows
+	 * each query to see newer commits, so a replay only needs its savepoints.
+	 */
+	public boolean ignoresQueries() {
+		return this.ignoresQueries;
 	}
 
 	/**
@@ -128,6 +139,7 @@ public final class Recording {
 		this.started = false;
 		this.replayOnly = false;
 		this.isolated = false;
+		this.ignoresQueries = false;
 		this.explicitLock = false;
 		this.countersRead = false;
 		this.sequenceUsed = false;
@@ -144,7 +156,7 @@ public final class Recording {
 	 * @param parameters its values, which are copied
 	 */
 	public void add(SqlStatement statement, String sql, Parameters parameters) {
-		if (!isRecording()) {
+		if (!isRecording() || this.ignoresQueries && statement.kind().returnsRows()) {
 			return;
 		}
 		this.length += sql.length() + parameters.length() + (long) VALUE_LENGTH * parameters.count();
@@ -276,7 +288,7 @@ public final class Recording {
 	 * Add the rows of the last statement, of which none was read yet.
 	 */
 	public void told(RowStream rows) {
-		if (isRecording()) {
+		if (isRecording() && !this.ignoresQueries) {
 			last().told(rows);
 		}
 	}
@@ -286,6 +298,9 @@ public final class Recording {
 	 * unless that has succeeded.
 	 */
 	public void failed(EngineException failure) {
+		if (this.ignoresQueries) {
+			return;
+		}
 		if (failure.kind() == FailureKind.CONSTRAINT && !this.paused && !current().isEmpty()) {
 			last().violated(String.valueOf(failure.getMessage()));
 		}
