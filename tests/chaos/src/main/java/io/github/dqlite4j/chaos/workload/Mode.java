@@ -19,8 +19,8 @@ enum Mode {
 	/** A transaction that takes the write lock at its start. */
 	SERIALIZABLE(Connection.TRANSACTION_SERIALIZABLE),
 
-	/** A read-only transaction. */
-	READ_ONLY(Connection.TRANSACTION_READ_COMMITTED);
+	/** A read-only transaction that keeps its snapshot across a failover. */
+	READ_ONLY(Connection.TRANSACTION_REPEATABLE_READ);
 
 	private final int isolation;
 
