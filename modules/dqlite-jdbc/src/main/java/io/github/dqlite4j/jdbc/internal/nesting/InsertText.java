@@ -128,6 +128,17 @@ final class InsertText {
 	}
 
 	/**
+	 * Return whether a row that it counts may be one that it has updated.
+	 */
+	static boolean mayUpdate(String sql) {
+		SqlTokens tokens = new SqlTokens(sql);
+		while (!tokens.isAtEnd() && !tokens.isAt("DO", "UPDATE")) {
+			tokens.skipOne();
+		}
+		return !tokens.isAtEnd();
+	}
+
+	/**
 	 * Return whether the stored values may depend on existing rows.
 	 */
 	static boolean readsRows(String sql) {

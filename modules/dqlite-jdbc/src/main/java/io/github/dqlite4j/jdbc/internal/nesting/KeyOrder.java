@@ -34,7 +34,7 @@ final class KeyOrder {
 	private final boolean queriesOwnTable;
 
 	/**
-	 * The tables in which rows get new IDs, above which the transaction's later rows
+	 * The tables in which triggers give rows new IDs, above which the transaction's later rows
 	 * belong.
 	 */
 	private final Set<String> renumbered = new HashSet<>();
@@ -130,13 +130,6 @@ final class KeyOrder {
 		if (recording.hasUsedClock() && this.queriesOwnTable) {
 			throw new NotRepeatableException("others may have written a later time than its now(), and " + QUERYING);
 		}
-	}
-
-	/**
-	 * Note that an INSERT gets new IDs.
-	 */
-	void renumbered(String table) {
-		this.renumbered.add(folded(table));
 	}
 
 	/**

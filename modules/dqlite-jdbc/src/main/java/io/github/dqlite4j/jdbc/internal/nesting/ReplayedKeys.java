@@ -19,12 +19,27 @@ import org.jspecify.annotations.Nullable;
  * Lets the inserts of a {@link FailoverReplay} keep the keys that the application was
  * told. An ID is only taken if nobody else has had it, which {@link IdentityGaps} makes
  * likely.
+ * <p>
+ * The ID of an upsert is doubtful. If it has updated its row, the engine has reported the
+ * last ID of the session, which may be of another table. So it only keeps an ID in the
+ * gap, which moves no counter. Without a gap, the counter generates the same ID anyway.
  */
 final class ReplayedKeys {
 
 	private final Exchanges exchanges;
 
 	private final Map<String, Optional<Target>> targets = new HashMap<>();
+
+	/**
+	 * The highest ID of each table before one of its inserts ran without a kept ID. If
+	 * that has added a row, the transaction's later rows belong above it.
+	 */
+	private final Map<Table.Name, Long> newIdsAbove = new HashMap<>();
+
+	/**
+	 * The highest ID that an upsert has kept in each table, to which the same applies.
+	 */
+	private final Map<Table.Name, Long> highestDoubtful = new HashMap<>();
 
 	private final KeyOrder order;
 
@@ -48,13 +63,18 @@ final class ReplayedKeys {
 		Table table = target.table();
 		Map<String, UnaryOperator<String>> values = new LinkedHashMap<>();
 		Long first = firstId(step, table);
+		boolean doubtful = step.result() != null && InsertText.mayUpdate(sql);
 		if (first != null && InsertText.hasFixedRows(sql, step.rows() != null || step.isKeyRead())
-				&& areFree(table, first, first + step.count() - 1)) {
+				&& (!doubtful || isInGap(table, first)) && areFree(table, first, first + step.count() - 1)) {
 			values.put(table.columns().get(0), InsertText.unlessGiven("row_number() OVER () - 1 + " + first));
 			step.replayedKey(first + step.count() - 1);
+			if (doubtful) {
+				this.highestDoubtful.merge(table.id(), first, Math::max);
+			}
 		}
-		else {
-			this.order.renumbered(name);
+		else if (table.rowid() != Table.Rowid.NONE && !this.newIdsAbove.containsKey(table.id())) {
+			String highest = "SELECT ifnull(max(" + table.column(0) + "), 0) FROM " + table.quoted();
+			this.newIdsAbove.put(table.id(), Long.valueOf(this.exchanges.column(highest).get(0)));
 		}
 		if (step.count() == 1 && !InsertText.readsRows(sql)) {
 			// a default such as gen_random_uuid() or now()
@@ -112,9 +132,17 @@ final class ReplayedKeys {
 		String name = table.id().name();
 		String neverGiven = (table.rowid() != Table.Rowid.COUNTED) ? "1" : IdentityGaps.isAhead(name, first) + " OR "
 				+ IdentityGaps.areSkipped(name, first, last, this.exchanges.session().term());
-		long end = this.order.matters(name) ? Long.MAX_VALUE : last;
-		return first > 0 && holds("(" + neverGiven + ") AND NOT EXISTS (SELECT 1 FROM " + table.quoted() + " WHERE "
-				+ table.column(0) + " BETWEEN " + first + " AND " + end + ")");
+		long end = this.order.matters(name) ? Long.MAX_VALUE
+				: Math.max(last, this.highestDoubtful.getOrDefault(table.id(), last));
+		Long above = this.newIdsAbove.get(table.id());
+		String noRow = " AND NOT EXISTS (SELECT 1 FROM " + table.quoted() + " WHERE " + table.column(0);
+		return first > 0 && holds("(" + neverGiven + ")" + noRow + " BETWEEN " + first + " AND " + end + ")"
+				+ ((above != null) ? noRow + " > " + Math.max(above, last) + ")" : ""));
+	}
+
+	private boolean isInGap(Table table, long id) throws IOException, EngineException, NotRepeatableException {
+		return table.rowid() == Table.Rowid.COUNTED
+				&& holds(IdentityGaps.areSkipped(table.id().name(), id, id, this.exchanges.session().term()));
 	}
 
 	/**
