@@ -52,6 +52,11 @@ public final class WriteEffectQueries {
 			WHERE type = 'view' OR type = 'trigger' AND name NOT GLOB 'vc_*'""";
 
 	/**
+	 * Selects the names of the aggregate functions, in upper case.
+	 */
+	public static final String AGGREGATES = "SELECT upper(name) FROM pragma_function_list WHERE type <> 's'";
+
+	/**
 	 * Returns whether a multi-row statement has the same effect as single rows. Triggers
 	 * can make a difference. So can foreign keys, because they are checked at the end of
 	 * a statement: a row may refer to another one of the same statement, or replace one

@@ -173,14 +173,15 @@ public final class StatementExecutor {
 	}
 
 	/**
-	 * Return when the transaction began, or {@code null} if a statement runs alone.
+	 * Return when the transaction or the next statement begins, or {@code null} if that
+	 * runs alone.
 	 */
-	public @Nullable String transactionTime(Deadline deadline) throws SQLException {
+	public @Nullable String time(boolean ofStatement, Deadline deadline) throws SQLException {
 		if (!this.autoCommit || this.transaction.isActive()) {
 			prepareContext(TransactionClock.QUERY, deadline);
 		}
-		this.recording.clockUsed();
-		return this.transaction.isActive() ? this.transaction.clock().time(this.retry, this.sessions, deadline) : null;
+		TransactionClock clock = this.transaction.clock();
+		return this.transaction.isActive() ? clock.time(ofStatement, this.retry, this.sessions, deadline) : null;
 	}
 
 	private RowStream run(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
@@ -203,7 +204,7 @@ public final class StatementExecutor {
 			return star ? session.queryWithStar(statement.sql(), false, parameters, deadlines)
 					: session.query(statement.sql(), parameters, deadlines);
 		});
-		if (this.transaction.isBegun() && statement.pragma() == null) {
+		if (this.transaction.isBegun() && statement.pragma() == null && !this.recording.ignoresQueries()) {
 			this.recording.add(statement, statement.sql(), parameters);
 			this.recording.told(rows);
 			if (statement.has(SqlStatement.Trait.ADVISORY_LOCK)) {

@@ -81,7 +81,7 @@ public final class Transaction {
 
 	private final PlacedActions actions;
 
-	private final TransactionClock clock = new TransactionClock();
+	private final TransactionClock clock = new TransactionClock(this.recording);
 
 	private State state = State.NONE;
 

@@ -93,7 +93,7 @@ public final class FailoverReplay {
 	public void run(Exchanges exchanges, KeyListener listener)
 			throws IOException, EngineException, NotRepeatableException {
 		KeyOrder order = new KeyOrder(this.steps, this.recording.isIsolated(), exchanges);
-		order.requireHarmless(this.recording);
+		order.requireHarmless(this.recording, this.steps, exchanges);
 		ReplayedKeys keys = new ReplayedKeys(exchanges, order, this.lookups);
 		Map<Step, Response.Result> moved = new LinkedHashMap<>();
 		for (int i = 0; i < this.steps.size(); i++) {

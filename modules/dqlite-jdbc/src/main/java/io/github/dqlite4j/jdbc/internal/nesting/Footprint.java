@@ -17,12 +17,19 @@ import io.github.dqlite4j.internal.catalog.ObjectQueries;
  *
  * @param read the tables that it may read
  * @param written the tables that it may change
+ * @param triggers the names of the triggers that it may fire
  * @param varies whether it calls a function whose result depends on the clock or chance
  * @param writesVirtualTable whether the statement itself changes a virtual table
  */
-record Footprint(Set<Table.Name> read, Set<Table.Name> written, boolean varies, boolean writesVirtualTable) {
+record Footprint(Set<Table.Name> read, Set<Table.Name> written, Set<String> triggers, boolean varies,
+		boolean writesVirtualTable) {
 
-	static final Footprint UNKNOWN = new Footprint(Set.of(), Set.of(), false, false);
+	static final Footprint UNKNOWN = new Footprint(Set.of(), Set.of(), Set.of(), false, false);
+
+	/**
+	 * The first instruction of a trigger has this comment, followed by its name.
+	 */
+	private static final String TRIGGER = "-- TRIGGER ";
 
 	static final Pattern VARYING_FUNCTION = Pattern.compile(
 			"\\b(current_(date|time|timestamp)\\b|"
@@ -46,6 +53,7 @@ record Footprint(Set<Table.Name> read, Set<Table.Name> written, boolean varies, 
 			throws IOException, EngineException, NotRepeatableException {
 		Set<Table.Name> read = new LinkedHashSet<>();
 		Set<Table.Name> written = new LinkedHashSet<>();
+		Set<String> triggers = new LinkedHashSet<>();
 		boolean varies = false;
 		boolean virtual = false;
 		int programs = 0;
@@ -53,6 +61,11 @@ record Footprint(Set<Table.Name> read, Set<Table.Name> written, boolean varies, 
 			// the columns are the address, the opcode and its operands
 			programs += row.get(0).equals("0") ? 1 : 0;
 			switch (row.get(1)) {
+				case "Init" -> {
+					if (row.get(5).startsWith(TRIGGER)) {
+						triggers.add(row.get(5).substring(TRIGGER.length()));
+					}
+				}
 				case "OpenRead", "ReopenIdx" -> add(roots, row.get(4), row.get(3), read);
 				case "OpenWrite" -> add(roots, row.get(4), row.get(3), written);
 				case "Clear" -> add(roots, row.get(3), row.get(2), written);
@@ -62,7 +75,7 @@ record Footprint(Set<Table.Name> read, Set<Table.Name> written, boolean varies, 
 				}
 			}
 		}
-		return new Footprint(read, written, varies, virtual);
+		return new Footprint(read, written, triggers, varies, virtual);
 	}
 
 	private static void add(Map<List<String>, Table.Name> roots, String database, String page, Set<Table.Name> tables) {

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -9,7 +10,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -125,6 +131,62 @@ final class InsertText {
 			tokens.skipOne();
 		}
 		return !several || !ignores && !tokens.isAt("ON", "CONFLICT");
+	}
+
+	/**
+	 * Remove the WHERE condition of an INSERT whose SELECT has no FROM. It only decides
+	 * whether the one row is inserted. Any other statement is returned as it is.
+	 * @param aggregates the names of the functions that give a row whatever it decides
+	 */
+	static String withoutConditionOfItsRow(String sql, Set<String> aggregates) {
+		Query outer = (parse(sql) instanceof Statement.Insert insert) ? insert.query() : null;
+		if (outer == null) {
+			return sql;
+		}
+		Query.Select select = onlySelect(isWrapped(outer) ? outer.with().get(0).query() : outer);
+		Expression condition = (select != null && select.from().sources().isEmpty()) ? select.where() : null;
+		if (condition == null || mayAggregate(select, aggregates) || mayAggregate(onlySelect(outer), aggregates)) {
+			return sql;
+		}
+		return sql.substring(0, condition.place().start()) + "1" + sql.substring(condition.place().end());
+	}
+
+	private static boolean mayAggregate(Query.@Nullable Select select, Set<String> aggregates) {
+		return select == null || select.items()
+			.stream()
+			.flatMap((item) -> Stream.ofNullable(item.expression()))
+			.flatMap((item) -> item.walk().stream())
+			.anyMatch((part) -> part instanceof Expression.Unread
+					|| part instanceof Expression.Call call && aggregates.contains(call.name()));
+	}
+
+	/**
+	 * Return whether a query only selects from all rows of its one WITH clause. The
+	 * translator adds columns that way:
+	 * {@code WITH r (c0) AS (SELECT 'k') SELECT c0, dqlite_now() FROM r WHERE 1}.
+	 */
+	static boolean isWrapped(Query query) {
+		Query.Select select = onlySelect(query);
+		return select != null && query.with().size() == 1 && select.from().sources().size() == 1
+				&& select.from().sources().get(0).schema() == null
+				&& select.from().sources().get(0).name().equals(query.with().get(0).name())
+				&& select.where() instanceof Expression.Literal && select.groups().isEmpty();
+	}
+
+	private static Query.@Nullable Select onlySelect(Query query) {
+		return (query.parts().size() == 1 && query.parts().get(0) instanceof Query.Select select) ? select : null;
+	}
+
+	/**
+	 * Return the tree of a statement, or {@code null} if it exceeds the parser's limits.
+	 */
+	static @Nullable Statement parse(String sql) {
+		try {
+			return StatementParser.parse(sql);
+		}
+		catch (SQLException ex) {
+			return null;
+		}
 	}
 
 	/**

@@ -1,17 +1,19 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.io.IOException;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -22,8 +24,10 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * <p>
  * A transaction was told the ID 7, and another one has since inserted 1007. If it keeps
  * the 7, its {@code UPDATE … WHERE id = (SELECT max(id) FROM t)} changes the other's row,
- * and the count is still 1. So no write may query a table that the transaction writes. A
- * SELECT needs no such care, because its rows are compared.
+ * and the count is still 1. So if a write, or a trigger that it fires, queries a table
+ * that the transaction writes, its kept values must still be the highest. A SELECT needs
+ * no such care, because its rows are compared. Nor does the condition of
+ * {@code INSERT … SELECT 'k' WHERE NOT EXISTS (…)}, whose answer is the count.
  */
 final class KeyOrder {
 
@@ -34,10 +38,12 @@ final class KeyOrder {
 	private final boolean queriesOwnTable;
 
 	/**
-	 * The tables in which triggers give rows new IDs, above which the transaction's later rows
-	 * belong.
+	 * The tables in which triggers give rows new IDs, above which the transaction's later
+	 * rows belong.
 	 */
 	private final Set<String> renumbered = new HashSet<>();
+
+	private final Set<Table.Name> written = new LinkedHashSet<>();
 
 	/**
 	 * Examine the writes of a transaction.
@@ -45,18 +51,31 @@ final class KeyOrder {
 	 */
 	KeyOrder(List<Step> steps, boolean isolated, Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
-		Map<String, Step> writes = new HashMap<>();
-		steps.stream().filter(Step::changesRows).forEach((step) -> writes.put(step.original().sql(), step));
-		Set<String> queried = new HashSet<>();
-		writes.keySet().forEach((sql) -> queried.addAll(queriedNames(sql)));
+		Map<String, List<Step>> writes = steps.stream()
+			.filter(Step::changesRows)
+			.collect(Collectors.groupingBy((step) -> step.original().sql()));
 		Map<String, String> views = new HashMap<>();
+		Map<String, String> triggers = new HashMap<>();
 		for (List<String> object : exchanges.rows(WriteEffectQueries.VIEWS_AND_TRIGGERS)) {
-			if (object.get(0).equals("view")) {
-				views.put(folded(object.get(1)), object.get(2));
-			}
-			else {
-				queried.addAll(queriedNames(object.get(2)));
-				this.renumbered.addAll(namesAfter("INTO", object.get(2)));
+			(object.get(0).equals("view") ? views : triggers).put(folded(object.get(1)), object.get(2));
+		}
+		Set<String> queried = new HashSet<>();
+		if (!triggers.isEmpty() || writes.keySet().stream().anyMatch((sql) -> !queriedNames(sql).isEmpty())) {
+			Map<List<String>, Table.Name> roots = Footprint.roots(exchanges);
+			Set<String> aggregates = Set.copyOf(exchanges.column(WriteEffectQueries.AGGREGATES));
+			for (List<Step> executions : writes.values()) {
+				Footprint footprint = footprint(executions.get(0), roots, exchanges);
+				List<String> fired = footprint.triggers()
+					.stream()
+					.map((name) -> triggers.get(folded(name)))
+					.filter(Objects::nonNull)
+					.toList();
+				for (String trigger : fired) {
+					queried.addAll(queriedNames(trigger));
+					this.renumbered.addAll(namesAfter("INTO", trigger));
+				}
+				queried.addAll(queriedNames(unconfirmedText(executions, fired, aggregates)));
+				this.written.addAll(footprint.written());
 			}
 		}
 		while (!Collections.disjoint(queried, views.keySet())) {
@@ -67,21 +86,38 @@ final class KeyOrder {
 				.forEach((sql) -> queried.addAll(queriedNames(sql)));
 		}
 		this.isolated = isolated;
-		this.queriesOwnTable = !queried.isEmpty() && writesAny(queried, writes.values(), exchanges);
+		this.queriesOwnTable = this.written.stream().anyMatch((table) -> queried.contains(folded(table.name())));
 	}
 
-	private static boolean writesAny(Set<String> names, Collection<Step> writes, Exchanges exchanges)
+	private static Footprint footprint(Step write, Map<List<String>, Table.Name> roots, Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
-		Map<List<String>, Table.Name> roots = Footprint.roots(exchanges);
-		for (Step write : writes) {
-			if (Footprint.of(write, roots, exchanges)
-				.written()
-				.stream()
-				.anyMatch((table) -> names.contains(folded(table.name())))) {
-				return true;
-			}
+		try {
+			return Footprint.of(write, roots, exchanges);
 		}
-		return false;
+		catch (EngineException ex) {
+			if (ex.kind() != FailureKind.STATEMENT) {
+				throw ex;
+			}
+			// it had failed for a missing table, or else it will fail in the replay
+			return Footprint.UNKNOWN;
+		}
+	}
+
+	/**
+	 * Return the text of a write, without a condition whose answer its counts confirm. A
+	 * count of 0 confirms nothing if a trigger also runs for a row that is left out.
+	 */
+	private static String unconfirmedText(List<Step> executions, List<String> triggers, Set<String> aggregates) {
+		String sql = executions.get(0).original().sql();
+		boolean confirmed = executions.stream().allMatch((step) -> step.count() > 0)
+				|| triggers.stream().noneMatch(KeyOrder::precedesInsert);
+		return confirmed ? InsertText.withoutConditionOfItsRow(sql, aggregates) : sql;
+	}
+
+	private static boolean precedesInsert(String trigger) {
+		SqlTokens tokens = new SqlTokens(trigger);
+		tokens.skipTo(Set.of("AFTER", "INSERT", "UPDATE", "DELETE"));
+		return tokens.isAt("INSERT");
 	}
 
 	/**
@@ -119,16 +155,23 @@ final class KeyOrder {
 	}
 
 	/**
-	 * Refuse a transaction that its time or its values of sequences could mislead. They
-	 * are parameters of its statements, so it can't get new ones.
+	 * Refuse a transaction that its {@code now()} or its values of sequences could
+	 * mislead. The application may know them, so it can't get new ones. The times that
+	 * its triggers have set can be taken anew: it only knows those from compared rows.
 	 */
-	void requireHarmless(Recording recording) throws NotRepeatableException {
+	void requireHarmless(Recording recording, List<Step> steps, Exchanges exchanges)
+			throws IOException, EngineException, NotRepeatableException {
 		if (recording.hasUsedSequence() && (this.isolated || this.queriesOwnTable)) {
 			throw new NotRepeatableException("others may have passed its value of a sequence, and "
 					+ (this.isolated ? "it is above READ COMMITTED" : QUERYING));
 		}
-		if (recording.hasUsedClock() && this.queriesOwnTable) {
-			throw new NotRepeatableException("others may have written a later time than its now(), and " + QUERYING);
+		String time = recording.startTime();
+		if (time != null && this.queriesOwnTable && LaterTimes.mayExist(time, steps, this.written, exchanges)) {
+			if (recording.hasUsedClock()) {
+				throw new NotRepeatableException(
+						"others may have written a later time than its now(), and " + QUERYING);
+			}
+			recording.forgetStatementTimes();
 		}
 	}
 

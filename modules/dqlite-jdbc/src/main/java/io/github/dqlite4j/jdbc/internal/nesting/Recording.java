@@ -2,8 +2,11 @@ package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.RowStream;
@@ -73,6 +76,10 @@ public final class Recording {
 	private boolean sequenceUsed;
 
 	private boolean clockUsed;
+
+	private @Nullable String startTime;
+
+	private Set<String> statementTimes = new HashSet<>();
 
 	private boolean isolated;
 
@@ -144,6 +151,10 @@ public final class Recording {
 		this.countersRead = false;
 		this.sequenceUsed = false;
 		this.clockUsed = false;
+		this.startTime = null;
+		if (!this.statementTimes.isEmpty()) {
+			this.statementTimes = new HashSet<>();
+		}
 		this.replayRefusal = null;
 		this.length = 0;
 		this.refusal = null;
@@ -156,7 +167,7 @@ public final class Recording {
 	 * @param parameters its values, which are copied
 	 */
 	public void add(SqlStatement statement, String sql, Parameters parameters) {
-		if (!isRecording() || this.ignoresQueries && statement.kind().returnsRows()) {
+		if (!isRecording()) {
 			return;
 		}
 		this.length += sql.length() + parameters.length() + (long) VALUE_LENGTH * parameters.count();
@@ -288,7 +299,7 @@ public final class Recording {
 	 * Add the rows of the last statement, of which none was read yet.
 	 */
 	public void told(RowStream rows) {
-		if (isRecording() && !this.ignoresQueries) {
+		if (isRecording()) {
 			last().told(rows);
 		}
 	}
@@ -358,14 +369,39 @@ public final class Recording {
 	}
 
 	/**
-	 * Note that a statement gets the time of the transaction.
+	 * Note that a statement gets a time as a parameter.
+	 * @param start the time of the transaction
+	 * @param ofStatement the later time that it gets in place of that, or {@code null}
 	 */
-	public void clockUsed() {
-		this.clockUsed = isRecording();
+	public void clockUsed(String start, @Nullable String ofStatement) {
+		this.startTime = start;
+		if (ofStatement == null) {
+			this.clockUsed = true;
+		}
+		else if (isRecording()) {
+			this.statementTimes.add(ofStatement);
+		}
 	}
 
 	boolean hasUsedClock() {
 		return this.clockUsed;
+	}
+
+	@Nullable String startTime() {
+		return this.startTime;
+	}
+
+	/**
+	 * Bind NULL for the times of statements, so that the engine reads its clock.
+	 */
+	void forgetStatementTimes() {
+		for (Step step : this.steps) {
+			Parameters parameters = step.parameters();
+			step.parameters(Parameters.of(IntStream.range(0, parameters.count())
+				.mapToObj(parameters::value)
+				.map((value) -> this.statementTimes.contains(value) ? null : value)
+				.toArray()));
+		}
 	}
 
 	/**

@@ -120,7 +120,7 @@ final class ReplayedKeys {
 				: null;
 	}
 
-	private static String literal(Object value) {
+	static String literal(Object value) {
 		if (value instanceof byte[] bytes) {
 			return "x'" + HexFormat.of().formatHex(bytes) + "'";
 		}

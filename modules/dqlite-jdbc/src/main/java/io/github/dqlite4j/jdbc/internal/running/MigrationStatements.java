@@ -113,8 +113,8 @@ final class MigrationStatements {
 		try {
 			@Nullable Object[] own = Arrays.copyOf(arguments, query.parameterCount());
 			Translation translation = this.runner.translations().of(query, own, deadline).translation();
-			String sql = inlined(translation.statement().sql(), translation.bind(own,
-					translation.readsClock() ? this.runner.executor().transactionTime(deadline) : null));
+			String sql = inlined(translation.statement().sql(),
+					translation.bind(own, (ofStatement) -> this.runner.executor().time(ofStatement, deadline)));
 			return (translation.doubt() == null && StatementParser.parse(sql) instanceof Query tree
 					&& tree.parts().get(0) instanceof Query.Select select)
 							? Objects.requireNonNull(select.items().get(0).expression()).place().text() : null;

@@ -47,7 +47,8 @@ final class QueryPlan {
 			SqlStatement query = new SqlStatement(plain ? PREFIX + sent.sql().substring(EXPLAIN.length()) : sent.sql(),
 					sent.kind(), sent.words(), null, sent.parameterCount(), Set.of(SqlStatement.Trait.STAR));
 			runner.sending(query);
-			Parameters parameters = translated.bind(SequenceValues.withStandIns(translated, call.arguments()), null);
+			Parameters parameters = translated.bind(SequenceValues.withStandIns(translated, call.arguments()),
+					(ofStatement) -> null);
 			RowStream rows = runner.executor().query(query, parameters, call.deadline());
 			return call.open(null, plain ? runner.executor().reading(() -> inOneColumn(rows)) : rows);
 		});

@@ -116,7 +116,7 @@ final class SequenceValues {
 		GeneratedValues generation = translated.translation().generation();
 		List<GeneratedValues.Step> steps = generation.steps();
 		if (steps.isEmpty()) {
-			return translated.bind(given, time(translated, deadline));
+			return translated.bind(given, clock(deadline));
 		}
 		@Nullable Object[] arguments = withStandIns(translated, given);
 		Set<String> forEachRow = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -143,7 +143,7 @@ final class SequenceValues {
 				i += nextForSteps(steps.subList(i, steps.size()), name, arguments, deadline) - 1;
 			}
 		}
-		return translated.bind(arguments, time(translated, deadline));
+		return translated.bind(arguments, clock(deadline));
 	}
 
 	/**
@@ -190,14 +190,14 @@ final class SequenceValues {
 		return count;
 	}
 
-	private @Nullable String time(Translations.Translated translated, Deadline deadline) throws SQLException {
-		return translated.translation().readsClock() ? this.executor.transactionTime(deadline) : null;
+	private Translation.Clock clock(Deadline deadline) {
+		return (ofStatement) -> this.executor.time(ofStatement, deadline);
 	}
 
 	private List<@Nullable Object[]> rows(Translation query, Translations.Translated main, @Nullable Object[] arguments,
 			Deadline deadline) throws SQLException {
 		RowStream stream = this.executor.query(query.statement(),
-				Parameters.forSchema(main.schemaVersion(), query.bind(arguments, time(main, deadline))), deadline);
+				Parameters.forSchema(main.schemaVersion(), query.bind(arguments, clock(deadline))), deadline);
 		return this.executor.reading(() -> {
 			List<@Nullable Object[]> rows = new ArrayList<>();
 			while (stream.next()) {

@@ -463,8 +463,8 @@ final class Translations {
 		 * @return the parameters
 		 * @throws SQLException if a value does not fit its column
 		 */
-		Parameters bind(@Nullable Object[] arguments, @Nullable String time) throws SQLException {
-			return Parameters.forSchema(this.schemaVersion, this.translation.bind(arguments, time));
+		Parameters bind(@Nullable Object[] arguments, Translation.Clock clock) throws SQLException {
+			return Parameters.forSchema(this.schemaVersion, this.translation.bind(arguments, clock));
 		}
 
 	}

@@ -85,8 +85,6 @@ public final class Context {
 
 	private @Nullable Doubt firstDoubt;
 
-	private @Nullable String clockSlot;
-
 	private boolean exact;
 
 	private boolean asWritten;
@@ -540,12 +538,13 @@ public final class Context {
 	}
 
 	/**
-	 * Return the SQL for the time at which the transaction began, or without one the
-	 * statement.
+	 * Return the SQL for the time at which the transaction or the statement began. The
+	 * driver gives it, or else the engine if there is no transaction.
 	 */
-	public String transactionClock() {
-		this.clockSlot = (this.clockSlot != null) ? this.clockSlot : add(Translation.CLOCK);
-		return "coalesce(" + this.clockSlot + ", dqlite_now())";
+	public String clock(boolean ofStatement) {
+		Slot slot = ofStatement ? Translation.STATEMENT_CLOCK : Translation.CLOCK;
+		int index = this.slots.indexOf(slot);
+		return "coalesce(" + ((index >= 0) ? "?" + (index + 1) : add(slot)) + ", dqlite_now())";
 	}
 
 	/**

@@ -30,6 +30,11 @@ public final class Translation {
 	 */
 	static final Slot CLOCK = new Slot(0, (none) -> null, null);
 
+	/**
+	 * The parameter for the time that a trigger sets in an update.
+	 */
+	static final Slot STATEMENT_CLOCK = new Slot(0, null, null);
+
 	private final SqlStatement statement;
 
 	private final Slot[] slots;
@@ -214,26 +219,26 @@ public final class Translation {
 	}
 
 	/**
-	 * Return whether the statement uses the time of its transaction.
+	 * Return the values for the engine.
+	 * @param clock is asked first, and only if the statement uses the time
 	 */
-	public boolean readsClock() {
-		for (Slot slot : this.slots) {
-			if (slot == CLOCK) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	/**
-	 * Return the values for the engine, with the time of the transaction if there is one.
-	 */
-	public @Nullable Object[] bind(@Nullable Object[] arguments, @Nullable String time) throws SQLException {
+	public @Nullable Object[] bind(@Nullable Object[] arguments, Clock clock) throws SQLException {
 		@Nullable Object[] values = new Object[this.slots.length];
 		for (int i = 0; i < values.length; i++) {
-			values[i] = (this.slots[i] == CLOCK) ? time : this.slots[i].value(arguments);
+			if (isClock(this.slots[i])) {
+				values[i] = clock.time(this.slots[i] == STATEMENT_CLOCK);
+			}
+		}
+		for (int i = 0; i < values.length; i++) {
+			if (!isClock(this.slots[i])) {
+				values[i] = this.slots[i].value(arguments);
+			}
 		}
 		return values;
+	}
+
+	private static boolean isClock(Slot slot) {
+		return slot == CLOCK || slot == STATEMENT_CLOCK;
 	}
 
 	/**
@@ -269,6 +274,20 @@ public final class Translation {
 	 */
 	public boolean returnsWideDecimals() {
 		return this.results.stream().anyMatch((result) -> result.type() != null && result.type().isWide());
+	}
+
+	/**
+	 * Gives the times that a statement takes as parameters.
+	 */
+	@FunctionalInterface
+	public interface Clock {
+
+		/**
+		 * Return when the transaction or the statement began, or {@code null} to let the
+		 * engine read its clock.
+		 */
+		@Nullable String time(boolean ofStatement) throws SQLException;
+
 	}
 
 	/**

@@ -56,7 +56,7 @@ public final class TimeSql {
 			return stored;
 		}
 		if (context.isStrictStatement() && context.hasFunctions()) {
-			return context.transactionClock();
+			return context.clock(false);
 		}
 		return context.hasFunctions() ? "dqlite_now()" : "(" + MILLISECONDS + ") || '000000Z')";
 	}
@@ -183,6 +183,15 @@ public final class TimeSql {
 	 */
 	public static String ofStatement(Context context, String sql) {
 		return context.hasFunctions() ? PrintedSql.replace(sql, now(context), "dqlite_now()") : sql;
+	}
+
+	/**
+	 * Like {@link #ofStatement}, with a parameter where {@code now()} has one, so that a
+	 * replay can store the same time.
+	 */
+	public static String ofRepeatableStatement(Context context, String sql) {
+		return (context.isStrictStatement() && context.hasFunctions())
+				? PrintedSql.replace(sql, now(context), context.clock(true)) : ofStatement(context, sql);
 	}
 
 }

@@ -216,7 +216,7 @@ public final class Assignments {
 		this.spellings.adopt(values, this.spellings.takeNotes(), target);
 		new UniqueIgnoringCase(this.context, this.table).guard(values, target);
 		for (TimeTrigger trigger : (this.table != null) ? this.table.timeTriggers() : List.<TimeTrigger>of()) {
-			values.computeIfPresent(trigger.column(), (name, sql) -> TimeSql.ofStatement(this.context, sql));
+			values.computeIfPresent(trigger.column(), (name, sql) -> TimeSql.ofRepeatableStatement(this.context, sql));
 		}
 		values.forEach((name, sql) -> text.put(Objects.requireNonNull(places.get(name)), sql));
 		if (!assignments.isEmpty() && this.table != null && !this.table.timeTriggers().isEmpty()) {

@@ -108,15 +108,29 @@ public final class TimeTriggerColumns {
 			if (trigger.conditions().contains(Condition.NO_VALUE)) {
 				conditions.add("(" + otherwise + ") IS NULL");
 			}
-			times.put(column, conditions.isEmpty() ? time(trigger) : "CASE WHEN " + String.join(" AND ", conditions)
-					+ " THEN " + time(trigger) + " ELSE " + otherwise + " END");
+			String time = updateTime(trigger, target);
+			times.put(column, conditions.isEmpty() ? time : "CASE WHEN " + String.join(" AND ", conditions) + " THEN "
+					+ time + " ELSE " + otherwise + " END");
 		}
 		// if the time stayed the same, the stored trigger would update the row once more
 		times.forEach((column, sql) -> added.append(", ")
 			.append(Quoting.identifier(column))
 			.append(" = ")
-			.append(TimeSql.ofStatement(this.context, sql)));
+			.append(TimeSql.ofRepeatableStatement(this.context, sql)));
 		return added.toString();
+	}
+
+	/**
+	 * Return the time for an update. The driver reads the clock before the statement
+	 * waits for the write lock. If another writer has given the row a later time
+	 * meanwhile, the engine reads it again, so that the row's time does not go back.
+	 */
+	private String updateTime(TimeTrigger trigger, String target) throws SQLException {
+		String time = time(trigger);
+		String ofDriver = TimeSql.ofRepeatableStatement(this.context, time);
+		String ofEngine = TimeSql.ofStatement(this.context, time);
+		return ofDriver.equals(ofEngine) ? ofEngine : "CASE WHEN %1$s > %2$s AND %1$s <= %3$s THEN %3$s ELSE %2$s END"
+			.formatted(old(target, trigger.column()), ofDriver, ofEngine);
 	}
 
 	private static String old(String target, String column) {
