@@ -116,6 +116,18 @@ class RefusedReplayTests extends ReplayCluster {
 	}
 
 	@ParameterizedTest
+	@ValueSource(ints = { 500, 40000 })
+	void upsertWouldInsertAboveALaterRow(int idOfAnotherTable) throws Exception {
+		meanwhile("CREATE TABLE big (id BIGSERIAL PRIMARY KEY)", "INSERT INTO item (name) VALUES ('a')");
+		run("INSERT INTO big VALUES (" + idOfAnotherTable + ")",
+				"INSERT INTO item (name) VALUES ('a') ON CONFLICT (name) DO UPDATE SET name = 'a'");
+		insertItem("last");
+		changeLeader();
+		meanwhile("DELETE FROM item");
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "BIGSERIAL PRIMARY KEY", "BIGINT PRIMARY KEY DEFAULT nextval('numbers')",
 			"TIMESTAMPTZ DEFAULT now()" })
 	void historyWouldHaveTheNewestBalanceInAnOlderRow(String key) throws Exception {
@@ -167,9 +179,16 @@ class RefusedReplayTests extends ReplayCluster {
 		assertCommitRefused(Refusal.TOO_LARGE);
 	}
 
-	@Test
-	void readOnlyTransactionNeverMixesTwoStates() throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "REPEATABLE_READ", "SERIALIZABLE", "BEGIN DEFERRED", "transactionMode=deferred" })
+	void readOnlyTransactionThatAskedForASnapshotNeverMixesTwoStates(String request) throws Exception {
+		begin(request.contains("=") ? request : "replay=true");
 		this.connection.setReadOnly(true);
+		switch (request) {
+			case "REPEATABLE_READ" -> this.connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+			case "SERIALIZABLE" -> this.connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+			default -> run(request.contains("=") ? "BEGIN" : request);
+		}
 		run("SELECT n FROM counter WHERE id = 1");
 		changeLeader();
 		meanwhile("UPDATE counter SET n = n + 1");

@@ -34,14 +34,35 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 class TransactionReplayTests extends ReplayCluster {
 
-	@Test
-	void readOnlyTransactionContinuesOnOneSnapshot() throws Exception {
+	private static final String UPSERT = "INSERT INTO small (name, n) VALUES ('a', 1) "
+			+ "ON CONFLICT (name) DO UPDATE SET n = 1";
+
+	@ParameterizedTest
+	@ValueSource(ints = { Connection.TRANSACTION_READ_COMMITTED, Connection.TRANSACTION_REPEATABLE_READ })
+	void readOnlyTransactionContinuesOnOneSnapshot(int isolation) throws Exception {
 		this.connection.setReadOnly(true);
+		this.connection.setTransactionIsolation(isolation);
 		run("SELECT n FROM counter WHERE id = 1");
 		changeLeader();
 		assertThat(Sql.number(this.connection, "SELECT count(*) FROM item")).isZero();
 		meanwhile("UPDATE counter SET n = 5");
 		assertThat(Sql.number(this.connection, "SELECT sum(n) FROM counter")).isZero();
+		this.connection.commit();
+		assertThat(counts().replays()).isOne();
+	}
+
+	@Test
+	void readOnlyTransactionWithReadCommittedSeesNewerCommits() throws Exception {
+		String newest = "SELECT id FROM counter ORDER BY id DESC LIMIT 2";
+		this.connection.setReadOnly(true);
+		List<String> time = Sql.rows(this.connection, "SELECT now()");
+		run(newest, "SAVEPOINT s", "SELECT random()");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("SELECT 1 / n FROM counter"));
+		changeLeader();
+		Sql.execute(this.other, "INSERT INTO counter VALUES (3, 0)");
+		run("ROLLBACK TO s");
+		assertThat(Sql.rows(this.connection, newest)).containsExactly("3", "2");
+		assertThat(Sql.rows(this.connection, "SELECT now()")).isEqualTo(time);
 		this.connection.commit();
 		assertThat(counts().replays()).isOne();
 	}
@@ -329,6 +350,56 @@ class TransactionReplayTests extends ReplayCluster {
 		assertThat(stored("SELECT name FROM item ORDER BY id")).containsExactly("other", "a", "b");
 		assertThat(Sql.number(this.connection, "SELECT lastval()")).isEqualTo(3);
 		assertThat(Sql.number(this.connection, "SELECT last_insert_rowid()")).isEqualTo(3);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "SMALLSERIAL, false, false", "SMALLSERIAL, true, false", "SMALLSERIAL, false, true",
+			"SMALLSERIAL, true, true", "INTEGER, true, false" })
+	void upsertTakesNoIdOfAnotherTable(String type, boolean deleted, boolean stepsAside) throws Exception {
+		updateSmallAfterAnInsertIntoBig(type);
+		changeLeader();
+		meanwhile("DELETE FROM small WHERE " + deleted);
+		run("UPDATE counter SET n = 1");
+		if (stepsAside) {
+			Sql.execute(connect("replay=true"), "INSERT INTO part (name) VALUES ('inner')");
+		}
+		assertSmallHasSmallIds(1003);
+	}
+
+	@Test
+	void upsertTakesNoIdOfAnotherTableWhenItStepsAside() throws Exception {
+		updateSmallAfterAnInsertIntoBig("SMALLSERIAL");
+		Sql.execute(connect("replay=true"), "INSERT INTO part (name) VALUES ('inner')");
+		assertSmallHasSmallIds(3);
+	}
+
+	private void updateSmallAfterAnInsertIntoBig(String type) throws Exception {
+		meanwhile("CREATE TABLE big (id BIGSERIAL PRIMARY KEY)", "SELECT setval('big_id_seq', 40000)",
+				"CREATE TABLE small (id " + type + " PRIMARY KEY, name TEXT UNIQUE, n INT)",
+				"INSERT INTO small (name, n) VALUES ('a', 0)");
+		run("INSERT INTO big DEFAULT VALUES", UPSERT, "SELECT name, n FROM small");
+	}
+
+	private void assertSmallHasSmallIds(long highest) throws Exception {
+		this.connection.commit();
+		assertThat(stored("SELECT id FROM big")).containsExactly("40001");
+		assertThat(stored("SELECT n FROM small")).containsExactly("1");
+		assertThat(Sql.number(this.connection, "INSERT INTO small (name) VALUES ('b') RETURNING id"))
+			.isLessThanOrEqualTo(highest);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void idsAfterAnUpsertAreKept(boolean updates) throws Exception {
+		meanwhile("CREATE TABLE small (id SERIAL PRIMARY KEY, name TEXT UNIQUE, n INT)",
+				"INSERT INTO small (name, n) VALUES ('" + (updates ? "a" : "z") + "', 0)");
+		run(UPSERT, "INSERT INTO small (name) VALUES ('b') RETURNING id");
+		String mine = "SELECT * FROM small WHERE name <> 'other' ORDER BY id";
+		List<String> told = Sql.rows(this.connection, mine);
+		changeLeader();
+		meanwhile("INSERT INTO small (name) VALUES ('other')");
+		this.connection.commit();
+		assertThat(stored(mine)).isEqualTo(told);
 	}
 
 	@Test

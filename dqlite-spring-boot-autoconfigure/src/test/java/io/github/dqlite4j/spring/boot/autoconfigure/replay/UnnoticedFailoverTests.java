@@ -223,11 +223,18 @@ class UnnoticedFailoverTests {
 		try (Connection other = cluster.connect("app")) {
 			reading.executeWithoutResult((status) -> {
 				assertThat(entities().find(Invoice.class, first).name).isEqualTo(this.name);
+				assertThat(newestInvoice().id).isEqualTo(second);
 				cluster.killLeaderAndRun(other, INSERT_OTHER);
-				assertThat(entities().find(Invoice.class, second).name).isEqualTo(this.name);
+				assertThat(newestInvoice().name).isEqualTo("other");
 			});
 		}
 		assertThat(counter("replays").count()).isGreaterThan(before);
+	}
+
+	private Invoice newestInvoice() {
+		return entities().createQuery("from Invoice order by id desc", Invoice.class)
+			.setMaxResults(1)
+			.getSingleResult();
 	}
 
 	@Test
