@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
 import java.sql.SQLException;
+import java.time.Duration;
 
 import javax.sql.DataSource;
 
@@ -69,12 +70,18 @@ public interface ConnectionPool {
 		boolean hasInitSql();
 
 		/**
-		 * Create a pool with the same settings, but without meters or MBeans. Unless it
-		 * has init SQL, it only connects on demand.
+		 * Return how many connections the pool may have.
+		 * @return the number, which is {@link Integer#MAX_VALUE} if there is no limit
+		 */
+		int maxSize();
+
+		/**
+		 * Create a pool like this one, but without meters or MBeans.
+		 * @param settings what else differs
 		 * @return the new pool, which the caller closes
 		 * @throws SQLException if this pool can't start
 		 */
-		Bounded copy() throws SQLException;
+		Bounded copy(CopySettings settings) throws SQLException;
 
 		/**
 		 * Fill those fields of a proxy of the pool that libraries read by reflection.
@@ -89,6 +96,18 @@ public interface ConnectionPool {
 		 */
 		void close() throws SQLException;
 
+	}
+
+	/**
+	 * How a copy differs from its pool.
+	 *
+	 * @param suffix what is appended to the name
+	 * @param maxSize how many connections it may have
+	 * @param keepsIdle whether it keeps as many idle connections as the pool, or only
+	 * connects on demand
+	 * @param longestWait how long borrowers wait if the pool has no limit for that
+	 */
+	record CopySettings(String suffix, int maxSize, boolean keepsIdle, Duration longestWait) {
 	}
 
 }

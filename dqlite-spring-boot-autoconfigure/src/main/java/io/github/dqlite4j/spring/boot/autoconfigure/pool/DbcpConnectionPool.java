@@ -78,12 +78,17 @@ record DbcpConnectionPool(BasicDataSource pool) implements ConnectionPool.Bounde
 		this.pool.close();
 	}
 
+	@Override
+	public int maxSize() {
+		return (this.pool.getMaxTotal() >= 0) ? this.pool.getMaxTotal() : Integer.MAX_VALUE;
+	}
+
 	/**
 	 * The connection properties have no getter, so both pools share the factory that has
 	 * them.
 	 */
 	@Override
-	public Bounded copy() throws SQLException {
+	public Bounded copy(CopySettings settings) throws SQLException {
 		if (this.pool.getConnectionPool() == null) {
 			this.pool.start();
 		}
@@ -99,7 +104,11 @@ record DbcpConnectionPool(BasicDataSource pool) implements ConnectionPool.Bounde
 		BeanUtils.copyProperties(this.pool, copy, "connectionPool", "jmxName", "loginTimeout", "logWriter",
 				"abandonedLogWriter");
 		copy.setConnectionInitSqls(this.pool.getConnectionInitSqls());
-		if (!hasInitSql()) {
+		copy.setMaxTotal(settings.maxSize());
+		if (copy.getMaxWaitDuration().isNegative()) {
+			copy.setMaxWait(settings.longestWait());
+		}
+		if (!settings.keepsIdle()) {
 			copy.setInitialSize(0);
 			copy.setMinIdle(0);
 		}

@@ -98,12 +98,25 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bou
 	}
 
 	@Override
-	public Bounded copy() {
+	public int maxSize() {
+		return this.pool.getMaximumPoolSize();
+	}
+
+	@Override
+	public Bounded copy(CopySettings settings) {
 		HikariDataSource copy = new HikariDataSource();
 		this.pool.copyStateTo(copy);
-		copy.setPoolName(Objects.requireNonNullElse(this.pool.getPoolName(), "HikariPool") + "-spare");
-		if (!hasInitSql()) {
+		copy.setPoolName(Objects.requireNonNullElse(this.pool.getPoolName(), "HikariPool") + settings.suffix());
+		copy.setMaximumPoolSize(settings.maxSize());
+		if (!settings.keepsIdle()) {
 			copy.setMinimumIdle(0);
+		}
+		else if (copy.getMinimumIdle() < 0) {
+			copy.setMinimumIdle(maxSize());
+		}
+		// how HikariCP stores a timeout of 0
+		if (copy.getConnectionTimeout() == Integer.MAX_VALUE) {
+			copy.setConnectionTimeout(settings.longestWait().toMillis());
 		}
 		// without a leader, the first borrower fails as those of a running pool do
 		copy.setInitializationFailTimeout(-1);

@@ -78,12 +78,21 @@ record TomcatConnectionPool(DataSource pool) implements ConnectionPool.Bounded {
 	}
 
 	@Override
-	public Bounded copy() {
+	public int maxSize() {
+		return (this.pool.getMaxActive() > 0) ? this.pool.getMaxActive() : PoolProperties.DEFAULT_MAX_ACTIVE;
+	}
+
+	@Override
+	public Bounded copy(CopySettings settings) {
 		PoolProperties copy = new PoolProperties();
 		// the name of the class would replace the validator itself
 		BeanUtils.copyProperties(this.pool.getPoolProperties(), copy, "validatorClassName");
-		copy.setName(copy.getName() + "-spare");
-		if (!hasInitSql()) {
+		copy.setName(copy.getName() + settings.suffix());
+		copy.setMaxActive(settings.maxSize());
+		if (copy.getMaxWait() <= 0) {
+			copy.setMaxWait((int) settings.longestWait().toMillis());
+		}
+		if (!settings.keepsIdle()) {
 			copy.setInitialSize(0);
 			copy.setMinIdle(0);
 		}

@@ -1,11 +1,16 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.r2dbc;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.github.dqlite4j.r2dbc.internal.LockHolders;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Part;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.pool.ConnectionPoolConfiguration;
 import io.r2dbc.pool.PoolingConnectionFactoryProvider;
@@ -31,8 +36,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 
 /**
- * Serves a subscriber that holds the write lock from a second pool, because all
- * connections of Boot's pool may be waiting for that lock. The bean keeps its class.
+ * Gives Boot's pool the copies from which {@link ReactiveLender} serves a subscriber that
+ * already holds a connection. The bean keeps its class.
  * <p>
  * A pool does not reveal its configuration. So one that the application has built is left
  * alone: a copy would silently lack its {@code postAllocate}.
@@ -43,7 +48,7 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 
 	private final ConfigurableListableBeanFactory beans;
 
-	private final Map<Object, ConnectionPool> spares = new ConcurrentHashMap<>();
+	private final Map<Object, Collection<ConnectionPool>> spares = new ConcurrentHashMap<>();
 
 	ReactiveSparePool(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
@@ -58,10 +63,13 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 			warn(name, "the settings of a pool that the application builds can't be read");
 			return bean;
 		}
-		ConnectionPool spare = emptyCopy(pool);
-		this.spares.put(bean, spare);
-		Mono<Connection> routed = Mono
-			.deferContextual((context) -> (holders.holdsWriteLock(context) ? spare : pool).create());
+		SpareLoans loans = new SpareLoans(name, pool.getMetrics().orElseThrow().getMaxAllocatedSize());
+		Map<Part, ConnectionPool> copies = new EnumMap<>(Part.class);
+		for (Part part : Part.values()) {
+			copies.put(part, emptyCopy(pool, loans.size(part)));
+		}
+		this.spares.put(bean, copies.values());
+		Mono<Connection> routed = Mono.deferContextual(new ReactiveLender(pool, copies, loans, holders)::borrow);
 		ProxyFactory proxy = new ProxyFactory(pool);
 		proxy.setProxyTargetClass(true);
 		proxy.addAdvice(
@@ -76,8 +84,8 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 	}
 
 	private static void warn(String name, String reason) {
-		logger.warn("The pool {} gets no spare pool, because {}. Under load, REQUIRES_NEW or NOT_SUPPORTED after a "
-				+ "write can stop all writers. Let Boot build the pool from spring.r2dbc.pool.*, or give it more "
+		logger.warn("The pool {} gets no spare pool, because {}. Under load, REQUIRES_NEW or NOT_SUPPORTED "
+				+ "can stop all its subscribers. Let Boot build the pool from spring.r2dbc.pool.*, or give it more "
 				+ "connections than its subscribers can use at once.", name, reason);
 	}
 
@@ -94,15 +102,16 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 				&& method.getDeclaringClass().getPackageName().equals(R2dbcProperties.class.getPackageName());
 	}
 
-	private ConnectionPool emptyCopy(ConnectionPool pool) {
+	private ConnectionPool emptyCopy(ConnectionPool pool, int maxSize) {
 		ConnectionPoolConfiguration.Builder copy = ConnectionPoolConfiguration.builder(pool.unwrap())
 			.initialSize(0)
-			.maxSize(pool.getMetrics().orElseThrow().getMaxAllocatedSize());
+			.maxSize(maxSize);
 		R2dbcProperties.Pool settings = this.beans.getBean(R2dbcProperties.class).getPool();
 		PropertyMapper map = PropertyMapper.get();
 		map.from(settings.getMaxIdleTime()).to(copy::maxIdleTime);
 		map.from(settings.getMaxLifeTime()).to(copy::maxLifeTime);
-		map.from(settings.getMaxAcquireTime()).to(copy::maxAcquireTime);
+		Duration wait = settings.getMaxAcquireTime();
+		copy.maxAcquireTime((wait == null || wait.isNegative() || wait.isZero()) ? SpareLoans.LONGEST_WAIT : wait);
 		map.from(settings.getAcquireRetry()).to(copy::acquireRetry);
 		map.from(settings.getMaxCreateConnectionTime()).to(copy::maxCreateConnectionTime);
 		map.from(settings.getMaxValidationTime()).to(copy::maxValidationTime);
@@ -129,9 +138,9 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 
 	@Override
 	public void postProcessBeforeDestruction(Object bean, String name) {
-		ConnectionPool spare = this.spares.remove(bean);
-		if (spare != null) {
-			spare.dispose();
+		Collection<ConnectionPool> copies = this.spares.remove(bean);
+		if (copies != null) {
+			copies.forEach(ConnectionPool::dispose);
 		}
 	}
 

@@ -1,13 +1,21 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool.internal;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Collections;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Loan;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Part;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +24,17 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.util.ConcurrentReferenceHashMap;
-import org.springframework.util.ConcurrentReferenceHashMap.ReferenceType;
 
 /**
- * Serves a thread that holds a write lock from a copy of the application's pool.
+ * Serves a thread that holds a connection or a write lock from copies of the
+ * application's pool, among which {@link SpareLoans} chooses.
  * <p>
- * Take a pool of ten. One thread has written, and nine others wait for its lock, each
- * with a connection. If the first now needs a connection for {@code REQUIRES_NEW}, they
- * are in a deadlock. Waiting writers never get into the copy, so it has room.
+ * Take a pool of ten. While the cluster elects a leader, ten threads each get a
+ * connection. If each then needs another for {@code REQUIRES_NEW}, they are in a
+ * deadlock. Threads that wait for their first connection never get into the copies, so
+ * these have room.
  * <p>
- * The copy is used even if the pool has an idle connection, because another writer could
+ * A copy is used even if the pool has an idle connection, because another thread could
  * take that one first.
  */
 final class SparePool implements MethodInterceptor {
@@ -35,29 +43,37 @@ final class SparePool implements MethodInterceptor {
 
 	private final ConnectionPool.Bounded pool;
 
+	private final HeldConnections held;
+
+	private final SpareLoans loans;
+
 	private final Lock lock = new ReentrantLock();
+
+	private final Map<Part, ConnectionPool.Bounded> copies = new ConcurrentHashMap<>();
 
 	/**
 	 * HikariCP loses a connection that is evicted from a pool that did not lend it.
 	 */
-	private final Set<Object> lent = Collections
-		.newSetFromMap(new ConcurrentReferenceHashMap<>(16, ReferenceType.WEAK));
-
-	private volatile ConnectionPool.@Nullable Bounded copy;
+	private final Map<Object, Part> lenders = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private volatile boolean prepared;
 
 	private boolean closed;
 
-	SparePool(ConnectionPool.Bounded pool) {
+	SparePool(String name, ConnectionPool.Bounded pool, HeldConnections held) {
 		this.pool = pool;
+		this.held = held;
+		this.loans = new SpareLoans(name, pool.maxSize());
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
 		return switch (call.getMethod().getName()) {
 			case "getConnection" -> borrow(call);
-			case "evictConnection" -> this.lent.contains(call.getArguments()[0]) ? invokeOnCopy(call) : call.proceed();
+			case "evictConnection" -> {
+				Part lender = this.lenders.get(call.getArguments()[0]);
+				yield (lender != null) ? invokeOnCopy(lender, call) : call.proceed();
+			}
 			case "close" -> {
 				close();
 				yield call.proceed();
@@ -66,32 +82,53 @@ final class SparePool implements MethodInterceptor {
 		};
 	}
 
-	private @Nullable Object borrow(MethodInvocation call) throws Throwable {
-		if (DqliteDataSource.currentThreadHoldsWriteLock()) {
-			Object connection = invokeOnCopy(call);
-			this.lent.add(connection);
-			return connection;
+	private Connection borrow(MethodInvocation call) throws Throwable {
+		boolean holdsWriteLock = DqliteDataSource.currentThreadHoldsWriteLock();
+		Connection connection = (this.held.any() || holdsWriteLock) ? borrowSpare(call, holdsWriteLock)
+				: borrowFirst(call);
+		this.held.add(connection);
+		if (!this.prepared && !holdsWriteLock) {
+			prepare();
 		}
+		return connection;
+	}
+
+	private Connection borrowFirst(MethodInvocation call) throws Throwable {
 		try {
-			Object connection = call.proceed();
-			if (!this.prepared) {
-				prepare();
-			}
-			return connection;
+			return (Connection) Objects.requireNonNull(call.proceed());
 		}
 		finally {
 			this.pool.shareState(((ProxyMethodInvocation) call).getProxy());
 		}
 	}
 
+	private Connection borrowSpare(MethodInvocation call, boolean holdsWriteLock) throws Throwable {
+		Loan loan = this.loans.begin(Thread.currentThread(), holdsWriteLock);
+		try {
+			Connection connection = (Connection) Objects.requireNonNull(invokeOnCopy(loan.part(), call));
+			loan.lent(() -> HeldConnections.isReturned(connection));
+			this.lenders.put(connection, loan.part());
+			return connection;
+		}
+		catch (SQLException ex) {
+			String exhaustion = this.loans.describeExhaustion(loan);
+			throw (exhaustion == null || ex.getCause() instanceof InterruptedException) ? ex
+					: new SQLTransientConnectionException(exhaustion,
+							SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION, ex);
+		}
+		finally {
+			loan.stopWaiting();
+		}
+	}
+
 	/**
 	 * Init SQL such as {@code CREATE TEMP TABLE} needs the write lock, and HikariCP runs
 	 * it on a thread of its own, which would wait for the holder. So with init SQL, the
-	 * copy connects before the first borrowers can write.
+	 * holder's copy connects before the first borrowers can write.
 	 */
 	private void prepare() {
 		try {
-			ConnectionPool.Bounded open = this.pool.hasInitSql() ? open() : null;
+			ConnectionPool.Bounded open = this.pool.hasInitSql() ? open(Part.WRITER) : null;
 			if (open != null) {
 				open.pool().getConnection().close();
 			}
@@ -102,20 +139,25 @@ final class SparePool implements MethodInterceptor {
 		this.prepared = true;
 	}
 
-	private @Nullable Object invokeOnCopy(MethodInvocation call) throws Throwable {
-		ConnectionPool.Bounded open = open();
+	private @Nullable Object invokeOnCopy(Part part, MethodInvocation call) throws Throwable {
+		ConnectionPool.Bounded open = open(part);
 		return (open != null)
 				? AopUtils.invokeJoinpointUsingReflection(open.pool(), call.getMethod(), call.getArguments())
 				: call.proceed();
 	}
 
-	private ConnectionPool.@Nullable Bounded open() throws SQLException {
+	private ConnectionPool.@Nullable Bounded open(Part part) throws SQLException {
+		ConnectionPool.Bounded open = this.copies.get(part);
+		if (open != null) {
+			return open;
+		}
 		this.lock.lock();
 		try {
-			if (this.copy == null && !this.closed) {
-				this.copy = this.pool.copy();
+			if (!this.copies.containsKey(part) && !this.closed) {
+				this.copies.put(part, this.pool.copy(new ConnectionPool.CopySettings(part.suffix(),
+						this.loans.size(part), part == Part.WRITER && this.pool.hasInitSql(), SpareLoans.LONGEST_WAIT)));
 			}
-			return this.copy;
+			return this.copies.get(part);
 		}
 		finally {
 			this.lock.unlock();
@@ -123,27 +165,27 @@ final class SparePool implements MethodInterceptor {
 	}
 
 	void evict() {
-		ConnectionPool open = this.copy;
-		if (open != null) {
-			open.evict();
-		}
+		this.copies.values().forEach(ConnectionPool::evict);
 	}
 
 	void close() {
 		this.lock.lock();
 		try {
-			ConnectionPool.Bounded open = this.copy;
 			this.closed = true;
-			this.copy = null;
-			if (open != null) {
-				open.close();
-			}
-		}
-		catch (SQLException ex) {
-			logger.warn("Could not close a spare pool", ex);
+			this.copies.values().forEach(SparePool::close);
+			this.copies.clear();
 		}
 		finally {
 			this.lock.unlock();
+		}
+	}
+
+	private static void close(ConnectionPool.Bounded copy) {
+		try {
+			copy.close();
+		}
+		catch (SQLException ex) {
+			logger.warn("Could not close a spare pool", ex);
 		}
 	}
 

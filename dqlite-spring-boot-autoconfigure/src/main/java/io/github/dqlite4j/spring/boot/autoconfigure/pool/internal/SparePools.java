@@ -26,6 +26,11 @@ public final class SparePools implements DestructionAwareBeanPostProcessor, Prio
 
 	private final Map<ConnectionPool, SparePool> spares = new ConcurrentHashMap<>();
 
+	/**
+	 * For all pools together, because two threads may use two of them in opposite orders.
+	 */
+	private final HeldConnections held = new HeldConnections();
+
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (AopUtils.isAopProxy(bean) || !(ConnectionPools.of(bean) instanceof ConnectionPool.Bounded pool)
@@ -36,7 +41,7 @@ public final class SparePools implements DestructionAwareBeanPostProcessor, Prio
 			warn(beanName, "a copy would lack the behaviour of " + bean.getClass().getName());
 			return bean;
 		}
-		SparePool spare = new SparePool(pool);
+		SparePool spare = new SparePool(beanName, pool, this.held);
 		ProxyFactory factory = new ProxyFactory();
 		factory.setTarget(bean);
 		factory.setProxyTargetClass(true);
@@ -54,8 +59,8 @@ public final class SparePools implements DestructionAwareBeanPostProcessor, Prio
 	}
 
 	private static void warn(String beanName, String reason) {
-		logger.warn("The pool {} gets no spare pool, because {}. Under load, REQUIRES_NEW or NOT_SUPPORTED after a "
-				+ "write can stop all writers. Use the pool's own class on the class path, or give the pool more "
+		logger.warn("The pool {} gets no spare pool, because {}. Under load, REQUIRES_NEW or NOT_SUPPORTED "
+				+ "can stop all its threads. Use the pool's own class on the class path, or give the pool more "
 				+ "connections than its threads can use at once.", beanName, reason);
 	}
 
