@@ -16,6 +16,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoC
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.ReactiveVersionsTemplate;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.SharedNode;
+import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -33,6 +35,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -48,6 +51,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 class EventsTests {
+
+	private static final Mono<Void> FAILURE = Mono.error(ArithmeticException::new);
+
+	private final ConnectionFactory second = ConnectionFactories
+		.get(SharedNode.createDatabase().replace("jdbc:", "r2dbc:"));
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class,
@@ -92,6 +100,67 @@ class EventsTests {
 			.containsExactly("alone", "draft");
 	}
 
+	@Test
+	void eventsFollowATransactionOfASecondDatabase() {
+		TransactionDefinition plain = TransactionDefinition.withDefaults();
+		TransactionDefinition separate = new DefaultTransactionDefinition(
+				TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		assertThat(received(() -> Flux.concat(
+				transaction(plain,
+						publish("before").then(undone(inSecond(publish("rolled back").then(FAILURE))))
+							.then(publish("after"))),
+				undone(transaction(plain, publish("rolled back").then(inSecond(publish("second"))).then(FAILURE))),
+				undone(transaction(plain,
+						inSecond(transaction(separate, publish("third")).then(publish("resumed"))).then(FAILURE))))))
+			.containsExactly("before", "after", "second", "third", "resumed");
+	}
+
+	/**
+	 * Only an event that is in the transaction is undone with a savepoint.
+	 */
+	@Test
+	void transactionHoldsItsEventsBesideASecondDatabase() {
+		TransactionDefinition plain = TransactionDefinition.withDefaults();
+		TransactionDefinition nested = new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NESTED);
+		assertThat(received(() -> Flux.concat(
+				undone(inSecond(transaction(plain, rolledBack(nested).then(publish("inner"))).then(FAILURE))),
+				transaction(plain, DatabaseClient.create(this.second).sql("select 1").then().then(rolledBack(nested))))))
+			.containsExactly("inner");
+	}
+
+	@Test
+	void eventWaitsForAnOuterTransactionThatCannotStepAside() {
+		assertThat(received(() -> client().sql("create table former (n int)")
+			.then()
+			.then(undone(transaction(TransactionDefinition.withDefaults(),
+					client().sql("drop table former").then().then(inSecond(publish("second"))).then(FAILURE))))
+			.then(Mono
+				.fromRunnable(() -> Awaiting.until("the event arrives",
+						() -> this.context.getBean(Notes.class).received.contains("second")))
+				.subscribeOn(Schedulers.boundedElastic())
+				.then())))
+			.containsExactly("second");
+	}
+
+	@Test
+	void publishingOutsideATransactionNeedsNoConnectionOfThePool() {
+		this.runner.withPropertyValues("spring.r2dbc.pool.initial-size=1", "spring.r2dbc.pool.max-size=1")
+			.run((publisher) -> {
+				this.context = publisher;
+				ApplicationTests.await(client().inConnection((held) -> publish("alone")));
+				Awaiting.until("the event arrives", () -> publisher.getBean(Notes.class).received.contains("alone"));
+				assertThat(publisher.getBean(Notes.class).received).containsExactly("alone");
+			});
+	}
+
+	private Mono<Void> inSecond(Mono<Void> work) {
+		return TransactionalOperator.create(new R2dbcTransactionManager(this.second)).transactional(work);
+	}
+
+	private static Mono<Void> undone(Mono<Void> failing) {
+		return failing.onErrorComplete(ArithmeticException.class);
+	}
+
 	/**
 	 * Return what another instance gets.
 	 */
@@ -128,8 +197,7 @@ class EventsTests {
 	}
 
 	private Mono<Void> rolledBack(TransactionDefinition definition) {
-		return transaction(definition, publish("rolled back").then(Mono.error(new ArithmeticException())))
-			.onErrorComplete(ArithmeticException.class);
+		return undone(transaction(definition, publish("rolled back").then(FAILURE)));
 	}
 
 	private Mono<Void> publishInCallbacks() {

@@ -10,6 +10,7 @@ import io.github.dqlite4j.r2dbc.internal.JdbcAccess;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.OpenTransactions;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.ReactiveEventLog;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -31,6 +32,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * Auto-configuration of events for all instances. The beans do nothing until an event is
@@ -68,6 +71,21 @@ public final class DqliteEventsAutoConfiguration {
 			}
 
 		});
+	}
+
+	@Bean
+	static BeanPostProcessor dqliteEventTransactionListeners(ObjectProvider<EventLog> log) {
+		return new BeanPostProcessor() {
+
+			@Override
+			public Object postProcessAfterInitialization(Object bean, String name) {
+				if (bean instanceof PlatformTransactionManager && bean instanceof ConfigurableTransactionManager manager) {
+					manager.addListener(new OpenTransactions(log.getObject()));
+				}
+				return bean;
+			}
+
+		};
 	}
 
 	private static boolean isPrimary(ConfigurableListableBeanFactory beans, String name) {

@@ -4,13 +4,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
@@ -23,12 +20,13 @@ import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.OpenTransactions.Role;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -49,18 +47,13 @@ final class LogWriter implements AutoCloseable {
 
 	private final BooleanSupplier hasTable;
 
-	/**
-	 * For callers that already hold a connection of the pool. If they waited for a second
-	 * one, ten of them could wait for each other.
-	 */
-	private final BlockingQueue<Connection> idle = new ArrayBlockingQueue<>(4);
-
-	private volatile boolean closed;
+	private final LogConnections connections;
 
 	LogWriter(ConnectionOptions options, long origin, BooleanSupplier hasTable) {
 		this.options = options;
 		this.origin = origin;
 		this.hasTable = hasTable;
+		this.connections = new LogConnections(options);
 	}
 
 	void append(@Nullable DataSource pool, String type, String text) {
@@ -70,28 +63,39 @@ final class LogWriter implements AutoCloseable {
 		if (pool != null && !ended && appendWithPool(pool, transaction, type, text)) {
 			return;
 		}
-		if (transaction && !ended) {
-			TransactionSynchronizationManager
-				.registerSynchronization(new DeferredAppend(() -> appendAlone(type, text)));
+		if (!transaction) {
+			commitAlone(pool, (connection) -> insert(connection, type, text));
+		}
+		else if (ended) {
+			appendAfterTransaction(pool, type, text);
 		}
 		else {
-			appendAlone(type, text);
+			TransactionSynchronizationManager
+				.registerSynchronization(new DeferredAppend(() -> appendAfterTransaction(pool, type, text)));
 		}
 	}
 
+	/**
+	 * Append an entry in the caller's transaction, if that has a connection of the pool
+	 * which can hold it.
+	 */
 	boolean appendWithPool(DataSource pool, boolean transaction, String type, String text) {
-		boolean bound = TransactionSynchronizationManager.hasResource(pool);
-		if (transaction && (!bound || TransactionSynchronizationManager.isCurrentTransactionReadOnly())) {
+		if (!(TransactionSynchronizationManager.getResource(pool) instanceof ConnectionHolder holder)) {
 			return false;
 		}
+		Role role = transaction ? OpenTransactions.roleOf(holder) : Role.JOINED;
 		// a transaction manager can have its synchronization switched off
-		boolean joins = transaction || bound && !TransactionSynchronizationManager.isSynchronizationActive();
+		boolean joins = transaction || !TransactionSynchronizationManager.isSynchronizationActive();
+		if (!joins || role == Role.OUTER
+				|| role == Role.CURRENT && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+			return false;
+		}
 		Connection connection = DataSourceUtils.getConnection(pool);
 		try {
-			if (!tryAppend(connection, joins, type, text)) {
+			if (!tryAppend(connection, true, type, text)) {
 				return false;
 			}
-			if (transaction) {
+			if (role == Role.CURRENT) {
 				TransactionSynchronizationManager.registerSynchronization(new LateCommit(connection));
 			}
 			return true;
@@ -127,23 +131,63 @@ final class LogWriter implements AutoCloseable {
 				&& !Collections.disjoint(other.nodes(), this.options.nodes());
 	}
 
-	void appendAlone(String type, String text) {
-		Connection connection = this.idle.poll();
+	/**
+	 * Append the entry of a transaction that has ended. An outer one may hold the write
+	 * lock, and be unable to step aside. Then the entry waits for its end, whether that
+	 * is a commit or a rollback.
+	 */
+	private void appendAfterTransaction(@Nullable DataSource pool, String type, String text) {
 		try {
-			connection = (connection != null) ? connection : new DqliteDataSource(this.options).getConnection();
-			insertAlone(connection, type, text);
-			if (this.idle.offer(connection)) {
-				connection = null;
+			commitAlone(pool, (connection) -> insertAlone(connection, type, text));
+		}
+		catch (DataAccessException ex) {
+			if (!isRefusedByOuterTransaction(ex)
+					|| !OpenTransactions.afterOuter(() -> appendAfterTransaction(pool, type, text))) {
+				throw ex;
+			}
+		}
+	}
+
+	static boolean isRefusedByOuterTransaction(Throwable ex) {
+		return ex.getCause() instanceof SQLException cause
+				&& SqlState.ACTIVE_SQL_TRANSACTION.equals(cause.getSQLState());
+	}
+
+	void appendAlone(String type, String text) {
+		commitAlone(null, (connection) -> insertAlone(connection, type, text));
+	}
+
+	/**
+	 * Append an entry and commit it at once, without making room for it. For callers that
+	 * are told of a failure.
+	 */
+	void appendWithoutTransaction(String type, String text) {
+		commitAlone(null, (connection) -> insert(connection, type, text));
+	}
+
+	/**
+	 * The holder of the write lock borrows from the spare pool, where it waits for nobody.
+	 * Its transaction only steps aside for a connection with the same properties, and
+	 * those of the pool may differ from ours.
+	 */
+	private void commitAlone(@Nullable DataSource pool, LogConnections.Work work) {
+		try {
+			if (pool == null || !DqliteDataSource.currentThreadHoldsWriteLock() || !tryCommitAlone(pool, work)) {
+				this.connections.use(work);
 			}
 		}
 		catch (SQLException ex) {
 			throw translate(ex);
 		}
-		finally {
-			JdbcUtils.closeConnection(connection);
-			if (this.closed) {
-				close();
+	}
+
+	private boolean tryCommitAlone(DataSource pool, LogConnections.Work work) throws SQLException {
+		try (Connection connection = pool.getConnection()) {
+			if (!connection.getAutoCommit() || connection.isReadOnly() || !reachesLog(connection)) {
+				return false;
 			}
+			work.run(connection);
+			return true;
 		}
 	}
 
@@ -193,10 +237,7 @@ final class LogWriter implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.closed = true;
-		List<Connection> connections = new ArrayList<>();
-		this.idle.drainTo(connections);
-		connections.forEach(JdbcUtils::closeConnection);
+		this.connections.close();
 	}
 
 	/**
