@@ -1,6 +1,8 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.events;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionExecutionListener;
 
 /**
  * Auto-configuration of events for all instances. The beans do nothing until an event is
@@ -78,9 +81,13 @@ public final class DqliteEventsAutoConfiguration {
 		return new BeanPostProcessor() {
 
 			@Override
-			public Object postProcessAfterInitialization(Object bean, String name) {
+			public Object postProcessBeforeInitialization(Object bean, String name) {
 				if (bean instanceof PlatformTransactionManager && bean instanceof ConfigurableTransactionManager manager) {
-					manager.addListener(new OpenTransactions(log.getObject()));
+					// the application may have set an immutable list
+					List<TransactionExecutionListener> listeners = new ArrayList<>(
+							manager.getTransactionExecutionListeners());
+					listeners.add(new OpenTransactions(log.getObject()));
+					manager.setTransactionExecutionListeners(listeners);
 				}
 				return bean;
 			}

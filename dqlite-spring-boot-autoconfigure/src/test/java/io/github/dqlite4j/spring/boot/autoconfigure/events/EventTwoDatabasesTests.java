@@ -59,6 +59,7 @@ class EventTwoDatabasesTests {
 
 	private static PlatformTransactionManager manager(DataSource source, boolean bean) {
 		JdbcTransactionManager manager = new JdbcTransactionManager(source);
+		manager.setTransactionExecutionListeners(List.of());
 		AutowireCapableBeanFactory beans = instance.context().getAutowireCapableBeanFactory();
 		return bean ? (PlatformTransactionManager) beans.initializeBean(manager, "second") : manager;
 	}
