@@ -82,7 +82,8 @@ public final class DqliteEventsAutoConfiguration {
 
 			@Override
 			public Object postProcessBeforeInitialization(Object bean, String name) {
-				if (bean instanceof PlatformTransactionManager && bean instanceof ConfigurableTransactionManager manager) {
+				if (bean instanceof PlatformTransactionManager
+						&& bean instanceof ConfigurableTransactionManager manager) {
 					// the application may have set an immutable list
 					List<TransactionExecutionListener> listeners = new ArrayList<>(
 							manager.getTransactionExecutionListeners());

@@ -161,8 +161,8 @@ class NestedBorrowingTests {
 				holding(pool, 15,
 						() -> assertThatExceptionOfType(SQLTransientConnectionException.class)
 							.isThrownBy(pool::getConnection)
-							.withMessageContainingAll("The spare pool of dataSource is exhausted", "holds 14",
-									"all 10", "maximum size"));
+							.withMessageContainingAll("The spare pool of dataSource is exhausted", "holds 14", "all 10",
+									"maximum size"));
 			}
 		});
 	}
@@ -279,10 +279,10 @@ class NestedBorrowingTests {
 					AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class,
 							DataSourceTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class))
 			.withPropertyValues("spring.datasource.url=" + this.url, "spring.datasource.dqlite.busy-timeout=9m",
-					"spring.datasource.hikari.maximum-pool-size=2", "spring.datasource.hikari.connection-timeout=540000",
-					"spring.datasource.tomcat.initial-size=1", "spring.datasource.tomcat.max-active=2",
-					"spring.datasource.tomcat.max-wait=540000", "spring.datasource.dbcp2.max-total=2",
-					"spring.datasource.dbcp2.max-wait-millis=540000");
+					"spring.datasource.hikari.maximum-pool-size=2",
+					"spring.datasource.hikari.connection-timeout=540000", "spring.datasource.tomcat.initial-size=1",
+					"spring.datasource.tomcat.max-active=2", "spring.datasource.tomcat.max-wait=540000",
+					"spring.datasource.dbcp2.max-total=2", "spring.datasource.dbcp2.max-wait-millis=540000");
 		for (String property : properties) {
 			runner = runner.withPropertyValues("spring.datasource." + property);
 		}

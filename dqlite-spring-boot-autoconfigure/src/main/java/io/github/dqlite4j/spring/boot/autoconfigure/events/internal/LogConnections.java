@@ -61,9 +61,11 @@ final class LogConnections implements AutoCloseable {
 		long millis = this.options.leaderTimeout().plus(this.options.busyTimeout()).toMillis();
 		try {
 			if (!this.turns.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
-				throw new SQLTransientConnectionException("Nothing was published, because earlier publishers kept all "
-						+ SIZE + " connections of the event log for " + millis + " ms (leader-timeout and busy-timeout). "
-						+ "They wait for a leader or for the write lock: try again",
+				throw new SQLTransientConnectionException(
+						"Nothing was published, because earlier publishers kept all " + SIZE
+								+ " connections of the event log for " + millis
+								+ " ms (leader-timeout and busy-timeout). "
+								+ "They wait for a leader or for the write lock: try again",
 						SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION);
 			}
 		}

@@ -166,9 +166,9 @@ final class LogWriter implements AutoCloseable {
 	}
 
 	/**
-	 * The holder of the write lock borrows from the spare pool, where it waits for nobody.
-	 * Its transaction only steps aside for a connection with the same properties, and
-	 * those of the pool may differ from ours.
+	 * The holder of the write lock borrows from the spare pool, where it waits for
+	 * nobody. Its transaction only steps aside for a connection with the same properties,
+	 * and those of the pool may differ from ours.
 	 */
 	private void commitAlone(@Nullable DataSource pool, LogConnections.Work work) {
 		try {

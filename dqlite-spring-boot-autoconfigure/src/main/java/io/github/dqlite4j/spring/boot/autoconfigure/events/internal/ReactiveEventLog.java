@@ -70,15 +70,15 @@ public final class ReactiveEventLog {
 	public Mono<Boolean> tryAppendInTransaction(String type, String text) {
 		return TransactionContextManager.currentContext()
 			.onErrorComplete(NoTransactionException.class)
-			.mapNotNull(this::connectionOfCurrentTransaction)
+			.flatMap((context) -> Mono.justOrEmpty(connectionOfCurrentTransaction(context)))
 			.flatMap((connection) -> tryAppend(connection, true, type, text))
 			.defaultIfEmpty(false);
 	}
 
 	/**
-	 * In a transaction of another database, the connection of an outer one stays bound. So
-	 * ours is the current one only if all other transactions began before it. In doubt it
-	 * is not: the entry is then a commit of its own, but never has the wrong outcome.
+	 * In a transaction of another database, the connection of an outer one stays bound.
+	 * So ours is the current one only if all other transactions began before it. In doubt
+	 * it is not: the entry is then a commit of its own, but never has the wrong outcome.
 	 */
 	private @Nullable Connection connectionOfCurrentTransaction(TransactionContext context) {
 		Object own = new TransactionSynchronizationManager(context).getResource(this.connections);
@@ -121,15 +121,15 @@ public final class ReactiveEventLog {
 					Mono.delay(LOCK_POLL)
 						.repeat(() -> holdsWriteLock(this.connections, subscriber))
 						.then(blocking(alone))
-						.subscribe(null, (ex) -> logger.error("Could not publish the entry {} of a committed transaction",
-								type, ex));
+						.subscribe(null, (ex) -> logger
+							.error("Could not publish the entry {} of a committed transaction", type, ex));
 					return Mono.empty();
 				}));
 	}
 
 	/**
-	 * The holder of the write lock borrows from the spare pool, where it waits for nobody.
-	 * Its transaction would not step aside for a connection of the log.
+	 * The holder of the write lock borrows from the spare pool, where it waits for
+	 * nobody. Its transaction would not step aside for a connection of the log.
 	 */
 	private Mono<Void> commitAlone(String type, String text, Runnable withoutPool) {
 		return Mono.deferContextual((subscriber) -> {

@@ -154,8 +154,9 @@ final class SparePool implements MethodInterceptor {
 		this.lock.lock();
 		try {
 			if (!this.copies.containsKey(part) && !this.closed) {
-				this.copies.put(part, this.pool.copy(new ConnectionPool.CopySettings(part.suffix(),
-						this.loans.size(part), part == Part.WRITER && this.pool.hasInitSql(), SpareLoans.LONGEST_WAIT)));
+				this.copies.put(part,
+						this.pool.copy(new ConnectionPool.CopySettings(part.suffix(), this.loans.size(part),
+								part == Part.WRITER && this.pool.hasInitSql(), SpareLoans.LONGEST_WAIT)));
 			}
 			return this.copies.get(part);
 		}
