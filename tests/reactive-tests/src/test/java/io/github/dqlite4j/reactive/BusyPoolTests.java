@@ -47,16 +47,15 @@ class BusyPoolTests {
 	@CsvSource({ "r2dbc:, strict", "r2dbc:pool:, strict", "r2dbc:, versions.enabled" })
 	void holderOfTheLockDoesNotWaitForThePool(String scheme, String feature) throws SQLException {
 		Sql.execute(this.url, "create table note (id bigserial primary key, text text)");
-		runner(scheme).withPropertyValues("spring.datasource.dqlite." + feature + "=true")
-			.run((context) -> {
-				ConnectionPool pool = context.getBean(ConnectionPool.class);
-				Flux.range(0, WRITERS).flatMap((i) -> write(pool)).blockLast(Duration.ofMinutes(4));
-				assertThat(Sql.rows(this.url, "select text from note group by text having count(*) = " + WRITERS))
-					.containsExactlyInAnyOrder("outer", "second", "third", "alone");
-				assertThat(pool.getMetrics().orElseThrow().allocatedSize()).isEqualTo(10);
-				context.close();
-				assertThat(pool.isDisposed()).isTrue();
-			});
+		runner(scheme).withPropertyValues("spring.datasource.dqlite." + feature + "=true").run((context) -> {
+			ConnectionPool pool = context.getBean(ConnectionPool.class);
+			Flux.range(0, WRITERS).flatMap((i) -> write(pool)).blockLast(Duration.ofMinutes(4));
+			assertThat(Sql.rows(this.url, "select text from note group by text having count(*) = " + WRITERS))
+				.containsExactlyInAnyOrder("outer", "second", "third", "alone");
+			assertThat(pool.getMetrics().orElseThrow().allocatedSize()).isEqualTo(10);
+			context.close();
+			assertThat(pool.isDisposed()).isTrue();
+		});
 	}
 
 	/**

@@ -124,7 +124,8 @@ class EventsTests {
 		TransactionDefinition nested = new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NESTED);
 		assertThat(received(() -> Flux.concat(
 				undone(inSecond(transaction(plain, rolledBack(nested).then(publish("inner"))).then(FAILURE))),
-				transaction(plain, DatabaseClient.create(this.second).sql("select 1").then().then(rolledBack(nested))))))
+				transaction(plain,
+						DatabaseClient.create(this.second).sql("select 1").then().then(rolledBack(nested))))))
 			.containsExactly("inner");
 	}
 
