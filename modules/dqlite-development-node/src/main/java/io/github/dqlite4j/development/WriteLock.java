@@ -18,9 +18,6 @@ import org.sqlite.core.Codes;
  */
 final class WriteLock {
 
-	/** How long a statement waits for other writers. The same as in the engine. */
-	static final int BUSY_TIMEOUT_MILLIS = 2000;
-
 	private static final int LOST_RESERVATION = 25862;
 
 	private final ReentrantLock guard = new ReentrantLock();
@@ -49,7 +46,7 @@ final class WriteLock {
 		}
 		client.is("waiting for lock");
 		long end = System.nanoTime()
-				+ TimeUnit.MILLISECONDS.toNanos(Math.min(BUSY_TIMEOUT_MILLIS, client.lockWaitMillis()));
+				+ TimeUnit.MILLISECONDS.toNanos(Math.min(Integer.MAX_VALUE, client.lockWaitMillis()));
 		long interval = TimeUnit.MILLISECONDS.toNanos(2L * ClientInput.INTERVAL_MILLIS);
 		change(() -> this.waiting.add(client));
 		try {
