@@ -16,16 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param applicationName the name of the application, or {@code null}
  * @param localAddress the address of the client's end of the connection
  * @param mayIdle whether transactions are exempt from the node's limit on idle time
- * @param lockWaitMillis how long one request may wait for the write lock
+ * @param lockWaitMillis how long one request may wait for the write lock. A request keeps
+ * its place in the node's queue for that long; one that is sent again goes to the end
  */
 record Introduction(@Nullable String applicationName, String localAddress, boolean mayIdle, long lockWaitMillis) {
 
 	private static final int LONGEST_NAME = 64;
-
-	/**
-	 * The node's own limit. A longer wait consists of several requests.
-	 */
-	private static final long LONGEST_LOCK_WAIT = 2000;
 
 	/**
 	 * A change of the wait by fewer milliseconds is not worth a round trip.
@@ -34,11 +30,10 @@ record Introduction(@Nullable String applicationName, String localAddress, boole
 
 	private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
-	private static final String PROCESS = process();
+	static final String PROCESS = process();
 
 	static Introduction of(ConnectionOptions options, String localAddress) {
-		return new Introduction(options.applicationName(), localAddress, false,
-				Math.min(options.busyTimeout().toMillis(), LONGEST_LOCK_WAIT));
+		return new Introduction(options.applicationName(), localAddress, false, options.busyTimeout().toMillis());
 	}
 
 	private static String process() {
@@ -72,9 +67,8 @@ record Introduction(@Nullable String applicationName, String localAddress, boole
 	}
 
 	Introduction withLockWait(long millis) {
-		long wait = Math.min(millis, LONGEST_LOCK_WAIT);
-		return (Math.abs(wait - this.lockWaitMillis) < LOCK_WAIT_PRECISION) ? this
-				: new Introduction(this.applicationName, this.localAddress, this.mayIdle, wait);
+		return (Math.abs(millis - this.lockWaitMillis) < LOCK_WAIT_PRECISION) ? this
+				: new Introduction(this.applicationName, this.localAddress, this.mayIdle, millis);
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -13,21 +14,31 @@ import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
+import io.github.dqlite4j.client.net.ResponseWait;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out how long requests wait for the write lock on the node. A response does not
- * tell that, so the node's list of connections is read while a request is on its way to
- * being slow.
+ * Finds out which requests wait for the write lock on the node, for how long, and for
+ * whom. The node says nothing until the wait is over, so its list of connections is read
+ * while a request has no response. The result goes to the log of slow statements, and to
+ * the request's {@link ResponseWait}.
  */
 final class LockWatch {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockWatch.class);
 
+	/**
+	 * When to ask first, and how often. The log of slow statements needs shorter times.
+	 */
+	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
 	private final Cluster cluster;
 
 	private final long patienceNanos;
+
+	private final long pauseNanos;
 
 	private final Map<NodeConnection, Wait> waits = new WeakHashMap<>();
 
@@ -35,27 +46,32 @@ final class LockWatch {
 
 	private boolean asking;
 
+	private long askAgainAt = System.nanoTime();
+
 	LockWatch(Cluster cluster, Duration slowQueryThreshold) {
 		this.cluster = cluster;
-		this.patienceNanos = slowQueryThreshold.isZero() ? Long.MAX_VALUE : slowQueryThreshold.toNanos() / 4;
+		this.patienceNanos = slowQueryThreshold.isZero() ? INTERVAL_NANOS
+				: Math.min(INTERVAL_NANOS, slowQueryThreshold.toNanos() / 4);
+		this.pauseNanos = slowQueryThreshold.isZero() ? INTERVAL_NANOS : 0;
 	}
 
 	/**
 	 * Note that a request has no response yet. This does not wait for the node.
 	 */
 	void awaitingResponse(NodeConnection connection, long since, long now) {
-		if (now - since < this.patienceNanos || !connection.isBundledEngine()) {
+		if (now - since < this.patienceNanos || !connection.isBundledEngine() || this.cluster.isReader()) {
 			return;
 		}
 		this.lock.lock();
 		try {
-			Wait wait = this.waits.computeIfAbsent(connection, (key) -> new Wait());
+			Wait wait = this.waits.computeIfAbsent(connection, (key) -> new Wait(key.lastWait()));
 			if (wait.since != since) {
 				wait.since = since;
+				wait.response = connection.lastWait();
 				wait.countedUntil = since;
 				wait.over = false;
 			}
-			if (!wait.over && !this.asking) {
+			if (!wait.over && !this.asking && now - this.askAgainAt >= 0) {
 				this.asking = true;
 				LeaderSearch.inBackground(() -> ask(connection.address()));
 			}
@@ -67,7 +83,7 @@ final class LockWatch {
 
 	private void ask(NodeAddress node) {
 		long askedAt = System.nanoTime();
-		List<OpenConnection> listed = List.of();
+		List<OpenConnection> listed = null;
 		try {
 			listed = new ClusterAdministration(this.cluster, this.cluster.options().connectTimeout()).connections(node);
 		}
@@ -75,28 +91,40 @@ final class LockWatch {
 			logger.debug("Node {} does not tell who waits for the write lock: {}", node, ex.getMessage());
 		}
 		finally {
-			count(listed, askedAt);
+			answered(node, listed, askedAt);
 		}
 	}
 
-	private void count(List<OpenConnection> listed, long askedAt) {
+	private void answered(NodeAddress node, @Nullable List<OpenConnection> listed, long askedAt) {
 		this.lock.lock();
 		try {
 			this.asking = false;
+			this.askAgainAt = askedAt + ((listed != null) ? this.pauseNanos : INTERVAL_NANOS);
 			this.waits.forEach((connection, wait) -> {
-				if (wait.over || askedAt - wait.since < 0) {
-					return;
-				}
-				String end = ", " + connection.localAddress();
-				wait.over = listed.stream().noneMatch((open) -> open.waitsForLock() && open.client().endsWith(end));
-				if (!wait.over) {
-					wait.nanos += askedAt - wait.countedUntil;
-					wait.countedUntil = askedAt;
+				if (listed != null && !wait.over && askedAt - wait.since >= 0 && connection.address().equals(node)) {
+					count(connection, wait, listed, askedAt);
 				}
 			});
 		}
 		finally {
 			this.lock.unlock();
+		}
+	}
+
+	private static void count(NodeConnection connection, Wait wait, List<OpenConnection> listed, long askedAt) {
+		// a proxy changes the address, and the node cuts a long name short
+		String address = connection.localAddress();
+		OpenConnection own = listed.stream()
+			.filter((open) -> open.waitsForLock()
+					&& (open.client().endsWith(", " + address) || open.address().equals(address)))
+			.findFirst()
+			.orElse(null);
+		wait.over = own == null;
+		if (own != null) {
+			long nanos = askedAt - wait.countedUntil;
+			wait.nanos += nanos;
+			wait.countedUntil = askedAt;
+			wait.response.waitedForLock(nanos, LockHolders.describe(listed, own.database()));
 		}
 	}
 
@@ -126,6 +154,12 @@ final class LockWatch {
 		private long countedUntil;
 
 		private boolean over;
+
+		private ResponseWait response;
+
+		private Wait(ResponseWait response) {
+			this.response = response;
+		}
 
 	}
 

@@ -160,6 +160,9 @@ public final class Sequences {
 		while (true) {
 			Session session = cluster.openSession(deadline.moved());
 			try (session) {
+				// the node must refuse a write before its response is overdue
+				Deadline lockWait = busy.earlier(Deadline.after(options.readTimeout().dividedBy(2)));
+				session.limitLockWait(lockWait.moved(), leader.moved());
 				return operation.run(session, deadline.earlier(Deadline.after(options.readTimeout())));
 			}
 			catch (io.github.dqlite4j.client.net.EngineException ex) {

@@ -444,7 +444,8 @@ public final class Session implements Closeable {
 	 * Run a prepared statement with several sets of values. Several requests are sent
 	 * before their responses are received.
 	 * @param sql the statement, which returns no rows
-	 * @return the outcome of each execution, in order; a failure does not stop the batch
+	 * @return the outcome of each execution, in order, up to a value that can't be
+	 * encoded; a failure does not stop the batch
 	 * @throws EngineException if the statement can't be prepared
 	 * @throws IOException if the exchange was interrupted: some executions may have
 	 * succeeded
@@ -535,7 +536,7 @@ public final class Session implements Closeable {
 	}
 
 	EngineException failed(Response.Failure failure) {
-		EngineException exception = new EngineException(this.cluster.writeQueue().nameHolder(failure));
+		EngineException exception = new EngineException(LockHolders.name(failure, this.connection));
 		if (exception.kind() == FailureKind.NOT_LEADER) {
 			this.cluster.suspect(node());
 		}

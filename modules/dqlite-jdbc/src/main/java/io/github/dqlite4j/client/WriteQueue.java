@@ -14,13 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.client.net.FailureKind;
-import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * and end a transaction that was forgotten.
  * <p>
  * A node that commits transactions together needs the next writer's statement before the
- * current writer ends. For such a node, many writers have a permit at once.
+ * current writer ends. For such a node, each writer gets a permit at once, and the node's
+ * queue keeps the writers of all processes in order.
  */
 public final class WriteQueue {
 
@@ -46,12 +42,6 @@ public final class WriteQueue {
 	private static final long MAX_GROUP_LENGTH = 64 * 1024;
 
 	private static final int MOST_NAMED = 3;
-
-	/**
-	 * More would not commit faster, and each loses its place when its wait on the node
-	 * ends and begins again.
-	 */
-	private static final int MOST_AT_NODE = 32;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -81,6 +71,13 @@ public final class WriteQueue {
 		this.overtaking = allowed;
 	}
 
+	/**
+	 * Return whether the node names the holder of the lock when it refuses a writer.
+	 */
+	public boolean nodeNamesHolder() {
+		return this.overtaking;
+	}
+
 	void waitAtNode(boolean atNode) {
 		this.atNode = atNode;
 	}
@@ -98,10 +95,6 @@ public final class WriteQueue {
 	 */
 	public boolean notesUnreservedLock() {
 		return !this.unreserved.getAndSet(true);
-	}
-
-	private boolean hasRoomAtNode() {
-		return this.atNode && this.permits.size() < MOST_AT_NODE;
 	}
 
 	/**
@@ -135,7 +128,7 @@ public final class WriteQueue {
 		this.lock.lock();
 		try {
 			requireNoPermit(current);
-			if (this.holder == null || hasRoomAtNode() && this.waiters.isEmpty()) {
+			if (this.holder == null || this.atNode && this.waiters.isEmpty()) {
 				return grant(current);
 			}
 			Waiter waiter = new Waiter(connection, current, write, this.lock.newCondition());
@@ -152,12 +145,12 @@ public final class WriteQueue {
 	}
 
 	/**
-	 * Take a permit at once, for a writer for which the node has reserved the lock. Those
-	 * who are ahead in the queue wait for it.
+	 * Take a permit at once, for a writer that will not wait on the node: the lock is
+	 * reserved for it, or its time is up.
 	 * @return the permit, which the caller closes
 	 * @throws SelfDeadlockException if this thread already holds a permit
 	 */
-	public Permit acquireReserved() throws SelfDeadlockException {
+	public Permit acquireAtOnce() throws SelfDeadlockException {
 		this.lock.lock();
 		try {
 			requireNoPermit(Thread.currentThread());
@@ -226,45 +219,8 @@ public final class WriteQueue {
 
 	private String writersAhead() {
 		StringJoiner text = new StringJoiner("; ", "other writers of this process were ahead in the write queue: ", "");
-		this.permits.stream()
-			.limit(MOST_NAMED)
-			.forEach((permit) -> text
-				.add(permit + ((permit.refusal != null) ? ", and was told: " + permit.refusal : "")));
+		this.permits.stream().limit(MOST_NAMED).forEach((permit) -> text.add(permit.toString()));
 		return text.toString();
-	}
-
-	/**
-	 * Add to the node's message about a lock which thread of this process holds it, and
-	 * keep the message for the writers that wait behind the current thread.
-	 * @return the failure to report; other failures are returned as they are
-	 */
-	Response.Failure nameHolder(Response.Failure failure) {
-		if (FailureKind.of(failure) != FailureKind.BUSY) {
-			return failure;
-		}
-		this.lock.lock();
-		try {
-			String message = failure.message();
-			for (Permit permit : this.permits) {
-				Session session = permit.session.get();
-				if (permit.thread == Thread.currentThread()) {
-					permit.refusal = new EngineException(failure).getMessage();
-				}
-				else if (session != null && names(failure, session)) {
-					message += "; in this process, " + permit;
-				}
-			}
-			return new Response.Failure(failure.code(), message);
-		}
-		finally {
-			this.lock.unlock();
-		}
-	}
-
-	private static boolean names(Response.Failure failure, Session session) {
-		return Pattern.compile(", " + Pattern.quote(session.connection().localAddress()) + "[,)]")
-			.matcher(failure.message())
-			.find();
 	}
 
 	/**
@@ -342,23 +298,8 @@ public final class WriteQueue {
 
 		private final long grantedAt = System.nanoTime();
 
-		private volatile Supplier<@Nullable Session> session = () -> null;
-
-		/**
-		 * The node's last message about the holder of the lock.
-		 */
-		private @Nullable String refusal;
-
 		private Permit(Thread thread) {
 			this.thread = thread;
-		}
-
-		/**
-		 * Set the writer's session, by which it is recognized in messages of the node.
-		 * @param session supplies the current session, for any thread
-		 */
-		public void usedBy(Supplier<@Nullable Session> session) {
-			this.session = session;
 		}
 
 		private long ageMillis() {
@@ -406,7 +347,7 @@ public final class WriteQueue {
 				if (WriteQueue.this.holder == this) {
 					passOn();
 				}
-				while (hasRoomAtNode() && !WriteQueue.this.waiters.isEmpty()) {
+				while (WriteQueue.this.atNode && !WriteQueue.this.waiters.isEmpty()) {
 					passOn();
 				}
 			}
@@ -417,8 +358,7 @@ public final class WriteQueue {
 
 		@Override
 		public String toString() {
-			String name = this.thread.getName().isEmpty() ? this.thread.toString() : this.thread.getName();
-			return "the thread '" + name + "' began to write " + ageMillis() + " ms ago";
+			return LockHolders.name(this.thread) + " began to write " + ageMillis() + " ms ago";
 		}
 
 	}

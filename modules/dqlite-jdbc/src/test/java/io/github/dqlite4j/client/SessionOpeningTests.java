@@ -56,7 +56,8 @@ class SessionOpeningTests {
 		try (Session session = TestClusters.open(this.server)) {
 			assertThat(session.isBundledEngine()).isTrue();
 			session.introduce(null, false, TestClusters.ample());
-			session.limitLockWait(Deadline.NEVER, TestClusters.ample());
+			session.limitLockWait(Deadline.within(TestClusters.options(this.server.address()).build().busyTimeout()),
+					TestClusters.ample());
 			assertThat(this.server.count("INTRODUCE")).isEqualTo(1);
 			session.introduce("orders", false, TestClusters.ample());
 			session.introduce("orders", true, TestClusters.ample());

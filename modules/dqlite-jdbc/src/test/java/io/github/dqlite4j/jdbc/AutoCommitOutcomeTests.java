@@ -149,7 +149,8 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 		assertThatExceptionOfType(SQLTransactionRollbackException.class)
 			.isThrownBy(() -> execute(connection, "INSERT INTO t VALUES (1)"))
 			.withMessage("The database is locked: other writers held the write lock for longer than the "
-					+ "busyTimeout of 60 ms; nothing was executed: database is locked")
+					+ "busyTimeout of 60 ms; nothing was executed: database is locked. Shorten the transactions "
+					+ "that write, or raise busyTimeout (spring.datasource.dqlite.busy-timeout)")
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"))
 			.satisfies((ex) -> assertThat(ex.getErrorCode()).isEqualTo(5));
 		assertWriteQueueIsFree(connection);

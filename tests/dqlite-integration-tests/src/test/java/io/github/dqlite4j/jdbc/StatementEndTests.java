@@ -48,7 +48,7 @@ class StatementEndTests extends AbstractStatementEndTests {
 	void lockTimeoutNamesAnotherClient() throws Exception {
 		execute(connect("applicationName=billing"), "BEGIN", "INSERT INTO t VALUES ('secret')");
 		Statement statement = connect("busyTimeout=100ms").createStatement();
-		// ends first if the node waits for its own two seconds
+		// ends first if the node is not told how long to wait
 		statement.setQueryTimeout(2);
 		SQLException failure = failureOf(start(() -> statement.execute("INSERT INTO t VALUES (1)")));
 		assertThat(failure.getSQLState()).isEqualTo("40001");
@@ -64,7 +64,7 @@ class StatementEndTests extends AbstractStatementEndTests {
 		SQLException failure = failureOf(start(() -> waiter.createStatement().execute("INSERT INTO t VALUES (1)")));
 		assertThat(failure.getSQLState()).isEqualTo("40001");
 		assertThat((Throwable) failure)
-			.hasMessageContaining("the thread '" + Thread.currentThread().getName() + "' began to write");
+			.hasMessageContaining("the thread '" + Thread.currentThread().getName() + "' uses that connection");
 	}
 
 	@Tag("slow")

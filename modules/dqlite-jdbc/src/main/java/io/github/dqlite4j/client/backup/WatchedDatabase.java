@@ -122,7 +122,7 @@ final class WatchedDatabase implements Closeable {
 	}
 
 	private Deadline deadline() {
-		return Deadline.after(this.cluster.options().readTimeout());
+		return Deadline.NEVER.forResponse(this.cluster.options().readTimeout(), this.cluster.options().busyTimeout());
 	}
 
 	private IOException failed(EngineException ex) {

@@ -3,6 +3,8 @@ package io.github.dqlite4j.client.net;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The time by which a whole operation must end, including all its steps.
  */
@@ -11,15 +13,21 @@ public final class Deadline {
 	/**
 	 * A deadline that never passes.
 	 */
-	public static final Deadline NEVER = new Deadline(0, true);
+	public static final Deadline NEVER = new Deadline(0, true, null);
 
-	private final long nanoTime;
+	private volatile long nanoTime;
 
 	private final boolean never;
 
-	private Deadline(long nanoTime, boolean never) {
+	/**
+	 * How far the deadline can be postponed, or {@code null} if it is fixed.
+	 */
+	private final @Nullable Deadline latest;
+
+	private Deadline(long nanoTime, boolean never, @Nullable Deadline latest) {
 		this.nanoTime = nanoTime;
 		this.never = never;
+		this.latest = latest;
 	}
 
 	/**
@@ -37,7 +45,29 @@ public final class Deadline {
 	 * @return the deadline
 	 */
 	public static Deadline within(Duration timeout) {
-		return new Deadline(System.nanoTime() + timeout.toNanos(), false);
+		return new Deadline(System.nanoTime() + timeout.toNanos(), false, null);
+	}
+
+	/**
+	 * Return the deadline for a response that is part of this operation. The time for
+	 * which the node is seen to keep the request in its queue of writers is not counted.
+	 * @param readTimeout how long the node may take; zero means for ever
+	 * @param busyTimeout the longest wait for the write lock that is not counted
+	 * @return a deadline that never passes later than this one
+	 */
+	public Deadline forResponse(Duration readTimeout, Duration busyTimeout) {
+		Deadline own = earlier(after(readTimeout));
+		return (own == this) ? this : new Deadline(own.nanoTime, false,
+				earlier(new Deadline(own.nanoTime + busyTimeout.toNanos(), false, null)));
+	}
+
+	/**
+	 * Postpone a deadline {@linkplain #forResponse for a response}. Others are fixed.
+	 */
+	void postpone(long nanos) {
+		if (this.latest != null) {
+			this.nanoTime += Math.min(nanos, this.latest.nanoTime - this.nanoTime);
+		}
 	}
 
 	/**

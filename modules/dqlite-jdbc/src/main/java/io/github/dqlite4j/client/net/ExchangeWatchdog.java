@@ -1,5 +1,6 @@
 package io.github.dqlite4j.client.net;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,10 @@ final class ExchangeWatchdog {
 
 	void remove(NodeConnection connection) {
 		this.connections.remove(connection);
+	}
+
+	List<NodeConnection> connections() {
+		return List.copyOf(this.connections);
 	}
 
 	private void run() {

@@ -78,6 +78,8 @@ public final class NodeConnection implements Closeable {
 	 */
 	private volatile @Nullable Thread opener;
 
+	private volatile ResponseWait wait = new ResponseWait(Deadline.NEVER);
+
 	private volatile @Nullable Observer observer;
 
 	private volatile @Nullable String giveUpReason;
@@ -221,7 +223,7 @@ public final class NodeConnection implements Closeable {
 	}
 
 	private SocketTimeoutException timeout() {
-		return new SocketTimeoutException("The node " + this.address + " did not answer in time");
+		return new SocketTimeoutException(this.wait.explain("The node " + this.address + " did not answer in time"));
 	}
 
 	/**
@@ -398,6 +400,7 @@ public final class NodeConnection implements Closeable {
 	}
 
 	private void begin(Deadline deadline) throws IOException {
+		this.wait = new ResponseWait(deadline);
 		this.dueAt.compareAndSet(IDLE, deadline.nanoTime());
 		if (!this.waitingSince.compareAndSet(IDLE, System.nanoTime() | 1)) {
 			throw broken(new UnsentException("The connection to " + this.address + " is closed"));
@@ -420,6 +423,20 @@ public final class NodeConnection implements Closeable {
 		if (!settled) {
 			close();
 		}
+	}
+
+	/**
+	 * Return the current or last wait for the node.
+	 */
+	public ResponseWait lastWait() {
+		return this.wait;
+	}
+
+	/**
+	 * Return the open connections of this process.
+	 */
+	public static List<NodeConnection> all() {
+		return ExchangeWatchdog.instance().connections();
 	}
 
 	/**
@@ -468,7 +485,10 @@ public final class NodeConnection implements Closeable {
 
 	void closeIfOverdue(long now) {
 		long due = this.dueAt.get();
-		boolean overdue = due != IDLE && due != OVERDUE && due - now <= 0 && this.dueAt.compareAndSet(due, OVERDUE);
+		// the deadline of an exchange may have been postponed, but not that of a close
+		boolean late = due != IDLE && due - now <= 0 && (this.closed || this.wait.isLate());
+		boolean interrupted = this.waitingSince.get() != IDLE && this.wait.isInterrupted();
+		boolean overdue = due != OVERDUE && (late || interrupted) && this.dueAt.compareAndSet(due, OVERDUE);
 		if (overdue && !this.cancellation.cancel(true) || this.cancellation.isGraceOver()) {
 			close();
 		}

@@ -171,7 +171,7 @@ public final class SessionHolder {
 	 * @return the deadline
 	 */
 	Deadline exchangeDeadline(Deadline whole) {
-		return whole.earlier(Deadline.after(this.readTimeout));
+		return whole.forResponse(this.readTimeout, this.busyTimeout);
 	}
 
 	/**

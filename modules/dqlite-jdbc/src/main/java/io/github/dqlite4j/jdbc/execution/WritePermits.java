@@ -48,12 +48,8 @@ final class WritePermits {
 		requireNotCancelled();
 		long start = System.nanoTime();
 		try {
-			WriteQueue.Permit permit = this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireReserved()
+			return this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireAtOnce()
 					: await(write, deadline);
-			if (permit != null) {
-				permit.usedBy(this.sessions::current);
-			}
-			return permit;
 		}
 		catch (WriteQueue.SelfDeadlockException ex) {
 			throw SqlExceptions.state("Can't begin a second write transaction: " + ex.getMessage(),
@@ -103,6 +99,11 @@ final class WritePermits {
 				throw queryTimeout(ex);
 			}
 			boolean leaderLost = cluster.isSuspectedSince(start) || cluster.isLookingForLeader();
+			if (!leaderLost && cluster.writeQueue().nodeNamesHolder()) {
+				// let the node refuse it, because the holder may be in another process
+				this.sessions.waitedForWriters(this.sessions.busyTimeout());
+				return cluster.writeQueue().acquireAtOnce();
+			}
 			if (!leaderLost || leader.isOver()) {
 				throw SqlExceptions.locked(this.sessions.busyTimeout().toMillis(), ex);
 			}

@@ -286,7 +286,8 @@ public final class SqlExceptions {
 	public static SQLException locked(long waitedMillis, Exception cause) {
 		return new SQLTransactionRollbackException(
 				"The database is locked: other writers held the write lock for longer than the busyTimeout of "
-						+ waitedMillis + " ms; nothing was executed" + detail(cause),
+						+ waitedMillis + " ms; nothing was executed" + detail(cause)
+						+ ". Shorten the transactions that write, or raise busyTimeout (spring.datasource.dqlite.busy-timeout)",
 				SqlState.SERIALIZATION_FAILURE, vendorCode(cause), visible(cause));
 	}
 

@@ -1,0 +1,65 @@
+package io.github.dqlite4j.client;
+
+import java.util.List;
+
+import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.client.net.NodeConnection;
+import io.github.dqlite4j.protocol.Response;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says who holds the write lock, for the message of a timeout. The node knows the
+ * holder's process, address and statement. Its thread is only known in its own process.
+ */
+final class LockHolders {
+
+	private LockHolders() {
+	}
+
+	/**
+	 * Add to the failure of a request that has not got the lock what the node does not
+	 * know. Other failures stay as they are.
+	 */
+	static Response.Failure name(Response.Failure failure, NodeConnection waiter) {
+		return switch (FailureKind.of(failure)) {
+			case BUSY -> new Response.Failure(failure.code(), withThread(failure.message()));
+			case CANCELLED -> new Response.Failure(failure.code(), waiter.lastWait().explain(failure.message()));
+			default -> failure;
+		};
+	}
+
+	/**
+	 * Describe the holder among the connections of a node, or return {@code null}.
+	 */
+	static @Nullable String describe(List<OpenConnection> listed, String database) {
+		for (OpenConnection open : listed) {
+			if (open.holdsWriteLock() && open.database().equals(database)) {
+				return withThread("connection " + open.id() + " (" + open.client() + ", from " + open.address()
+						+ ") for " + open.lockAge().toMillis() + " ms, whose last statement is: " + open.statement());
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * The holder may belong to any data source, so all connections of the process count.
+	 */
+	private static String withThread(String holder) {
+		if (!holder.contains(Introduction.PROCESS)) {
+			return holder;
+		}
+		for (NodeConnection other : NodeConnection.all()) {
+			String address = other.localAddress();
+			if (holder.contains(" " + address + ",") || holder.contains(" " + address + ")")) {
+				return holder + "; in this process, " + name(other.lastWait().thread()) + " uses that connection";
+			}
+		}
+		return holder;
+	}
+
+	static String name(Thread thread) {
+		return "the thread '" + (thread.getName().isEmpty() ? thread.toString() : thread.getName()) + "'";
+	}
+
+}
