@@ -21,7 +21,8 @@ import io.github.dqlite4j.protocol.Response;
  * stops reading requests when its responses are not read, and both sides block.
  * <p>
  * Nothing more is sent after a failure that may have ended the transaction. The remaining
- * executions get that failure.
+ * executions get that failure. Nor is anything sent from a value on that can't be
+ * encoded. The outcomes then end before it, so that the caller knows what was applied.
  */
 final class BatchExchange {
 
@@ -40,18 +41,26 @@ final class BatchExchange {
 		Queue<Integer> outstanding = new ArrayDeque<>(WINDOW);
 		int outstandingBytes = 0;
 		int sent = 0;
+		int end = batch.size();
 		Response fatal = null;
-		while (outcomes.size() < ((fatal != null) ? sent : batch.size())) {
-			while (fatal == null && sent < batch.size() && outstanding.size() < WINDOW && (outstanding.isEmpty()
+		while (outcomes.size() < ((fatal != null) ? sent : end)) {
+			while (fatal == null && sent < end && outstanding.size() < WINDOW && (outstanding.isEmpty()
 					|| outstandingBytes < WINDOW_BYTES && batch.get(sent).length() < WINDOW_BYTES)) {
 				int before = this.connection.pendingBytes();
-				append(Request.execute(statementId, batch.get(sent++)), outstanding.size(), deadline);
+				if (!append(Request.execute(statementId, batch.get(sent)), sent == 0)) {
+					end = sent;
+					break;
+				}
+				sent++;
 				int size = this.connection.pendingBytes() - before;
 				outstanding.add(size);
 				outstandingBytes += size;
 			}
 			if (this.connection.pendingBytes() > 0) {
 				this.connection.send(deadline);
+			}
+			if (outstanding.isEmpty()) {
+				break;
 			}
 			do {
 				Response outcome = outcome(this.connection.receive(deadline));
@@ -64,26 +73,26 @@ final class BatchExchange {
 			}
 			while (!outstanding.isEmpty() && this.connection.hasReceived());
 		}
-		outcomes.addAll(Collections.nCopies(batch.size() - sent, fatal));
+		if (fatal != null) {
+			outcomes.addAll(Collections.nCopies(batch.size() - sent, fatal));
+		}
 		return outcomes;
 	}
 
 	/**
-	 * A value that can't be encoded ends the batch. The requests before it are still
-	 * answered.
+	 * Add a request to the send buffer, and return whether it could be encoded.
+	 * @throws IllegalArgumentException if it could not, and is the first one
 	 */
-	private void append(Request request, int outstanding, Deadline deadline) throws IOException {
+	private boolean append(Request request, boolean first) {
 		try {
 			this.connection.append(request);
+			return true;
 		}
 		catch (IllegalArgumentException ex) {
-			if (this.connection.pendingBytes() > 0) {
-				this.connection.send(deadline);
+			if (first) {
+				throw ex;
 			}
-			for (int i = 0; i < outstanding; i++) {
-				this.connection.receive(deadline);
-			}
-			throw ex;
+			return false;
 		}
 	}
 

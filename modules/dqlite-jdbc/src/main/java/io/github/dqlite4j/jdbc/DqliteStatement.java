@@ -16,6 +16,7 @@ import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.running.Action;
+import io.github.dqlite4j.jdbc.internal.running.BatchEntries;
 import io.github.dqlite4j.jdbc.internal.running.Call;
 import io.github.dqlite4j.jdbc.internal.running.Cursors;
 import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Runs SQL text. If the text has several statements, all are run in order, and
  * {@link #getMoreResults()} returns their results.
  */
-public class DqliteStatement implements Statement, DqliteWrapper {
+public class DqliteStatement implements Statement, BatchEntries, DqliteWrapper {
 
 	private final DqliteConnection connection;
 
@@ -111,13 +112,28 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 */
 	final void run(List<SqlStatement> statements, @Nullable Object[] arguments, GeneratedKeys keys)
 			throws SQLException {
+		run(statements, arguments, keys, false);
+	}
+
+	@Override
+	public void executeEntry(String sql) throws SQLException {
+		run(parse(sql), Call.NO_ARGUMENTS, GeneratedKeys.none(), true);
+	}
+
+	private void run(List<SqlStatement> statements, @Nullable Object[] arguments, GeneratedKeys keys, boolean entry)
+			throws SQLException {
 		requireOpen();
 		useKeys(keys);
 		this.lastText = statements;
 		boolean outermost = enter();
 		try {
 			Call call = call(outermost ? Call.Origin.APPLICATION : Call.Origin.BATCH, arguments);
-			this.connection.runner().run(statements, call, this.results);
+			if (entry || !outermost) {
+				this.connection.runner().runEntry(statements, call, this.results);
+			}
+			else {
+				this.connection.runner().run(statements, call, this.results);
+			}
 		}
 		finally {
 			leave(outermost);

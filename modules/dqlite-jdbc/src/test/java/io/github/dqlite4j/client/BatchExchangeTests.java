@@ -112,7 +112,10 @@ class BatchExchangeTests extends AbstractSessionTests {
 		for (int bad : new int[] { 0, 5, 100 }) {
 			List<Parameters> batch = batch(200);
 			batch.set(bad, Parameters.of("a\0"));
-			assertThatIllegalArgumentException().isThrownBy(() -> run(batch));
+			if (bad > 0) {
+				assertThat(run(batch)).hasSize(bad);
+			}
+			assertThatIllegalArgumentException().isThrownBy(() -> run(batch.subList(bad, batch.size())));
 			this.server.on("INSERT 9", Answer.result(9, 9));
 			assertThat(this.session.execute("INSERT 9", Parameters.NONE, TestClusters.ample()))
 				.isEqualTo(new Response.Result(9, 9));

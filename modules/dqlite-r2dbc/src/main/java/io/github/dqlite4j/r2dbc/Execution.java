@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.running.BatchEntries;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.r2dbc.spi.Result;
@@ -107,7 +108,7 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 
 	private void runStatement(SqlText text, List<List<Argument>> sets) throws SQLException {
 		if (sets.size() == 1) {
-			runOnce(text, sets.get(0));
+			runOnce(text, sets.get(0), false);
 		}
 		else if (text.kind(0).countsRows() && text.statements().size() == 1) {
 			runAsBatch(text, sets);
@@ -115,7 +116,7 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 		else {
 			together(List.of(text), () -> {
 				for (List<Argument> set : sets) {
-					runOnce(text, set);
+					runOnce(text, set, false);
 				}
 			});
 		}
@@ -124,7 +125,7 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 	private void runBatch(List<SqlText> texts) throws SQLException {
 		together(texts, () -> {
 			for (SqlText text : texts) {
-				runOnce(text, List.of());
+				runOnce(text, List.of(), true);
 			}
 		});
 	}
@@ -156,7 +157,7 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 		return kind == StatementKind.BEGIN || kind == StatementKind.COMMIT || kind == StatementKind.ROLLBACK;
 	}
 
-	private void runOnce(SqlText text, List<Argument> arguments) throws SQLException {
+	private void runOnce(SqlText text, List<Argument> arguments, boolean batchEntry) throws SQLException {
 		this.sql = text.sql();
 		boolean prepared = !arguments.isEmpty();
 		Statement statement = prepared ? this.link.jdbc().prepareStatement(text.sql())
@@ -167,6 +168,9 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 			requireNotCancelled();
 			if (prepared) {
 				set((PreparedStatement) statement, arguments).execute();
+			}
+			else if (batchEntry) {
+				statement.unwrap(BatchEntries.class).executeEntry(text.sql());
 			}
 			else {
 				statement.execute(text.sql());

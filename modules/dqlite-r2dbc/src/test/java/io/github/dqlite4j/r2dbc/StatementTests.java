@@ -139,6 +139,20 @@ class StatementTests {
 	}
 
 	@Test
+	void entryOfABatchIsUndoneAsAWholeInATransaction() throws SQLException {
+		await(this.connection.beginTransaction());
+		assertFails(this.connection.createBatch()
+			.add("insert into item (id) values (1); insert into item (id) values (2)")
+			.add("insert into item (id) values (3); insert into item (id) values (1)")
+			.execute(), R2dbcDataIntegrityViolationException.class, "23505");
+		assertThat(all(values(this.connection.createBatch()
+			.add("insert into item (id) values (4) returning id; select 7")
+			.execute()))).containsExactly(4L, 7L);
+		await(this.connection.commitTransaction());
+		assertThat(this.database.ids()).containsExactly(1L, 2L, 4L);
+	}
+
+	@Test
 	void nothingRunsWithoutASubscriberAndAgainForEach() throws SQLException {
 		Publisher<? extends Result> insert = statement("insert into item default values").execute();
 		assertThat(all(query(this.connection, "select id from item"))).isEmpty();

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.testing.Sql.number;
+import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -83,6 +84,10 @@ class FailedBatchTests {
 			false | row, commit, row, rolls back   | [1, 0, -3, -3]
 			false | row, orphan, commit            | [-3, -3, -3]
 			false | row, commit; rolls back        | [1, -3]
+			false | row, row; fails, row           | [1]
+			false | row, row; savepoint s; fails   | [-3, -3]
+			false | row, commit; row; fails        | [1, -3]
+			true  | row, commit, row; fails        | [1, 0]
 			true  | row, row, fails                | [-3, -3, -3]
 			true  | row, commit, row, fails        | [1, 0, 1]
 			true  | row, commit; begin, row, fails | [1, 0, -3, -3]
@@ -101,7 +106,7 @@ class FailedBatchTests {
 			int[] reported = catchThrowableOfType(BatchUpdateException.class, statement::executeBatch)
 				.getUpdateCounts();
 			assertThat(Arrays.toString(reported)).isEqualTo(counts);
-			if (texts.contains("rolls back")) {
+			if (!autoCommit && counts.contains("-3")) {
 				connection.rollback();
 			}
 			assertThat(number(connection, "select count(*) from part"))
@@ -123,6 +128,25 @@ class FailedBatchTests {
 			Throwable refusal = catchThrowableOfType(SQLException.class, connection::commit);
 			assertThat(refusal).hasFieldOrPropertyWithValue("SQLState", "25P02");
 			assertThat(number(connection, "select count(*) from t")).isZero();
+		}
+	}
+
+	@Test
+	void transactionGoesOnAfterAFailedEntry() throws SQLException {
+		Connection connection = node.connect();
+		try (Statement statement = connection.createStatement()) {
+			statement.execute("create table t (id integer primary key)");
+			connection.setAutoCommit(false);
+			statement.addBatch("insert into t values (1); insert into t values (2)");
+			statement.addBatch("create table u (a); insert into t values (3); insert into t values (1)");
+			assertThat(catchThrowableOfType(BatchUpdateException.class, statement::executeBatch).getUpdateCounts())
+				.containsExactly(1);
+			statement.addBatch("create table u (a); insert into t values (4)");
+			statement.addBatch("savepoint s; insert into t values (5)");
+			statement.addBatch("rollback to s; insert into t values (6)");
+			statement.executeBatch();
+			connection.commit();
+			assertThat(rows(connection, "select id from t order by id")).containsExactly("1", "2", "4", "6");
 		}
 	}
 

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.Session;
-import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -84,17 +83,9 @@ final class JoinedStatements {
 
 	List<Response> batch(SqlStatement statement, String sql, List<Parameters> batch, Deadline deadline)
 			throws SQLException {
-		List<Response> outcomes = this.retry.run(sql, batch, false, deadline, (session) -> {
-			try {
-				return requireLeader(session,
-						session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline)));
-			}
-			catch (IllegalArgumentException ex) {
-				this.recording.refuse(Refusal.FAILED_STATEMENT, "a batch has failed after some of its executions");
-				throw ex;
-			}
-		});
-		this.recording.add(statement, sql, batch, outcomes);
+		List<Response> outcomes = this.retry.run(sql, batch, false, deadline, (session) -> requireLeader(session,
+				session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline))));
+		this.recording.add(statement, sql, batch.subList(0, outcomes.size()), outcomes);
 		return outcomes;
 	}
 

@@ -206,7 +206,7 @@ public final class RewrittenBatch {
 				return false;
 			}
 		}
-		return true;
+		return outcomes.size() == part.values.size();
 	}
 
 	/**

@@ -331,7 +331,7 @@ public final class StatementExecutor {
 	 * @param statement the statement, which returns no rows
 	 * @param batch the parameter values of each execution
 	 * @param deadline when to give up
-	 * @return the outcome of each execution
+	 * @return the outcome of each execution, up to a value that can't be sent
 	 * @throws SQLException if the batch as a whole fails
 	 */
 	public List<Response> executeBatch(SqlStatement statement, List<Parameters> batch, Deadline deadline)

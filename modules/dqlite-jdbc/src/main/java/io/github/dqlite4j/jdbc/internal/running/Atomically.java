@@ -4,12 +4,20 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.protocol.Parameters;
 
 /**
  * Runs an action in the current transaction, or in a new one in auto-commit mode.
  */
 final class Atomically {
+
+	private static final SqlStatement SAVEPOINT = SqlParser.parse("SAVEPOINT dqlite4j_action").get(0);
+
+	private static final SqlStatement RELEASE = SqlParser.parse("RELEASE dqlite4j_action").get(0);
+
+	private static final SqlStatement UNDO = SqlParser.parse("ROLLBACK TO dqlite4j_action").get(0);
 
 	private Atomically() {
 	}
@@ -47,6 +55,42 @@ final class Atomically {
 			if (!done) {
 				executor.rollback(Deadline.NEVER);
 			}
+		}
+	}
+
+	/**
+	 * Like {@link #run}, but a failure also undoes the action inside a transaction, which
+	 * can then go on.
+	 */
+	static <T> T runOrUndo(StatementExecutor executor, Deadline deadline, Action<T> action) throws SQLException {
+		if (isAlone(executor)) {
+			return run(executor, deadline, action);
+		}
+		executor.execute(SAVEPOINT, Parameters.NONE, deadline);
+		try {
+			T result = action.run();
+			executor.execute(RELEASE, Parameters.NONE, deadline);
+			return result;
+		}
+		catch (SQLException | RuntimeException ex) {
+			undo(executor, ex);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Half an action must never be committed, so the transaction ends if this fails.
+	 */
+	private static void undo(StatementExecutor executor, Exception failure) {
+		try {
+			if (executor.transaction().isActive() && executor.transaction().isUsable()) {
+				executor.execute(UNDO, Parameters.NONE, Deadline.NEVER);
+				executor.execute(RELEASE, Parameters.NONE, Deadline.NEVER);
+			}
+		}
+		catch (SQLException ex) {
+			failure.addSuppressed(ex);
+			executor.transaction().broken(ex);
 		}
 	}
 

@@ -139,6 +139,13 @@ public final class CaughtErrors {
 	}
 
 	/**
+	 * Return whether a failure keeps all that came before it from being committed.
+	 */
+	boolean isAborted() {
+		return abortedBy() != null;
+	}
+
+	/**
 	 * A transaction that the engine has ended reports that itself.
 	 */
 	private @Nullable Failure abortedBy() {

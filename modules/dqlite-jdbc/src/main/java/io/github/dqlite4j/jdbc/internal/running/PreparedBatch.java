@@ -43,9 +43,12 @@ final class PreparedBatch {
 
 	private final GeneratedKeys keys;
 
+	private final boolean ownTransaction;
+
 	private SqlStatement statement;
 
-	PreparedBatch(Runner runner, SequenceValues sequences, SqlStatement statement, Call call) {
+	PreparedBatch(Runner runner, SequenceValues sequences, SqlStatement statement, Call call, boolean ownTransaction) {
+		this.ownTransaction = ownTransaction;
 		this.runner = runner;
 		this.sequences = sequences;
 		this.call = call;
@@ -175,16 +178,28 @@ final class PreparedBatch {
 		long[] counts = new long[values.size()];
 		Arrays.fill(counts, Statement.EXECUTE_FAILED);
 		SQLException cause = null;
-		for (int from = 0; from < counts.length && this.executor.transaction().isUsable(); from += window) {
-			SQLException failure = run(values.subList(from, Math.min(from + window, counts.length)), counts, from,
-					deadline);
-			if (cause == null && failure != null) {
-				int failed = from;
-				while (counts[failed] != Statement.EXECUTE_FAILED) {
-					failed++;
+		int from = 0;
+		try {
+			while (from < counts.length && this.executor.transaction().isUsable()) {
+				Progress progress = run(values.subList(from, Math.min(from + window, counts.length)), counts, from,
+						deadline);
+				if (cause == null && progress.failure() != null) {
+					int failed = from;
+					while (counts[failed] != Statement.EXECUTE_FAILED) {
+						failed++;
+					}
+					cause = new NamedViolations(this.runner, deadline).ofWrite(progress.failure(), this.statement,
+							values.get(failed));
 				}
-				cause = new NamedViolations(this.runner, deadline).ofWrite(failure, this.statement, values.get(failed));
+				from += progress.executions();
 			}
+		}
+		catch (SQLException ex) {
+			// only an exception with counts can say that earlier executions are kept
+			if (from == 0 || Atomically.isUndone(this.executor, this.ownTransaction)) {
+				throw ex;
+			}
+			cause = (cause != null) ? cause : ex;
 		}
 		if (cause != null) {
 			throw RewrittenBatch.failed(counts, cause);
@@ -195,26 +210,24 @@ final class PreparedBatch {
 
 	/**
 	 * Run a part of the batch, and store its update counts from the given index.
-	 * @return the first failure, or {@code null}
 	 */
-	private @Nullable SQLException run(List<Parameters> values, long[] counts, int from, Deadline deadline)
-			throws SQLException {
+	private Progress run(List<Parameters> values, long[] counts, int from, Deadline deadline) throws SQLException {
 		if (this.statement.kind() == StatementKind.RETURNING) {
 			try {
 				counts[from] = this.keys.addReturned(this.executor, this.statement, values.get(0), deadline);
-				return null;
+				return new Progress(1, null);
 			}
 			catch (SQLException ex) {
-				return ex;
+				return new Progress(1, ex);
 			}
 		}
 		if (values.size() == 1 && !this.executor.transaction().isBegun()) {
-			return runFirst(values.get(0), counts, from, deadline);
+			return new Progress(1, runFirst(values.get(0), counts, from, deadline));
 		}
 		Response.Failure failure = null;
 		int index = from;
 		List<Response> outcomes = this.executor.executeBatch(this.statement, values, deadline);
-		this.executor.keysRead(this.keys.areRequested() ? values.size() : 0);
+		this.executor.keysRead(this.keys.areRequested() ? outcomes.size() : 0);
 		for (Response outcome : outcomes) {
 			if (outcome instanceof Response.Result result) {
 				counts[index] = result.rowsAffected();
@@ -225,8 +238,8 @@ final class PreparedBatch {
 			}
 			index++;
 		}
-		return (failure != null)
-				? this.executor.failedInTransaction(RewrittenBatch.gravest(failure, outcomes), deadline) : null;
+		return new Progress(outcomes.size(), (failure != null)
+				? this.executor.failedInTransaction(RewrittenBatch.gravest(failure, outcomes), deadline) : null);
 	}
 
 	/**
@@ -299,6 +312,15 @@ final class PreparedBatch {
 		}
 		return Boolean.TRUE.equals(this.executor.first(KnownTables.ROLLBACK_CLAUSES, Parameters.NONE, deadline,
 				(row) -> row.getLong(0) != 0));
+	}
+
+	/**
+	 * How far a part of the batch has come.
+	 *
+	 * @param executions how many have run or failed; at least one
+	 * @param failure the first failure among them
+	 */
+	private record Progress(int executions, @Nullable SQLException failure) {
 	}
 
 }

@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
@@ -153,15 +154,67 @@ public final class Runner {
 	}
 
 	/**
+	 * Run the statements of a text that is an entry of a batch, all or none.
+	 * @param results receives the result of each one that has run, and must be empty
+	 */
+	public void runEntry(List<SqlStatement> text, Call call, List<Result> results) throws SQLException {
+		if (!isScriptThatWrites(text)) {
+			run(text, call, results);
+			return;
+		}
+		this.sessions.threadUse().countStatement();
+		if (fitsInTransaction(text, call)) {
+			Atomically.runOrUndo(this.executor, call.deadline(), () -> {
+				runEach(text, call.from(Call.Origin.BATCH), results);
+				return true;
+			});
+			return;
+		}
+		try {
+			runEach(text, call, results);
+		}
+		catch (SQLException ex) {
+			// its own savepoints or COMMIT would release a savepoint around it
+			Transaction transaction = this.executor.transaction();
+			if (transaction.isActive() && transaction.isUsable()
+					&& endsWithUncommittedWrite(text.subList(0, results.size()))) {
+				transaction.broken(ex);
+			}
+			throw ex;
+		}
+	}
+
+	private static boolean endsWithUncommittedWrite(List<SqlStatement> executed) {
+		boolean uncommitted = false;
+		for (SqlStatement statement : executed) {
+			uncommitted = switch (statement.kind()) {
+				case COMMIT, ROLLBACK -> false;
+				default -> uncommitted || statement.needsWriteLock();
+			};
+		}
+		return uncommitted;
+	}
+
+	/**
 	 * Return whether the statements of a text are one transaction in auto-commit mode, as
-	 * in PostgreSQL. A procedure of a hook may need a transaction of its own.
+	 * in PostgreSQL.
 	 */
 	private boolean commitsTogether(List<SqlStatement> text, Call call) {
-		return text.size() > 1 && options().strict() && text.stream().anyMatch(SqlStatement::needsWriteLock)
-				&& text.stream().allMatch((statement) -> {
-					HookedStatements hook = call.hookFor(statement);
-					return statement.fitsInTransaction() && !(hook != null && hook.returnsRows(statement));
-				});
+		return options().strict() && isScriptThatWrites(text) && fitsInTransaction(text, call);
+	}
+
+	private static boolean isScriptThatWrites(List<SqlStatement> text) {
+		return text.size() > 1 && text.stream().anyMatch(SqlStatement::needsWriteLock);
+	}
+
+	/**
+	 * A procedure of a hook may need a transaction of its own.
+	 */
+	private static boolean fitsInTransaction(List<SqlStatement> text, Call call) {
+		return text.stream().allMatch((statement) -> {
+			HookedStatements hook = call.hookFor(statement);
+			return statement.fitsInTransaction() && !(hook != null && hook.returnsRows(statement));
+		});
 	}
 
 	private void runEach(List<SqlStatement> text, Call call, List<Result> results) throws SQLException {
@@ -411,8 +464,13 @@ public final class Runner {
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
 		SqlLog.ignoredClauses(statement);
 		this.errors.wrote();
-		return this.errors.run(statement, call.hook() != null,
-				this.slow.timed(statement, executions.size(), () -> runPrepared(statement, executions, call)));
+		try {
+			return this.errors.run(statement, call.hook() != null,
+					this.slow.timed(statement, executions.size(), () -> runPrepared(statement, executions, call)));
+		}
+		catch (BatchUpdateException ex) {
+			throw this.errors.isAborted() ? undone(executions.size(), ex) : ex;
+		}
 	}
 
 	private long[] runPrepared(SqlStatement statement, List<@Nullable Object[]> executions, Call call)
@@ -422,7 +480,8 @@ public final class Runner {
 		return Atomically.run(this.executor, call.deadline(), () -> {
 			try {
 				return call.observe(statement, executions,
-						() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions));
+						() -> new PreparedBatch(this, this.sequences.values(), statement, call, ownTransaction)
+							.run(executions));
 			}
 			catch (BatchUpdateException ex) {
 				throw Atomically.isUndone(this.executor, ownTransaction) ? undone(executions.size(), ex) : ex;

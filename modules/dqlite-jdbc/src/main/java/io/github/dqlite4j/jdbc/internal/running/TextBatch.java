@@ -12,9 +12,10 @@ import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
- * Runs a batch of SQL texts until one fails. If that ends the transaction, the texts that
- * it undoes are reported as failed too. For example, the counts of {@code INSERT},
- * {@code COMMIT}, {@code INSERT} and a failed {@code INSERT} are 1, 0, failed and failed.
+ * Runs a batch of SQL texts until one fails. If that ends or aborts the transaction, the
+ * texts that it undoes are reported as failed too. For example, the counts of
+ * {@code INSERT}, {@code COMMIT}, {@code INSERT} and a failed {@code INSERT} are 1, 0,
+ * failed and failed.
  *
  * @param texts what runs each text and returns its update count
  */
@@ -38,7 +39,8 @@ record TextBatch(StatementExecutor executor, CaughtErrors errors, List<Action<Lo
 				this.errors.batchFailed(ex);
 				boolean commitFailed = settled < i && !transaction.isActive()
 						&& !SqlState.TRANSACTION_RESOLUTION_UNKNOWN.equals(ex.getSQLState());
-				boolean undone = commitFailed || Atomically.isUndone(this.executor, ownTransaction);
+				boolean undone = commitFailed || this.errors.isAborted()
+						|| Atomically.isUndone(this.executor, ownTransaction);
 				if (undone) {
 					Arrays.fill(counts, (transaction.commits() > commits) ? i : settled, counts.length,
 							Statement.EXECUTE_FAILED);
