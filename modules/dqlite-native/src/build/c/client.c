@@ -120,7 +120,7 @@ void client_statement_ended(struct leader *leader)
 uint64_t client_lock_wait(const struct leader *leader)
 {
 	const struct gateway *g = leader->data;
-	return g->client.lock_wait < g->config->busy_timeout ? g->client.lock_wait : g->config->busy_timeout;
+	return g->client.lock_wait != UINT64_MAX ? g->client.lock_wait : g->config->busy_timeout;
 }
 
 void client_describe(const struct gateway *g, char *text, size_t size)

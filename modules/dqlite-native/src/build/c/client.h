@@ -37,7 +37,7 @@ struct client {
 	uint64_t session; /* the random number in its receipts, or 0 */
 	struct outcome_barrier barrier;
 	bool may_idle;
-	uint64_t lock_wait; /* the longest that it wants to wait for the write lock */
+	uint64_t lock_wait; /* the longest that it wants to wait for the write lock, or UINT64_MAX if it has not said */
 	uint64_t connected_at;
 	struct vfsMainFile *file; /* while it has a database */
 	struct pinned_dump *dump; /* while it is sent one, or NULL */
@@ -86,7 +86,7 @@ void client_responds(struct gateway *g, int failure);
 bool client_statement_begins(struct exec *exec);
 void client_statement_ended(struct leader *leader);
 
-/* How long a statement may wait for the write lock */
+/* How long a statement may wait for the write lock: the time that its client has named, or else the node's */
 uint64_t client_lock_wait(const struct leader *leader);
 
 /* Writes "connection 7 (name, from address)". */

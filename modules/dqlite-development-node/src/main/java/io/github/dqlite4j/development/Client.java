@@ -40,7 +40,7 @@ final class Client {
 
 	private volatile Phase lock = new Phase("none");
 
-	private long lockWaitMillis = Long.MAX_VALUE;
+	private long lockWaitMillis = WriteLock.BUSY_TIMEOUT_MILLIS;
 
 	private volatile long token;
 
@@ -56,7 +56,7 @@ final class Client {
 
 	void introduce(String name, long lockWaitMillis) {
 		this.name = name;
-		this.lockWaitMillis = (lockWaitMillis >= 0) ? lockWaitMillis : Long.MAX_VALUE;
+		this.lockWaitMillis = (lockWaitMillis >= 0) ? lockWaitMillis : WriteLock.BUSY_TIMEOUT_MILLIS;
 	}
 
 	long lockWaitMillis() {

@@ -183,7 +183,7 @@ final class ClientConnection {
 				String name = request.getText();
 				// there is no limit on idle time to be exempt from
 				request.getLong();
-				this.client.introduce(name, request.hasMore() ? request.getLong() : Long.MAX_VALUE);
+				this.client.introduce(name, request.hasMore() ? request.getLong() : -1);
 				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS).send(8);
 			}
 			case 106 -> sendDatabases();

@@ -17,9 +17,6 @@ import org.sqlite.core.Codes;
  */
 final class Database {
 
-	/** For the short locks of SQLite itself. Writers wait in the {@link WriteLock}. */
-	private static final int BUSY_TIMEOUT_MILLIS = 2000;
-
 	private final Path file;
 
 	private final WriteLock writeLock = new WriteLock();
@@ -42,7 +39,7 @@ final class Database {
 		config.setJournalMode(JournalMode.WAL);
 		config.setSynchronous(SynchronousMode.NORMAL);
 		config.enforceForeignKeys(true);
-		config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
+		config.setBusyTimeout(WriteLock.BUSY_TIMEOUT_MILLIS);
 		config.setGetGeneratedKeys(false);
 		this.opening.lock();
 		try {

@@ -18,6 +18,9 @@ import org.sqlite.core.Codes;
  */
 final class WriteLock {
 
+	/** How long a writer waits whose client names no time, as in the engine. */
+	static final int BUSY_TIMEOUT_MILLIS = 2000;
+
 	private static final int LOST_RESERVATION = 25862;
 
 	private final ReentrantLock guard = new ReentrantLock();

@@ -230,7 +230,7 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 
 	/**
 	 * Like {@link #introduce(String, boolean)}, and limit how long a request waits for
-	 * the write lock. The node's own limit still applies.
+	 * the write lock. Up to 58e546e4, a node's own limit of two seconds applies too.
 	 */
 	public static Request introduce(String client, boolean mayIdle, long lockWaitMillis) {
 		Request plain = introduce(client, mayIdle);

@@ -30,16 +30,10 @@ final class NodeLauncher {
 	private static final Logger logger = LoggerFactory.getLogger(NodeLauncher.class);
 
 	/**
-	 * How long another build of the engine lets a write wait for its turn. Its clients
-	 * can't name a time of their own, so those with a longer timeout ask again.
+	 * How long the engine lets a write wait for its turn if its client names no time.
+	 * Drivers with a longer timeout ask again.
 	 */
 	private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(2);
-
-	/**
-	 * The bundled engine lets each client name its time. A limit of the node would send
-	 * patient writers to the end of the queue.
-	 */
-	private static final Duration NO_BUSY_TIMEOUT = Duration.ofMillis(Integer.MAX_VALUE);
 
 	private static final long STATEMENT_MEMORY = 512L * 1024 * 1024;
 
@@ -80,7 +74,7 @@ final class NodeLauncher {
 				node.setNetworkLatency(this.settings.time(NodeKey.NETWORK_LATENCY));
 				node.setSnapshotParameters(this.settings.count(NodeKey.SNAPSHOT_THRESHOLD),
 						this.settings.count(NodeKey.SNAPSHOT_TRAILING));
-				node.setBusyTimeout(this.engine.hasLimits() ? NO_BUSY_TIMEOUT : BUSY_TIMEOUT);
+				node.setBusyTimeout(BUSY_TIMEOUT);
 				node.refuseDamagedFiles();
 				setLimits(node);
 				limitConnections(node);

@@ -250,7 +250,7 @@ class ConnectionLimitTests {
 					.awaitReady());
 		try (RawClient reader = unlimited.client("reader");
 				RawClient idle = unlimited.client("idle");
-				RawClient waiter = unlimited.client("waiter").introduce("waiter", false, 2000)) {
+				RawClient waiter = unlimited.client("waiter")) {
 			assertThat(reader.query("SELECT length(randomblob(600000000))")).isEqualTo(ROWS);
 			reader.exec("BEGIN");
 			reader.query("SELECT * FROM t");

@@ -57,7 +57,7 @@ final class WatchedNode {
 	}
 
 	RawClient client(String name) throws IOException {
-		return new RawClient(this.node.address()).introduce(name, false, Long.MAX_VALUE).open(this.database);
+		return new RawClient(this.node.address()).introduce(name, false, -1).open(this.database);
 	}
 
 	long number(String query) throws SQLException {

@@ -16,6 +16,7 @@ import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.RawClient;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,6 +62,16 @@ class WriterOrderTests {
 		writers.add(waiting(connect("d", ""), "INSERT INTO t (who) VALUES (3) RETURNING id"));
 		awaitWaitOf("d", Duration.ofMillis(1200));
 		assertOrder(writers);
+	}
+
+	/**
+	 * Other drivers and our first ones rely on that for their own timeout.
+	 */
+	@Test
+	void clientThatNamesNoTimeIsRefusedAfterThatOfTheNode() throws Exception {
+		try (RawClient client = new RawClient(node.address()).open(node.database())) {
+			assertThat(client.exec("DELETE FROM t")).startsWith("failure 5 ");
+		}
 	}
 
 	@Test

@@ -139,15 +139,6 @@ public final class Engine {
 		return this.faults != null;
 	}
 
-	/**
-	 * Return whether the engine has the limits of the bundled one, among them the time
-	 * that each client names for its wait for the write lock.
-	 * @return {@code false} for other builds
-	 */
-	public boolean hasLimits() {
-		return this.extensions != null;
-	}
-
 	@Nullable EngineFaults faults() {
 		return this.faults;
 	}

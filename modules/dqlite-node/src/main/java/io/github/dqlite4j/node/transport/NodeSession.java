@@ -30,11 +30,6 @@ public final class NodeSession implements Closeable {
 	 */
 	private static final String MEMBER_NAME = "dqlite node";
 
-	/**
-	 * How long one request waits for the write lock, as on other engines.
-	 */
-	private static final long LOCK_WAIT_MILLIS = 2000;
-
 	private final NodeEndpoint endpoint;
 
 	private final NodeChannel channel;
@@ -86,7 +81,7 @@ public final class NodeSession implements Closeable {
 	 */
 	public void open(DatabaseName database) throws IOException {
 		// other engines reject the introduction and go on
-		ask(Request.introduce(MEMBER_NAME, false, LOCK_WAIT_MILLIS), Response.class);
+		ask(Request.introduce(MEMBER_NAME, false), Response.class);
 		ask(Request.open(database), Response.Empty.class);
 	}
 
