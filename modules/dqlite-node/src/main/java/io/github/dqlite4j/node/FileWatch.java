@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.raft.RaftDirectory;
@@ -12,13 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a running engine a fault if a file vanishes that its next start needs. The engine
- * itself only notices the loss of the files that it writes to. Thread-safe.
+ * itself only notices the loss of the files that it writes to.
  */
 final class FileWatch {
 
 	private final Path directory;
 
 	private final NativeNode engine;
+
+	/** Guards the checks, which the thread that closes the node makes too. */
+	private final ReentrantLock lock = new ReentrantLock();
 
 	/** A restart can't mend what has been missing since the last one. */
 	private boolean wasComplete;
@@ -36,9 +40,9 @@ final class FileWatch {
 
 	/**
 	 * Check the files if the directory has changed. Two changes in quick succession can
-	 * have the same time, so each causes two checks.
+	 * have the same time, so each causes two checks. For one thread.
 	 */
-	synchronized void checkIfChanged() {
+	void checkIfChanged() {
 		FileTime change = timeOfChange();
 		boolean hasChanged = change == null || !change.equals(this.lastChange);
 		this.lastChange = change;
@@ -60,7 +64,8 @@ final class FileWatch {
 	 * Check the files.
 	 * @return whether they could be checked
 	 */
-	synchronized boolean check() {
+	boolean check() {
+		this.lock.lock();
 		try {
 			String missing = missing();
 			if (missing == null) {
@@ -75,6 +80,9 @@ final class FileWatch {
 		catch (IOException ex) {
 			// the record of the progress is being written, or descriptors are short
 			return false;
+		}
+		finally {
+			this.lock.unlock();
 		}
 	}
 

@@ -63,9 +63,8 @@ public final class OpenTransactions implements TransactionExecutionListener {
 			TransactionExecution method = TransactionalMethod.current();
 			return (method != innermost.methodAtSuspension && uses(method, holder)) ? Role.JOINED : Role.OUTER;
 		}
-		// The manager is no bean. In doubt, follow the synchronizations: the entry is
-		// then
-		// a commit of its own, but never has the wrong outcome.
+		// The manager is no bean. In doubt, follow the synchronizations: the entry
+		// is then a commit of its own, but never has the wrong outcome.
 		boolean alone = current == null && TransactionSynchronizationManager.getResourceMap()
 			.values()
 			.stream()
