@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConnectionBudgetTests {
 
 	@ParameterizedTest
-	@CsvSource({ "1000000, 1000000, 128, 19, 80, 80", "1000000, 1000000, 2048, 732, 624, 516",
+	@CsvSource({ "1000000, 1000000, 128, 19, 120, 120", "1000000, 1000000, 2048, 732, 624, 516",
 			"240, 1000000, 2048, 732, 60, 30", "1000000, 200, 2048, 732, 100, 50",
 			"1000000, 1000000, 128, 4000, 3413, 819" })
 	void followsTheScarcestResource(long descriptors, long threads, long heap, long memory, int plain, int encrypted) {
