@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
@@ -142,17 +143,23 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		Set<Integer> slots = Slots.numbers(unsent);
 		if (!wait || !this.log.isActive()) {
 			this.backlog.addAll(slots);
+			return;
 		}
-		else if (!this.writes.run(() -> sendAlone(entryFor(changes, slots), slots))) {
+		AtomicBoolean committed = new AtomicBoolean();
+		if (!this.writes.run(() -> committed.set(sendAlone(entryFor(changes, slots), slots)))) {
 			this.blocked.addAll(unsent);
 			this.backlog.addAll(slots);
 		}
+		if (!committed.get()) {
+			this.log.announcePending();
+		}
 	}
 
-	private void sendAlone(String entry, Set<Integer> slots) {
+	private boolean sendAlone(String entry, Set<Integer> slots) {
 		try {
 			this.log.appendAlone(TYPE, entry);
 			this.pause = null;
+			return true;
 		}
 		catch (RuntimeException ex) {
 			if (this.pause == null) {
@@ -162,6 +169,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 			}
 			this.pause = Deadline.after(PAUSE_AFTER_FAILURE);
 			this.backlog.addAll(slots);
+			return false;
 		}
 	}
 
@@ -236,6 +244,8 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 			this.invalidations.invalidate(EVERYTHING);
 		}
 		this.invalidations.caughtUp(nanoTime);
+		// in this order, because a sender that fails puts its slots back
+		this.log.endPendingIf(() -> !this.sender.isAlive() && this.backlog.isEmpty());
 		Deadline next = this.pause;
 		if (!this.backlog.isEmpty() && !this.sender.isAlive() && (next == null || next.isOver())) {
 			Thread thread = this.task.thread(this::sendBacklog);

@@ -223,6 +223,30 @@ class CacheConsistencyTests {
 		Awaiting.until("the other instance is told", () -> b.price(this.id) == 1);
 	}
 
+	/**
+	 * The eviction can't tell the holder of the write lock from its own caller, and so
+	 * does not wait for it.
+	 */
+	@Test
+	void evictionBesideAnUnrelatedWriterLeavesNoOldValue() throws SQLException {
+		List<Integer> ids = List.of(this.id, ++lastId);
+		ids.forEach(b::price);
+		ids.forEach(a.prices()::write);
+		try (Connection unrelated = DriverManager.getConnection(url)) {
+			Sql.execute(unrelated, "begin immediate");
+			for (int each : ids) {
+				CompletableFuture.runAsync(() -> a.prices().forget(each)).join();
+				assertThat(Instance.elsewhere(() -> b.price(each))).isOne();
+			}
+			Sql.execute(unrelated, "rollback");
+		}
+		assertThat(ids).map(b::price).containsOnly(1);
+		Awaiting.until("the other instance has hits again", () -> {
+			b.price(this.id);
+			return b.cache().get(this.id) != null;
+		});
+	}
+
 	private static FutureTask<Integer> inThread(IntSupplier work) {
 		FutureTask<Integer> task = new FutureTask<>(work::getAsInt);
 		new Thread(task).start();

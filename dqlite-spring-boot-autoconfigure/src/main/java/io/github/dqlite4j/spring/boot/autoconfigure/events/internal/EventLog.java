@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
@@ -143,6 +144,28 @@ public final class EventLog implements AutoCloseable {
 	public boolean isLockHolderIdleInThisProcess(Duration time) {
 		Running current = this.running;
 		return current != null && LockHolders.isIdleInThisProcess(current.cluster(), time);
+	}
+
+	/**
+	 * Say that an entry is still to be appended, without waiting for the write lock. When
+	 * this returns, no other instance can {@linkplain #catchUp() catch up} until
+	 * {@link #endPendingIf} succeeds.
+	 */
+	public void announcePending() {
+		Running current = this.running;
+		if (current != null) {
+			current.poller().mark().set();
+		}
+	}
+
+	/**
+	 * Take that back if all such entries are committed. This never waits.
+	 */
+	public void endPendingIf(BooleanSupplier areCommitted) {
+		Running current = this.running;
+		if (current != null) {
+			current.poller().mark().removeIf(areCommitted);
+		}
 	}
 
 	/**

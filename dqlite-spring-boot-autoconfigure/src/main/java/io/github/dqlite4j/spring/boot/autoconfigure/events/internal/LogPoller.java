@@ -82,6 +82,8 @@ final class LogPoller implements AutoCloseable {
 
 	private final InstanceWatch watch;
 
+	private final PendingMark mark;
+
 	/**
 	 * What those wait for who have asked for a poll since the last one began.
 	 */
@@ -112,12 +114,29 @@ final class LogPoller implements AutoCloseable {
 
 	private Deadline nextWatch = Deadline.within(Duration.ZERO);
 
+	private Deadline listValidity = Deadline.within(Duration.ZERO);
+
+	/**
+	 * Whether the last list of connections had the mark of another instance.
+	 */
+	private boolean othersPending;
+
+	/**
+	 * Whether somebody waits for the current poll.
+	 */
+	private boolean awaited;
+
 	LogPoller(Cluster cluster, long origin, List<EventLog.Subscriber> subscribers, LogPruner pruner) {
 		this.cluster = cluster;
 		this.origin = origin;
 		this.subscribers = subscribers;
 		this.pruner = pruner;
 		this.watch = new InstanceWatch(cluster.options().database().toString());
+		this.mark = new PendingMark(cluster);
+	}
+
+	PendingMark mark() {
+		return this.mark;
 	}
 
 	/**
@@ -142,7 +161,8 @@ final class LogPoller implements AutoCloseable {
 	/**
 	 * Ask for a poll at once. One that is running does not count, because the node may
 	 * have answered it already. All who ask meanwhile share the next one.
-	 * @return whether it has succeeded; {@code false} at once while polls fail
+	 * @return whether it has succeeded; {@code false} at once while polls fail, and also
+	 * while another instance has a {@link PendingMark}
 	 */
 	CompletableFuture<Boolean> catchUp() {
 		if (!this.inTouch || Thread.currentThread() == this.thread) {
@@ -180,6 +200,7 @@ final class LogPoller implements AutoCloseable {
 
 	private Duration attemptUntilCaughtUp() {
 		CompletableFuture<Boolean> waiting = this.requested.getAndSet(null);
+		this.awaited = waiting != null;
 		Duration pause = Duration.ZERO;
 		try {
 			while (pause.isZero() && !this.closed) {
@@ -189,7 +210,7 @@ final class LogPoller implements AutoCloseable {
 		}
 		finally {
 			if (waiting != null) {
-				waiting.complete(this.inTouch && !pause.isZero());
+				waiting.complete(this.inTouch && !pause.isZero() && !this.othersPending);
 			}
 		}
 	}
@@ -252,15 +273,15 @@ final class LogPoller implements AutoCloseable {
 			skipToEnd(session);
 			return false;
 		}
+		Deadline validity = Deadline.after(PendingMark.LIST_VALIDITY);
 		List<OpenConnection> connections = listIfDue(session);
 		if (!readAfter(from, session)) {
 			return false;
 		}
 		if (connections != null) {
-			this.nextWatch = Deadline.after(WATCH_INTERVAL);
-			if (this.watch.reportsLoss(connections)) {
-				this.subscribers.forEach(EventLog.Subscriber::instanceLost);
-			}
+			this.listValidity = validity;
+			this.othersPending = this.mark.isSetByOthers(connections);
+			watchIfDue(connections);
 		}
 		this.inTouch = true;
 		this.subscribers.forEach((subscriber) -> subscriber.caughtUp(sentAt));
@@ -274,11 +295,21 @@ final class LogPoller implements AutoCloseable {
 		return true;
 	}
 
+	private void watchIfDue(List<OpenConnection> connections) {
+		if (this.nextWatch.isOver()) {
+			this.nextWatch = Deadline.after(WATCH_INTERVAL);
+			if (this.watch.reportsLoss(connections)) {
+				this.subscribers.forEach(EventLog.Subscriber::instanceLost);
+			}
+		}
+	}
+
 	/**
 	 * Other engines have no list of connections, and readers may not see it.
 	 */
 	private @Nullable List<OpenConnection> listIfDue(Session session) throws IOException, EngineException {
-		boolean due = this.nextWatch.isOver() && session.isBundledEngine() && !this.cluster.isReader()
+		boolean due = (this.nextWatch.isOver() || this.awaited && this.listValidity.isOver())
+				&& session.isBundledEngine() && !this.cluster.isReader()
 				&& this.subscribers.stream().anyMatch(EventLog.Subscriber::watchesInstances);
 		try {
 			return due ? ClusterAdministration.connections(session, deadline()) : null;
@@ -400,6 +431,7 @@ final class LogPoller implements AutoCloseable {
 		this.task.close();
 		this.thread.interrupt();
 		loseTouch();
+		this.mark.close();
 		this.pruner.close();
 	}
 
