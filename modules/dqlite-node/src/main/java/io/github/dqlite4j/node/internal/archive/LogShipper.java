@@ -196,8 +196,9 @@ final class LogShipper {
 		}
 		if (differs.get()) {
 			this.uploads = false;
-			throw new IOException("The history " + this.history.id() + " has commits that this node lacks. If its data"
-					+ " directory was copied or set back, give the cluster another archive, or restore it from this one");
+			throw new IOException("The history " + this.history.id() + " has commits that this node lacks. That"
+					+ " passes if it was paused, and another node now leads. If it lasts, its data directory was copied or"
+					+ " set back: give the cluster another archive, or restore it from this one");
 		}
 	}
 
