@@ -247,7 +247,7 @@ final class Nesting {
 			outer.forget();
 		}
 		SQLException failure = SqlExceptions.restart("nothing was executed, because an outer transaction of this "
-				+ "thread, which is suspended (REQUIRES_NEW) or was not ended, has lost its lock. "
+				+ "thread, which is suspended (REQUIRES_NEW) or was not ended, has lost its lock, as it does in a failover. "
 				+ "Roll that one back and repeat it", cause);
 		throw this.transaction.isActive() ? this.transaction.broken(failure) : failure;
 	}

@@ -119,12 +119,35 @@ final class Retry {
 				throw SqlExceptions.data(ex.getMessage(), SqlState.CHARACTER_NOT_IN_REPERTOIRE);
 			}
 			failIfFatal(commits, failure, deadline);
+			if (session != null && FailureKind.of(failure) == FailureKind.BUSY && busy.isOver() && !deadline.isOver()) {
+				failure = unlessDeposed(session, failure, deadline);
+			}
 			if (backoff == null) {
 				backoff = new Backoff(this.sessions.leaderDeadline(deadline));
 			}
 			if (!mayRepeat(commits, inside, session, failure, deadline, busy, backoff)) {
 				throw report(commits, inside, failure, deadline);
 			}
+		}
+	}
+
+	/**
+	 * A leader that was paused together with this process ends its writers' waits before
+	 * it learns of its successor. A query is only answered by a confirmed leader.
+	 * @return the timeout of the lock, or why the session is lost
+	 */
+	private Exception unlessDeposed(Session session, Exception timeout, Deadline deadline) {
+		try {
+			if (session.isBundledEngine()) {
+				session.query("SELECT 1", Parameters.NONE, () -> this.sessions.exchangeDeadline(deadline)).close();
+			}
+			return timeout;
+		}
+		catch (EngineException ex) {
+			return (ex.kind() == FailureKind.NOT_LEADER) ? ex : timeout;
+		}
+		catch (IOException ex) {
+			return UnsentException.behind(session.node(), ex);
 		}
 	}
 

@@ -169,7 +169,7 @@ final class SqlProperties {
 			values[i] = VALUES[(i + statement.sql().length()) % VALUES.length];
 		}
 		var translation = translator.translate(statement, values, null);
-		translation.bind(values, null);
+		translation.bind(values, (ofStatement) -> null);
 		return translation.statement().sql();
 	}
 
