@@ -10,11 +10,11 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.internal.ResponseWait;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
-import io.github.dqlite4j.client.net.ResponseWait;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.node.directory.DataDirectory;
-import io.github.dqlite4j.node.directory.DiskProbe;
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -90,7 +89,7 @@ final class DirectoryRescue {
 		try {
 			if (engine.storedIndex() >= 0) {
 				findDirectory();
-				DiskProbe.run(this.directory.path());
+				this.directory.probe();
 				run();
 			}
 		}

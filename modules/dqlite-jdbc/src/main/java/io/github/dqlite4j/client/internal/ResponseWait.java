@@ -1,6 +1,7 @@
-package io.github.dqlite4j.client.net;
+package io.github.dqlite4j.client.internal;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public final class ResponseWait {
 
 	private final Thread thread = Thread.currentThread();
 
-	private final Deadline deadline;
+	private final LongConsumer postponeDeadline;
 
 	private volatile long lockNanos;
 
@@ -27,8 +28,12 @@ public final class ResponseWait {
 
 	private volatile boolean interrupted;
 
-	ResponseWait(Deadline deadline) {
-		this.deadline = deadline;
+	/**
+	 * Begin a wait of the current thread.
+	 * @param postponeDeadline takes the nanoseconds that were spent waiting for the lock
+	 */
+	public ResponseWait(LongConsumer postponeDeadline) {
+		this.postponeDeadline = postponeDeadline;
 	}
 
 	/**
@@ -45,20 +50,16 @@ public final class ResponseWait {
 	 * @param holder who holds the lock, if the node lists anybody
 	 */
 	public void waitedForLock(long nanos, @Nullable String holder) {
-		this.deadline.postpone(nanos);
+		this.postponeDeadline.accept(nanos);
 		this.holder = (holder != null) ? holder : this.holder;
 		this.lockNanos += nanos;
 		this.interrupted |= this.lockNanos >= INTERRUPT_NANOS && this.thread.isInterrupted();
 	}
 
-	boolean isLate() {
-		return this.deadline.isOver();
-	}
-
 	/**
 	 * Return whether an interrupt ends the wait. It does not end a statement that runs.
 	 */
-	boolean isInterrupted() {
+	public boolean isInterrupted() {
 		return this.interrupted;
 	}
 

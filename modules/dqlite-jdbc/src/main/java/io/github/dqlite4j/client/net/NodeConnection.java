@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.dqlite4j.client.internal.ResponseWait;
 import javax.net.ssl.SSLSocket;
 
 import io.github.dqlite4j.client.tls.TlsException;
@@ -78,7 +79,9 @@ public final class NodeConnection implements Closeable {
 	 */
 	private volatile @Nullable Thread opener;
 
-	private volatile ResponseWait wait = new ResponseWait(Deadline.NEVER);
+	private volatile Deadline deadline = Deadline.NEVER;
+
+	private volatile ResponseWait wait = new ResponseWait(Deadline.NEVER::postpone);
 
 	private volatile @Nullable Observer observer;
 
@@ -400,7 +403,8 @@ public final class NodeConnection implements Closeable {
 	}
 
 	private void begin(Deadline deadline) throws IOException {
-		this.wait = new ResponseWait(deadline);
+		this.deadline = deadline;
+		this.wait = new ResponseWait(deadline::postpone);
 		this.dueAt.compareAndSet(IDLE, deadline.nanoTime());
 		if (!this.waitingSince.compareAndSet(IDLE, System.nanoTime() | 1)) {
 			throw broken(new UnsentException("The connection to " + this.address + " is closed"));
@@ -486,7 +490,7 @@ public final class NodeConnection implements Closeable {
 	void closeIfOverdue(long now) {
 		long due = this.dueAt.get();
 		// the deadline of an exchange may have been postponed, but not that of a close
-		boolean late = due != IDLE && due - now <= 0 && (this.closed || this.wait.isLate());
+		boolean late = due != IDLE && due - now <= 0 && (this.closed || this.deadline.isOver());
 		boolean interrupted = this.waitingSince.get() != IDLE && this.wait.isInterrupted();
 		boolean overdue = due != OVERDUE && (late || interrupted) && this.dueAt.compareAndSet(due, OVERDUE);
 		if (overdue && !this.cancellation.cancel(true) || this.cancellation.isGraceOver()) {

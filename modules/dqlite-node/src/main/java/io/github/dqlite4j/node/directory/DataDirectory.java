@@ -213,6 +213,14 @@ public final class DataDirectory implements AutoCloseable {
 		this.lock = this.lock.renew();
 	}
 
+	/**
+	 * Try whether the disk works.
+	 * @throws IOException if a file cannot be written
+	 */
+	public void probe() throws IOException {
+		DiskProbe.run(this.path);
+	}
+
 	public MembersFile membersFile() {
 		return this.membersFile;
 	}
