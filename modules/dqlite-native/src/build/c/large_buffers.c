@@ -97,3 +97,16 @@ int large_buffer_write(int fd, const void *buffer, size_t size, off_t offset, ch
 	}
 	return 0;
 }
+
+int large_buffer_read(int fd, void *buffer, size_t size, off_t offset)
+{
+	for (size_t at = 0; at < size;) {
+		const ssize_t count = pread(fd, (char *)buffer + at, size - at, offset + (off_t)at);
+		if (count > 0) {
+			at += (size_t)count;
+		} else if (count == 0 || errno != EINTR) {
+			return count == 0 ? ENODATA : errno;
+		}
+	}
+	return 0;
+}

@@ -9,9 +9,6 @@
 /* How many of the `trailing` entries up to the snapshot at `last_index` stay in memory. */
 unsigned log_size_trailing(const struct raft *r, raft_index last_index, unsigned trailing);
 
-/* As many more than `trailing` as followers need that are catching up, as far as the whole limit allows. */
-unsigned log_size_with_needed(struct raft *r, raft_index last_index, unsigned trailing);
-
 /* Deletes the files that uvSegmentKeepTrailing deletes, and as many more as the limit demands. */
 int log_size_delete_files(struct uv *uv, struct uvSegmentInfo *files, size_t count, raft_index last_index,
 			  size_t trailing, char *error);

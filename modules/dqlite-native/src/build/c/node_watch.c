@@ -5,6 +5,7 @@
 #include "../conn.h"
 #include "../server.h"
 #include "../utils.h"
+#include "catch_up.h"
 #include "file_state.h"
 #include "freed_pages.h"
 #include "hang_up.h"
@@ -145,6 +146,7 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 	struct raft *raft = &node->raft;
 	struct node_watch *watch = &node->watch;
 	node_fault_watch(node);
+	catch_up_keep_needed(raft);
 	snapshot_retry_watch(node);
 	if (!is_stalled(node)) {
 		watch->applied_index = raft_last_applied(raft);

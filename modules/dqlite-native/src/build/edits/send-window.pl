@@ -2,7 +2,7 @@
 #
 # The leader queued every entry for a follower until the link ended, and these messages kept what the log had long dropped.
 needs 'large-messages';
-needs 'needed-entries';
+needs 'log-size';
 include 'src/raft/progress.h', 'send_window.h';
 change 'src/raft/progress.h', qr/(?=\traft_flags features; )/, "\tstruct send_window window;\n";
 change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->window = (struct send_window){ 0 };\n";
@@ -19,8 +19,8 @@ change 'src/raft/replication.c', qr/\t\/\* TODO: implement a limit to the total 
 	}
 	rv = logAcquireAtMost(r->log, next_index, count, &args->entries, &args->n_entries);
 C
-change 'src/raft/replication.c', qr/log_size_with_needed\(.*\K(?=\);)/, ')';
-change 'src/raft/replication.c', qr/(?=log_size_with_needed\()/, 'send_window_trailing(r, snapshot->index, ';
+change 'src/raft/replication.c', qr/log_size_trailing\(.*\K(?=\);)/, ')';
+change 'src/raft/replication.c', qr/(?=log_size_trailing\()/, 'send_window_trailing(r, snapshot->index, ';
 
 change 'src/raft/replication.c', qr/if \(progressGetRecentRecv\(r, i\)\K/, ' && send_window_admits_snapshot(r, i)';
 change 'src/raft/replication.c', qr/if \(!progress_state_is_snapshot\K(?=\))/, ' || !send_window_has_link(r, i)';

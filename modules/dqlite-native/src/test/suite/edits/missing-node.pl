@@ -26,5 +26,7 @@ change 'src/query.c', qr/256 \* 1024/, '(suite_has_node ? 256 * 1024 : buffer->p
 without_node 'lease.c', 'lease_is_promised', 'return false;';
 without_node 'peer_link_impl.h', 'peer_link', 'return NULL;';
 without_node 'send_window.c', $_, 'return true;' for qw(send_window_admits_snapshot send_window_has_link);
+without_node 'catch_up.c', 'catch_up_continues', 'return false;';
+without_node 'catch_up.c', 'catch_up_keep_needed', 'return;';
 without_node 'pulse.c', 'pulse_start', 'return;';
 1;

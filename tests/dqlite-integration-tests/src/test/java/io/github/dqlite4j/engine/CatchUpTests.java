@@ -46,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests for the edits {@code needed-entries}, {@code late-snapshots},
+ * Tests for the edits {@code kept-segments}, {@code late-snapshots},
  * {@code older-followers}, {@code deleted-databases}, {@code streamed-snapshots} and
  * {@code spooled-snapshots}, with a forced order of messages.
  */
@@ -96,16 +96,6 @@ class CatchUpTests {
 		Message rest = follower.await((message) -> hasData(message) && message.previous() != snapshot.lastIndex());
 		assertThat(rest.type()).isEqualTo(ScriptedPeer.APPEND);
 		assertThat(rest.previous()).isEqualTo(entries.lastIndex());
-	}
-
-	@Test
-	void leaderKeepsNoMoreThanTheLogSizeForAFollower() throws Exception {
-		ScriptedPeer follower = leadAloneWithAStandby();
-		Message snapshot = awaitSnapshot(follower);
-		writePastSnapshots(200_000);
-		follower.confirm(snapshot.term(), snapshot.lastIndex());
-		assertThat(answerUntil(follower, snapshot.lastIndex(), CatchUpTests::hasData).type())
-			.isEqualTo(ScriptedPeer.SNAPSHOT);
 	}
 
 	@Test
