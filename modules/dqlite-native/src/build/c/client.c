@@ -87,11 +87,12 @@ static void replace_lost_transaction(struct client *client, sqlite3 *conn)
 {
 	const int code = client->last_failure;
 	const bool is_limit = code == FAILURE_STATEMENT_MEMORY || code == FAILURE_TRANSACTION_SIZE || code == FAILURE_RETURNED_TEXT ||
-			      code == FAILURE_DATA_QUOTA;
+			      code == FAILURE_DATA_QUOTA || code == FAILURE_DAMAGED_PAGE;
 	const bool is_shortage = (code & 0xff) == SQLITE_NOMEM || (code & 0xff) == SQLITE_FULL;
 	const bool was_to_end = text_begins_with(client->statement, "COMMIT") || text_begins_with(client->statement, "END");
 	if (client->aborted_by != 0) {
-		client->aborted_by = text_begins_with(client->statement, "ROLLBACK") ? 0 : client->aborted_by;
+		const bool is_over = text_begins_with(client->statement, "ROLLBACK") && client->aborted_by != SQLITE_IOERR_NOT_LEADER;
+		client->aborted_by = is_over ? 0 : client->aborted_by;
 	} else if (client->in_transaction && !was_to_end && (is_limit || (is_shortage && client->is_introduced))) {
 		client->aborted_by = code;
 		sqlite3_exec(conn, "BEGIN", NULL, NULL, NULL);

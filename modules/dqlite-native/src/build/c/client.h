@@ -21,7 +21,7 @@ struct exec;
 struct gateway;
 struct handle;
 struct leader;
-struct pinned_dump;
+struct streamed_dump;
 struct vfsMainFile;
 
 enum { CLIENT_ADDRESS_SIZE = 64, CLIENT_NAME_SIZE = 128, CLIENT_STATEMENT_SIZE = 256, CLIENT_TEXT_SIZE = 768 };
@@ -40,7 +40,7 @@ struct client {
 	uint64_t lock_wait; /* the longest that it wants to wait for the write lock, or UINT64_MAX if it has not said */
 	uint64_t connected_at;
 	struct vfsMainFile *file; /* while it has a database */
-	struct pinned_dump *dump; /* while it is sent one, or NULL */
+	struct streamed_dump *dump; /* while it is sent one, or NULL */
 
 	char statement[CLIENT_STATEMENT_SIZE]; /* the beginning of the current or last one */
 	struct statement_run run;

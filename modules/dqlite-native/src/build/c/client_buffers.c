@@ -6,7 +6,6 @@
 
 #include "../conn.h"
 #include "../server.h"
-#include "page_counts.h"
 #include "responses.h"
 
 enum {
@@ -79,24 +78,5 @@ bool client_buffers_refuse_request(struct gateway *g, struct handle *req)
 		g->client.aborted_by = FAILURE_STATEMENT_MEMORY;
 	}
 	failure(req, FAILURE_STATEMENT_MEMORY, text);
-	return true;
-}
-
-bool client_buffers_refuse_dump(struct gateway *g, struct handle *req, const char *database)
-{
-	if (g->config->limits.workspace == 0) {
-		return false;
-	}
-	struct dqlite_node *node = node_of(g);
-	const uint64_t size = page_counts_size_of(&node->vfs, database);
-	if (workspace_in_transit(node) == 0 || workspace_has_spare(node, size)) {
-		return false;
-	}
-	char text[CLIENT_TEXT_SIZE];
-	snprintf(text, sizeof text,
-		 "the node has no memory for a backup of %" PRIu64 " MB while it sends other backups or results of %" PRIu64
-		 " MB. Repeat it when they have ended",
-		 size >> 20, workspace_in_transit(node) >> 20);
-	failure(req, SQLITE_FULL, text);
 	return true;
 }

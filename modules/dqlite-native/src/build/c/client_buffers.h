@@ -25,7 +25,4 @@ uint64_t client_buffers_next_part(struct conn *c, uint64_t size);
 /* Answers a request that was too large. Returns false if the request is to be handled. */
 bool client_buffers_refuse_request(struct gateway *g, struct handle *req);
 
-/* Answers the request for a backup if it does not fit beside other copies of the data. One alone is never refused. */
-bool client_buffers_refuse_dump(struct gateway *g, struct handle *req, const char *database);
-
 #endif

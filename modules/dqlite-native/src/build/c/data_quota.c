@@ -9,15 +9,15 @@
 #include "responses.h"
 #include "statement_text.h"
 
-/*
- * Maintenance may add half of the quota, and one transaction must be able to remove that again, as dolt_gc does after dolt_commit.
- * The data then takes 60 % of the workspace, and the two copies in that commit take 40 %.
- */
-enum { PERCENT_OF_WORKSPACE = 40 };
+bool data_quota_follows_disk(const struct raft *r)
+{
+	const uint64_t disk = member_memory_disk_quota(r);
+	return disk != 0 && (member_memory_quota(r) == 0 || disk < member_memory_quota(r));
+}
 
 uint64_t data_quota(struct raft *r)
 {
-	return member_memory_smallest(r) * PERCENT_OF_WORKSPACE / 100;
+	return data_quota_follows_disk(r) ? member_memory_disk_quota(r) : member_memory_quota(r);
 }
 
 static enum write_purpose purpose_of(const struct exec *exec, const char *sql)
@@ -55,12 +55,13 @@ void data_quota_before(struct exec *exec)
 
 static void refuse(struct gateway *g, struct handle *req, const char *what)
 {
+	const char *scarce = data_quota_follows_disk(g->raft) ? "disk space" : "memory";
 	char text[CLIENT_TEXT_SIZE];
 	snprintf(text, sizeof text,
-		 "the database is full: there is no room for %s. The databases take %.1f MB, and the memory of the smallest node"
-		 " allows a quota of %.1f MB. Delete rows, tables or branches, or give all nodes more memory. With versions, then call"
+		 "the database is full: there is no room for %s. The databases take %.1f MB, and the %s of the smallest node"
+		 " allows a quota of %.1f MB. Delete rows, tables or branches, or give all nodes more %s. With versions, then call"
 		 " dolt_commit and dolt_gc. VACUUM passes the free space of one database on to the others",
-		 what, (double)page_counts_update(&node_of(g)->vfs).data / (1 << 20), (double)data_quota(g->raft) / (1 << 20));
+		 what, (double)page_counts_update(&node_of(g)->vfs).data / (1 << 20), scarce, (double)data_quota(g->raft) / (1 << 20), scarce);
 	failure(req, FAILURE_DATA_QUOTA, text);
 }
 

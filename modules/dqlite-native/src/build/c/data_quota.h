@@ -24,6 +24,9 @@ enum write_purpose {
 /* In bytes, or 0 for no limit */
 uint64_t data_quota(struct raft *r);
 
+/* Whether a disk allows less than the memory */
+bool data_quota_follows_disk(const struct raft *r);
+
 /* Sets the limit for a statement that is about to run. */
 void data_quota_before(struct exec *exec);
 

@@ -1,5 +1,6 @@
 #include "data_rescue.h"
 
+#include <errno.h>
 #include <stdio.h>
 
 #include "../raft/configuration.h"
@@ -7,6 +8,8 @@
 #include "../raft/membership.h"
 #include "../raft/uv.h"
 #include "../server.h"
+#include "paged_fsm.h"
+#include "snapshot_file.h"
 
 /* of raft/uv_snapshot.c */
 void formatSnapshotMetaHeader(void *header, raft_index index, const struct raft_buffer *content);
@@ -92,23 +95,45 @@ static int write_unapplied(struct data_rescue *rescue, const char *directory, ch
 	return UvFsMakeFile(directory, name, &content, 1, error);
 }
 
-static int write_snapshot(struct data_rescue *rescue, struct raft_fsm *databases, const char *directory, char *error)
+int dqlite_node_check_pages(dqlite_node *node)
+{
+	struct snapshot_stream *stream = snapshot_stream_open(paged_fsm_image(node), true);
+	int error = 0;
+	for (uv_buf_t piece; error == 0 && snapshot_stream_left(stream) > 0;) {
+		error = snapshot_stream_read(stream, &piece);
+	}
+	snapshot_stream_close(stream);
+	return error;
+}
+
+/* A whole snapshot, because the page file that is open may have no name any more. */
+static int write_pages(dqlite_node *node, const char *name, char *error)
+{
+	char draft[PATH_MAX];
+	char path[PATH_MAX];
+	snprintf(draft, sizeof draft, "%s/" TMP_FILE_FMT, node->config.raft_dir, name);
+	snprintf(path, sizeof path, "%s/%s", node->config.raft_dir, name);
+	struct page_image *image = paged_fsm_image(node);
+	int cause = snapshot_file_export(image, draft, &node->config.snapshots.refuses_exports);
+	page_image_release(image);
+	cause = cause == 0 && rename(draft, path) != 0 ? errno : cause;
+	if (cause != 0) {
+		ErrMsgPrintf(error, "write %s: %s", name, page_file_error(cause));
+		return RAFT_IOERR;
+	}
+	return UvFsSyncDir(node->config.raft_dir, error);
+}
+
+static int write_snapshot(struct data_rescue *rescue, dqlite_node *node, const char *directory, char *error)
 {
 	uint64_t header[4];
 	formatSnapshotMetaHeader(header, rescue->members_index, &rescue->members);
 	struct raft_buffer meta[] = { { .base = header, .len = sizeof header }, rescue->members };
 	char name[UV__FILENAME_LEN];
 	snprintf(name, sizeof name, UV__SNAPSHOT_META_TEMPLATE, rescue->applied_term, rescue->applied, (raft_time)1);
-	int rv = UvFsMakeFile(directory, name, meta, 2, error);
-
-	struct raft_buffer *pages;
-	unsigned count;
-	if (rv == 0 && (rv = databases->snapshot(databases, &pages, &count)) == 0) {
-		snprintf(name, sizeof name, UV__SNAPSHOT_TEMPLATE, rescue->applied_term, rescue->applied, (raft_time)1);
-		rv = UvFsMakeCompressedFile(directory, name, pages, count, error);
-		databases->snapshot_finalize(databases, pages, count);
-	}
-	return rv;
+	const int rv = UvFsMakeFile(directory, name, meta, 2, error);
+	snprintf(name, sizeof name, UV__SNAPSHOT_TEMPLATE, rescue->applied_term, rescue->applied, (raft_time)1);
+	return rv != 0 ? rv : write_pages(node, name, error);
 }
 
 /* In this order, a crash leaves a directory that a start sees as damaged, and never one that only has fewer entries. */
@@ -119,7 +144,7 @@ int dqlite_node_rescue(dqlite_node *node)
 	char error[RAFT_ERRMSG_BUF_SIZE] = "";
 	int rv = rescue->last > rescue->applied ? write_unapplied(rescue, directory, error) : 0;
 	if (rv == 0 && rescue->applied > 0) {
-		rv = write_snapshot(rescue, &node->raft_fsm, directory, error);
+		rv = write_snapshot(rescue, node, directory, error);
 	}
 	/* A node that has never heard of a term has no such files. */
 	for (int file = 0; rv == 0 && file < 2 && rescue->vote.version > 0; file++) {

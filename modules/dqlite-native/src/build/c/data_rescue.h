@@ -24,6 +24,9 @@ void data_rescue_close(dqlite_node *node);
  */
 DQLITE_API int64_t dqlite_node_stored_index(dqlite_node *node);
 
+/* Reads all pages of such a node, from memory or from the page file that it has open. Returns 0 if none is lost. */
+DQLITE_API int dqlite_node_check_pages(dqlite_node *node);
+
 /* Writes such a node into its directory, which has no log and no snapshot. Returns 0, or else sets the node's error message. */
 DQLITE_API int dqlite_node_rescue(dqlite_node *node);
 

@@ -7,10 +7,10 @@
 #include "../translate.h"
 #include "../vfs.h"
 #include "data_quota.h"
+#include "database_pages.h"
 #include "entry_time.h"
 #include "follower.h"
 #include "page_counts.h"
-#include "pinned_dump.h"
 #include "responses.h"
 
 struct pending_copy {
@@ -110,43 +110,36 @@ int handle_copy(struct gateway *g, struct handle *req)
 	return replicate(g, req, &(struct command_copy){ .source = request.source, .target = request.target });
 }
 
-static int copy_pages(sqlite3 *from, sqlite3 *to, struct db *target)
+static int open_database(struct registry *registry, const char *name, struct db **db, sqlite3 **conn)
 {
-	struct vfsSnapshot snapshot;
-	int rv = VfsAcquireSnapshot(from, &snapshot);
+	*conn = NULL;
+	return registry__get_or_create(registry, name, db) == 0 ? db__open(*db, conn) : SQLITE_NOMEM;
+}
+
+int database_copy_replace(struct registry *registry, const char *name, const struct page_table *table, sqlite3 **conn)
+{
+	struct db *db;
+	const int rv = open_database(registry, name, &db, conn);
 	if (rv != SQLITE_OK) {
 		return rv;
 	}
-	follower_close(target);
-	if (snapshot.page_count > 0) {
-		rv = VfsRestore(to, &snapshot);
-	}
-	VfsReleaseSnapshot(from, &snapshot);
-	return rv;
+	follower_close(db);
+	return VfsRestore(*conn, &(struct vfsSnapshot){ .table = table });
 }
 
 int database_copy_apply(struct registry *registry, const struct command_copy *command)
 {
+	/* Opening creates a source that does not exist. */
 	struct db *source;
-	struct db *target;
-	if (registry__get_or_create(registry, command->source, &source) != 0 ||
-	    registry__get_or_create(registry, command->target, &target) != 0) {
-		return RAFT_IOERR;
-	}
-	sqlite3 *from = NULL;
+	sqlite3 *from;
 	sqlite3 *to = NULL;
-	int rv = db__open(source, &from);
+	int rv = open_database(registry, command->source, &source, &from);
 	if (rv == SQLITE_OK) {
-		rv = db__open(target, &to);
-	}
-	if (rv == SQLITE_OK) {
-		rv = copy_pages(from, to, target);
+		struct page_table table = database_pages_copy(source->vfs, command->source);
+		rv = database_copy_replace(registry, command->target, &table, &to);
+		page_table_resize(&table, 0);
 	}
 	sqlite3_close(from);
 	sqlite3_close(to);
-	if (rv == SQLITE_BUSY) {
-		pinned_dump_give_way(registry, command->target);
-		return RAFT_BUSY;
-	}
-	return rv == SQLITE_OK ? 0 : RAFT_IOERR;
+	return rv == SQLITE_OK ? 0 : rv == SQLITE_BUSY ? RAFT_BUSY : RAFT_IOERR;
 }

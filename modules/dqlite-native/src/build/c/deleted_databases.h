@@ -3,11 +3,11 @@
 
 #include <stdint.h>
 
-#include "../lib/serialize.h"
 #include "../registry.h"
+#include "page_image.h"
 
-/* Deletes each database that is not among the `count` databases of a snapshot that was just loaded. Returns a code of Raft. */
-int deleted_databases_remove(struct registry *registry, struct cursor databases, uint64_t count);
+/* Deletes each database that is not in a snapshot that was just loaded. Returns a code of Raft. */
+int deleted_databases_remove(struct registry *registry, const struct page_image *image);
 
 /* In vfs.c: makes the header of a database that of a deleted one. */
 void vfsResetDatabaseFileHeader(uint8_t *header, uint32_t max_transaction_count);

@@ -52,8 +52,7 @@ static int keep(struct uv *uv, struct kept_segment segment, char *error)
 		UvOsErrMsg(error, "rename", rv);
 		return RAFT_IOERR;
 	}
-	/* On this thread, an allocation waits until it succeeds. */
-	kept->list = shortage_realloc(kept->list, (kept->count + 1) * sizeof *kept->list);
+	kept->list = awaited_realloc(kept->list, (kept->count + 1) * sizeof *kept->list);
 	kept->list[kept->count++] = segment;
 	kept->bytes += segment.bytes;
 	return RAFT_OK;

@@ -79,7 +79,7 @@ void large_buffer_free(void *buffer)
 	free(buffer);
 }
 
-int large_buffer_write(int fd, const void *buffer, size_t size, off_t offset, char *error)
+int large_buffer_store(int fd, const void *buffer, size_t size, off_t offset)
 {
 	for (size_t at = 0; at < size;) {
 		const size_t part = size - at < WRITTEN_PART ? size - at : WRITTEN_PART;
@@ -88,14 +88,22 @@ int large_buffer_write(int fd, const void *buffer, size_t size, off_t offset, ch
 			continue;
 		}
 		if (written <= 0) {
-			const int cause = written < 0 ? errno : ENOSPC;
-			snprintf(error, RAFT_ERRMSG_BUF_SIZE, "write: %s, after %zu of %zu bytes", strerror(cause), at, size);
-			return cause == ENOSPC ? RAFT_NOSPACE : RAFT_IOERR;
+			return written < 0 ? errno : ENOSPC;
 		}
 		/* If a full disk has made the write short, the next one says so. */
 		at += (size_t)written;
 	}
 	return 0;
+}
+
+int large_buffer_write(int fd, const void *buffer, size_t size, off_t offset, char *error)
+{
+	const int cause = large_buffer_store(fd, buffer, size, offset);
+	if (cause == 0) {
+		return RAFT_OK;
+	}
+	snprintf(error, RAFT_ERRMSG_BUF_SIZE, "write: %s", strerror(cause));
+	return cause == ENOSPC ? RAFT_NOSPACE : RAFT_IOERR;
 }
 
 int large_buffer_read(int fd, void *buffer, size_t size, off_t offset)

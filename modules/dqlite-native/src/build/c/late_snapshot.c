@@ -5,7 +5,7 @@
 
 #include "../raft.h"
 #include "../raft/convert.h"
-#include "snapshot_spool.h"
+#include "snapshot_store.h"
 
 static void explain(struct raft *r, uint64_t index, const char *step)
 {
@@ -15,7 +15,7 @@ static void explain(struct raft *r, uint64_t index, const char *step)
 int late_snapshot_offer(struct raft *r, const struct raft_snapshot *snapshot)
 {
 	struct late_snapshot *late = &r->snapshot.late;
-	snapshot_spool_free(late->data);
+	snapshot_store_free(late->data);
 	*late = (struct late_snapshot){ .index = snapshot->index };
 	const int rv = r->fsm->restore(r->fsm, &snapshot->bufs[0]);
 	if (rv == RAFT_BUSY) {

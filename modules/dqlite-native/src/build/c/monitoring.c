@@ -10,6 +10,7 @@
 #include "data_quota.h"
 #include "file_state.h"
 #include "page_counts.h"
+#include "page_file.h"
 #include "responses.h"
 #include "statement_text.h"
 
@@ -139,6 +140,13 @@ static void add_sizes(struct table *table, struct dqlite_node *node)
 {
 	add_value(table, "data_bytes", 0, page_counts_update(&node->vfs).data);
 	add_value(table, "data_quota_bytes", 0, data_quota(&node->raft));
+	add_value(table, "data_quota_follows_disk", 0, data_quota_follows_disk(&node->raft));
+	const struct page_file_meters file = page_file_meters(node->config.snapshots.file);
+	add_value(table, "cache_bytes", 0, file.cache_bytes);
+	add_value(table, "cache_hits", 0, file.hits);
+	add_value(table, "cache_misses", 0, file.misses);
+	add_value(table, "page_file_bytes", 0, node->config.disk_room.file_bytes);
+	add_value(table, "scrubbed_bytes", 0, node->config.page_care.reported.verified * SLOT_SIZE);
 	queue *item;
 	QUEUE_FOREACH(item, &node->registry.dbs)
 	{

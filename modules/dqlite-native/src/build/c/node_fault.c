@@ -10,6 +10,7 @@
 #include "../raft/convert.h"
 #include "../raft/uv.h"
 #include "../server.h"
+#include "page_file.h"
 
 __attribute__((format(printf, 2, 3))) static void record(struct config *config, const char *format, ...)
 {
@@ -57,7 +58,7 @@ bool node_fault_stops_raft(struct uv *uv)
 }
 
 /* The name of a file that is open stays in the cache of the system, so this does not wait for the disk. */
-static void require_name(struct uv *uv, const char *name, int fd)
+bool node_fault_require_name(struct uv *uv, const char *name, int fd)
 {
 	char path[UV__PATH_SZ];
 	struct stat named;
@@ -67,6 +68,7 @@ static void require_name(struct uv *uv, const char *name, int fd)
 	} else if (named.st_dev != opened.st_dev || named.st_ino != opened.st_ino) {
 		record(uv->node_config, "its file %s was replaced", name);
 	}
+	return !node_fault_exists(uv);
 }
 
 void node_fault_after_write(struct uv *uv, int status, unsigned long long counter, int fd)
@@ -80,7 +82,7 @@ void node_fault_after_write(struct uv *uv, int status, unsigned long long counte
 	} else {
 		char name[UV__FILENAME_LEN];
 		snprintf(name, sizeof name, UV__OPEN_TEMPLATE, counter);
-		require_name(uv, name, fd);
+		node_fault_require_name(uv, name, fd);
 	}
 	node_fault_stops_raft(uv);
 }
@@ -93,7 +95,8 @@ void node_fault_watch(dqlite_node *node)
 		record(&node->config, "it could not store or apply something after entry %" PRIu64 " of its log (%s)",
 		       (uint64_t)raft->last_applied, raft->errmsg[0] != '\0' ? raft->errmsg : "the engine does not say why");
 	} else {
-		require_name(uv, LOG_PROGRESS_NAME, uv->progress.fd);
+		node_fault_require_name(uv, LOG_PROGRESS_NAME, uv->progress.fd);
+		node_fault_require_name(uv, PAGE_FILE_NAME, node->config.snapshots.file->fd);
 		node_fault_stops_raft(uv);
 	}
 }
@@ -110,6 +113,11 @@ void node_fault_set_warning(struct node_fault *fault, const char *text)
 	copy(fault, fault->warning, sizeof fault->warning, text);
 }
 
+void node_fault_set_damage(struct node_fault *fault, const char *text)
+{
+	copy(fault, fault->damage, sizeof fault->damage, text);
+}
+
 void dqlite_node_fault(dqlite_node *node, char *text, size_t size)
 {
 	copy(&node->config.fault, text, size, node->config.fault.cause);
@@ -117,5 +125,8 @@ void dqlite_node_fault(dqlite_node *node, char *text, size_t size)
 
 void dqlite_node_warning(dqlite_node *node, char *text, size_t size)
 {
-	copy(&node->config.fault, text, size, node->config.fault.warning);
+	copy(&node->config.fault, text, size, node->config.fault.damage);
+	if (text[0] == '\0') {
+		copy(&node->config.fault, text, size, node->config.fault.warning);
+	}
 }

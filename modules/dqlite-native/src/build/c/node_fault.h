@@ -30,6 +30,7 @@ struct node_fault {
 	pthread_mutex_t mutex;            /* guards the texts */
 	char cause[NODE_FAULT_SIZE];      /* of the first fault */
 	char warning[NODE_FAULT_SIZE];    /* of a failure that the node repeats while it goes on, or empty */
+	char damage[NODE_FAULT_SIZE];     /* of a lost page with which it goes on, or empty */
 };
 
 /* Any thread may call these two. `step` continues "it could not". Only the first fault is logged. */
@@ -45,6 +46,9 @@ bool node_fault_stops_raft(struct uv *uv);
 /* The same after a write to an open segment. It has failed too if no start would find that file. */
 void node_fault_after_write(struct uv *uv, int status, unsigned long long counter, int fd);
 
+/* Gives the node a fault if an open file has lost its name. Returns whether the node has none. Any thread may call this. */
+bool node_fault_require_name(struct uv *uv, const char *name, int fd);
+
 /* Notices a directory that vanishes while nothing is written, and a Raft that has stopped by itself. */
 void node_fault_watch(dqlite_node *node);
 
@@ -52,6 +56,7 @@ void node_fault_watch(dqlite_node *node);
 DQLITE_API void dqlite_node_report_fault(dqlite_node *node, const char *cause);
 
 void node_fault_set_warning(struct node_fault *fault, const char *text);
+void node_fault_set_damage(struct node_fault *fault, const char *text);
 
 /* These copy a text, which is empty if all is well. Any thread may call them until the node is destroyed. */
 DQLITE_API void dqlite_node_fault(dqlite_node *node, char *text, size_t size);

@@ -17,6 +17,7 @@ int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value)
 		{ "transaction-size", &limits->transaction_size },
 		{ "transaction-size-is-default", &limits->transaction_size_is_default },
 		{ "log-size", &limits->log_size },
+		{ "disk-reserve", &limits->disk_reserve },
 		{ "idle-transaction-timeout", &limits->idle_transaction_timeout },
 		{ "reader-backlog", &limits->reader_backlog },
 		{ "keepalive", &limits->keepalive },

@@ -15,6 +15,7 @@ struct node_limits {
 	uint64_t transaction_size;
 	uint64_t transaction_size_is_default; /* whether a small workspace lowers it */
 	uint64_t log_size;
+	uint64_t disk_reserve;
 	uint64_t idle_transaction_timeout;
 	uint64_t reader_backlog;
 	uint64_t keepalive;
@@ -40,6 +41,7 @@ enum {
 	FAILURE_TRANSACTION_SIZE = 13 | 102 << 8,
 	FAILURE_RETURNED_TEXT = 13 | 103 << 8,
 	FAILURE_DATA_QUOTA = 13 | 110 << 8,
+	FAILURE_DAMAGED_PAGE = 11 | 101 << 8,
 };
 
 /* Sets a limit by the name of its setting, before the node starts. Returns DQLITE_MISUSE for an unknown name. */

@@ -10,7 +10,8 @@
 #include "freed_pages.h"
 #include "hang_up.h"
 #include "page_cache.h"
-#include "pinned_dump.h"
+#include "page_counts.h"
+#include "streamed_dump.h"
 
 enum {
 	INTERVAL_MILLISECONDS = 100,
@@ -145,8 +146,13 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 {
 	struct raft *raft = &node->raft;
 	struct node_watch *watch = &node->watch;
+	page_care_watch(node);
 	node_fault_watch(node);
+	if (node->config.snapshots.receiving_from != 0) {
+		pulse_on_part(raft, node->config.snapshots.receiving_from);
+	}
 	catch_up_keep_needed(raft);
+	snapshot_pace_watch(raft, page_counts_update(&node->vfs).data);
 	snapshot_retry_watch(node);
 	if (!is_stalled(node)) {
 		watch->applied_index = raft_last_applied(raft);
@@ -169,7 +175,7 @@ static void look(uv_timer_t *timer)
 		if (!c->closed) {
 			held_responses_flush(c);
 		}
-		pinned_dump_watch(c);
+		streamed_dump_watch(c);
 		if (!c->closed && c->gateway.leader != NULL) {
 			const struct file_state file = file_state_of(c->gateway.client.file);
 			const uint64_t size = file.database_size + file.log_size;
@@ -185,6 +191,7 @@ static void look(uv_timer_t *timer)
 		shared_commit_proceed_soon(&db->commit);
 		read_pause_decide(db, now);
 	}
+	disk_room_watch(node);
 	member_memory_update(&node->raft);
 	node->config.workspace.largest_database = largest_database;
 	workspace_divide(node);
@@ -197,7 +204,7 @@ void node_watch_start(struct dqlite_node *node)
 	uint16_t thousands;
 	sqlite3_randomness(sizeof thousands, &thousands);
 	node->watch = (struct node_watch){ .connections = thousands % 1000u * 1000u, .progress_at = uv_now(&node->loop) };
-	member_memory_start(&node->raft, node->config.limits.workspace);
+	member_memory_start(&node->raft, node->config.limits.workspace, !disk_room_is_memory(node->config.raft_dir));
 	page_cache_fit(node->config.limits.workspace);
 	freed_pages_fit(node->config.limits.workspace);
 	workspace_divide(node);

@@ -7,7 +7,7 @@
 
 enum {
 	FREELIST_COUNT_OFFSET = 36,
-	/* Any database may grow to this size, so that a full cluster can still store its identity, readers and list of branches. */
+	/* The cluster's own databases may grow to this size, so that a full one can still store its identity, readers and list of branches. */
 	PAGES_WITHOUT_CEILING = 32,
 };
 
@@ -48,6 +48,11 @@ void page_counts_set_ceiling(struct vfsMainFile *file, uint64_t bytes)
 	file->database->page_ceiling = bytes / file->vfs->config->page_size;
 }
 
+static bool belongs_to_cluster(const char *name)
+{
+	return strcmp(name, ".cluster") == 0 || sqlite3_strglob(".versions-*", name) == 0 || sqlite3_strglob(".sequences-*", name) == 0;
+}
+
 /* For a writer, on any thread: whether the frame with this header may be added to the WAL. */
 static bool page_counts_admit(struct vfsWalFile *file, const uint8_t *header)
 {
@@ -58,7 +63,8 @@ static bool page_counts_admit(struct vfsWalFile *file, const uint8_t *header)
 	pthread_mutex_lock(&page_counts_mutex);
 	if (pages > database->counted_pages) {
 		const uint64_t total = file->vfs->counted_pages + pages - database->counted_pages;
-		admitted = database->page_ceiling == 0 || total <= database->page_ceiling || pages <= PAGES_WITHOUT_CEILING;
+		admitted = database->page_ceiling == 0 || total <= database->page_ceiling ||
+			   (pages <= PAGES_WITHOUT_CEILING && belongs_to_cluster(database->name));
 		if (admitted) {
 			file->vfs->counted_pages = total;
 			database->counted_pages = pages;
@@ -82,7 +88,7 @@ static const uint8_t *newest_first_page(const struct vfsDatabase *database)
 			return database->wal.frames[i]->page;
 		}
 	}
-	return database->n_pages > 0 ? database->pages[0] : NULL;
+	return database->n_pages > 0 ? database->table.first->content : NULL;
 }
 
 uint64_t page_counts_free_in(sqlite3_vfs *vfs, const char *name)

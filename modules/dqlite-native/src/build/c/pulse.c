@@ -46,6 +46,7 @@ int pulse_send(struct raft *r, const struct raft_server *follower)
 		.server_address = follower->address,
 		.append_entries = { .term = r->current_term,
 				    .prev_log_term = member_memory_announce(r),
+				    .leader_commit = member_memory_announce_quota(r),
 				    .prev_log_index = lease_stamp() },
 	};
 	return submit(r, &message);

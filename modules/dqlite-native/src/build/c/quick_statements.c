@@ -2,6 +2,7 @@
 
 #include <stdint.h>
 
+#include "cold_reads.h"
 #include "simple_programs.h"
 #include "statement_text.h"
 
@@ -125,7 +126,8 @@ int timed_query_work(struct raft_io_async_work *work)
 bool try_quick_exec(struct gateway *g, struct exec *exec)
 {
 	/* A query that is sent as a write could loop. */
-	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(g, exec) : is_quick(g);
+	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(g, exec)
+							     : is_quick(g) && !cold_reads_are_recent();
 	if (!quick) {
 		return false;
 	}

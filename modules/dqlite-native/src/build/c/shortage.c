@@ -148,6 +148,23 @@ void *shortage_aligned_alloc(size_t alignment, size_t size)
 	RETURN_ALLOCATED(aligned_alloc(alignment, size), size);
 }
 
+enum shortage_policy shortage_waiting_policy(void)
+{
+	return policy == SHORTAGE_HOLDS_NODE ? policy : SHORTAGE_HOLDS_LOG;
+}
+
+void *awaited_calloc(size_t size)
+{
+	SHORTAGE_POLICY(shortage_waiting_policy());
+	return shortage_calloc(1, size);
+}
+
+void *awaited_realloc(void *memory, size_t size)
+{
+	SHORTAGE_POLICY(shortage_waiting_policy());
+	return shortage_realloc(memory, size);
+}
+
 void *shortage_grow_buffer(void *memory, size_t size, size_t added)
 {
 	RETURN_ALLOCATED(realloc(memory, size), added <= SHORT_RESPONSE ? PAGE : SIZE_MAX);

@@ -44,6 +44,13 @@ void *shortage_calloc(size_t count, size_t size);
 void *shortage_realloc(void *memory, size_t size);
 void *shortage_aligned_alloc(size_t alignment, size_t size);
 
+/* The policy of this thread if it waits, and otherwise one that does */
+enum shortage_policy shortage_waiting_policy(void);
+
+/* These two wait until they succeed, on any thread. They are for small blocks of work that can't be undone. */
+void *awaited_calloc(size_t size);
+void *awaited_realloc(void *memory, size_t size);
+
 /* For the buffer of a connection. Only adding much at once can fail: the engine takes room for short responses for granted. */
 void *shortage_grow_buffer(void *memory, size_t size, size_t added);
 

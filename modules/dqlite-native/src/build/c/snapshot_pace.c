@@ -5,6 +5,12 @@
 #include "../server.h"
 #include "freed_pages.h"
 
+/* of raft/replication.c */
+bool shouldTakeSnapshot(struct raft *r);
+int takeSnapshot(struct raft *r);
+
+enum { NEGLIGIBLE_BYTES = 16 << 20, PART_OF_WORKSPACE = 8 };
+
 /* Before the log has grown by this much, a snapshot costs more than it saves. */
 static uint64_t least_growth(const struct raft *r)
 {
@@ -14,10 +20,7 @@ static uint64_t least_growth(const struct raft *r)
 uint64_t snapshot_pace_limit(const struct raft *r)
 {
 	const uint64_t setting = ((const struct dqlite_node *)r->data)->config.limits.log_size;
-	if (setting == 0) {
-		return UINT64_MAX;
-	}
-	return setting > least_growth(r) ? setting : least_growth(r);
+	return setting != 0 ? setting : UINT64_MAX;
 }
 
 bool snapshot_pace_is_due(const struct raft *r)
@@ -29,7 +32,30 @@ bool snapshot_pace_is_due(const struct raft *r)
 		return snapshot_retry_is_due(r);
 	}
 	const bool has_enough_entries = r->last_applied - logSnapshotIndex(r->log) >= r->snapshot.threshold;
-	return r->snapshot.pace.applied >= (has_enough_entries ? least_growth(r) : snapshot_pace_limit(r));
+	const struct snapshot_pace *pace = &r->snapshot.pace;
+	return pace->is_wanted || pace->applied >= snapshot_pace_limit(r) || (has_enough_entries && pace->applied >= least_growth(r));
+}
+
+bool snapshot_pace_is_much_more(uint64_t bytes, uint64_t than)
+{
+	return bytes > than + than / 4 + NEGLIGIBLE_BYTES;
+}
+
+bool snapshot_pace_is_overdue(const struct raft *r)
+{
+	const uint64_t share = member_memory_smallest(r) / PART_OF_WORKSPACE;
+	return share != 0 && r->snapshot.pace.applied > share && r->snapshot.pace.applied > snapshot_pace_limit(r);
+}
+
+void snapshot_pace_watch(struct raft *r, uint64_t data)
+{
+	struct config *config = &((struct dqlite_node *)r->data)->config;
+	struct snapshot_pace *pace = &r->snapshot.pace;
+	pace->is_wanted |= snapshot_pace_is_much_more(pace->size, config->has_whole_snapshot ? 0 : data) && r->snapshot.late.data == NULL;
+	config->has_whole_snapshot = false;
+	if (shouldTakeSnapshot(r)) {
+		takeSnapshot(r);
+	}
 }
 
 void snapshot_pace_restart(struct snapshot_pace *pace, const struct raft_snapshot *snapshot)

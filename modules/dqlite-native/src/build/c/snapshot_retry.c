@@ -7,12 +7,10 @@
 #include "../server.h"
 #include "responses.h"
 
-/* of raft/replication.c and raft/convert.c */
-bool shouldTakeSnapshot(struct raft *r);
-int takeSnapshot(struct raft *r);
+/* of raft/convert.c */
 void convertInitialBarrierCb(struct raft_barrier *request, int status);
 
-/* In milliseconds. Each attempt may write all data. */
+/* In milliseconds */
 enum { PAUSE_PER_FAILURE = 500, LONGEST_PAUSE = 10000 };
 
 void snapshot_retry_after_put(struct uv *uv, int status, const char *error)
@@ -89,12 +87,7 @@ void snapshot_retry_watch(struct dqlite_node *node)
 	if (atomic_exchange(&node->config.fault.has_damaged_snapshot, false)) {
 		replace(node->raft_io.impl, "");
 	}
-	if (!snapshot_retry_is_needed(r)) {
-		return;
-	}
-	if (shouldTakeSnapshot(r)) {
-		takeSnapshot(r);
-	} else if (r->state == RAFT_LEADER && logLastIndex(r->log) == logSnapshotIndex(r->log)) {
+	if (snapshot_retry_is_needed(r) && r->state == RAFT_LEADER && logLastIndex(r->log) == logSnapshotIndex(r->log)) {
 		/* The new snapshot must end after the damaged one, so that a start can tell which is newer. */
 		struct raft_barrier *barrier = raft_malloc(sizeof *barrier);
 		if (barrier != NULL && raft_barrier(r, barrier, convertInitialBarrierCb) != 0) {

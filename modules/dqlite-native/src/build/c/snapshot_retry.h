@@ -3,7 +3,7 @@
 
 /*
  * Takes a snapshot again that could not be written, or can no longer be read. The log still has the entries of the first and the
- * memory has the data of both, so the node goes on meanwhile.
+ * tables have the data of both, so the node goes on meanwhile.
  *
  * But the log only shrinks with a snapshot. While these fail, a node whose log passes log-size leaves leading to another voter.
  * After half as much again, it takes no more entries.
@@ -41,7 +41,7 @@ DQLITE_API void dqlite_node_replace_snapshot(dqlite_node *node);
 bool snapshot_retry_is_needed(const struct raft *r);
 bool snapshot_retry_is_due(const struct raft *r);
 
-/* Takes it also while nothing is committed. */
+/* Notices reported damage, and adds the entry that a new snapshot needs. */
 void snapshot_retry_watch(dqlite_node *node);
 
 bool snapshot_retry_keeps_from_leading(const struct raft *r);

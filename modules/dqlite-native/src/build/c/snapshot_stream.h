@@ -2,32 +2,33 @@
 #define DQLITE4J_SNAPSHOT_STREAM_H
 
 /*
- * Reads the content of a compressed snapshot in pieces, so that a leader can send it without a copy in memory. The file stays
- * open, so a newer snapshot may delete it meanwhile. One thread at a time uses a stream.
+ * Reads an image in pieces, for a follower, a backup or the archive. A damaged page ends it, so nobody gets all of a damaged
+ * snapshot. One thread at a time uses a stream.
  */
 
 #include <stdbool.h>
-#include <stddef.h>
+#include <stdint.h>
 #include <uv.h>
 
+struct page_image;
+struct raft_io;
 struct snapshot_stream;
 
-/*
- * Opens a snapshot, and reads it once to verify its checksum. That takes too long for the thread of Raft. Returns a status of Raft.
- * The stream is NULL after a failure, and for a snapshot that is no larger than one piece.
- */
-int snapshot_stream_open(const char *directory, const char *name, struct snapshot_stream **stream, char *error);
+/* Takes over the caller's use of the image. With headers the bytes are a WHOLE_SNAPSHOT, and otherwise only the pages. */
+struct snapshot_stream *snapshot_stream_open(struct page_image *image, bool has_headers);
 
-/* The bytes of the content that have not been read */
-size_t snapshot_stream_left(const struct snapshot_stream *stream);
+/* The bytes that have not been read */
+uint64_t snapshot_stream_left(const struct snapshot_stream *stream);
 
-/*
- * Reads the next piece, which is valid until the next call. The last one fails unless the checksum of the whole content is right,
- * so a follower never gets all of a damaged snapshot.
- */
-bool snapshot_stream_read(struct snapshot_stream *stream, uv_buf_t *piece);
+/* Reads the next piece, which is valid until the next call. Waits for the disk, and returns 0 or an errno. */
+int snapshot_stream_read(struct snapshot_stream *stream, uv_buf_t *piece);
 
-/* The stream may be NULL. */
+typedef void (*snapshot_stream_cb)(void *data, int error, uv_buf_t piece);
+
+/* The same for the thread of Raft, which gets the piece later. Returns false if that can't begin. */
+bool snapshot_stream_fetch(struct snapshot_stream *stream, struct raft_io *io, snapshot_stream_cb fetched, void *data);
+
+/* The stream may be NULL. A piece that is being fetched is not passed on. */
 void snapshot_stream_close(struct snapshot_stream *stream);
 
 #endif

@@ -47,7 +47,7 @@ static int progress(void *unused)
 	struct statement_run *run = &current->client.run;
 	const uint64_t now = uv_hrtime();
 	if (run->place == QUERY_ON_LOOP) {
-		run->broken_off = now - run->start > LONGEST_ON_LOOP;
+		run->broken_off |= now - run->start > LONGEST_ON_LOOP;
 		return run->broken_off;
 	}
 	if (run->place == WRITE_ON_LOOP || run->holds_write_lock) {
@@ -105,6 +105,20 @@ bool statement_run_refuses_compilation(void)
 	}
 	if (current->client.run.place == ON_THREAD) {
 		current->client.run.memory.compiles = true;
+		return false;
+	}
+	current->client.run.broken_off = true;
+	return true;
+}
+
+bool statement_run_is_on_loop(void)
+{
+	return current != NULL && current->client.run.place != ON_THREAD;
+}
+
+bool statement_run_breaks_off(void)
+{
+	if (current == NULL || current->client.run.place != QUERY_ON_LOOP) {
 		return false;
 	}
 	current->client.run.broken_off = true;

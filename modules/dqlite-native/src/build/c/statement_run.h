@@ -22,7 +22,7 @@ struct statement_run {
 
 	/* The current part */
 	enum run_place place;
-	bool broken_off; /* on the loop, because it was slow or had to be compiled again */
+	bool broken_off; /* on the loop, because it was slow, needed the disk, or had to be compiled again */
 	bool slow;
 	unsigned processors;
 	uint64_t start;
@@ -40,6 +40,12 @@ uint64_t statement_run_leave(struct gateway *g);
 
 /* For SQLite's authorizer: notes that this thread compiles a statement, and returns whether it must not. */
 bool statement_run_refuses_compilation(void);
+
+/* Whether this thread is that of Raft, in a quick statement */
+bool statement_run_is_on_loop(void);
+
+/* Before a wait: breaks off the query of this thread if it is on the loop, and returns whether it has. */
+bool statement_run_breaks_off(void);
 
 /* Forgets a statement that has ended. */
 void statement_run_reset(struct statement_run *run);

@@ -22,6 +22,25 @@ static void streamed_send_adopt(struct uv *uv, struct uvSend *send, const struct
 	}
 }
 
+static void streamed_send_after_fetch(void *data, int error, uv_buf_t piece)
+{
+	struct uvSend *send = data;
+	struct uvClient *c = send->client;
+	c->fetching = NULL;
+	const int status = c->stream == NULL ? UV_ECANCELED : error != 0 ? UV_EIO : uv_write(&send->write, c->stream, &piece, 1, uvSendWriteCb);
+	if (status != 0) {
+		uvSendWriteCb(&send->write, status);
+	}
+}
+
+/* A link that is closed between two pieces has no write that libuv could cancel. */
+static void streamed_send_cancel(struct uvClient *c)
+{
+	if (c->fetching != NULL) {
+		streamed_send_after_fetch(c->fetching, 0, (uv_buf_t){ 0 });
+	}
+}
+
 /* After a write: returns true if it has begun another. Otherwise the message has ended with `status`, and a failure ends the link. */
 static bool streamed_send_continues(struct uvSend *send, int *status)
 {
@@ -33,11 +52,11 @@ static bool streamed_send_continues(struct uvSend *send, int *status)
 		*status = UV_ECANCELED;
 	}
 	if (*status == 0 && snapshot_stream_left(send->snapshot) > 0) {
-		uv_buf_t piece;
-		*status = snapshot_stream_read(send->snapshot, &piece) ? uv_write(&send->write, c->stream, &piece, 1, uvSendWriteCb) : UV_EIO;
-		if (*status == 0) {
+		if (snapshot_stream_fetch(send->snapshot, c->uv->io, streamed_send_after_fetch, send)) {
+			c->fetching = send;
 			return true;
 		}
+		*status = UV_ENOMEM;
 	}
 	c->is_streaming = false;
 	if (*status == 0) {

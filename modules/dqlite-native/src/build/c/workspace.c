@@ -4,11 +4,12 @@
 #include "../server.h"
 #include "client_buffers.h"
 #include "page_counts.h"
-#include "pinned_dump.h"
+#include "streamed_dump.h"
 
 enum {
 	MEGABYTE = 1 << 20,
-	/* This part counts as spare even if the data is far above its quota, so that it can be read and deleted. */
+	PERCENT_FOR_PAGES = 40,
+	/* This part counts as spare whatever is taken, so that the data can be read and deleted. */
 	LEAST_SPARE_PART = 8,
 	/* How often a commit holds each of its pages: in the entry, and in the WAL or the buffer for the disk */
 	COPIES_IN_COMMIT = 2,
@@ -24,19 +25,30 @@ static uint64_t whole_megabytes(uint64_t bytes)
 	return (bytes + MEGABYTE - 1) / MEGABYTE * MEGABYTE;
 }
 
+uint64_t workspace_for_pages(uint64_t workspace)
+{
+	return workspace != 0 ? workspace * PERCENT_FOR_PAGES / 100 : UINT64_MAX;
+}
+
 static uint64_t spare_of(uint64_t workspace, uint64_t taken)
 {
 	return workspace - smaller(taken, workspace - workspace / LEAST_SPARE_PART);
 }
 
-uint64_t workspace_in_transit(struct dqlite_node *node)
+/* On tmpfs and in earlier releases, all data is in memory, also above the quota. */
+static uint64_t taken_by_pages(struct dqlite_node *node, uint64_t workspace, uint64_t data)
+{
+	return member_memory_holds_data(&node->raft) ? data : smaller(data, workspace_for_pages(workspace));
+}
+
+static uint64_t workspace_in_transit(struct dqlite_node *node)
 {
 	uint64_t bytes = 0;
 	queue *item;
 	QUEUE_FOREACH(item, &node->conns)
 	{
 		const struct conn *c = QUEUE_DATA(item, struct conn, queue);
-		bytes += client_buffers_size(c) + pinned_dump_backlog(c);
+		bytes += client_buffers_size(c) + streamed_dump_memory(c);
 	}
 	return bytes;
 }
@@ -57,7 +69,8 @@ static uint64_t in_temporary_tables(struct dqlite_node *node)
 bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes)
 {
 	const uint64_t workspace = node->config.limits.workspace;
-	return workspace == 0 || bytes <= spare_of(workspace, page_counts_update(&node->vfs).data + workspace_in_transit(node));
+	const uint64_t pages = taken_by_pages(node, workspace, page_counts_update(&node->vfs).data);
+	return workspace == 0 || bytes <= spare_of(workspace, pages + workspace_in_transit(node));
 }
 
 void workspace_divide(struct dqlite_node *node)
@@ -65,7 +78,7 @@ void workspace_divide(struct dqlite_node *node)
 	struct config *config = &node->config;
 	const struct node_limits *limits = &config->limits;
 	const struct page_counts pages = page_counts_update(&node->vfs);
-	const uint64_t taken = pages.data + workspace_in_transit(node) + in_temporary_tables(node);
+	const uint64_t taken = taken_by_pages(node, limits->workspace, pages.data) + workspace_in_transit(node) + in_temporary_tables(node);
 
 	const uint64_t most = limits->statement_memory + limits->statement_memory_per_byte * config->workspace.largest_database;
 	uint64_t writes = most;
@@ -83,7 +96,8 @@ void workspace_divide(struct dqlite_node *node)
 	atomic_store(&config->memory_budget.limits[MEMORY_OF_READER], (int64_t)readers);
 
 	/* Every member must apply the transaction. */
-	uint64_t spare = spare_of(member_memory_smallest(&node->raft), pages.data);
+	const uint64_t smallest = member_memory_smallest(&node->raft);
+	uint64_t spare = spare_of(smallest, taken_by_pages(node, smallest, pages.data));
 	if (limits->workspace != 0) {
 		spare = smaller(spare, spare_of(limits->workspace, taken));
 	}

@@ -4,8 +4,8 @@
 /*
  * Divides the part of a node's memory budget that is not for its log and connections.
  *
- * The data may take 40 %. What it leaves is spare, and limits statements, transactions and backups. With 120 MB and a full database
- * of 48 MB, 72 MB are spare. That is enough for a transaction of 36 MB, whose commit holds each page twice. With up to 40 MB of data,
+ * The cache and the tables of pages may take 40 %. What they leave is spare, and limits statements and transactions. With 120 MB and 48 MB
+ * of data or more, 72 MB are spare. That is enough for a transaction of 36 MB, whose commit holds each page twice. With up to 40 MB of data,
  * one transaction can change every page.
  *
  * Only the thread of Raft calls these functions, and not while a leader steps down and fails its requests.
@@ -26,8 +26,8 @@ struct workspace {
 /* Sets the limits of statements and transactions by what is spare now. */
 void workspace_divide(struct dqlite_node *node);
 
-/* The bytes that requests and backups take while they are on their way */
-uint64_t workspace_in_transit(struct dqlite_node *node);
+/* The bytes for the cache and the tables of pages. Any thread may ask. */
+uint64_t workspace_for_pages(uint64_t workspace);
 
 /* Whether so many more bytes are spare. */
 bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes);

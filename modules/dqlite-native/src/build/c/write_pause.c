@@ -3,7 +3,7 @@
 #include "../gateway.h"
 #include "../utils.h"
 
-enum { POLL_MILLISECONDS = 5, PART_OF_WORKSPACE = 8 };
+enum { POLL_MILLISECONDS = 5 };
 
 static void look_again(struct raft_timer *timer)
 {
@@ -13,12 +13,6 @@ static void look_again(struct raft_timer *timer)
 	g->client.write_pause.resume(exec);
 }
 
-static bool log_is_too_large(struct raft *r)
-{
-	const uint64_t share = member_memory_smallest(r) / PART_OF_WORKSPACE;
-	return share != 0 && r->snapshot.pace.applied > share && r->snapshot.pace.applied > snapshot_pace_limit(r);
-}
-
 bool write_pause_holds_back(struct exec *exec, void (*resume)(struct exec *exec))
 {
 	struct gateway *g = exec->data;
@@ -26,7 +20,7 @@ bool write_pause_holds_back(struct exec *exec, void (*resume)(struct exec *exec)
 	struct write_pause *pause = &g->client.write_pause;
 	/* A writer that gets the lock from the large commit comes a moment before its snapshot begins. */
 	const bool waits = exec->status == RAFT_OK && leader->db->active_leader == leader &&
-			   sqlite3_txn_state(leader->conn, "main") != SQLITE_TXN_WRITE && log_is_too_large(g->raft) &&
+			   sqlite3_txn_state(leader->conn, "main") != SQLITE_TXN_WRITE && snapshot_pace_is_overdue(g->raft) &&
 			   (g->raft->snapshot.pending.term != 0 || pause->resume == NULL) &&
 			   raft_timer_start(g->raft, &exec->timer, POLL_MILLISECONDS, 0, look_again) == RAFT_OK;
 	pause->resume = waits ? resume : NULL;

@@ -1,6 +1,6 @@
 # A new request copies a database. This creates a branch.
 #
-# Each node copies its own pages when it applies the entry, so that only the two names are replicated.
+# Each node copies its own table of pages when it applies the entry, so that only the two names are replicated.
 needs 'kept-follower';
 change 'src/protocol.h', qr/DQLITE_REQUEST_WEIGHT\K(?=\n\})/, ",\n\tDQLITE_REQUEST_COPY = 100";
 change 'src/request.h', qr/(?=#define REQUEST__TYPES\()/, "#define REQUEST_COPY(X, ...) X(text, source, ##__VA_ARGS__) X(text, target, ##__VA_ARGS__)\n";

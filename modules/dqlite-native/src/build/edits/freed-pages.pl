@@ -5,5 +5,4 @@ include "src/$_.c", 'freed_pages.h' for qw(leader vfs);
 change 'src/leader.c', qr/sqlite3_free\(transaction\.pages\[i\]\);\n\K/, "\t\t\t\t\tfreed_pages_return(i + 1);\n";
 change 'src/vfs.c', qr/vfsFrameDestroy\(w->frames\[i\]\);\n\K/, "\t\tfreed_pages_return(i + 1);\n";
 change 'src/vfs.c', qr/rollback n_tx.*?vfsFrameDestroy\(w->tx\[i\]\);\n\K/s, "\t\tfreed_pages_return(i + 1);\n";
-change 'src/vfs.c', qr/sqlite3_free\(\*cursor\);\n\K/, "\t\tfreed_pages_return(i + 1);\n";
 1;

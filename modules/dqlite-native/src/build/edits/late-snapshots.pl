@@ -3,7 +3,6 @@
 # SQLite only interrupts a statement between two instructions, so one may outlast the leadership of its node. The snapshot was then
 # dropped after it had replaced the log. The node confirmed its repetition, applied nothing more, and told nobody.
 needs 'rare-snapshots';
-needs 'loaded-snapshots';
 needs 'leases';
 needs 'stuck-elections';
 include 'src/raft.h', 'late_snapshot.h';
@@ -27,5 +26,4 @@ change 'src/raft/recv_timeout_now.c', qr/append_in_flight_count > 0\K/, ' || r->
 
 # All databases or none
 change 'src/vfs.c', qr/(?=^int VfsRestore\()/m, "#include \"dqlite4j/database_locks_impl.h\"\n\n";
-change 'src/fsm.c', qr/(?=\tfor \(i = 0; i < header\.n; i\+\+\) \{)/, "\tif (snapshot_check_must_wait(f->registry)) {\n\t\treturn RAFT_BUSY;\n\t}\n\n";
 1;

@@ -46,5 +46,4 @@ change 'src/conn.c', qr/(?=\tcursor->p = buffer__cursor\(&c->read, 0\);)/, <<'C'
 	}
 C
 change 'src/gateway.c', qr/\treq->cb = cb;\n\K/, "\tif (client_buffers_refuse_request(g, req)) {\n\t\treturn 0;\n\t}\n";
-change 'src/gateway.c', qr/\tSTART_V0\(dump, files\);\n\K/, "\tif (client_buffers_refuse_dump(g, req, request.filename)) {\n\t\treturn 0;\n\t}\n";
 1;

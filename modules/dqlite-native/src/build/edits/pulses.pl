@@ -34,8 +34,6 @@ change 'src/gateway.c', qr/cur \+= file->page_size;\n\K/, "\t\tpulse_after(file-
 change 'src/leader.c', qr/sqlite3_free\(transaction\.pages\[i\]\);\n\K/, "\t\t\t\t\tpulse_after(db->config->vfs.page_size);\n";
 change 'src/vfs.c', qr/memcpy\(f->page, page, page_size\);\n\K/, "\tpulse_after(page_size);\n";
 change 'src/vfs.c', qr/(?=\tsqlite3_free\(f->page\);)/, "\tpulse_after((size_t)sqlite3_msize(f->page));\n";
-change 'src/vfs.c', qr/sqlite3_free\(\*cursor\);\n\K/, "\t\tpulse_after(page_size);\n";
 change 'src/vfs.c', qr/(?=\tframe = vfsWalFrameLookup\(&f->database->wal, index\);)/, "\tpulse_after((size_t)amount);\n";
 change 'src/vfs.c', qr/(?=\tmemcpy\(buf, pgno == 1 \?)/, "\tpulse_after((size_t)amount);\n";
-change 'src/vfs.c', qr/memcpy\(page, snapshot->pages\[i\], snapshot->page_size\);\n\K/, "\t\tpulse_after(snapshot->page_size);\n";
 1;

@@ -1,4 +1,4 @@
-# A leader sends its snapshot from the file, a megabyte at a time. The follower gets the same bytes.
+# A leader sends its snapshot in pieces, which another thread reads. The follower gets the same bytes.
 #
 # Before, the leader held a whole copy of the data in memory for each follower that needed the snapshot.
 needs 'shortages';
@@ -6,18 +6,10 @@ needs 'vote-links';
 include 'src/raft/uv.h', 'snapshot_stream.h';
 change 'src/raft/uv.h', qr/(?=\tqueue snapshot_get_reqs;)/, "\tstruct snapshot_stream *offered_snapshot; /* during the callback of snapshot_get */\n";
 
-# Getting a large snapshot only opens it.
+# Getting a snapshot only opens it.
 my $file = 'src/raft/uv_snapshot.c';
 change $file, qr/^static int uvSnapshotLoadData\([^{]*\K(?=char \*errmsg)/m, "struct snapshot_stream **stream,\n\t\t\t      ";
 change $file, qr/uvSnapshotLoadData\(uv, meta, snapshot, \K/, 'NULL, ';
-change $file, qr/\t\trv = UvFsReadCompressedFile\(.*\n/, <<'C';
-		rv = stream != NULL ? snapshot_stream_open(uv->dir, filename, stream, errmsg) : 0;
-		if (stream != NULL && *stream != NULL) {
-			buf = (struct raft_buffer){ .len = snapshot_stream_left(*stream) };
-		} else if (rv == 0) {
-			rv = UvFsReadCompressedFile(uv->dir, filename, &buf, errmsg);
-		}
-C
 change $file, qr/^struct uvSnapshotGet\n\{\n\K/m, "\tstruct snapshot_stream *stream;\n";
 change $file, qr/\tget->req = req;\n\K/, "\tget->stream = NULL;\n";
 change $file, qr/\t\trv = UvSnapshotLoad\(uv, &snapshots[^;]*;\n/, <<'C';
@@ -40,12 +32,13 @@ C
 
 # Sending it
 $file = 'src/raft/uv_send.c';
-change $file, qr/(?=\tbool closing; )/, "\tbool is_streaming;              /* In the middle of a snapshot */\n";
-change $file, qr/\tc->closing = false;\n\K/, "\tc->is_streaming = false;\n";
+change $file, qr/(?=\tbool closing; )/, "\tbool is_streaming;              /* In the middle of a snapshot */\n\tstruct uvSend *fetching;        /* While its next piece is read */\n";
+change $file, qr/\tc->closing = false;\n\K/, "\tc->is_streaming = false;\n\tc->fetching = NULL;\n";
+change $file, qr/(?=\tRaftHeapFree\(c->old_stream\);)/, "\tstreamed_send_cancel(c);\n";
 change $file, qr/(?=\tuv_write_t write; )/, "\tstruct snapshot_stream *snapshot; /* Follows the buffers, or NULL */\n";
 change $file, qr/\tsend->req = req;\n\K/, "\tsend->snapshot = NULL;\n";
 change $file, qr/(?=\tif \(s->bufs != NULL\))/, "\tsnapshot_stream_close(s->snapshot);\n";
-change $file, qr/(?=^\/\* Invoked once an encoded RPC)/m, qq(#include "dqlite4j/streamed_send_impl.h"\n\n);
+change $file, qr/(?=^static void uvClientDisconnectCloseCb)/m, qq(#include "dqlite4j/streamed_send_impl.h"\n\n);
 change $file, qr/(?=\t\/\* Get a client object connected)/, "\tstreamed_send_adopt(uv, send, message);\n\n";
 change $file, qr/uvSendWriteCb\(struct uv_write_s \*write, \Kconst /, '';
 change $file, qr/\tint cb_status = 0;\n\K/, "\n\tif (streamed_send_continues(send, &status)) {\n\t\treturn;\n\t}\n";

@@ -161,6 +161,20 @@ static void fail_if_due(const char *kind)
 	}
 }
 
+/* The length of this file is the number of syncs of files and directories up to the one that is not made. */
+static void count_down(void)
+{
+	char path[PATH_MAX];
+	struct stat status;
+	snprintf(path, sizeof path, "%s.countdown", getenv("WRITE_CACHE_RECORDS"));
+	pthread_mutex_lock(&mutex);
+	if (stat(path, &status) == 0 && status.st_size > 0 && truncate(path, status.st_size - 1) == 0 && status.st_size == 1) {
+		kill(getpid(), SIGKILL);
+		pause();
+	}
+	pthread_mutex_unlock(&mutex);
+}
+
 static long made(struct change *change, long result)
 {
 	int error = errno;
@@ -258,6 +272,7 @@ static int synced(int fd, int (*sync)(int))
 		return sync(fd);
 	}
 	fail_if_due(S_ISDIR(status.st_mode) ? "directory" : "file");
+	count_down();
 	long began = tick();
 	int result = sync(fd);
 	if (result == 0) {

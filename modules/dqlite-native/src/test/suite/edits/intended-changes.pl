@@ -42,5 +42,5 @@ static void await_response(uv_loop_t *loop, int fd)
 C
 
 # plain-writes: a short write is continued, so the error is that of the next call.
-change 'test/raft/integration/test_uv_append.c', qr/short write: 4096 bytes instead of 8192/, 'write: No space left on device, after 4096 of 8192 bytes';
+change 'test/raft/integration/test_uv_append.c', qr/short write: 4096 bytes instead of 8192/, 'write: No space left on device';
 1;

@@ -99,7 +99,7 @@ final class AddressChange {
 
 	private List<NodeInfo> members() throws NodeStartException {
 		try {
-			RaftState state = RaftDirectory.read(this.directory.path());
+			RaftState state = RaftDirectory.readQuickly(this.directory.path());
 			List<NodeInfo> members = state.configuration().members();
 			if (members.isEmpty() && !state.problems().isEmpty()) {
 				throw new IOException(String.join(" ", state.problems()));

@@ -70,7 +70,7 @@ public final class ClusterRecovery implements AutoCloseable {
 		try {
 			for (Path directory : directories) {
 				// read the identity first, so that other directories get no lock file
-				Path path = StoppedNode.read(directory).directory();
+				Path path = StoppedNode.read(directory, null, false).directory();
 				recovery.locks.add(DirectoryLock.acquire(path));
 				recovery.nodes.add(StoppedNode.read(path));
 			}
@@ -249,7 +249,7 @@ public final class ClusterRecovery implements AutoCloseable {
 			// until now, it has kept the node from starting with its shortened log
 			repair.setAside(RaftDirectory.PROGRESS);
 		}
-		StoppedNode recovered = StoppedNode.read(survivor.directory());
+		StoppedNode recovered = StoppedNode.read(survivor.directory(), null, false);
 		if (!recovered.isAlone()) {
 			throw new IOException("The engine did not change the members in " + survivor.directory() + ": they are "
 					+ recovered.members() + ". Repeat the recovery.");

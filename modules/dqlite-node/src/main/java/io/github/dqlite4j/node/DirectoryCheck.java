@@ -38,16 +38,17 @@ final class DirectoryCheck {
 	 * Check a directory.
 	 * @param directory the directory
 	 * @param settings the settings of the node
+	 * @param readsAllPages whether to check each page, as after an error of the disk
 	 * @return the decision
 	 * @throws NodeStartException if data is lost that no other node can have
 	 */
-	static DirectoryCheck of(DataDirectory directory, NodeOptions settings) throws NodeStartException {
+	static DirectoryCheck of(DataDirectory directory, NodeOptions settings, boolean readsAllPages) throws NodeStartException {
 		if (directory.isFresh()) {
 			return new DirectoryCheck(directory, null, null);
 		}
 		try {
 			AdvertisedAddress configured = AdvertisedAddress.configured(settings);
-			StoppedNode node = StoppedNode.read(directory.path(), (configured != null) ? configured.toString() : null);
+			StoppedNode node = StoppedNode.read(directory.path(), (configured != null) ? configured.toString() : null, readsAllPages);
 			NodeIdentity identity = node.identity();
 			if (identity.state() == State.LEFT) {
 				throw new NodeStartException(Reason.NO_MEMBER,
@@ -80,6 +81,7 @@ final class DirectoryCheck {
 						+ " has its data. " + String.join(" ", node.problems()),
 				"Put back the files if you have them. Otherwise, 'dqlite recover' keeps the part that can be read and"
 						+ " says what is lost, and 'dqlite restore' loads a backup into a node with an empty directory."
+						+ " With an archive, start such a node with the setting restore."
 						+ " If the cluster has other members, configure their addresses to join. Nothing was changed.");
 	}
 

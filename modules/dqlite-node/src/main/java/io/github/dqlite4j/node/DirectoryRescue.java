@@ -75,7 +75,7 @@ final class DirectoryRescue {
 		restoreOwnFiles();
 		NativeNode engine = this.stopped.engine();
 		long stored = engine.storedIndex();
-		if (stored >= 0 && (this.isReplaced || !hasAll(stored))) {
+		if (stored >= 0 && (this.isReplaced || !hasAll(stored)) && engine.hasAllPages()) {
 			rewrite(engine, stored);
 		}
 		engine.releaseMemory();

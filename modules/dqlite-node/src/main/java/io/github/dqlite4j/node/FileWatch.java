@@ -88,7 +88,7 @@ final class FileWatch {
 
 	private @Nullable String missing() throws IOException {
 		try {
-			return RaftDirectory.missingFile(this.directory);
+			return RaftDirectory.missingFile(this.directory, this.engine.hasPageFile());
 		}
 		catch (NoSuchFileException ex) {
 			return String.valueOf(ex.getFile());

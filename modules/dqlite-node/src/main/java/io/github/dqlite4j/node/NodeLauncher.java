@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.engine.Engine;
@@ -126,6 +127,10 @@ final class NodeLauncher {
 		node.setLimit(NodeKey.TRANSACTION_SIZE.key(), this.settings.number(NodeKey.TRANSACTION_SIZE));
 		node.setLimitIfKnown("workspace", memory.workspace());
 		node.setLimitIfKnown("transaction-size-is-default", this.settings.isFixed(NodeKey.TRANSACTION_SIZE) ? 0 : 1);
+		if (this.engine.hasPageFile()) {
+			long reserve = this.settings.number(NodeKey.DISK_RESERVE);
+			node.setLimit(NodeKey.DISK_RESERVE.key(), (reserve > 0) ? Math.max(reserve, DiskReserve.SMALLEST) : 0);
+		}
 		setSize(node, NodeKey.LOG_SIZE, memory.logSize());
 		setSize(node, NodeKey.READER_BACKLOG, memory.readerBacklog());
 		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {

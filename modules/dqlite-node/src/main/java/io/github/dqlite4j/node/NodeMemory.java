@@ -47,13 +47,13 @@ public record NodeMemory(long databases, long machine) {
 	}
 
 	/**
-	 * Return the disk space of a node's largest snapshot, which is compressed.
+	 * Return the disk space of a node's largest snapshot, with its pages.
 	 * @param dataDirectory its data directory
 	 * @return bytes; 0 if there is none
 	 * @throws IOException if the directory can't be read
 	 */
 	public static long snapshotOnDisk(Path dataDirectory) throws IOException {
-		return largestSnapshot(dataDirectory, (file) -> file.toFile().length());
+		return largestSnapshot(dataDirectory, NodeMemory::sizeOnDisk);
 	}
 
 	private static long largestSnapshot(Path dataDirectory, ToLongFunction<Path> size) throws IOException {
@@ -62,6 +62,15 @@ public record NodeMemory(long databases, long machine) {
 				.mapToLong(size)
 				.max()
 				.orElse(0);
+		}
+	}
+
+	private static long sizeOnDisk(Path snapshot) {
+		try {
+			return RaftDirectory.isPaged(snapshot) ? contentSize(snapshot) : Files.size(snapshot);
+		}
+		catch (IOException ex) {
+			return snapshot.toFile().length();
 		}
 	}
 

@@ -65,6 +65,9 @@ record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, Tr
 			}
 			finally {
 				this.handover.releaseWriters();
+				if (this.engine.storedIndex() < 0) {
+					this.engine.releaseMemory();
+				}
 			}
 		}
 	}
@@ -83,14 +86,13 @@ record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, Tr
 
 	/**
 	 * Stop the engine before the transport, so that it can close its connections itself.
-	 * With a fault, it keeps its memory in case its files are lost.
+	 * It keeps its memory for the archive's last base, and after a fault in case its
+	 * files are lost.
 	 */
 	private void stopEngine() {
 		try {
 			this.files.check();
-			if (this.engine.fault() != null) {
-				this.engine.keepMemory();
-			}
+			this.engine.keepMemory();
 			this.engine.close();
 		}
 		finally {

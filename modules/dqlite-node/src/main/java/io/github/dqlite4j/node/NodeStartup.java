@@ -1,6 +1,7 @@
 package io.github.dqlite4j.node;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +25,12 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.archive.ArchiveSettings;
 import io.github.dqlite4j.node.internal.archive.Archiver;
+import io.github.dqlite4j.node.internal.archive.SnapshotSource;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
+import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.internal.restore.FirstData;
 import io.github.dqlite4j.node.internal.restore.SuccessorCheck;
 import io.github.dqlite4j.node.membership.ClusterJoin;
@@ -108,9 +111,12 @@ final class NodeStartup {
 		try {
 			LibraryDirectory.removeLeftovers(directory.path());
 			FirstData.discardUnfinished(directory);
-			DirectoryCheck check = DirectoryCheck.of(directory, settings);
+			DirectoryCheck check = DirectoryCheck.of(directory, settings, false);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
 			Rejoin rejoin = check.repair();
+			if (rejoin == null && !engine.hasPageFile()) {
+				leavePageFile(directory.path());
+			}
 			SuccessorCheck successors = (store != null && !settings.flag(NodeKey.ARCHIVE_READ_ONLY))
 					? SuccessorCheck.begin(store, directory.path()) : null;
 			DqliteNode node = new NodeStartup(settings, tls, store, successors, engine, directory).startFirst(rejoin,
@@ -125,6 +131,15 @@ final class NodeStartup {
 			if (!started) {
 				directory.discard();
 			}
+		}
+	}
+
+	private static void leavePageFile(Path directory) throws NodeStartException {
+		try {
+			Seed.replacePagedSnapshots(directory);
+		}
+		catch (IOException ex) {
+			throw DataDirectory.notWritable(directory, ex);
 		}
 	}
 
@@ -161,7 +176,7 @@ final class NodeStartup {
 	 */
 	NodeService start() throws NodeStartException {
 		if (this.rejoin == null) {
-			this.rejoin = DirectoryCheck.of(this.directory, this.settings).repair();
+			this.rejoin = DirectoryCheck.of(this.directory, this.settings, true).repair();
 		}
 		return startChecked();
 	}
@@ -348,7 +363,7 @@ final class NodeStartup {
 				this.settings.time(NodeKey.ARCHIVE_INTERVAL), this.settings.time(NodeKey.ARCHIVE_RETENTION),
 				this.settings.number(NodeKey.ARCHIVE_SPOOL), this.settings.number(NodeKey.DISK_RESERVE));
 		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
-				() -> !hasJoin() && membership.members().size() > 1, node::replaceSnapshot);
+				() -> !hasJoin() && membership.members().size() > 1, new SnapshotSource(node::exportSnapshot, node::replaceSnapshot));
 		archiver.start();
 		return archiver;
 	}

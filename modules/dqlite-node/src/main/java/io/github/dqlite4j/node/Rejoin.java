@@ -25,6 +25,7 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.membership.Membership;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
@@ -98,7 +99,7 @@ final class Rejoin {
 	 */
 	static Rejoin superseded(DataDirectory directory) throws NodeStartException {
 		try {
-			return new Rejoin(directory, StoppedNode.read(directory.path(), null), NodeStartup.newId(), true);
+			return new Rejoin(directory, StoppedNode.read(directory.path(), null, false), NodeStartup.newId(), true);
 		}
 		catch (IOException ex) {
 			throw DataDirectory.notWritable(directory.path(), ex);
@@ -204,6 +205,9 @@ final class Rejoin {
 	private void replaceFiles() throws NodeStartException {
 		DirectoryRepair repair = new DirectoryRepair(this.directory.path());
 		try {
+			if (!this.node.isWhole()) {
+				deleteLargePageFile();
+			}
 			for (Path file : this.directory.engineFiles()) {
 				repair.setAside(file.getFileName().toString());
 			}
@@ -218,6 +222,18 @@ final class Rejoin {
 						+ " Check the disk.",
 				condition(), this.node.identity().displayId(), this.node.address(), this.successor.displayId(),
 				repair.describe());
+	}
+
+	/**
+	 * The others have all data, and a damaged copy must not lower the cluster's quota to
+	 * less than twice the data.
+	 */
+	private void deleteLargePageFile() throws IOException {
+		Path pages = this.directory.path().resolve(RaftDirectory.PAGES);
+		if (pages.toFile().length() > Files.getFileStore(this.directory.path()).getUsableSpace() / 6) {
+			Files.delete(pages);
+			logger.warn("The file {} was deleted instead of set aside, to make room for the new copy", pages);
+		}
 	}
 
 	/**

@@ -51,18 +51,19 @@ public record StoppedNode(Path directory, NodeIdentity identity, Optional<String
 	 * @throws IOException if it can't be read, or is not a data directory of this library
 	 */
 	public static StoppedNode read(Path directory) throws IOException {
-		return read(directory, null);
+		return read(directory, null, true);
 	}
 
 	/**
 	 * Read a data directory whose node has a configured address.
+	 * @param readsAllPages whether to check each page, however large the data is
 	 */
-	static StoppedNode read(Path directory, @Nullable String address) throws IOException {
+	static StoppedNode read(Path directory, @Nullable String address, boolean readsAllPages) throws IOException {
 		if (!Files.isDirectory(directory)) {
 			throw new NotDirectoryException(directory + " is not a directory");
 		}
 		Path real = directory.toRealPath();
-		RaftState state = RaftDirectory.read(real);
+		RaftState state = readsAllPages ? RaftDirectory.read(real) : RaftDirectory.readQuickly(real);
 		NodeIdentity identity = null;
 		String problem = "The file " + IdentityFile.NAME + " is missing.";
 		try {

@@ -59,6 +59,7 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		Stream.of("--strict", "--secret", "--archive", "--small-pools").forEach((flag) -> values.put(flag, "true"));
 		values.put("--memory", Integer.toString(Setup.RECOMMENDED.megabytes()));
 		values.put("--pause-millis", "");
+		values.put("--data", "0");
 		values.put("--patience", "1");
 		values.put("--write-path", WritePath.USUAL.name());
 		Iterator<String> words = Arrays.asList(args).iterator();
@@ -97,7 +98,7 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		return new Setup(flag("--strict", values), flag("--secret", values) ? Setup.RECOMMENDED.secret() : null,
 				flag("--archive", values), atLeast(0, "--memory", values), flag("--small-pools", values),
 				atLeast(1, "--pause-millis", values), atLeast(1, "--patience", values),
-				writePath(values.get("--write-path")));
+				writePath(values.get("--write-path")), atLeast(0, "--data", values));
 	}
 
 	private static WritePath writePath(String value) {

@@ -99,7 +99,7 @@ final class Round {
 		List<WorkloadRun> runs = new ArrayList<>();
 		Nemesis nemesis = new Nemesis(cluster, this.scenario.faults(), this.random, this.incidents, () -> burst(runs));
 		this.checkedTerm = this.scenario.checksErrors() ? cluster.awaitLeaderAfter(0).term() : 0;
-		try {
+		try (Ballast ballast = cluster.hasBallast() ? new Ballast(cluster, this.setup, this.random.nextLong()) : null) {
 			this.scenario.workloads()
 				.forEach((workload) -> runs.add(
 						new WorkloadRun(workload.get(), cluster.addresses(), this.random, this.incidents, this.setup)));
@@ -108,6 +108,9 @@ final class Round {
 			checkErrors(cluster, runs);
 			for (WorkloadRun run : runs) {
 				run.verify();
+			}
+			if (ballast != null) {
+				ballast.verify();
 			}
 			cluster.compareReplicas();
 		}

@@ -43,12 +43,11 @@ import static io.github.dqlite4j.engine.ScriptedCluster.member;
 import static io.github.dqlite4j.testing.RawClient.text;
 import static io.github.dqlite4j.testing.RawClient.words;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests for the edits {@code kept-segments}, {@code late-snapshots},
  * {@code older-followers}, {@code deleted-databases}, {@code streamed-snapshots} and
- * {@code spooled-snapshots}, with a forced order of messages.
+ * {@code received-snapshots}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class CatchUpTests {
@@ -266,8 +265,7 @@ class CatchUpTests {
 		long before = settledMemory();
 		List<SlowReceiver> receivers = List.of(stall(this.cluster.a), stall(this.cluster.b));
 		assertNoCopy(before);
-		Path file = Files.readSymbolicLink(descriptors("snapshot-").get(0));
-		while (Files.exists(file)) {
+		for (int i = 0; i < 3; i++) {
 			changeAllRows();
 		}
 		for (SlowReceiver receiver : receivers) {
@@ -275,7 +273,7 @@ class CatchUpTests {
 		}
 		this.cluster.a.await(ScriptedPeer.SNAPSHOT);
 		assertThat(this.cluster.a.await((any) -> true).type()).isEqualTo(ScriptedPeer.APPEND);
-		Awaiting.until("the file is closed", () -> descriptors("snapshot-").isEmpty());
+		awaitOneCopyOnDisk();
 	}
 
 	@Test
@@ -285,7 +283,6 @@ class CatchUpTests {
 		stall(this.cluster.a);
 		this.cluster.a.disconnect();
 		stall(this.cluster.a);
-		assertThat(descriptors("snapshot-")).hasSize(1);
 		this.cluster.node.stop();
 		assertThat(this.cluster.node.exitStatus()).as("the status after SIGTERM").isEqualTo(143);
 	}
@@ -294,10 +291,15 @@ class CatchUpTests {
 	@Tag("slow")
 	void leaderDoesNotCompleteASnapshotThatIsDamagedMeanwhile() throws Exception {
 		leadWithALargeDatabase(50);
+		// this pushes the first pages out of the cache
+		for (String table : List.of("u", "w")) {
+			Sql.execute(url("app"), "CREATE TABLE " + table + " AS SELECT zeroblob(" + LARGE + ")");
+			awaitOwnSnapshot();
+		}
 		SlowReceiver receiver = stall(this.cluster.a);
-		try (RandomAccessFile file = new RandomAccessFile(descriptors("snapshot-").get(0).toFile(), "rw")) {
+		try (RandomAccessFile file = new RandomAccessFile(pageFile().toFile(), "rw")) {
 			file.seek(LARGE - (2 << 20));
-			file.writeLong(0);
+			file.writeLong(1);
 		}
 		assertThat((long) receiver.finish().length).isLessThan(receiver.size.join());
 	}
@@ -313,7 +315,7 @@ class CatchUpTests {
 			install(pages);
 		}
 		assertNoCopy(before);
-		Awaiting.until("the files are closed", () -> descriptors("tmp-").isEmpty());
+		awaitOneCopyOnDisk();
 		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
 		this.cluster.node.kill();
 		this.cluster.node.restart();
@@ -325,40 +327,19 @@ class CatchUpTests {
 	void halfOfASnapshotChangesNothing() throws Exception {
 		leadWithALargeDatabase(ScriptedCluster.PATIENT);
 		byte[] pages = dump("app");
-		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), new byte[LARGE], 2 * LARGE);
-		assertThat(descriptors("tmp-")).hasSize(1);
+		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), snapshotOf("app", pages), 2 * LARGE);
+		Awaiting.until("it is on the disk", () -> pagesOnDisk() > LARGE * 3 / 2);
 		this.cluster.a.disconnect();
-		Awaiting.until("the file is closed", () -> descriptors("tmp-").isEmpty());
+		awaitOneCopyOnDisk();
 		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
-		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), new byte[LARGE], 2 * LARGE);
+		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), snapshotOf("app", pages), 2 * LARGE);
 		this.cluster.node.stop();
 		assertThat(this.cluster.node.exitStatus()).as("the status after SIGTERM").isEqualTo(143);
 	}
 
-	/**
-	 * Zeros compress so well that the stored snapshot is below the limit for files.
-	 */
 	@Test
 	@Tag("slow")
-	void followerThatCannotSpoolASnapshotTakesTheNextInMemory() throws Exception {
-		this.cluster = new ScriptedCluster(this.directory, ScriptedCluster.PATIENT);
-		this.cluster.a.ignorePulses();
-		lead();
-		Sql.execute(url("other"), "CREATE TABLE t AS SELECT zeroblob(" + LARGE + ")");
-		byte[] pages = dump("other");
-		assertThat(new ProcessBuilder("prlimit", "--pid=" + this.cluster.node.pid(), "--fsize=" + (9 << 20)).start()
-			.waitFor()).isZero();
-		assertThatIOException().isThrownBy(() -> this.cluster.a.beginSnapshot(4, LATER,
-				this.cluster.voters(1, this.cluster.a), new byte[2 * LARGE], 3 * LARGE));
-		this.cluster.a.hangUp();
-		install(pages);
-		this.cluster.awaitLog("receives a snapshot of 32 MB in memory");
-		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
-	}
-
-	@Test
-	@Tag("slow")
-	void snapshotEndsABackupThatPinsTheOldPages() throws Exception {
+	void backupOutlastsASnapshotThatReplacesItsPages() throws Exception {
 		leadWithALargeDatabase(ScriptedCluster.PATIENT);
 		byte[] pages = dump("app");
 		changeAllRows();
@@ -370,7 +351,7 @@ class CatchUpTests {
 				this.cluster.a.append(4, LATER, LATER.index());
 				return RaftView.status(this.cluster.node).applied() == LATER.index();
 			});
-			assertThat(backup.getInputStream().readNBytes(LARGE).length).isLessThan(LARGE);
+			assertThat(backup.getInputStream().readNBytes(LARGE * 5 / 4).length).isEqualTo(LARGE * 5 / 4);
 		}
 		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
 	}
@@ -425,21 +406,16 @@ class CatchUpTests {
 		}
 	}
 
-	/**
-	 * Return the node's descriptors of the files in its directory that have this prefix.
-	 */
-	private List<Path> descriptors(String prefix) throws IOException {
-		try (Stream<Path> all = Files.list(Path.of("/proc/" + this.cluster.node.pid() + "/fd"))) {
-			return all.filter((descriptor) -> {
-				try {
-					return Files.readSymbolicLink(descriptor).toString().contains("/node/" + prefix);
-				}
-				catch (IOException ex) {
-					// closed in the meantime
-					return false;
-				}
-			}).toList();
-		}
+	private Path pageFile() {
+		return this.cluster.node.directory().resolve("pages");
+	}
+
+	private long pagesOnDisk() throws Exception {
+		return RaftView.status(this.cluster.node).data().pages().onDisk();
+	}
+
+	private void awaitOneCopyOnDisk() {
+		Awaiting.until("the other pages are freed", () -> pagesOnDisk() < LARGE * 3 / 2);
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.engine;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -17,8 +18,12 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.NodeProcess.Program;
 import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.SimulatedDisk;
+import io.github.dqlite4j.testing.SimulatedDisk.Trait;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests for the edit {@code data-quota}.
+ * Tests for the edit {@code data-quota}, on tmpfs, where the quota follows the memory.
  */
 class DataQuotaTests {
 
@@ -39,8 +44,27 @@ class DataQuotaTests {
 
 	private static final DatabaseName APP = new DatabaseName("app");
 
+	private static Program onTmpfs;
+
 	@RegisterExtension
 	final Nodes nodes = new Nodes();
+
+	@BeforeAll
+	static void simulateTmpfs(@TempDir Path directory) throws IOException {
+		onTmpfs = new SimulatedDisk(directory.resolve("disk")).set(Trait.TMPFS, true).program();
+	}
+
+	@Test
+	void smallDatabasesDoNotPassTheQuota() throws Exception {
+		NodeProcess node = small();
+		assertRefused(FULL, () -> {
+			for (int i = 0; i < 130; i++) {
+				try (Connection connection = connect(node, "small" + i)) {
+					Sql.execute(connection, "CREATE TABLE t (v)", "INSERT INTO t VALUES (zeroblob(110000))");
+				}
+			}
+		});
+	}
 
 	@Test
 	void warnsThenRefusesAndResumesAfterEachWayOfDeleting() throws Exception {
@@ -214,7 +238,7 @@ class DataQuotaTests {
 	@Test
 	void historyThatIsTooLargeToPruneCanBeGivenUp() throws Exception {
 		// the default falls to this limit only a moment after the data has grown
-		NodeProcess node = this.nodes.launch("--memory", "38MB", "--transaction-size", "7MB").awaitReady();
+		NodeProcess node = this.nodes.launch(onTmpfs, "--memory", "38MB", "--transaction-size", "7MB").awaitReady();
 		try (Connection connection = connect(node, "app?versions=true")) {
 			Orders.create(connection);
 			Orders.add(connection, 10);
@@ -255,7 +279,7 @@ class DataQuotaTests {
 			Orders.create(connection);
 			Orders.add(connection, 62);
 		}
-		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "38MB").awaitReady();
+		try (NodeProcess node = NodeProcess.launch(onTmpfs, parent.resolve("node"), List.of("--memory", "38MB")).awaitReady();
 				Connection connection = connect(node, "app")) {
 			assertThat(Orders.count(connection)).isEqualTo(62 * Orders.BATCH);
 			assertThat(usage(node).problem(APP)).contains("allows 12.0 MB");
@@ -274,7 +298,7 @@ class DataQuotaTests {
 		NodeProcess small = small();
 		List<NodeProcess> large = new ArrayList<>();
 		for (int i = 0; i < 2; i++) {
-			large.add(this.nodes.launch("--memory", "64MB", "--join", small.address()).awaitReady());
+			large.add(this.nodes.launch(onTmpfs, "--memory", "64MB", "--join", small.address()).awaitReady());
 		}
 		for (NodeProcess node : large) {
 			Awaiting.until("a voter knows the quota", () -> usage(node).quota() == QUOTA);
@@ -284,8 +308,7 @@ class DataQuotaTests {
 			Orders.create(connection);
 			Orders.fill(connection);
 			assertThat(usage(large.get(0)).size()).isLessThanOrEqualTo(QUOTA);
-			try (NodeProcess enlarged = NodeProcess.launch(small.directory(), "--address", small.address(), "--latency",
-					"50", "--memory", "58MB")) {
+			try (NodeProcess enlarged = NodeProcess.launch(onTmpfs, small.directory(), List.of("--address", small.address(), "--latency", "50", "--memory", "58MB"))) {
 				enlarged.awaitReady();
 				for (NodeProcess node : large) {
 					Awaiting.until("the quota grows", () -> usage(node).quota() == QUOTA * 3 / 2);
@@ -296,7 +319,7 @@ class DataQuotaTests {
 	}
 
 	private NodeProcess small() {
-		return this.nodes.launch("--memory", "38MB").awaitReady();
+		return this.nodes.launch(onTmpfs, "--memory", "38MB").awaitReady();
 	}
 
 	private static Connection connect(NodeProcess node, String database) throws SQLException {

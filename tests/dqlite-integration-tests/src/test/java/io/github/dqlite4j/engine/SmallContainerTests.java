@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for nodes with a secret, an archive and no setting for memory, which are killed
- * above 512 MB. Their whole heap is resident. Also tests the edit {@code restored-pages}.
+ * above 512 MB. Their whole heap is resident. Also tests the edit {@code paged-snapshots}.
  */
 @Tag("slow")
 @Tag("cost")
@@ -67,13 +67,14 @@ class SmallContainerTests {
 	}
 
 	@Test
-	void fullClusterRestartsCatchesUpAndResumes() throws Exception {
+	void clusterWithAFullCacheRestartsAndCatchesUp() throws Exception {
 		startCluster();
 		try (Connection connection = connect()) {
 			Orders.create(connection);
 			Orders.add(connection, 1);
 			assertRefused("statement-memory", () -> Sql.number(connection, Orders.RUNAWAY));
-			long rows = Orders.BATCH + Orders.fill(connection);
+			Orders.add(connection, 359);
+			long rows = 360 * Orders.BATCH;
 			assertRefused("statement-memory", () -> Sql.number(connection, Orders.RUNAWAY));
 
 			String leader = administration().leader().toString();
@@ -134,7 +135,7 @@ class SmallContainerTests {
 		await(this.nodes);
 		try (Connection connection = connect()) {
 			assertThat(Orders.count(connection)).isEqualTo(1000 * Orders.BATCH);
-			assertRefused("the database is full", () -> Orders.add(connection, 1));
+			Orders.add(connection, 1);
 			assertRefused("several transactions", () -> Sql.execute(connection, "DELETE FROM orders WHERE id > 1"));
 			Sql.execute(connection, "DELETE FROM orders WHERE id < 50000");
 			Orders.add(connection, 1);

@@ -124,7 +124,10 @@ public final class Nodes
 		return System.getProperty("dqlite.test.node", "").equals("development");
 	}
 
-	NodeProcess launch(NodeProcess.Program program, String... arguments) {
+	/**
+	 * Start a node as another program.
+	 */
+	public NodeProcess launch(NodeProcess.Program program, String... arguments) {
 		List<String> all = new ArrayList<>(List.of("--latency", Integer.toString(this.latencyMillis)));
 		if (!this.databases.isEmpty()) {
 			all.addAll(List.of("--database", String.join(",", this.databases)));

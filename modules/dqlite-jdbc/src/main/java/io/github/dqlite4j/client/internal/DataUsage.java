@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param size the pages of all databases
  * @param quota the most that they may take, or 0 for no limit
  * @param free the pages of deleted rows, by the name of the database that can reuse them
+ * @param followsDisk whether a disk sets the quota, and not the memory
+ * @param pages where the node has them, or {@code null} if its engine has no page file
  */
-public record DataUsage(long size, long quota, Map<String, Long> free) {
+public record DataUsage(long size, long quota, Map<String, Long> free, boolean followsDisk, @Nullable Pages pages) {
 
 	/**
 	 * A statement for a transaction that has the write lock, and has added nothing yet.
@@ -56,10 +58,24 @@ public record DataUsage(long size, long quota, Map<String, Long> free) {
 		if (this.quota == 0 || room(database) >= this.quota / WARNING_PART && used() <= this.quota) {
 			return null;
 		}
+		String scarce = this.followsDisk ? "disk space" : "memory";
 		return String.format(Locale.ROOT,
-				"The data takes %.1f MB, and the memory of the smallest node allows %.1f MB. There is room for %.1f MB"
-						+ " more. Writes that need more fail with 53100. Delete data, or give all nodes more memory.",
-				used() / MEGABYTE, this.quota / MEGABYTE, room(database) / MEGABYTE);
+				"The data takes %.1f MB, and the %s of the smallest node allows %.1f MB. There is room for %.1f MB"
+						+ " more. Writes that need more fail with 53100. Delete data, or give all nodes more %s.",
+				used() / MEGABYTE, scarce, this.quota / MEGABYTE, room(database) / MEGABYTE, scarce);
+	}
+
+	/**
+	 * The page file and the cache of a node. It counts from its start.
+	 *
+	 * @param onDisk the space that the file takes
+	 * @param cached the size of the pages in the cache
+	 * @param hits how often SQLite has found a page in memory
+	 * @param misses how often it has needed the file
+	 * @param scrubbed the size of the pages that were verified in the background
+	 */
+	public record Pages(long onDisk, long cached, long hits, long misses, long scrubbed) {
+
 	}
 
 }

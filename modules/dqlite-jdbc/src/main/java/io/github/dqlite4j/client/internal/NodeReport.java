@@ -67,7 +67,12 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 				free.put(name.substring(FREE_BYTES.length()), bytes);
 			}
 		});
-		return new DataUsage(value(values, "data_bytes"), value(values, "data_quota_bytes"), Map.copyOf(free));
+		DataUsage.Pages pages = values.containsKey("page_file_bytes")
+				? new DataUsage.Pages(value(values, "page_file_bytes"), value(values, "cache_bytes"),
+						value(values, "cache_hits"), value(values, "cache_misses"), value(values, "scrubbed_bytes"))
+				: null;
+		return new DataUsage(value(values, "data_bytes"), value(values, "data_quota_bytes"), Map.copyOf(free),
+				values.getOrDefault("data_quota_follows_disk", 0L) != 0, pages);
 	}
 
 	private static Duration micros(Map<String, Long> values, String name) throws ProtocolException {

@@ -33,18 +33,18 @@ public final class DataDirectory implements AutoCloseable {
 	private static final Logger logger = LoggerFactory.getLogger(DataDirectory.class);
 
 	/**
-	 * Term and vote, log segments, snapshots, temporary files, and the engine's lock and
+	 * Term and vote, log segments, snapshots and their pages, temporary files, and the engine's lock and
 	 * record of its progress.
 	 */
 	private static final Pattern ENGINE_FILE = Pattern.compile(
-			"metadata[12]|open-\\d+|\\d{16}-\\d{16}|snapshot-.*|tmp-.*|corrupt-.*|dqlite-lock|dqlite-node\\.progress");
+			"metadata[12]|open-\\d+|\\d{16}-\\d{16}|snapshot-.*|pages|tmp-.*|corrupt-.*|dqlite-lock|dqlite-node\\.progress");
 
 	/** Exists in the directory of a development node, which keeps SQLite files. */
 	private static final String DEVELOPMENT_NODE = "development-node.lock";
 
 	/** Engine files that contain no log entries. */
 	private static final Pattern WITHOUT_ENTRIES = Pattern
-		.compile("metadata[12]|tmp-.*|dqlite-lock|dqlite-node\\.progress");
+		.compile("metadata[12]|pages|tmp-.*|dqlite-lock|dqlite-node\\.progress");
 
 	private final Path path;
 

@@ -46,12 +46,15 @@ public final class Engine {
 
 	private final @Nullable EngineFaults faults;
 
+	private final @Nullable EnginePages pages;
+
 	private final String version;
 
 	private final String origin;
 
 	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, @Nullable EngineFaults faults,
-			String version, String origin) {
+			@Nullable EnginePages pages, String version, String origin) {
+		this.pages = pages;
 		this.faults = faults;
 		this.library = library;
 		this.extensions = extensions;
@@ -79,7 +82,9 @@ public final class Engine {
 						+ " and its statements run on after a timeout.");
 		EngineFaults faults = ifPresent(handle, name, EngineFaults.class, "dqlite_node_fault",
 				"A node with the engine {} does not restart by itself after an error of its disk.");
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, version, origin);
+		EnginePages pages = ifPresent(handle, name, EnginePages.class, "dqlite_node_export_snapshot",
+				"A node with the engine {} keeps all data in memory.");
+		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, version, origin);
 	}
 
 	/**
@@ -137,6 +142,18 @@ public final class Engine {
 	 */
 	public boolean cleansUpFailedStarts() {
 		return this.faults != null;
+	}
+
+	/**
+	 * Return whether its nodes keep their data in a page file, and can read paged
+	 * snapshots.
+	 */
+	public boolean hasPageFile() {
+		return this.pages != null;
+	}
+
+	@Nullable EnginePages pages() {
+		return this.pages;
 	}
 
 	@Nullable EngineFaults faults() {

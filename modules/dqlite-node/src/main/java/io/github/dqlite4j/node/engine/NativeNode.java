@@ -1,6 +1,8 @@
 package io.github.dqlite4j.node.engine;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +45,8 @@ public final class NativeNode implements AutoCloseable {
 
 	private static final int LONGEST_FAULT = 512;
 
+	private static final int EBADMSG = 74;
+
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
 	/**
@@ -72,6 +76,11 @@ public final class NativeNode implements AutoCloseable {
 
 	/** Whether {@link #close()} leaves the destruction to {@link #releaseMemory()}. */
 	private boolean keepsMemory;
+
+	/** Keeps the node from being destroyed during an export. */
+	private final ReentrantLock exporting = new ReentrantLock();
+
+	private boolean destroyed;
 
 	private NativeNode(Engine engine, Pointer node) {
 		this.engine = engine;
@@ -309,6 +318,50 @@ public final class NativeNode implements AutoCloseable {
 		unlessClosed((faults) -> faults.dqlite_node_replace_snapshot(this.node));
 	}
 
+	/**
+	 * Return whether the node keeps its data in a page file.
+	 */
+	public boolean hasPageFile() {
+		return this.engine.hasPageFile();
+	}
+
+	/**
+	 * Write a paged snapshot with all its pages. Any thread may call this, also for a
+	 * closed node that has {@linkplain #keepMemory() kept its memory}.
+	 * @param snapshot its file in the data directory
+	 * @param target the new file
+	 * @throws IOException if that fails; there is no such file then
+	 */
+	public void exportSnapshot(Path snapshot, Path target) throws IOException {
+		EnginePages pages = this.engine.pages();
+		this.exporting.lock();
+		try {
+			if (pages == null || this.destroyed) {
+				throw new IOException("The engine that has the pages of " + snapshot + " is not running");
+			}
+			int error = pages.dqlite_node_export_snapshot(this.node, snapshot.getFileName().toString(),
+					target.toString());
+			if (error != 0) {
+				throw new FileSystemException(snapshot.toString(), target.toString(),
+						(error == EBADMSG) ? "A page is damaged" : LibC.INSTANCE.strerror(error));
+			}
+		}
+		finally {
+			this.exporting.unlock();
+		}
+	}
+
+	private void destroy() {
+		EnginePages pages = this.engine.pages();
+		if (pages != null) {
+			pages.dqlite_node_end_exports(this.node);
+		}
+		this.exporting.lock();
+		this.destroyed = true;
+		this.exporting.unlock();
+		this.engine.library().dqlite_node_destroy(this.node);
+	}
+
 	private @Nullable String text(BiConsumer<EngineFaults, byte[]> call) {
 		byte[] bytes = new byte[LONGEST_FAULT];
 		unlessClosed((faults) -> call.accept(faults, bytes));
@@ -329,8 +382,7 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
-	 * Let a node with a {@linkplain #fault() fault} keep its data when it is closed,
-	 * until {@link #releaseMemory()}.
+	 * Let a node keep its data when it is closed, until {@link #releaseMemory()}.
 	 */
 	public void keepMemory() {
 		this.keepsMemory = true;
@@ -343,6 +395,15 @@ public final class NativeNode implements AutoCloseable {
 	public long storedIndex() {
 		EngineFaults faults = this.engine.faults();
 		return (faults != null && this.keepsMemory) ? faults.dqlite_node_stored_index(this.node) : -1;
+	}
+
+	/**
+	 * Return whether a closed node with a {@link #storedIndex()} can still read all its
+	 * pages.
+	 */
+	public boolean hasAllPages() {
+		EnginePages pages = this.engine.pages();
+		return pages == null || pages.dqlite_node_check_pages(this.node) == 0;
 	}
 
 	/**
@@ -360,7 +421,7 @@ public final class NativeNode implements AutoCloseable {
 	public void releaseMemory() {
 		if (this.keepsMemory && this.closed) {
 			this.keepsMemory = false;
-			this.engine.library().dqlite_node_destroy(this.node);
+			destroy();
 		}
 	}
 
@@ -382,7 +443,7 @@ public final class NativeNode implements AutoCloseable {
 			abandoned.add(this);
 		}
 		else if (!this.keepsMemory) {
-			this.engine.library().dqlite_node_destroy(this.node);
+			destroy();
 		}
 	}
 

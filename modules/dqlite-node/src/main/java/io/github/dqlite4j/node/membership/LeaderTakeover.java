@@ -124,7 +124,7 @@ public final class LeaderTakeover {
 		if (this.membership.role(commands.members()).orElse(NodeRole.SPARE) != NodeRole.VOTER) {
 			commands.assign(this.identity.id(), NodeRole.VOTER);
 		}
-		Set<DatabaseName> databases = RaftDirectory.read(this.directory).databases();
+		Set<DatabaseName> databases = RaftDirectory.readQuickly(this.directory).databases();
 		try (WriteFence fence = new WriteFence(endpoint, databases, FENCE_TIMEOUT)) {
 			if (!fence.isComplete()) {
 				throw new IOException("writers at " + leader.address() + " could not be held back");

@@ -283,7 +283,7 @@ final class LogChain {
 		return end(closed.name());
 	}
 
-	private static long end(String closed) {
+	static long end(String closed) {
 		return Long.parseLong(closed.split("-")[1]);
 	}
 

@@ -29,6 +29,17 @@ public final class RaftDirectory {
 	 */
 	public static final String PROGRESS = "dqlite-node.progress";
 
+	/**
+	 * The file with the pages of all paged snapshots.
+	 */
+	public static final String PAGES = "pages";
+
+	/**
+	 * With more data, the log seldom reaches back to the older snapshot. So a start could
+	 * do nothing about a damaged page that the running node can't.
+	 */
+	private static final long QUICKLY_READ = 64L << 20;
+
 	private RaftDirectory() {
 	}
 
@@ -39,11 +50,23 @@ public final class RaftDirectory {
 	 * @throws IOException if the directory can't be read
 	 */
 	public static RaftState read(Path directory) throws IOException {
+		return read(directory, Long.MAX_VALUE);
+	}
+
+	/**
+	 * Read a directory in a time that hardly grows with the data. Beyond 64 MB, the pages
+	 * are left to the engine, which checks each one that it reads.
+	 */
+	public static RaftState readQuickly(Path directory) throws IOException {
+		return read(directory, QUICKLY_READ);
+	}
+
+	private static RaftState read(Path directory, long mostBytes) throws IOException {
 		List<String> names = list(directory);
 		Findings findings = new Findings();
 		Progress progress = readProgress(directory, findings);
 		Snapshots snapshots = new Snapshots(directory, names);
-		snapshots.inspect(findings);
+		snapshots.inspect(findings, mostBytes);
 		List<Segment> segments = readSegments(directory, names, LogChain.CLOSED);
 		segments.addAll(readSegments(directory, names, LogChain.OPEN));
 		LogChain log = new LogChain(snapshots, progress, findings);
@@ -92,7 +115,7 @@ public final class RaftDirectory {
 	private static long highestIndex(List<String> names) {
 		return names.stream()
 			.filter(LogChain.CLOSED.asMatchPredicate())
-			.mapToLong((name) -> Long.parseLong(name.split("-")[1]))
+			.mapToLong(LogChain::end)
 			.reduce(0, Math::max);
 	}
 
@@ -127,11 +150,12 @@ public final class RaftDirectory {
 
 	/**
 	 * Tell from the names of its files whether a running node could start again.
+	 * @param hasPages whether its engine has a page file
 	 * @return a phrase for a file that it would lack, or {@code null}
 	 * @throws FormatException if the record of the progress is damaged, or is just being
 	 * written
 	 */
-	public static @Nullable String missingFile(Path directory) throws IOException {
+	public static @Nullable String missingFile(Path directory, boolean hasPages) throws IOException {
 		// read first, because it is raised after a file has got its name
 		Progress progress = Progress.read(directory.resolve(PROGRESS));
 		List<String> names = list(directory);
@@ -139,7 +163,7 @@ public final class RaftDirectory {
 		if (reached < progress.closed()) {
 			return "a snapshot or segment with entry " + (reached + 1) + " of its log";
 		}
-		List<String> needed = new ArrayList<>(List.of(PROGRESS));
+		List<String> needed = new ArrayList<>(hasPages ? List.of(PROGRESS, PAGES) : List.of(PROGRESS));
 		if (reached < progress.last()) {
 			needed.add("open-" + progress.openCounter());
 		}
@@ -151,7 +175,14 @@ public final class RaftDirectory {
 	}
 
 	/**
-	 * Read a whole snapshot.
+	 * Return whether the pages of a snapshot are in the file {@link #PAGES}.
+	 */
+	public static boolean isPaged(Path snapshot) throws IOException {
+		return SnapshotReader.isPaged(snapshot);
+	}
+
+	/**
+	 * Read the file of a snapshot.
 	 * @throws FormatException if it is damaged
 	 */
 	public static void verifySnapshot(Path file) throws IOException {
@@ -163,6 +194,13 @@ public final class RaftDirectory {
 	 */
 	public static long snapshotContentSize(Path file) throws IOException {
 		return SnapshotReader.contentSize(file);
+	}
+
+	/**
+	 * Return the names of the databases in a snapshot.
+	 */
+	public static List<String> snapshotDatabases(Path file) throws IOException {
+		return SnapshotReader.databases(file);
 	}
 
 	/**

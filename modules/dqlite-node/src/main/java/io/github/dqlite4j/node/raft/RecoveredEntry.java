@@ -39,7 +39,7 @@ final class RecoveredEntry {
 	 * @throws IOException if the entry can't be read or written
 	 */
 	static void correctTerm(Path directory) throws IOException {
-		RaftState state = RaftDirectory.read(directory);
+		RaftState state = RaftDirectory.readQuickly(directory);
 		long term = Math.max(state.term(), state.snapshot().term());
 		if (state.last().term() >= term) {
 			return;

@@ -18,15 +18,22 @@ import java.util.List;
 
 /**
  * Reads a snapshot, which may be compressed: a format number, the number of databases,
- * and for each one its name, the sizes of its two files, and their content.
+ * and for each one its name, the sizes of its two files, and their content. In a paged
+ * snapshot, the second size is that of references to the {@link PageFile}, which follow
+ * in place of the content.
  */
 final class SnapshotReader {
 
 	private static final int FORMAT = 1;
 
+	private static final int PAGED = 2;
+
 	private static final int WORD = 8;
 
 	private static final int LONGEST_NAME = 1 << 16;
+
+	private static final RaftDirectory.Databases SKIP = (name, size, logSize, content) -> content
+		.skipNBytes(size + logSize);
 
 	private SnapshotReader() {
 	}
@@ -35,34 +42,58 @@ final class SnapshotReader {
 	 * Return the names of the databases in a snapshot.
 	 */
 	static List<String> databases(Path file) throws IOException {
+		List<String> names = new ArrayList<>();
+		read(file, (name, size, logSize, content) -> {
+			names.add(name);
+			content.skipNBytes(size + logSize);
+		}, (name, size, length, chunks) -> {
+			names.add(name);
+			chunks.skipNBytes(length);
+		});
+		return names;
+	}
+
+	static boolean isPaged(Path file) throws IOException {
 		try (InputStream stored = new BufferedInputStream(Files.newInputStream(file))) {
-			DataInputStream content = open(stored);
-			List<String> names = new ArrayList<>();
-			for (long left = readWord(content); left > 0; left--) {
-				names.add(readName(content));
-				if (left > 1) {
-					content.skipNBytes(readWord(content) + readWord(content));
-				}
-			}
-			return names;
+			return readWord(open(stored)) == PAGED;
+		}
+		catch (EOFException ex) {
+			throw new FormatException("it is truncated");
 		}
 	}
 
 	/**
-	 * Return the size of a snapshot's content, which a compressed one has in its header.
+	 * Return the size of a snapshot with all its pages, without reading these.
 	 */
 	static long contentSize(Path file) throws IOException {
+		long[] sum = new long[1];
+		if (isPaged(file)) {
+			read(file, SKIP, (name, size, length, chunks) -> {
+				sum[0] += size - length;
+				chunks.skipNBytes(length);
+			});
+		}
 		try (InputStream stored = new BufferedInputStream(Files.newInputStream(file))) {
-			return isCompressed(stored) ? new Lz4Input(stored).contentSize() : Files.size(file);
+			return sum[0] + (isCompressed(stored) ? new Lz4Input(stored).contentSize() : Files.size(file));
 		}
 	}
 
 	/**
-	 * Read a whole snapshot. Only a compressed one has a checksum.
+	 * Read the file of a snapshot. Only a compressed one has a checksum.
 	 * @throws IOException if it is damaged
 	 */
 	static void verify(Path file) throws IOException {
-		read(file, (name, size, logSize, content) -> content.skipNBytes(size + logSize));
+		databases(file);
+	}
+
+	/**
+	 * Read a snapshot with its tables.
+	 * @param mostBytes up to which size of the data its pages are read too
+	 * @throws IOException if it is damaged
+	 */
+	static void verify(Path file, PageFile pages, long mostBytes) throws IOException {
+		boolean readsPages = contentSize(file) <= mostBytes;
+		read(file, SKIP, (name, size, length, chunks) -> pages.verify(name, size, chunks, readsPages));
 	}
 
 	/**
@@ -70,10 +101,23 @@ final class SnapshotReader {
 	 * @throws IOException if the snapshot is damaged, which may only show at its end
 	 */
 	static void read(Path file, RaftDirectory.Databases databases) throws IOException {
+		try (PageFile pages = new PageFile(file.resolveSibling(""))) {
+			read(file, databases, (name, size, length, chunks) -> databases.take(name, size, 0,
+					new DataInputStream(pages.content(name, chunks))));
+		}
+	}
+
+	private static void read(Path file, RaftDirectory.Databases ifWhole, RaftDirectory.Databases ifPaged)
+			throws IOException {
 		try (InputStream stored = new BufferedInputStream(Files.newInputStream(file))) {
 			DataInputStream content = open(stored);
+			long format = readWord(content);
+			if (format != FORMAT && format != PAGED) {
+				throw new FormatException("its format is " + format + " instead of " + FORMAT + " or " + PAGED);
+			}
 			for (long left = readWord(content); left > 0; left--) {
-				databases.take(readName(content), readWord(content), readWord(content), content);
+				((format == PAGED) ? ifPaged : ifWhole).take(readName(content), readWord(content), readWord(content),
+						content);
 			}
 			content.transferTo(OutputStream.nullOutputStream());
 		}
@@ -103,12 +147,7 @@ final class SnapshotReader {
 	}
 
 	private static DataInputStream open(InputStream stored) throws IOException {
-		DataInputStream content = new DataInputStream(isCompressed(stored) ? new Lz4Input(stored) : stored);
-		long format = readWord(content);
-		if (format != FORMAT) {
-			throw new FormatException("its format is " + format + " instead of " + FORMAT);
-		}
-		return content;
+		return new DataInputStream(isCompressed(stored) ? new Lz4Input(stored) : stored);
 	}
 
 	private static boolean isCompressed(InputStream stored) throws IOException {

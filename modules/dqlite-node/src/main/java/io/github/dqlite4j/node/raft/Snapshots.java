@@ -77,7 +77,17 @@ final class Snapshots {
 			.toList();
 	}
 
-	void inspect(Findings findings) throws IOException {
+	/**
+	 * Check all snapshots.
+	 * @param mostBytes up to which size of the data the pages of a paged one are read
+	 */
+	void inspect(Findings findings, long mostBytes) throws IOException {
+		try (PageFile pages = new PageFile(this.directory)) {
+			inspect(findings, pages, mostBytes);
+		}
+	}
+
+	private void inspect(Findings findings, PageFile pages, long mostBytes) throws IOException {
 		for (Name name : newestFirst()) {
 			String meta = name.data() + META;
 			this.highestBegun = Math.max(this.highestBegun, name.position().index());
@@ -90,7 +100,7 @@ final class Snapshots {
 				findings.notes().add("The old snapshot " + name.data() + " lacks the file " + meta + ".");
 				continue;
 			}
-			String problem = read(name);
+			String problem = read(name, pages, mostBytes);
 			if (problem != null) {
 				findings.flaws().add(problem);
 				List.of(meta, name.data())
@@ -101,7 +111,7 @@ final class Snapshots {
 		}
 	}
 
-	private @Nullable String read(Name name) throws IOException {
+	private @Nullable String read(Name name, PageFile pages, long mostBytes) throws IOException {
 		Path file = this.directory.resolve(name.data() + META);
 		try {
 			Configuration members = SnapshotReader.configuration(file);
@@ -109,7 +119,7 @@ final class Snapshots {
 				this.configuration = members;
 			}
 			file = this.directory.resolve(name.data());
-			SnapshotReader.verify(file);
+			SnapshotReader.verify(file, pages, mostBytes);
 		}
 		catch (IOException ex) {
 			return FormatException.describe(file, ex);

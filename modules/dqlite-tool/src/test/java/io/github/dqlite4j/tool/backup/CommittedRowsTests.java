@@ -17,6 +17,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.Tmpfs;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
 import io.github.dqlite4j.tool.testing.TestNode;
@@ -266,12 +267,12 @@ class CommittedRowsTests {
 
 	@Test
 	@Tag("slow")
-	void restoresSlightlyMoreThanTheQuota() throws Exception {
+	void restoresSlightlyMoreThanTheQuota(@TempDir(factory = Tmpfs.class) Path tmpfs) throws Exception {
 		Path file = this.directory.resolve("full.db");
 		Content.create(file, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)",
 				"INSERT INTO t WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 3150)"
 						+ " SELECT i, hex(randomblob(1900)) FROM n");
-		try (NodeProcess small = NodeProcess.launch(this.directory.resolve("node"), "--memory", "38MB").awaitReady()) {
+		try (NodeProcess small = NodeProcess.launch(tmpfs.resolve("node"), "--memory", "38MB").awaitReady()) {
 			String url = "jdbc:dqlite://" + small.address() + "/app";
 			run("restore", url, file).ok();
 			assertThat(Sql.number(url, "SELECT count(*) FROM t")).isEqualTo(3150);

@@ -216,6 +216,13 @@ public final class ChaosCluster implements AutoCloseable {
 		return place(number).resolve("node" + (this.launched + 1));
 	}
 
+	/**
+	 * Return whether the nodes are to have more data than memory. Small disks are on tmpfs.
+	 */
+	public boolean hasBallast() {
+		return this.setup.dataMegabytes() > 0 && this.topology != Topology.SMALL_DISKS;
+	}
+
 	private List<String> options(int number) {
 		List<String> options = new ArrayList<>(
 				List.of("--latency", Long.toString(this.setup.deadline(LATENCY).toMillis()), "--database",
@@ -226,6 +233,10 @@ public final class ChaosCluster implements AutoCloseable {
 		}
 		if (this.topology == Topology.WRITE_CACHES) {
 			options.addAll(LATE_LIMITS);
+		}
+		if (hasBallast()) {
+			// the cache gets three tenths of the budget
+			options.addAll(List.of("--memory", this.setup.dataMegabytes() / 3 + "MB"));
 		}
 		if (hasArchive()) {
 			options.addAll(List.of("--archive", new ClusterArchive(this.directory, this.setup).url()));

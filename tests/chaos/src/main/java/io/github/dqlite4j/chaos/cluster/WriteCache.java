@@ -63,6 +63,14 @@ public final class WriteCache {
 	}
 
 	/**
+	 * Let this or the next process die at a later sync of a file or a directory.
+	 * @param number 1 for the next one, or 0 for none
+	 */
+	void failAtSync(int number) throws IOException {
+		Files.write(Path.of(this.records + ".countdown"), new byte[number]);
+	}
+
+	/**
 	 * Undo some of the changes that a dead process had not synced: the last changes of
 	 * names, and any sectors and changes of size.
 	 * @param random chooses what is lost

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param patience the factor for the deadlines of the checks and for
  * {@code network-latency}, on a busy machine
  * @param writePath how the nodes write their logs
+ * @param dataMegabytes the size of a further database, of which the nodes can cache a tenth, or 0 for none
  */
 public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
-		int pauseMillis, int patience, WritePath writePath) {
+		int pauseMillis, int patience, WritePath writePath, int dataMegabytes) {
 
 	/**
 	 * What the README recommends for production.
@@ -35,7 +36,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 */
 	public Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
 			int pauseMillis, int patience) {
-		this(strict, secret, archive, megabytes, smallPools, pauseMillis, patience, WritePath.USUAL);
+		this(strict, secret, archive, megabytes, smallPools, pauseMillis, patience, WritePath.USUAL, 0);
 	}
 
 	/**
@@ -43,7 +44,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 */
 	public Setup with(WritePath path) {
 		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
-				this.patience, path);
+				this.patience, path, this.dataMegabytes);
 	}
 
 	/**
@@ -51,7 +52,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 */
 	public Setup onBusyMachine() {
 		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, 200, 3,
-				this.writePath);
+				this.writePath, this.dataMegabytes);
 	}
 
 	/**
@@ -90,7 +91,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 		return "--strict %s --secret %s --archive %s --memory %s --small-pools %s --pause-millis %s --patience %s"
 			.formatted(this.strict, this.secret != null, this.archive, this.megabytes, this.smallPools,
 					this.pauseMillis, this.patience)
-				+ " --write-path " + this.writePath;
+				+ " --write-path " + this.writePath + " --data " + this.dataMegabytes;
 	}
 
 }

@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToLongFunction;
 
 import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.internal.DataUsage.Pages;
 import io.github.dqlite4j.client.internal.NodeReport.LockUse;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ProbeResult.Progress;
@@ -41,10 +43,15 @@ final class WriteMetrics implements MeterBinder {
 				Progress::lockAge);
 		size(registry, "dqlite.cluster.data.size", "Size of the pages that all databases use",
 				(data, database) -> data.used());
-		size(registry, "dqlite.cluster.data.quota", "Size that the memory of the smallest node allows",
+		size(registry, "dqlite.cluster.data.quota", "Size that the smallest node allows",
 				(data, database) -> (data.quota() != 0) ? data.quota() : Double.NaN);
 		size(registry, "dqlite.cluster.data.room", "Size by which the application's database can still grow",
 				(data, database) -> (data.quota() != 0) ? data.room(database) : Double.NaN);
+		size(registry, "dqlite.cluster.pages.disk", "Disk space that the leader's page file takes", pages(Pages::onDisk));
+		size(registry, "dqlite.cluster.pages.cached", "Size of the pages in the leader's cache", pages(Pages::cached));
+		size(registry, "dqlite.cluster.pages.scrubbed", "Size of the pages that the leader has verified since its start", pages(Pages::scrubbed));
+		gauge("dqlite.cluster.pages.hits", pages(Pages::hits)).description("Pages that the leader has found in memory since its start").register(registry);
+		gauge("dqlite.cluster.pages.misses", pages(Pages::misses)).description("Pages that the leader has read from its page file since its start").register(registry);
 		MultiGauge lag = MultiGauge.builder("dqlite.cluster.members.lag")
 			.description("Number of entries of the leader's log that a member lacks")
 			.register(registry);
@@ -69,11 +76,19 @@ final class WriteMetrics implements MeterBinder {
 
 	private void size(MeterRegistry registry, String name, String description,
 			ToDoubleBiFunction<DataUsage, DatabaseName> value) {
-		Gauge.builder(name, this.monitor, (cluster) -> {
+		gauge(name, value).description(description).baseUnit(BaseUnits.BYTES).register(registry);
+	}
+
+	private static ToDoubleBiFunction<DataUsage, DatabaseName> pages(ToLongFunction<Pages> value) {
+		return (data, database) -> (data.pages() != null) ? value.applyAsLong(data.pages()) : Double.NaN;
+	}
+
+	private Gauge.Builder<ClusterMonitor> gauge(String name, ToDoubleBiFunction<DataUsage, DatabaseName> value) {
+		return Gauge.builder(name, this.monitor, (cluster) -> {
 			Progress progress = progress(cluster);
 			return (progress != null && progress.data() != null)
 					? value.applyAsDouble(progress.data(), progress.database()) : Double.NaN;
-		}).description(description).baseUnit(BaseUnits.BYTES).register(registry);
+		});
 	}
 
 	private MultiGauge.Row<ClusterMonitor> lagOf(String member) {

@@ -8,6 +8,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.Tmpfs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ class FullDatabaseTests {
 	private static final int CHANGES = 400;
 
 	@Test
-	void otherInstancesStillHearOfChanges(@TempDir Path directory) throws IOException {
+	void otherInstancesStillHearOfChanges(@TempDir(factory = Tmpfs.class) Path directory) throws IOException {
 		try (DqliteNode node = DqliteNode.builder(NodeOptions.of(directory).with(NodeKey.MEMORY, "32MB"))
 			.diskReserve(0)
 			.start()) {

@@ -14,9 +14,11 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.spring.boot.autoconfigure.alarm.Alarm;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
+import io.github.dqlite4j.testing.Tmpfs;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,7 +81,8 @@ class MetricsTests {
 	}
 
 	@Test
-	void healthAndMetersFollowTheRoomForData(@TempDir Path directory) {
+	@Tag("slow")
+	void healthAndMetersFollowTheRoomForData(@TempDir(factory = Tmpfs.class) Path directory) {
 		this.contextRunner.withConfiguration(AutoConfigurations.of(DqliteHealthContributorAutoConfiguration.class))
 			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + directory,
 					"spring.datasource.dqlite.node.memory=38MB", "spring.datasource.dqlite.monitor-interval=100ms")
@@ -95,6 +98,11 @@ class MetricsTests {
 					assertThat(gauge(meters, "dqlite.cluster.data.size") / MEBIBYTE).isBetween(11.0, 11.2);
 					assertThat(Alarm.named("full database").value(context) / MEBIBYTE).isBetween(0.8, 1.0);
 					assertThat(gauge(meters, "dqlite.cluster.data.quota") / MEBIBYTE).isEqualTo(12);
+					assertThat(gauge(meters, "dqlite.cluster.pages.disk") / MEBIBYTE).isBetween(8.0, 13.0);
+					assertThat(gauge(meters, "dqlite.cluster.pages.cached") / MEBIBYTE).isBetween(1.0, 12.0);
+					assertThat(gauge(meters, "dqlite.cluster.pages.hits")).isPositive();
+					assertThat(gauge(meters, "dqlite.cluster.pages.misses")).isNotNaN();
+					assertThat(gauge(meters, "dqlite.cluster.pages.scrubbed")).isNotNaN();
 					assertThat(health.health().getStatus().getCode()).isEqualTo("WARNING");
 					assertThat(health.health().getDetails()).containsKeys("memory", "dataSize", "dataRoom")
 						.containsEntry("dataQuota", 12L << 20);

@@ -68,7 +68,7 @@ public final class Archiver {
 
 	private final BooleanSupplier lacksJoin;
 
-	private final Runnable replaceSnapshot;
+	private final SnapshotSource snapshots;
 
 	private final CommitWatch commits;
 
@@ -91,11 +91,11 @@ public final class Archiver {
 	 * @param own the node's engine
 	 * @param cluster tells the identity of the cluster, once it has one
 	 * @param lacksJoin tells whether the node has other members, and no addresses to join
-	 * @param replaceSnapshot has the engine replace a damaged snapshot
+	 * @param snapshots gives the engine's snapshots
 	 */
 	public Archiver(ArchiveSettings settings, Path directory, NodeEndpoint own,
-			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, Runnable replaceSnapshot) {
-		this.replaceSnapshot = replaceSnapshot;
+			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, SnapshotSource snapshots) {
+		this.snapshots = snapshots;
 		this.lacksJoin = lacksJoin;
 		this.settings = settings;
 		this.directory = directory;
@@ -205,7 +205,7 @@ public final class Archiver {
 		LocalLog log = new LocalLog(this.directory, spool);
 		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool, begun);
 		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun,
-				this.replaceSnapshot);
+				this.snapshots);
 		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin, keeper::losses);
 		Pruner pruner = new Pruner(history, this.settings, shipper, spool);
 		LogMerger merger = new LogMerger(history, this.settings, spool, shipper.recent(), LogMerger.FEWEST_LOGS,
@@ -340,7 +340,7 @@ public final class Archiver {
 	 * of the engine.
 	 */
 	private boolean isOnlyVoter() throws IOException {
-		RaftState state = RaftDirectory.read(this.directory);
+		RaftState state = RaftDirectory.readQuickly(this.directory);
 		return state.configuration().index() <= this.commits.committed() && state.configuration()
 			.members()
 			.stream()

@@ -63,7 +63,7 @@ final class BaseKeeper {
 
 	private final long begun;
 
-	private final Runnable replaceSnapshot;
+	private final SnapshotSource snapshots;
 
 	private final Set<Long> gaps = ConcurrentHashMap.newKeySet();
 
@@ -98,8 +98,8 @@ final class BaseKeeper {
 	private @Nullable Deadline patience;
 
 	BaseKeeper(HistoryStore history, ArchiveSettings settings, CommitWatch commits, LogShipper shipper, LocalLog log,
-			Spool spool, long begun, Runnable replaceSnapshot) {
-		this.replaceSnapshot = replaceSnapshot;
+			Spool spool, long begun, SnapshotSource snapshots) {
+		this.snapshots = snapshots;
 		this.history = history;
 		this.settings = settings;
 		this.commits = commits;
@@ -258,7 +258,7 @@ final class BaseKeeper {
 			this.shipper.rewind(reach);
 		}
 		else {
-			Path held = this.spool.hold(snapshot.path());
+			Path held = whole(snapshot);
 			try {
 				if (base != null) {
 					recordGap(reach + 1, snapshot.last(), scratch);
@@ -282,14 +282,43 @@ final class BaseKeeper {
 		}
 	}
 
-	private void putBase(long index, Path snapshot) throws IOException {
+	/**
+	 * Return a temporary file with a sound snapshot and all its pages, and with its time.
+	 */
+	private Path whole(LogFile snapshot) throws IOException {
+		Path held = this.spool.hold(snapshot.path());
+		Path whole = null;
 		try {
-			RaftDirectory.verifySnapshot(snapshot);
+			RaftDirectory.verifySnapshot(held);
+			whole = RaftDirectory.isPaged(held) ? export(snapshot, held) : held;
+			return whole;
 		}
 		catch (FormatException ex) {
-			this.replaceSnapshot.run();
-			throw new IOException("The node's snapshot at entry " + index + " is damaged: " + ex.getMessage(), ex);
+			this.snapshots.replace().run();
+			throw new IOException("The node's snapshot at entry " + snapshot.last() + " is damaged: " + ex.getMessage(),
+					ex);
 		}
+		finally {
+			if (!held.equals(whole)) {
+				this.spool.discard(held);
+			}
+		}
+	}
+
+	private Path export(LogFile snapshot, Path held) throws IOException {
+		this.spool.requireRoomFor(RaftDirectory.snapshotContentSize(held));
+		Path target = this.spool.temporary();
+		try {
+			this.snapshots.export().write(snapshot.path(), target);
+			return Files.setLastModifiedTime(target, Files.getLastModifiedTime(held));
+		}
+		catch (IOException ex) {
+			this.spool.discard(target);
+			throw ex;
+		}
+	}
+
+	private void putBase(long index, Path snapshot) throws IOException {
 		long time = Math.max(0, Micros.of(Files.getLastModifiedTime(snapshot).toInstant())) + TICK_MICROS;
 		this.history.put(Item.of(Item.Kind.BASE, 0, index, time), snapshot);
 		logger.info("The archive {} has a new base at entry {}", this.history.store(), index);
@@ -303,7 +332,7 @@ final class BaseKeeper {
 		if (snapshot == null || snapshot.last() <= base.last() || !isOld && !isLong) {
 			return;
 		}
-		Path held = this.spool.hold(snapshot.path());
+		Path held = whole(snapshot);
 		try {
 			// a base beyond the uploaded log would look like a lost object
 			Deadline deadline = this.settings.afterIntervals(WAIT_INTERVALS);

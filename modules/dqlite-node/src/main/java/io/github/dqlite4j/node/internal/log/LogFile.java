@@ -31,8 +31,11 @@ public record LogFile(Path path, long first, long last) {
 	}
 
 	static Optional<LogFile> newestSnapshot(Path directory) throws IOException {
-		return list(directory, SNAPSHOT).map((name) -> new LogFile(directory.resolve(name), 1, part(name, 2)))
-			.max(Comparator.comparingLong(LogFile::last));
+		return snapshots(directory).stream().max(Comparator.comparingLong(LogFile::last));
+	}
+
+	static List<LogFile> snapshots(Path directory) throws IOException {
+		return list(directory, SNAPSHOT).map((name) -> new LogFile(directory.resolve(name), 1, part(name, 2))).toList();
 	}
 
 	private static Stream<String> list(Path directory, Pattern kind) throws IOException {

@@ -13,11 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 
 import io.github.dqlite4j.node.directory.AtomicFile;
 import io.github.dqlite4j.node.raft.Checksum;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.internal.XxHash;
 
 /**
@@ -99,6 +102,44 @@ public final class Seed {
 		}
 	}
 
+	/**
+	 * Put all pages into the snapshots of a stopped node, for an engine that has no page
+	 * file. After a crash, each snapshot is in one of the two formats.
+	 */
+	public static void replacePagedSnapshots(Path dataDirectory) throws IOException {
+		Path temporary = dataDirectory.resolve("tmp-whole-snapshot");
+		for (LogFile snapshot : LogFile.snapshots(dataDirectory)) {
+			if (Files.exists(Path.of(snapshot.path() + ".meta")) && RaftDirectory.isPaged(snapshot.path())) {
+				try (FileChannel directory = FileChannel.open(dataDirectory)) {
+					writeWhole(snapshot.path(), temporary);
+					Files.move(temporary, snapshot.path(), StandardCopyOption.ATOMIC_MOVE);
+					directory.force(true);
+				}
+				finally {
+					Files.deleteIfExists(temporary);
+				}
+			}
+		}
+		Files.deleteIfExists(dataDirectory.resolve(RaftDirectory.PAGES));
+	}
+
+	/**
+	 * Write a paged snapshot with all its pages.
+	 */
+	public static void writeWhole(Path snapshot, Path target) throws IOException {
+		Files.deleteIfExists(target);
+		try (FileChannel channel = FileChannel.open(target,
+				Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+				PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(snapshot)))) {
+			Seed seed = new Seed(Channels.newOutputStream(channel));
+			seed.begin(RaftDirectory.snapshotContentSize(snapshot), RaftDirectory.snapshotDatabases(snapshot).size());
+			RaftDirectory.readSnapshot(snapshot,
+					(name, size, logSize, content) -> seed.writeDatabase(name, size, content));
+			seed.end();
+			channel.force(true);
+		}
+	}
+
 	private static byte[] members(long id, String address) {
 		byte[] text = (address + "\0").getBytes(StandardCharsets.UTF_8);
 		int length = padded(1 + 2 * WORD + text.length + 1);
@@ -112,32 +153,39 @@ public final class Seed {
 		for (Map.Entry<String, Path> each : databases.entrySet()) {
 			total += header(each.getKey(), 0).length + size(each.getValue());
 		}
+		begin(total, databases.size());
+		for (Map.Entry<String, Path> each : databases.entrySet()) {
+			try (DataInputStream in = new DataInputStream(Files.newInputStream(each.getValue()))) {
+				writeDatabase(each.getKey(), size(each.getValue()), in);
+			}
+		}
+		end();
+	}
+
+	private void begin(long total, int databases) throws IOException {
 		byte[] descriptor = buffer(LZ4_FLAGS.length + WORD).put(LZ4_FLAGS).putLong(total).array();
 		XxHash hash = new XxHash();
 		hash.update(descriptor, 0, descriptor.length);
 		writeInt(LZ4_MAGIC);
 		this.out.write(descriptor);
 		this.out.write(hash.value() >> Byte.SIZE);
-		writeBlock(buffer(2 * WORD).putLong(FORMAT).putLong(databases.size()).array());
-		for (Map.Entry<String, Path> each : databases.entrySet()) {
-			writeDatabase(each.getKey(), each.getValue());
-		}
+		writeBlock(buffer(2 * WORD).putLong(FORMAT).putLong(databases).array());
+	}
+
+	private void end() throws IOException {
 		writeInt(0);
 		writeInt(this.checksum.value());
 	}
 
-	private void writeDatabase(String name, Path file) throws IOException {
-		long size = size(file);
+	private void writeDatabase(String name, long size, DataInputStream in) throws IOException {
 		writeBlock(header(name, size));
-		try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
-			for (long at = 0; at < size; at += BLOCK) {
-				byte[] block = new byte[(int) Math.min(BLOCK, size - at)];
-				in.readFully(block);
-				if (at == 0) {
-					Arrays.fill(block, JOURNAL_OFFSET, JOURNAL_OFFSET + 2, (byte) 2);
-				}
-				writeBlock(block);
+		for (long at = 0; at < size; at += BLOCK) {
+			byte[] block = new byte[(int) Math.min(BLOCK, size - at)];
+			in.readFully(block);
+			if (at == 0) {
+				Arrays.fill(block, JOURNAL_OFFSET, JOURNAL_OFFSET + 2, (byte) 2);
 			}
+			writeBlock(block);
 		}
 	}
 

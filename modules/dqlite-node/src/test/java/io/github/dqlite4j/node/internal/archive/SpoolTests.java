@@ -12,6 +12,7 @@ import java.util.List;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
@@ -168,8 +169,8 @@ class SpoolTests {
 		try (DqliteNode node = this.test.node("a").archiveStore(null).start()) {
 			archiver = new Archiver(
 					new ArchiveSettings(this.test.store, Duration.ofMillis(100), Duration.ofDays(1), 1, 0), data,
-					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false, () -> {
-					});
+					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false, new SnapshotSource(Seed::writeWhole, () -> {
+}));
 			archiver.start();
 			this.test.commit(node, CREATE);
 		}

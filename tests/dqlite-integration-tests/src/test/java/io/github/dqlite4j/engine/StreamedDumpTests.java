@@ -1,7 +1,8 @@
 package io.github.dqlite4j.engine;
 
 import java.io.ByteArrayOutputStream;
-import java.sql.SQLException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 
 import io.github.dqlite4j.client.Cluster;
@@ -14,22 +15,24 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.MemoryLimit;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.SimulatedDisk;
 import io.github.dqlite4j.testing.Sql;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
- * Tests for the edit {@code pinned-dumps}, with 32 MB of data in a workspace of 84 MB.
+ * Tests for the edit {@code streamed-dumps}, with 32 MB of data in a workspace of 84 MB.
  */
 @Tag("slow")
-class PinnedDumpTests {
+class StreamedDumpTests {
 
 	private static final int MEGABYTES = 32;
 
@@ -42,13 +45,16 @@ class PinnedDumpTests {
 
 	private NodeProcess node;
 
+	private SimulatedDisk disk;
+
 	private String url;
 
 	private String otherUrl;
 
 	@BeforeEach
-	void fill() throws SQLException {
-		this.node = this.nodes.launch("--memory", "112MB").awaitReady();
+	void fill(@TempDir Path directory) throws Exception {
+		this.disk = new SimulatedDisk(Files.createDirectory(directory.resolve("disk")));
+		this.node = this.nodes.launch(this.disk.program(), "--memory", "112MB", "--disk-reserve", "0").awaitReady();
 		this.url = "jdbc:dqlite://" + this.node.address() + "/app";
 		this.otherUrl = "jdbc:dqlite://" + this.node.address() + "/other";
 		Sql.execute(this.url, "CREATE TABLE t (v)");
@@ -72,22 +78,35 @@ class PinnedDumpTests {
 	}
 
 	@Test
-	void backupThatKeepsTooManyCommitsInMemoryIsEnded() throws Exception {
-		assertThatIOException().isThrownBy(() -> dump(() -> {
-			for (int i = 0; i < 40; i++) {
-				Sql.execute(this.url, CHANGE);
+	void backupOutlastsSnapshotsThatReplaceAllItsPages() throws Exception {
+		byte[] undisturbed = dump(() -> {
+		});
+		byte[] disturbed = dump(() -> {
+			for (int i = 0; i < 3 * MEGABYTES; i++) {
+				Sql.execute(this.url, "UPDATE t SET v = randomblob(1 << 20) WHERE rowid = " + (1 + i % MEGABYTES));
 			}
-			Awaiting.until("the node warns", () -> this.node.log().contains("Repeat it when less is written"));
-		}));
-		assertThat(dump(() -> Sql.execute(this.url, CHANGE)).length).isGreaterThan(MEGABYTES << 20);
+		});
+		assertThat(Arrays.mismatch(disturbed, undisturbed)).isEqualTo(-1);
 	}
 
 	@Test
-	void copyThatReplacesTheDatabaseEndsItsBackup() throws Exception {
+	void backupThatWouldFillTheDiskIsEnded() throws Exception {
+		assertThatIOException().isThrownBy(() -> dump(() -> {
+			this.disk.resize(1);
+			Awaiting.until("the node warns", () -> {
+				Sql.execute(this.url, CHANGE);
+				return this.node.log().contains("or give the node more disk space");
+			});
+		}));
+		assertThat(dump(() -> Sql.number(this.url, "SELECT 1")).length).isGreaterThan(MEGABYTES << 20);
+	}
+
+	@Test
+	void copyThatReplacesTheDatabaseLeavesItsBackupWhole() throws Exception {
 		Sql.execute(this.otherUrl, "CREATE TABLE t AS SELECT 'copied' AS v");
 		ClusterAdministration administration = new ClusterAdministration(new Cluster(DqliteUrl.parse(this.otherUrl)),
 				Awaiting.DEADLINE);
-		assertThatIOException().isThrownBy(() -> dump(() -> administration.copy(new DatabaseName("other"), APP)));
+		assertThat(dump(() -> administration.copy(new DatabaseName("other"), APP)).length).isGreaterThan(MEGABYTES << 20);
 		assertThat(Sql.rows(this.url, "SELECT v FROM t")).containsExactly("copied");
 	}
 

@@ -1,0 +1,17 @@
+#ifndef DQLITE4J_DATABASE_PAGES_H
+#define DQLITE4J_DATABASE_PAGES_H
+
+/* The pages of the databases in the VFS. Only the thread of Raft calls these functions. */
+
+#include <sqlite3.h>
+
+#include "page_table.h"
+
+struct page_file *database_pages_file(sqlite3_vfs *vfs);
+
+/* Returns a copy of what is committed, in the WAL too. It has no pages if the database does not exist. */
+struct page_table database_pages_copy(sqlite3_vfs *vfs, const char *name);
+
+bool database_pages_are_in_wal(sqlite3_vfs *vfs, const char *name);
+
+#endif

@@ -1,0 +1,108 @@
+package io.github.dqlite4j.engine;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.RaftView;
+import io.github.dqlite4j.testing.Sheets;
+import io.github.dqlite4j.testing.SimulatedDisk;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Nodes on simulated disks, with a cache of 9.6 MB and a snapshot after each 2 MB of log.
+ */
+final class PagedNodes implements AutoCloseable {
+
+	final List<NodeProcess> all = new ArrayList<>();
+
+	private final List<SimulatedDisk> disks = new ArrayList<>();
+
+	private final Path directory;
+
+	PagedNodes(Path directory) {
+		this.directory = directory;
+	}
+
+	/**
+	 * Start a cluster whose database {@code app} has so many {@link Sheets}.
+	 * @return its leader
+	 */
+	NodeProcess start(int size, int megabytes, String... settings) throws Exception {
+		while (this.all.size() < size) {
+			Path data = this.directory.resolve("node" + this.all.size());
+			List<String> arguments = new ArrayList<>(
+					List.of("--address", FreePort.address(), "--memory", "32MB", "--latency", "100"));
+			arguments.addAll(this.all.isEmpty() ? List.of() : List.of("--join", addresses()));
+			arguments.addAll(List.of(settings));
+			SimulatedDisk disk = new SimulatedDisk(data);
+			this.disks.add(disk);
+			this.all.add(NodeProcess.launch(disk.program(), data, arguments).awaitReady());
+		}
+		try (Connection connection = connect("app")) {
+			Sheets.create(connection, megabytes);
+		}
+		awaitCaughtUp();
+		return leader();
+	}
+
+	void awaitCaughtUp() throws Exception {
+		long committed = RaftView.status(leader()).committed();
+		for (NodeProcess node : this.all) {
+			Awaiting.until(node + " has caught up", () -> RaftView.status(node).applied() >= committed);
+		}
+	}
+
+	SimulatedDisk disk(NodeProcess node) {
+		return this.disks.get(this.all.indexOf(node));
+	}
+
+	Connection connect(String database) throws SQLException {
+		return DriverManager.getConnection("jdbc:dqlite://" + addresses() + "/" + database + "?leaderTimeout=60s");
+	}
+
+	ClusterAdministration administration() {
+		return new ClusterAdministration(NodeAddress.parseList(addresses()), Awaiting.DEADLINE);
+	}
+
+	NodeProcess leader() throws IOException {
+		String address = administration().leader().toString();
+		return this.all.stream().filter((node) -> node.address().equals(address)).findFirst().orElseThrow();
+	}
+
+	NodeProcess follower() throws IOException {
+		return this.all.get((this.all.indexOf(leader()) + 1) % this.all.size());
+	}
+
+	DataUsage usage() throws Exception {
+		return RaftView.status(leader()).data();
+	}
+
+	static void awaitLog(NodeProcess node, String text) {
+		Awaiting.until("the log has: " + text, () -> node.log().contains(text));
+	}
+
+	private String addresses() {
+		return this.all.stream().map(NodeProcess::address).collect(Collectors.joining(","));
+	}
+
+	@Override
+	public void close() {
+		for (NodeProcess node : this.all) {
+			LoggerFactory.getLogger(getClass()).info("{}", node.log());
+			node.close();
+		}
+	}
+
+}
