@@ -2,6 +2,7 @@
 
 #include "../raft.h"
 #include "../raft/log.h"
+#include "../raft/uv.h"
 #include "../server.h"
 #include "freed_pages.h"
 
@@ -23,6 +24,16 @@ uint64_t snapshot_pace_limit(const struct raft *r)
 	return setting != 0 ? setting : UINT64_MAX;
 }
 
+/*
+ * A snapshot closes the open segment, and each segment is written twice, first with zeros. So with a log-size of 8 MiB, a snapshot
+ * that came just after the first segment is full would cost 24 MiB of writes to the log instead of 16.
+ */
+static uint64_t most_growth(const struct raft *r)
+{
+	const uint64_t limit = snapshot_pace_limit(r);
+	return limit % UV__MAX_SEGMENT_SIZE == 0 ? limit - UV__MAX_SEGMENT_SIZE / 16 : limit;
+}
+
 bool snapshot_pace_is_due(const struct raft *r)
 {
 	if (r->last_applied <= logSnapshotIndex(r->log)) {
@@ -33,7 +44,7 @@ bool snapshot_pace_is_due(const struct raft *r)
 	}
 	const bool has_enough_entries = r->last_applied - logSnapshotIndex(r->log) >= r->snapshot.threshold;
 	const struct snapshot_pace *pace = &r->snapshot.pace;
-	return pace->is_wanted || pace->applied >= snapshot_pace_limit(r) || (has_enough_entries && pace->applied >= least_growth(r));
+	return pace->is_wanted || pace->applied >= most_growth(r) || (has_enough_entries && pace->applied >= least_growth(r));
 }
 
 bool snapshot_pace_is_much_more(uint64_t bytes, uint64_t than)

@@ -35,9 +35,9 @@ import io.github.dqlite4j.testing.TemporaryDirectory;
  */
 public final class StorageComparison {
 
-	private static final int ROUNDS = Integer.getInteger("storage.rounds", 5);
+	private static final int ROUNDS = Integer.getInteger("storage.rounds", 3);
 
-	private static final long TURN_NANOS = 1_000_000_000L;
+	private static final long SECOND = 1_000_000_000L;
 
 	private static final int ROWS_PER_MEGABYTE = 2560;
 
@@ -132,12 +132,12 @@ public final class StorageComparison {
 		double[][] rates = new double[clusters.size()][ROUNDS];
 		double[] kilobytes = new double[clusters.size()];
 		for (StorageComparison cluster : clusters) {
-			cluster.run(job);
+			cluster.run(job, 1);
 		}
 		for (int round = 0; round < ROUNDS; round++) {
 			for (int i = 0; i < clusters.size(); i++) {
 				long before = kilobytesWritten();
-				rates[i][round] = clusters.get(i).run(job);
+				rates[i][round] = clusters.get(i).run(job, job.seconds());
 				kilobytes[i] += kilobytesWritten() - before;
 			}
 		}
@@ -145,7 +145,7 @@ public final class StorageComparison {
 		int peer = clusters.size() - 1;
 		double[] ratios = IntStream.range(0, ROUNDS).mapToDouble((i) -> rates[0][i] / rates[peer][i]).sorted().toArray();
 		OUT.printf(Locale.ROOT, "| %s, %d | %.0f | %.2f (%.2f to %.2f) | %.0f, %.0f |%n", job.name(), job.clients(),
-				sums[0] / ROUNDS, sums[0] / sums[peer], ratios[0], ratios[ROUNDS - 1], kilobytes[0] / sums[0] / 3,
+				sums[0] / ROUNDS / job.seconds(), sums[0] / sums[peer], ratios[0], ratios[ROUNDS - 1], kilobytes[0] / sums[0] / 3,
 				kilobytes[peer] / sums[peer] / 3);
 	}
 
@@ -153,18 +153,18 @@ public final class StorageComparison {
 	 * Return the number of operations in a turn, when the disk is quiet again. A cold job
 	 * has the system's cache emptied ten times a second.
 	 */
-	private long run(Job job) throws Exception {
+	private long run(Job job, int seconds) throws Exception {
 		if (job.isCold()) {
 			evict();
 		}
-		long end = System.nanoTime() + TURN_NANOS;
+		long end = System.nanoTime() + seconds * SECOND;
 		List<FutureTask<Long>> tasks = this.clients.stream()
 			.limit(job.clients())
 			.map((client) -> new FutureTask<>(() -> repeat(client, job, end)))
 			.toList();
 		tasks.forEach((task) -> new Thread(task).start());
 		while (job.isCold() && System.nanoTime() < end) {
-			LockSupport.parkNanos(TURN_NANOS / 10);
+			LockSupport.parkNanos(SECOND / 10);
 			evict();
 		}
 		long count = 0;
@@ -221,6 +221,13 @@ public final class StorageComparison {
 	}
 
 	private record Job(String name, String sql, int rows, int clients) {
+
+		/**
+		 * A short turn would leave the snapshots of the previous release to its pauses.
+		 */
+		int seconds() {
+			return this.sql.equals(UPDATE) ? 4 : 1;
+		}
 
 		boolean isCold() {
 			return this.name.startsWith("cold");
