@@ -34,10 +34,11 @@ record ConnectionBudget(long descriptors, long threads, long heap, long memory) 
 	private static final Cost ENCRYPTED = new Cost(4, 2, 80 * KILOBYTE, 450 * KILOBYTE);
 
 	/**
-	 * Three instances must fit, however small the memory is. In a failover, each can use
-	 * its pool of 10, the 20 shared connections of its spare pool, and 5 for events.
+	 * However small the memory is, 150 clients must fit beside the node's application.
+	 * That can use its pool of 10, the 20 shared connections of its spare pool, and 5 for
+	 * events.
 	 */
-	private static final int FEWEST_BY_MEMORY = 120;
+	private static final int FEWEST_BY_MEMORY = 150 + 35;
 
 	private static final int FEWEST = 8;
 

@@ -3,7 +3,14 @@ package io.github.dqlite4j.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.ArrayList;
+import java.util.List;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,13 +20,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConnectionBudgetTests {
 
 	@ParameterizedTest
-	@CsvSource({ "1000000, 1000000, 128, 19, 120, 120", "1000000, 1000000, 2048, 732, 624, 516",
+	@CsvSource({ "1000000, 1000000, 128, 19, 185, 185", "1000000, 1000000, 2048, 732, 624, 516",
 			"240, 1000000, 2048, 732, 60, 30", "1000000, 200, 2048, 732, 100, 50",
 			"1000000, 1000000, 128, 4000, 3413, 819" })
 	void followsTheScarcestResource(long descriptors, long threads, long heap, long memory, int plain, int encrypted) {
 		ConnectionBudget budget = new ConnectionBudget(descriptors, threads, heap << 20, memory << 20);
 		assertThat(budget.maxConnections(false)).isEqualTo(plain);
 		assertThat(budget.maxConnections(true)).isEqualTo(encrypted);
+	}
+
+	/**
+	 * The budgets are those of an application and of a server in 512 MB.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "128MB, false", "128MB, true", "252MB, false", "252MB, true" })
+	@Tag("slow")
+	void smallNodeAdmits150ClientsBesideItsApplication(String memory, boolean encrypted, @TempDir Path directory)
+			throws Exception {
+		ClusterSecret secret = ClusterSecret.generate();
+		DqliteNode.Builder builder = DqliteNode.builder(directory).setting(NodeKey.MEMORY, memory).diskReserve(0);
+		List<Connection> connections = new ArrayList<>();
+		try (DqliteNode node = (encrypted ? builder.tls(secret.forNode(null)) : builder).start()) {
+			while (connections.size() < 150 + 35) {
+				connections.add(DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/app", "",
+						encrypted ? secret.text() : ""));
+			}
+			for (Connection connection : connections) {
+				assertThat(Sql.number(connection, "SELECT count(*) FROM sqlite_schema")).isZero();
+			}
+		}
+		finally {
+			for (Connection connection : connections) {
+				connection.close();
+			}
+		}
 	}
 
 	@ParameterizedTest
