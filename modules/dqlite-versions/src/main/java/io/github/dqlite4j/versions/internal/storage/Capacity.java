@@ -1,56 +1,36 @@
 package io.github.dqlite4j.versions.internal.storage;
 
-import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
- * Limits the size of all branches, because every node keeps them in memory.
+ * The limit that a user has set for the size of all branches together.
  *
  * @param limit the limit in bytes
  */
 public record Capacity(long limit) {
 
-	private static final long LOWEST_DEFAULT = 450L << 20;
-
 	/**
-	 * Leaves memory for the log, for transactions and for the JVM.
-	 */
-	private static final int PARTS_OF_MEMORY = 4;
-
-	/**
-	 * A smaller copy is never refused, because it does not decide whether the memory is
-	 * sufficient.
+	 * A smaller copy is never refused, because it does not decide whether there is room.
 	 */
 	private static final long NEGLIGIBLE = 1L << 20;
 
 	/**
-	 * Return the limit that is set in a database. By default, it follows the memory of
-	 * this machine or container, on which an embedded node runs.
+	 * Return the limit that is set in a database. By default, there is none.
 	 */
 	public static Capacity of(Database database) throws SQLException {
 		String value = (StoredFormat.of(database) < StoredFormat.CURRENT) ? null
 				: database.value(String.class, "SELECT value FROM dolt_settings WHERE name = 'size_limit'");
 		try {
-			return (value != null) ? new Capacity(SettingText.size(value))
-					: forMemory(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
-		}
-		catch (NoClassDefFoundError ex) {
-			// a runtime without the module jdk.management
-			return new Capacity(LOWEST_DEFAULT);
+			return new Capacity((value != null) ? SettingText.size(value) : Long.MAX_VALUE);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new SQLException(
 					"The size_limit '" + value + "' in dolt_settings is invalid: set a size such as '2GB'",
 					SqlState.INVALID_PARAMETER_VALUE, ex);
 		}
-	}
-
-	static Capacity forMemory(long bytes) {
-		return new Capacity(Math.max(LOWEST_DEFAULT, bytes / PARTS_OF_MEMORY));
 	}
 
 	/**
@@ -63,7 +43,7 @@ public record Capacity(long limit) {
 		if (copy >= NEGLIGIBLE && copy + present > this.limit) {
 			throw new SQLException(what + " needs " + mebibytes(copy) + " MiB in addition to the existing "
 					+ mebibytes(present) + " MiB, but all branches together are limited to " + mebibytes(this.limit)
-					+ " MiB. If the nodes have the memory, raise the limit: INSERT OR REPLACE INTO dolt_settings VALUES "
+					+ " MiB. If the nodes have the room, raise the limit: INSERT OR REPLACE INTO dolt_settings VALUES "
 					+ "('size_limit', '" + 2 * mebibytes(copy + present)
 					+ "MB'). Otherwise delete branches, delete old "
 					+ "history with dolt_gc, or let a table leave the versions with dolt_rm('--cached', table)",

@@ -2,19 +2,25 @@ package io.github.dqlite4j.versions.internal.storage;
 
 import java.sql.SQLException;
 
+import io.github.dqlite4j.versions.TestNode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for {@link Capacity}.
  */
 class CapacityTests {
 
+	@RegisterExtension
+	static final TestNode node = new TestNode();
+
 	@Test
 	void copyThatExceedsTheLimitIsRejected() throws SQLException {
-		Capacity capacity = Capacity.forMemory(1L << 30);
+		Capacity capacity = new Capacity(450 << 20);
 		capacity.require("It", 200 << 20, 250 << 20);
 		capacity.require("It", 4096, 460 << 20);
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> capacity.require("It", 201 << 20, 250 << 20))
@@ -22,8 +28,11 @@ class CapacityTests {
 	}
 
 	@Test
-	void limitFollowsTheMemory() {
-		assertThat(Capacity.forMemory(8L << 30).limit()).isEqualTo(2L << 30);
+	void thereIsNoLimitUnlessOneIsSet() throws SQLException {
+		Database database = Repository.open(new Database(node.connect(""))).database();
+		assertThatNoException().isThrownBy(() -> Capacity.of(database).require("It", 1L << 50, 1L << 50));
+		database.run("INSERT INTO dolt_settings VALUES ('size_limit', '2GB')");
+		assertThat(Capacity.of(database).limit()).isEqualTo(2L << 30);
 	}
 
 }
