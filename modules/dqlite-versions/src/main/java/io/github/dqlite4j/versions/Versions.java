@@ -201,11 +201,12 @@ public interface Versions {
 	Commit cherryPick(Author author, String ref) throws SQLException;
 
 	/**
-	 * Delete the history of the tables on this branch before an instant, to free memory.
+	 * Delete the history of the tables on this branch before an instant, to make room.
 	 * The log is kept, and so are states that have a tag or are needed for merges with
-	 * other branches.
+	 * other branches. Outside a transaction, a large history is deleted in portions.
 	 * @param before the instant
-	 * @throws SQLException if it fails
+	 * @throws SQLException if it fails; the remaining history is valid, and the call can
+	 * be repeated
 	 */
 	void forget(Instant before) throws SQLException;
 

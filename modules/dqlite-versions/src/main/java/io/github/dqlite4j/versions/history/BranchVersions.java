@@ -41,6 +41,7 @@ import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.HistoryPruner;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 
@@ -462,13 +463,15 @@ public final class BranchVersions implements Versions {
 		if (oldest == null) {
 			return;
 		}
-		Set<String> needed = new HashSet<>(Set.of(oldest.hash()));
-		this.branches.tags().forEach((tag) -> needed.add(tag.hash()));
-		CommitGraph graph = this.branches.graph();
-		for (Branch other : branches()) {
-			needed.addAll(graph.allBases(Set.of(present.log().head().hash()), other.head().hash()));
-		}
-		present.deleteBefore(needed);
+		new HistoryPruner(present).deleteBefore(() -> {
+			Set<String> needed = new HashSet<>(Set.of(oldest.hash()));
+			this.branches.tags().forEach((tag) -> needed.add(tag.hash()));
+			CommitGraph graph = this.branches.graph();
+			for (Branch other : branches()) {
+				needed.addAll(graph.allBases(Set.of(present.log().head().hash()), other.head().hash()));
+			}
+			return needed;
+		});
 	}
 
 	@Override

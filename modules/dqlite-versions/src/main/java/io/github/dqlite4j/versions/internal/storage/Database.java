@@ -252,6 +252,13 @@ public final class Database {
 	}
 
 	/**
+	 * Return whether there is no transaction, and a statement would not open one.
+	 */
+	boolean commitsEachStatement() throws SQLException {
+		return this.connection.getAutoCommit() && transaction() == TransactionState.NONE;
+	}
+
+	/**
 	 * Run an action in the current transaction, or in a new one.
 	 */
 	public <T> T atomically(Work<T> work) throws SQLException {

@@ -217,6 +217,13 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	}
 
 	/**
+	 * Return the expression for the point of the image that {@link #blame} uses.
+	 */
+	String lastChange(String row, long point) {
+		return fill(String.format(Locale.ROOT, LAST_CHANGE, point, row));
+	}
+
+	/**
 	 * Return the statements that start to record the current table and include it in the
 	 * views.
 	 * @param decimals the result of {@link HistoryColumns#mixedDecimals}

@@ -152,17 +152,30 @@ public record MergedCommits(Database database) {
 		return new Views(this.database, new History(this.database).tables(Long.MAX_VALUE));
 	}
 
+	long countBefore(long point) throws SQLException {
+		return Objects
+			.requireNonNull(this.database.value(Long.class, "SELECT count(*) FROM vc_merged WHERE base < ?", point));
+	}
+
 	/**
-	 * Delete the commits whose base is before a point.
+	 * Delete some of the commits whose base is before a point. The newest go first,
+	 * because a commit needs its parents.
 	 */
-	void deleteBefore(long point) throws SQLException {
-		for (String table : rowTables()) {
-			this.database.update("DELETE FROM " + table + " WHERE vc_run IN (SELECT run FROM vc_merged WHERE base < ?)",
-					point);
+	void deleteBefore(long point, long commits) throws SQLException {
+		Long seq = this.database.value(Long.class,
+				"SELECT min(seq) FROM (SELECT seq FROM vc_merged WHERE base < ? ORDER BY seq DESC LIMIT ?)", point,
+				commits);
+		if (seq == null) {
+			return;
 		}
-		this.database.update("DELETE FROM vc_merged_table WHERE seq IN (SELECT seq FROM vc_merged WHERE base < ?)",
-				point);
-		this.database.update("DELETE FROM vc_merged WHERE base < ?", point);
+		String deleted = "FROM vc_merged WHERE base < ?1 AND seq >= ?2";
+		for (String table : rowTables()) {
+			// a run has the number of its first commit, and may begin with copied rows
+			this.database.update("DELETE FROM " + table + " WHERE max(vc_run, vc_seq) >= ?2 AND vc_run IN (SELECT run "
+					+ deleted + ")", point, seq);
+		}
+		this.database.update("DELETE FROM vc_merged_table WHERE seq IN (SELECT seq " + deleted + ")", point, seq);
+		this.database.update("DELETE " + deleted, point, seq);
 	}
 
 	private record Place(long seq, long run, long base, boolean isLast) {

@@ -3,6 +3,7 @@ package io.github.dqlite4j.versions.internal.storage;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -179,24 +180,56 @@ public record Origins(Database database) {
 	}
 
 	/**
-	 * Keep the origins of all rows at a point, before the earlier ones are deleted.
+	 * Keep the commits that have created the tables of a point, before the earlier points
+	 * are deleted. They are the origin of all rows that have never changed.
+	 * @return the numbers of the tables' histories
 	 */
-	void keepAt(long point) throws SQLException {
+	Set<Integer> keepFirstCommits(long point) throws SQLException {
+		Set<Integer> histories = new HashSet<>();
 		for (SchemaObject table : new History(this.database).tables(point).values()) {
 			if (table.history() > 0) {
-				HistoryTable history = new HistoryColumns(this.database, table.history()).sql();
-				this.database.run(history.fill("""
-						INSERT OR IGNORE INTO vc_origin SELECT {n}, '*', -1, hash FROM vc_point WHERE gen >= {born}
-						ORDER BY gen LIMIT 1"""));
-				this.database.update(history.fill(INSERT) + "?1, " + history.blame("r", point) + history
-					.fill("""
-							 FROM vc_s_{n} r WHERE r.vc_gen = ?1
-							AND (EXISTS (SELECT 1 FROM vc_h_{n} h WHERE {key and: h.# = r.#} AND h.vc_gen <= ?1)
-							OR EXISTS (SELECT 1 FROM vc_origin o WHERE o.history = {n} AND o.key = {text: r.#} AND o.gen < ?1))"""),
-						point);
+				histories.add(table.history());
+				this.database.update("""
+						INSERT OR IGNORE INTO vc_origin SELECT ?1, '*', -1, hash FROM vc_point
+						WHERE gen >= (SELECT min(born) FROM vc_schema WHERE history = ?1) ORDER BY gen LIMIT 1""",
+						table.history());
 			}
 		}
-		this.database.update("DELETE FROM vc_origin WHERE gen >= 0 AND gen < ?", point);
+		return histories;
+	}
+
+	/**
+	 * Keep the origins of some rows at a point, before their images are deleted.
+	 * @param keys a query with the keys of the rows
+	 */
+	void keepAt(long point, HistoryTable history, String keys) throws SQLException {
+		this.database.update(history.fill(INSERT) + "?1, " + history.blame("r", point)
+				+ history.fill(" FROM vc_s_{n} r WHERE r.vc_gen = ?1 AND ({key: r.#}) IN (SELECT {key: #} FROM (")
+				+ keys + "))", point);
+	}
+
+	/**
+	 * Delete the origins of some rows before a point.
+	 * @param keys a query with the keys of the rows
+	 */
+	void deleteBefore(long point, HistoryTable history, String keys) throws SQLException {
+		this.database.update(history
+			.fill("DELETE FROM vc_origin WHERE history = {n} AND gen < ? AND key IN (SELECT {text: #} FROM (") + keys
+				+ "))", point);
+	}
+
+	/**
+	 * Delete some of the origins that neither the oldest point nor a later one uses.
+	 * @return their number
+	 */
+	int deleteUnused(long oldest, long most) throws SQLException {
+		return this.database.update(
+				"""
+						DELETE FROM vc_origin WHERE (history, key, gen) IN (SELECT history, key, gen FROM vc_origin o
+						WHERE gen >= 0 AND gen < ?1 AND (history NOT IN (SELECT history FROM vc_schema WHERE history > 0 AND born <= ?1)
+						OR EXISTS (SELECT 1 FROM vc_origin n WHERE n.history = o.history AND n.key = o.key
+							AND n.gen > o.gen AND n.gen <= ?1)) LIMIT ?2)""",
+				oldest, most);
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.versions.internal.storage;
 
 import java.sql.SQLException;
-import java.sql.SQLNonTransientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -407,42 +406,6 @@ public final class Repository {
 				this.database.run(object.drop());
 			}
 		}
-	}
-
-	/**
-	 * Delete all points before the earliest one that the commits need.
-	 */
-	public void deleteBefore(Set<String> commits) throws SQLException {
-		try {
-			this.database.atomically(() -> {
-				deletePointsBefore(commits);
-				return true;
-			});
-		}
-		catch (SQLException ex) {
-			if (!SqlState.DISK_FULL.equals(ex.getSQLState())) {
-				throw ex;
-			}
-			throw new SQLNonTransientException(
-					"The history is too large for dolt_gc, which is one transaction. Give the nodes"
-							+ " more memory, or give up the history of a large table with CALL dolt_rm('--cached', table). The node says: "
-							+ ex.getMessage(),
-					ex.getSQLState(), ex.getErrorCode(), ex);
-		}
-	}
-
-	private void deletePointsBefore(Set<String> commits) throws SQLException {
-		this.database.strings(DataUsage.MAINTENANCE);
-		long first = this.log.lastPoint();
-		for (String hash : commits) {
-			Long point = this.log.point(hash);
-			point = (point != null) ? point : merged().base(hash);
-			first = (point != null) ? Math.min(first, point) : first;
-		}
-		new Origins(this.database).keepAt(first);
-		merged().deleteBefore(first);
-		this.database.update("DELETE FROM vc_point WHERE gen < ?", first);
-		this.schema.deleteBefore(first);
 	}
 
 }

@@ -426,15 +426,4 @@ public final class TrackedSchema {
 		this.attachments.recreateSummaries();
 	}
 
-	/**
-	 * Delete the history of rows and definitions before a point.
-	 */
-	public void deleteBefore(long point) throws SQLException {
-		for (String images : this.database
-			.strings("SELECT name FROM sqlite_schema WHERE type = 'table' AND name GLOB 'vc_h_[0-9]*'")) {
-			this.database.update("DELETE FROM " + images + " WHERE vc_gen <= ?", point);
-		}
-		this.database.update("DELETE FROM vc_schema WHERE gone <= ?", point);
-	}
-
 }
