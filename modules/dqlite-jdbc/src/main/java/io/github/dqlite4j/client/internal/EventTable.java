@@ -30,6 +30,12 @@ public final class EventTable {
 	public static final String CLEAR = "DELETE FROM main." + NAME;
 
 	/**
+	 * Makes room in a full database. The newest row always stays.
+	 */
+	public static final String DELETE_OLDER_HALF = CLEAR
+			+ " WHERE rowid < (SELECT (min(rowid) + max(rowid)) / 2 FROM main." + NAME + ")";
+
+	/**
 	 * The type of the row that a merge, reset or revert appends, which clears all caches.
 	 */
 	public static final String DATA_REWRITTEN = "rewritten";

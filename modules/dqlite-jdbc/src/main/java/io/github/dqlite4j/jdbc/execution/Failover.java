@@ -47,6 +47,11 @@ final class Failover {
 	 */
 	private boolean hasBroken;
 
+	/**
+	 * Whether its commit was refused at the quota, so that a replay makes room first.
+	 */
+	private boolean needsRoom;
+
 	private @Nullable String refusal;
 
 	private FailoverReplay.KeyListener keyListener = (before, now) -> {
@@ -67,6 +72,7 @@ final class Failover {
 	void begun(Session session) {
 		this.session = session;
 		this.hasBroken = false;
+		this.needsRoom = false;
 		this.refusal = null;
 		this.sessions.threadUse().reset();
 	}
@@ -113,6 +119,41 @@ final class Failover {
 		}
 		finally {
 			if (!replayed) {
+				// a part of the transaction must never be committed
+				this.sessions.discard();
+			}
+		}
+		return replayed;
+	}
+
+	/**
+	 * Replay a transaction whose commit was refused at the quota, if {@link EventRoom}
+	 * can help it. The refusal has freed the write lock, so the rules of a failover
+	 * apply.
+	 * @return whether it is open again
+	 */
+	boolean replayWithRoom(Backoff backoff, Deadline deadline) {
+		if (this.session == null || this.needsRoom) {
+			return false;
+		}
+		boolean replayed = false;
+		try {
+			requireAllowed(this.session);
+			FailoverReplay replay = new FailoverReplay(this.transaction.recording());
+			if (replay.addsOnlyEvents()) {
+				this.needsRoom = true;
+				this.sessions.discard();
+				replayed = attempt(replay, backoff, deadline);
+			}
+		}
+		catch (NotRepeatableException | SQLException ex) {
+			logger.debug("A transaction at the quota was not replayed: {}", ex.getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			if (this.needsRoom && !replayed) {
 				// a part of the transaction must never be committed
 				this.sessions.discard();
 			}
@@ -244,6 +285,9 @@ final class Failover {
 		try {
 			begin(next, backoff, deadline);
 			begun = true;
+			if (this.needsRoom) {
+				EventRoom.make(this.sessions.cluster(), next, this.sessions.exchangeDeadline(deadline));
+			}
 			replay.run(new Exchanges(next, () -> this.sessions.exchangeDeadline(deadline)), (before, now) -> {
 				this.sessions.counters().moved(before, now);
 				this.keyListener.moved(before, now);

@@ -215,6 +215,9 @@ final class Retry {
 			Deadline deadline, Deadline busy, Backoff backoff) throws SQLException {
 		FailureKind kind = FailureKind.of(failure);
 		try {
+			if (commits && inside && EventRoom.isAtQuota(failure)) {
+				return this.transaction.failover().replayWithRoom(backoff, deadline);
+			}
 			if (!kind.endsSession()) {
 				return awaitLock(kind, session, busy.earlier(deadline), backoff);
 			}

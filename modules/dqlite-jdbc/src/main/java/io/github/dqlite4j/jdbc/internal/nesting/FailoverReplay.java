@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,18 @@ public final class FailoverReplay {
 				&& !InsertText.hasFixedRows(step.original().sql(), true)) {
 			throw new NotRepeatableException(step, "may give its keys to other rows now");
 		}
+	}
+
+	/**
+	 * Return whether the transaction publishes events, and all its other writes delete.
+	 */
+	public boolean addsOnlyEvents() {
+		List<String> adding = this.steps.stream()
+			.filter(Step::changesRows)
+			.map((step) -> step.original().sql())
+			.filter((sql) -> !new SqlTokens(sql).isAt("DELETE"))
+			.toList();
+		return !adding.isEmpty() && adding.stream().map(InsertText::target).allMatch(EventTable.NAME::equals);
 	}
 
 	/**

@@ -38,9 +38,6 @@ final class LogWriter implements AutoCloseable {
 
 	private static final String INSERT = SqlParser.verbatim(EventTable.INSERT);
 
-	private static final String DELETE_OLDER_HALF = "DELETE FROM main.%1$s WHERE rowid < (SELECT (min(rowid) + max(rowid)) / 2 FROM main.%1$s)"
-		.formatted(EventTable.NAME);
-
 	private final ConnectionOptions options;
 
 	private final long origin;
@@ -64,7 +61,7 @@ final class LogWriter implements AutoCloseable {
 			return;
 		}
 		if (!transaction) {
-			commitAlone(pool, (connection) -> insert(connection, type, text));
+			commitAlone(pool, (connection) -> insertWithinAllowance(connection, type, text));
 		}
 		else if (ended) {
 			appendAfterTransaction(pool, type, text);
@@ -158,11 +155,10 @@ final class LogWriter implements AutoCloseable {
 	}
 
 	/**
-	 * Append an entry and commit it at once, without making room for it. For callers that
-	 * are told of a failure.
+	 * Append an entry and commit it at once, for callers that are told of a failure.
 	 */
 	void appendWithoutTransaction(String type, String text) {
-		commitAlone(null, (connection) -> insert(connection, type, text));
+		commitAlone(null, (connection) -> insertWithinAllowance(connection, type, text));
 	}
 
 	/**
@@ -192,6 +188,26 @@ final class LogWriter implements AutoCloseable {
 	}
 
 	/**
+	 * At the quota, the driver makes room for the events of a transaction, as long as
+	 * deletions would have room.
+	 */
+	private void insertWithinAllowance(Connection connection, String type, String text) throws SQLException {
+		try {
+			insert(connection, type, text);
+		}
+		catch (SQLException ex) {
+			if (!SqlState.DISK_FULL.equals(ex.getSQLState())) {
+				throw ex;
+			}
+			// after a failure, the caller closes the connection, which rolls back
+			connection.setAutoCommit(false);
+			insert(connection, type, text);
+			connection.commit();
+			connection.setAutoCommit(true);
+		}
+	}
+
+	/**
 	 * A database at its quota still takes updates, so it must take their invalidations.
 	 * The older half of the log makes room, also for the entries of later transactions.
 	 */
@@ -205,7 +221,7 @@ final class LogWriter implements AutoCloseable {
 			}
 			try (Statement statement = connection.createStatement()) {
 				statement.execute("BEGIN IMMEDIATE");
-				for (String sql : List.of(DataUsage.MAINTENANCE, EventTable.CREATE, DELETE_OLDER_HALF)) {
+				for (String sql : List.of(DataUsage.MAINTENANCE, EventTable.CREATE, EventTable.DELETE_OLDER_HALF)) {
 					statement.execute(SqlParser.verbatim(sql));
 				}
 				insert(connection, type, text);
