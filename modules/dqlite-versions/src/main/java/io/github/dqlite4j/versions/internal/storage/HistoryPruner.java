@@ -32,6 +32,9 @@ public final class HistoryPruner {
 
 	private final Database database;
 
+	/**
+	 * Create an instance for a branch.
+	 */
 	public HistoryPruner(Repository repository) {
 		this.repository = repository;
 		this.database = repository.database();
