@@ -50,7 +50,9 @@ static int database_pages_write(struct vfsMainFile *f, uint32_t number, uint32_t
 		return SQLITE_IOERR_WRITE;
 	}
 	table->page_size = page_size;
-	page_table_write(table, number, content);
+	if (!page_table_write(table, number, content)) {
+		return SQLITE_NOMEM;
+	}
 	database_pages_publish_size(f->database);
 	return SQLITE_OK;
 }

@@ -20,10 +20,12 @@ struct page *page_adopt(uint8_t *content)
 	return page;
 }
 
+/* Returns NULL only within a statement, which can be at its limit of memory. */
 static struct page *page_with(const void *content, uint32_t size)
 {
 	SHORTAGE_POLICY(shortage_waiting_policy());
-	return page_adopt(memcpy(sqlite3_malloc64(size), content, size));
+	void *copy = sqlite3_malloc64(size);
+	return copy != NULL ? page_adopt(memcpy(copy, content, size)) : NULL;
 }
 
 static void drop_page(struct page_file *file, struct page *page)
@@ -188,11 +190,15 @@ void page_table_put(struct page_table *table, uint32_t number, struct page *page
 	page_file_unlock(table->file);
 }
 
-void page_table_write(struct page_table *table, uint32_t number, const void *content)
+bool page_table_write(struct page_table *table, uint32_t number, const void *content)
 {
 	struct page *page = page_with(content, table->page_size);
+	if (page == NULL) {
+		return false;
+	}
 	page_table_put(table, number, page);
 	page_release(table->file, page);
+	return true;
 }
 
 void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref ref, const void *content)

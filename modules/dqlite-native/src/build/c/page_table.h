@@ -63,9 +63,9 @@ struct page_table page_table_copy(const struct page_table *table);
 /* New pages are zeros. A table without pages has no memory, so 0 frees it. */
 void page_table_resize(struct page_table *table, uint32_t count);
 
-/* These three grow the table if needed. The first shares a page, and the second copies its content. */
+/* These three grow the table if needed. The first shares a page, and the second copies its content if it gets the memory. */
 void page_table_put(struct page_table *table, uint32_t number, struct page *page);
-void page_table_write(struct page_table *table, uint32_t number, const void *content);
+bool page_table_write(struct page_table *table, uint32_t number, const void *content);
 
 /* Takes over the caller's use of a slot with this content. */
 void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref ref, const void *content);

@@ -43,4 +43,14 @@ C
 
 # plain-writes: a short write is continued, so the error is that of the next call.
 change 'test/raft/integration/test_uv_append.c', qr/short write: 4096 bytes instead of 8192/, 'write: No space left on device';
+
+# paged-snapshots: a snapshot is one buffer with an image, which is shared instead of copied, and several can exist at once.
+my $fsm = 'test/integration/test_fsm.c';
+change $fsm, qr/TEST\(fsm, $_,.*?n_bufs, \K>(?=, 1\))/s, '=='
+	for qw(snapshotWrittenDb snapshotNewDbAddedBeforeFinalize snapshotWritesBeforeFinalize);
+change $fsm, qr/\tmunit_assert_int\(rv, ==, RAFT_BUSY\);/, 'munit_assert_int(rv, ==, 0); fsm->snapshot_finalize(fsm, bufs2, n_bufs2);';
+change $fsm, qr/^static struct raft_buffer n_bufs_to_buf\(.*?^\}/ms, <<'C';
+#include "../../src/dqlite4j/page_image.h"
+#define n_bufs_to_buf(bufs, n) ((struct raft_buffer){ .base = page_image_share((bufs)->base), .len = (bufs)->len })
+C
 1;
