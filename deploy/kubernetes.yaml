@@ -103,10 +103,9 @@ spec:
           resources:
             requests:
               cpu: 250m
-              # includes the whole database
               memory: 512Mi
             limits:
-              # the node's limits and the quota for its data follow from this
+              # the node's cache and its limits follow from this
               memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
@@ -133,6 +132,7 @@ spec:
         accessModes: ["ReadWriteOnce"]
         resources:
           requests:
+            # the data may take a third
             storage: 10Gi
 ---
 apiVersion: policy/v1
