@@ -25,7 +25,7 @@
 		<jmh.args/>
 		<streaming.rows>5000000</streaming.rows>
 		<large.megabytes>50 50:25MB 500</large.megabytes>
-		<memory.megabytes>100:340 1000:3400</memory.megabytes>
+		<storage.megabytes>100 1024 10240</storage.megabytes>
 	</properties>
 
 	<dependencies>
@@ -528,8 +528,8 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pmemory: the peak memory for each byte of data -->
-			<id>memory</id>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pstorage: speed, memory and start with more data than the cache -->
+			<id>storage</id>
 			<build>
 				<plugins>
 					<plugin>
@@ -537,14 +537,29 @@
 						<artifactId>exec-maven-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>run-memory-check</id>
+								<id>copy-release</id>
+								<phase>package</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>sh</executable>
+									<arguments>
+										<argument>${project.basedir}/src/build/copy-release.sh</argument>
+										<argument>${project.build.directory}/release</argument>
+										<classpath/>
+									</arguments>
+								</configuration>
+							</execution>
+							<execution>
+								<id>run-storage-comparison</id>
 								<phase>verify</phase>
 								<goals>
 									<goal>exec</goal>
 								</goals>
 								<configuration>
 									<executable>java</executable>
-									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.MemoryCheck ${memory.megabytes}</commandlineArgs>
+									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.StorageComparison ${project.build.directory}/release ${storage.megabytes}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

@@ -42,13 +42,15 @@ final class DirectoryCheck {
 	 * @return the decision
 	 * @throws NodeStartException if data is lost that no other node can have
 	 */
-	static DirectoryCheck of(DataDirectory directory, NodeOptions settings, boolean readsAllPages) throws NodeStartException {
+	static DirectoryCheck of(DataDirectory directory, NodeOptions settings, boolean readsAllPages)
+			throws NodeStartException {
 		if (directory.isFresh()) {
 			return new DirectoryCheck(directory, null, null);
 		}
 		try {
 			AdvertisedAddress configured = AdvertisedAddress.configured(settings);
-			StoppedNode node = StoppedNode.read(directory.path(), (configured != null) ? configured.toString() : null, readsAllPages);
+			StoppedNode node = StoppedNode.read(directory.path(), (configured != null) ? configured.toString() : null,
+					readsAllPages);
 			NodeIdentity identity = node.identity();
 			if (identity.state() == State.LEFT) {
 				throw new NodeStartException(Reason.NO_MEMBER,

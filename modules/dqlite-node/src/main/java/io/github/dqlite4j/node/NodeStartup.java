@@ -363,7 +363,8 @@ final class NodeStartup {
 				this.settings.time(NodeKey.ARCHIVE_INTERVAL), this.settings.time(NodeKey.ARCHIVE_RETENTION),
 				this.settings.number(NodeKey.ARCHIVE_SPOOL), this.settings.number(NodeKey.DISK_RESERVE));
 		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
-				() -> !hasJoin() && membership.members().size() > 1, new SnapshotSource(node::exportSnapshot, node::replaceSnapshot));
+				() -> !hasJoin() && membership.members().size() > 1,
+				new SnapshotSource(node::exportSnapshot, node::replaceSnapshot));
 		archiver.start();
 		return archiver;
 	}

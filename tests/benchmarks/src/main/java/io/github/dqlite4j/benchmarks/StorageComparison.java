@@ -30,8 +30,9 @@ import io.github.dqlite4j.testing.TemporaryDirectory;
 
 /**
  * Compares three nodes that have the budget of an application in 512 MB with three of the
- * previous release, which get the memory for all data. The clusters take turns. They
- * have no secret, because TLS would hide a part of the difference. Above 1 GB, the previous release is left out.
+ * previous release, which get the memory for all data. The clusters take turns. They have
+ * no secret, because TLS would hide a part of the difference. Above 1 GB, the previous
+ * release is left out.
  */
 public final class StorageComparison {
 
@@ -85,7 +86,9 @@ public final class StorageComparison {
 			String classPath = Program.NODE.classPath();
 			clusters.get(0).start(place.resolve("now"), classPath, BUDGET, megabytes);
 			if (clusters.size() > 1) {
-				clusters.get(1).start(place.resolve("before"), previous + "/*:" + classPath, Math.max(BUDGET, 4 * megabytes), megabytes);
+				clusters.get(1)
+					.start(place.resolve("before"), previous + "/*:" + classPath, Math.max(BUDGET, 4 * megabytes),
+							megabytes);
 			}
 			OUT.printf("%n| %d MB | per second | now / before | KB on disk for each, now and before |%n", megabytes);
 			int rows = megabytes * ROWS_PER_MEGABYTE;
@@ -110,9 +113,8 @@ public final class StorageComparison {
 
 	private void start(Path place, String classPath, int budget, int megabytes) throws Exception {
 		String addresses = String.join(",", FreePort.address(), FreePort.address(), FreePort.address());
-		Program program = new Program(
-				List.of("env", "_JAVA_OPTIONS=-Xmx128m"),
-				classPath, Program.NODE.main(), budget + 384);
+		Program program = new Program(List.of("env", "_JAVA_OPTIONS=-Xmx128m"), classPath, Program.NODE.main(),
+				budget + 384);
 		for (String address : addresses.split(",")) {
 			this.nodes.add(NodeProcess.launch(program, place.resolve("node" + this.nodes.size()),
 					List.of("--address", address, "--join", addresses, "--memory", budget + "MB", "--latency", "200")));
@@ -143,10 +145,13 @@ public final class StorageComparison {
 		}
 		double[] sums = Stream.of(rates).mapToDouble((turns) -> DoubleStream.of(turns).sum()).toArray();
 		int peer = clusters.size() - 1;
-		double[] ratios = IntStream.range(0, ROUNDS).mapToDouble((i) -> rates[0][i] / rates[peer][i]).sorted().toArray();
+		double[] ratios = IntStream.range(0, ROUNDS)
+			.mapToDouble((i) -> rates[0][i] / rates[peer][i])
+			.sorted()
+			.toArray();
 		OUT.printf(Locale.ROOT, "| %s, %d | %.0f | %.2f (%.2f to %.2f) | %.0f, %.0f |%n", job.name(), job.clients(),
-				sums[0] / ROUNDS / job.seconds(), sums[0] / sums[peer], ratios[0], ratios[ROUNDS - 1], kilobytes[0] / sums[0] / 3,
-				kilobytes[peer] / sums[peer] / 3);
+				sums[0] / ROUNDS / job.seconds(), sums[0] / sums[peer], ratios[0], ratios[ROUNDS - 1],
+				kilobytes[0] / sums[0] / 3, kilobytes[peer] / sums[peer] / 3);
 	}
 
 	/**
@@ -171,9 +176,10 @@ public final class StorageComparison {
 		for (FutureTask<Long> task : tasks) {
 			count += task.get();
 		}
-		Awaiting.until("the snapshots are written", () -> this.nodes.stream()
-			.flatMap((node) -> Stream.of(Objects.requireNonNull(node.directory().toFile().listFiles())))
-			.allMatch((file) -> new File(file.getPath().replace(".meta", "")).exists()));
+		Awaiting.until("the snapshots are written",
+				() -> this.nodes.stream()
+					.flatMap((node) -> Stream.of(Objects.requireNonNull(node.directory().toFile().listFiles())))
+					.allMatch((file) -> new File(file.getPath().replace(".meta", "")).exists()));
 		return count;
 	}
 

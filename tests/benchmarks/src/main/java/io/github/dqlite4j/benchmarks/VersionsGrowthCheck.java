@@ -1,7 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,17 +9,10 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-import io.github.dqlite4j.client.Cluster;
-import io.github.dqlite4j.client.DatabaseDump;
-import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 
 /**
@@ -38,8 +30,6 @@ public final class VersionsGrowthCheck {
 	private static final int BRANCHES = 100;
 
 	private static final int REPEATS = 5;
-
-	private static final int PAGE = 4096;
 
 	private final NodeProcess node;
 
@@ -59,14 +49,14 @@ public final class VersionsGrowthCheck {
 	/**
 	 * Run the check.
 	 * @param args the multiple of the usual size, and then the parts, by default all:
-	 * {@code deleted}, {@code history}, {@code branches}, {@code names}, {@code pages}
+	 * {@code deleted}, {@code history}, {@code branches}, {@code names}
 	 * @throws IOException if the node does not start
 	 * @throws SQLException if a statement fails
 	 */
 	public static void main(String[] args) throws IOException, SQLException {
 		double scale = (args.length > 0) ? Double.parseDouble(args[0]) : 1;
 		List<String> parts = (args.length > 1) ? List.of(args).subList(1, args.length)
-				: List.of("deleted", "history", "branches", "names", "pages");
+				: List.of("deleted", "history", "branches", "names");
 		PrintStream out = System.out;
 		for (String part : parts) {
 			Path directory = Files.createTempDirectory("dqlite-versions");
@@ -78,7 +68,6 @@ public final class VersionsGrowthCheck {
 					case "history" -> check.readHistory();
 					case "branches" -> check.createBranches();
 					case "names" -> check.changeNames();
-					case "pages" -> check.comparePages(directory);
 					default -> throw new IllegalArgumentException("There is no part '" + part + "'");
 				}
 			}
@@ -163,46 +152,6 @@ public final class VersionsGrowthCheck {
 			print("%s and its commit, at %d MiB: %.0f ms, %d KiB more", change, before >> 20, time,
 					(size() - before) >> 10);
 		}
-	}
-
-	/**
-	 * Count the pages that a branch could share with the main one.
-	 */
-	private void comparePages(Path directory) throws IOException, SQLException {
-		fill();
-		execute("CALL dolt_branch('other')");
-		Path original = dump("shop", directory);
-		try (Connection branch = DriverManager.getConnection(url(this.node) + "?branch=other");
-				Statement statement = branch.createStatement()) {
-			for (int every : List.of(0, 1000, 100, 10)) {
-				if (every > 0) {
-					statement.execute("UPDATE item SET price = price + 1 WHERE id % " + every + " = 0");
-					statement.execute("CALL dolt_commit('-am', 'prices')");
-				}
-				print("a branch of %d MiB with %s: %.1f %% of its pages are unchanged", size() >> 20,
-						(every > 0) ? "every " + every + "th row changed" : "no change",
-						100 * sharedPart(original, dump(".branch-1-shop", directory)));
-			}
-		}
-	}
-
-	private Path dump(String database, Path directory) throws IOException, SQLException {
-		Cluster cluster = new Cluster(DqliteUrl.parse(url(this.node)));
-		try (DatabaseDump dump = DatabaseDump.open(cluster, false, Deadline.after(Duration.ofMinutes(1)))) {
-			dump.copy(new DatabaseName(database), (name, length) -> Files.newOutputStream(directory.resolve(name)));
-		}
-		return directory.resolve(database);
-	}
-
-	private static double sharedPart(Path original, Path copy) throws IOException {
-		long pages = Files.size(copy) / PAGE;
-		long same = 0;
-		try (InputStream first = Files.newInputStream(original); InputStream second = Files.newInputStream(copy)) {
-			for (long i = 0; i < pages; i++) {
-				same += Arrays.equals(first.readNBytes(PAGE), second.readNBytes(PAGE)) ? 1 : 0;
-			}
-		}
-		return (double) same / pages;
 	}
 
 	private long size() throws SQLException {

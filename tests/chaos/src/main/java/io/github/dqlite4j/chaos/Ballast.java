@@ -42,7 +42,9 @@ final class Ballast implements AutoCloseable {
 
 	private final Random random;
 
-	/** For each row, the last version that was acknowledged, and the last that was sent. */
+	/**
+	 * For each row, the last version that was acknowledged, and the last that was sent.
+	 */
 	private final int[] acknowledged;
 
 	private final int[] sent;

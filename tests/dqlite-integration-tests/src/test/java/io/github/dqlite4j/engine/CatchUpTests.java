@@ -293,7 +293,7 @@ class CatchUpTests {
 		leadWithALargeDatabase(50);
 		// this pushes the first pages out of the cache
 		for (String table : List.of("u", "w")) {
-			Sql.execute(url("app"), "CREATE TABLE " + table + " AS SELECT zeroblob(" + LARGE + ")");
+			Sql.execute(url("app"), "CREATE TABLE " + table + " AS SELECT * FROM t");
 			awaitOwnSnapshot();
 		}
 		SlowReceiver receiver = stall(this.cluster.a);
@@ -327,12 +327,14 @@ class CatchUpTests {
 	void halfOfASnapshotChangesNothing() throws Exception {
 		leadWithALargeDatabase(ScriptedCluster.PATIENT);
 		byte[] pages = dump("app");
-		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), snapshotOf("app", pages), 2 * LARGE);
+		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), snapshotOf("app", pages),
+				2 * LARGE);
 		Awaiting.until("it is on the disk", () -> pagesOnDisk() > LARGE * 3 / 2);
 		this.cluster.a.disconnect();
 		awaitOneCopyOnDisk();
 		assertThat(Arrays.mismatch(dump("app"), pages)).isEqualTo(-1);
-		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), snapshotOf("app", pages), 2 * LARGE);
+		this.cluster.a.beginSnapshot(4, LATER, this.cluster.voters(1, this.cluster.a), snapshotOf("app", pages),
+				2 * LARGE);
 		this.cluster.node.stop();
 		assertThat(this.cluster.node.exitStatus()).as("the status after SIGTERM").isEqualTo(143);
 	}

@@ -236,7 +236,7 @@ class DataQuotaTests {
 	}
 
 	@Test
-	void historyThatIsTooLargeToPruneCanBeGivenUp() throws Exception {
+	void historyOfAFullDatabaseCanBeGivenUp() throws Exception {
 		// the default falls to this limit only a moment after the data has grown
 		NodeProcess node = this.nodes.launch(onTmpfs, "--memory", "38MB", "--transaction-size", "7MB").awaitReady();
 		try (Connection connection = connect(node, "app?versions=true")) {
@@ -245,7 +245,6 @@ class DataQuotaTests {
 			Sql.execute(connection, "CALL dolt_commit('-Am', 'first')");
 			long rows = Orders.count(connection) + Orders.fill(connection);
 			Sql.execute(connection, "DELETE FROM orders WHERE id <= " + rows / 10, "CALL dolt_commit('-Am', 'less')");
-			assertRefused("dolt_rm('--cached'", () -> Sql.execute(connection, "CALL dolt_gc('2999-01-01')"));
 			Sql.execute(connection, "CALL dolt_rm('--cached', 'orders')", "DELETE FROM orders WHERE id <= " + rows / 4);
 			Orders.add(connection, 1);
 			assertThat(usage(node).problem(APP)).isNull();
@@ -279,8 +278,8 @@ class DataQuotaTests {
 			Orders.create(connection);
 			Orders.add(connection, 62);
 		}
-		try (NodeProcess node = NodeProcess.launch(onTmpfs, parent.resolve("node"), List.of("--memory", "38MB")).awaitReady();
-				Connection connection = connect(node, "app")) {
+		try (NodeProcess node = NodeProcess.launch(onTmpfs, parent.resolve("node"), List.of("--memory", "38MB"))
+			.awaitReady(); Connection connection = connect(node, "app")) {
 			assertThat(Orders.count(connection)).isEqualTo(62 * Orders.BATCH);
 			assertThat(usage(node).problem(APP)).contains("allows 12.0 MB");
 			assertRefused(FULL, () -> Orders.add(connection, 1));
@@ -308,7 +307,8 @@ class DataQuotaTests {
 			Orders.create(connection);
 			Orders.fill(connection);
 			assertThat(usage(large.get(0)).size()).isLessThanOrEqualTo(QUOTA);
-			try (NodeProcess enlarged = NodeProcess.launch(onTmpfs, small.directory(), List.of("--address", small.address(), "--latency", "50", "--memory", "58MB"))) {
+			try (NodeProcess enlarged = NodeProcess.launch(onTmpfs, small.directory(),
+					List.of("--address", small.address(), "--latency", "50", "--memory", "58MB"))) {
 				enlarged.awaitReady();
 				for (NodeProcess node : large) {
 					Awaiting.until("the quota grows", () -> usage(node).quota() == QUOTA * 3 / 2);

@@ -51,7 +51,11 @@ class DeletedDatabaseTests {
 			for (int i = 0; i < 40; i++) {
 				Sql.execute(url(leader), "CREATE TABLE t" + i + " (a)");
 			}
-			Awaiting.until("the leader has dropped entries", () -> snapshots(leader) > 1);
+			Awaiting.until("no file of the leader has the missed entries", () -> {
+				Sql.execute(url(leader), "INSERT INTO t0 VALUES (1)");
+				return Stream.of(this.directory.resolve("leader").toFile().list())
+					.noneMatch((name) -> name.matches("(tmp-kept-)?0{14}[0-3]\\d-\\d+")) && snapshots(leader) > 1;
+			});
 			assign(cluster, follower, NodeRole.VOTER);
 			assertThat(snapshots(follower)).isPositive();
 			Awaiting.until("the follower leads", () -> {

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static io.github.dqlite4j.engine.Orders.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -130,15 +129,16 @@ class MemoryLimitTests {
 	}
 
 	@Test
-	void backupIsRefusedWhileOthersTakeTheMemory() throws Exception {
+	@Tag("cost")
+	void backupsTakeNoCopyEach() throws Exception {
 		NodeProcess node = this.nodes.launch("--memory", "160MB");
 		try (Connection connection = withOrders(node)) {
 			Sql.execute(connection, "INSERT INTO orders (note) SELECT hex(zeroblob(9500)) FROM orders");
 		}
 		Cluster cluster = new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app"));
-		dumpAtOnce(cluster, 2);
-		assertThatIOException().isThrownBy(() -> dumpAtOnce(cluster, 3))
-			.withMessageContaining("no memory for a backup");
+		long before = ResidentMemory.of(node).peak();
+		dumpAtOnce(cluster, 10);
+		assertThat(ResidentMemory.of(node).peak() - before).isLessThan(100 << 20);
 	}
 
 	private static void dumpAtOnce(Cluster cluster, int count) throws IOException {

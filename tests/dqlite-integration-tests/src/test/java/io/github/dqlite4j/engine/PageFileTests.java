@@ -34,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the edits {@code page-tables} and {@code paged-snapshots}. For more steps of the model, set {@code -Ddqlite.test.cases} and {@code -Ddqlite.test.seed}.
+ * Tests for the edits {@code page-tables} and {@code paged-snapshots}. For more steps of
+ * the model, set {@code -Ddqlite.test.cases} and {@code -Ddqlite.test.seed}.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class PageFileTests {
@@ -225,9 +226,10 @@ class PageFileTests {
 			Sql.execute(connection, Sheets.write(0, 1, 1, 1));
 			assertThat(Sheets.read(connection, "true")).hasSize(30 * Sheets.PER_MEGABYTE);
 		}
-		Awaiting.until("there is a paged snapshot", () -> node.directory()
-			.toFile()
-			.listFiles((file) -> file.getName().matches("snapshot[-\\d]+") && file.length() < 1000).length > 0);
+		Awaiting.until("there is a paged snapshot",
+				() -> node.directory()
+					.toFile()
+					.listFiles((file) -> file.getName().matches("snapshot[-\\d]+") && file.length() < 1000).length > 0);
 	}
 
 	/**

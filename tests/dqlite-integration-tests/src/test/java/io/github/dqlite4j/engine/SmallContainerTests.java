@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for nodes with a secret, an archive and no setting for memory, which are killed
- * above 512 MB. Their whole heap is resident. Also tests the edit {@code paged-snapshots}.
+ * above 512 MB. Their whole heap is resident. Also tests the edit
+ * {@code paged-snapshots}.
  */
 @Tag("slow")
 @Tag("cost")

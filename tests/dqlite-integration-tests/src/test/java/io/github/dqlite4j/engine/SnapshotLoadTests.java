@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
@@ -30,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for the edits {@code loaded-snapshots} and {@code lock-page}.
+ * Snapshots that dqlite itself would not load.
  */
 class SnapshotLoadTests {
 
@@ -95,9 +96,10 @@ class SnapshotLoadTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "INSERT INTO t VALUES ('Abc'); ALTER TABLE t ADD c TEXT AS (json(b));" })
-	void refusesDamagedPagesAndNamesThem(String failingExpression) throws Exception {
+	void refusesAWholeSnapshotWithDamagedPagesAndNamesThem(String failingExpression) throws Exception {
 		writeSnapshotAfter("CREATE TABLE t (b); CREATE TABLE u (b);" + failingExpression
 				+ " PRAGMA writable_schema = ON; UPDATE sqlite_schema SET rootpage = 2 WHERE name = 'u'");
+		Seed.replacePagedSnapshots(this.directory);
 		assertThatExceptionOfType(NodeStartException.class).isThrownBy(this::start)
 			.withMessageContainingAll("The database app of the snapshot can't be loaded", "page 2");
 	}

@@ -106,7 +106,8 @@ class StreamedDumpTests {
 		Sql.execute(this.otherUrl, "CREATE TABLE t AS SELECT 'copied' AS v");
 		ClusterAdministration administration = new ClusterAdministration(new Cluster(DqliteUrl.parse(this.otherUrl)),
 				Awaiting.DEADLINE);
-		assertThat(dump(() -> administration.copy(new DatabaseName("other"), APP)).length).isGreaterThan(MEGABYTES << 20);
+		assertThat(dump(() -> administration.copy(new DatabaseName("other"), APP)).length)
+			.isGreaterThan(MEGABYTES << 20);
 		assertThat(Sql.rows(this.url, "SELECT v FROM t")).containsExactly("copied");
 	}
 

@@ -30,7 +30,8 @@ public final class Sheets {
 	 * Create the table, with the IDs from 0 in the version 0.
 	 */
 	public static void create(Connection connection, int megabytes) throws SQLException {
-		Sql.execute(connection, "CREATE TABLE IF NOT EXISTS sheet (id INTEGER PRIMARY KEY, version INTEGER, body TEXT)");
+		Sql.execute(connection,
+				"CREATE TABLE IF NOT EXISTS sheet (id INTEGER PRIMARY KEY, version INTEGER, body TEXT)");
 		for (int i = 0; i < megabytes; i++) {
 			Sql.execute(connection, write(i * PER_MEGABYTE, PER_MEGABYTE, 1, 0));
 		}

@@ -33,8 +33,8 @@ public final class DataDirectory implements AutoCloseable {
 	private static final Logger logger = LoggerFactory.getLogger(DataDirectory.class);
 
 	/**
-	 * Term and vote, log segments, snapshots and their pages, temporary files, and the engine's lock and
-	 * record of its progress.
+	 * Term and vote, log segments, snapshots and their pages, temporary files, and the
+	 * engine's lock and record of its progress.
 	 */
 	private static final Pattern ENGINE_FILE = Pattern.compile(
 			"metadata[12]|open-\\d+|\\d{16}-\\d{16}|snapshot-.*|pages|tmp-.*|corrupt-.*|dqlite-lock|dqlite-node\\.progress");

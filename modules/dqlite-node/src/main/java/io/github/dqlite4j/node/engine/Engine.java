@@ -84,7 +84,8 @@ public final class Engine {
 				"A node with the engine {} does not restart by itself after an error of its disk.");
 		EnginePages pages = ifPresent(handle, name, EnginePages.class, "dqlite_node_export_snapshot",
 				"A node with the engine {} keeps all data in memory.");
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, version, origin);
+		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, version,
+				origin);
 	}
 
 	/**

@@ -113,10 +113,7 @@ public final class RaftDirectory {
 	}
 
 	private static long highestIndex(List<String> names) {
-		return names.stream()
-			.filter(LogChain.CLOSED.asMatchPredicate())
-			.mapToLong(LogChain::end)
-			.reduce(0, Math::max);
+		return names.stream().filter(LogChain.CLOSED.asMatchPredicate()).mapToLong(LogChain::end).reduce(0, Math::max);
 	}
 
 	/**

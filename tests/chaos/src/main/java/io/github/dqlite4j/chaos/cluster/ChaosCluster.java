@@ -217,7 +217,8 @@ public final class ChaosCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether the nodes are to have more data than memory. Small disks are on tmpfs.
+	 * Return whether the nodes are to have more data than memory. Small disks are on
+	 * tmpfs.
 	 */
 	public boolean hasBallast() {
 		return this.setup.dataMegabytes() > 0 && this.topology != Topology.SMALL_DISKS;

@@ -22,7 +22,8 @@ final class Damage {
 
 	/** The kinds of files. Open segments have the newest commits, and count most. */
 	private static final List<String> KINDS = List.of(OPEN_SEGMENT, OPEN_SEGMENT, OPEN_SEGMENT, "\\d+-\\d+",
-			"\\d+-\\d+", "snapshot-[\\d-]+", "pages", "snapshot-.*\\.meta", "metadata\\d", "dqlite-(?!node\\.(lock|reserve)).*");
+			"\\d+-\\d+", "snapshot-[\\d-]+", "pages", "snapshot-.*\\.meta", "metadata\\d",
+			"dqlite-(?!node\\.(lock|reserve)).*");
 
 	private final Path directory;
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class FuzzMain {
 
 	/**
-	 * A node keeps all its databases in memory.
+	 * A node keeps the databases of all its seeds.
 	 */
 	private static final int SEEDS_PER_NODE = 25;
 

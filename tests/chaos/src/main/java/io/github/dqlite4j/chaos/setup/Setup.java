@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param patience the factor for the deadlines of the checks and for
  * {@code network-latency}, on a busy machine
  * @param writePath how the nodes write their logs
- * @param dataMegabytes the size of a further database, of which the nodes can cache a tenth, or 0 for none
+ * @param dataMegabytes the size of a further database, of which the nodes can cache a
+ * tenth, or 0 for none
  */
 public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
 		int pauseMillis, int patience, WritePath writePath, int dataMegabytes) {

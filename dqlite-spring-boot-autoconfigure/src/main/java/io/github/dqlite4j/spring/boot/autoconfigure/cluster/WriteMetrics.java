@@ -47,11 +47,17 @@ final class WriteMetrics implements MeterBinder {
 				(data, database) -> (data.quota() != 0) ? data.quota() : Double.NaN);
 		size(registry, "dqlite.cluster.data.room", "Size by which the application's database can still grow",
 				(data, database) -> (data.quota() != 0) ? data.room(database) : Double.NaN);
-		size(registry, "dqlite.cluster.pages.disk", "Disk space that the leader's page file takes", pages(Pages::onDisk));
+		size(registry, "dqlite.cluster.pages.disk", "Disk space that the leader's page file takes",
+				pages(Pages::onDisk));
 		size(registry, "dqlite.cluster.pages.cached", "Size of the pages in the leader's cache", pages(Pages::cached));
-		size(registry, "dqlite.cluster.pages.scrubbed", "Size of the pages that the leader has verified since its start", pages(Pages::scrubbed));
-		gauge("dqlite.cluster.pages.hits", pages(Pages::hits)).description("Pages that the leader has found in memory since its start").register(registry);
-		gauge("dqlite.cluster.pages.misses", pages(Pages::misses)).description("Pages that the leader has read from its page file since its start").register(registry);
+		size(registry, "dqlite.cluster.pages.scrubbed",
+				"Size of the pages that the leader has verified since its start", pages(Pages::scrubbed));
+		gauge("dqlite.cluster.pages.hits", pages(Pages::hits))
+			.description("Pages that the leader has found in memory since its start")
+			.register(registry);
+		gauge("dqlite.cluster.pages.misses", pages(Pages::misses))
+			.description("Pages that the leader has read from its page file since its start")
+			.register(registry);
 		MultiGauge lag = MultiGauge.builder("dqlite.cluster.members.lag")
 			.description("Number of entries of the leader's log that a member lacks")
 			.register(registry);

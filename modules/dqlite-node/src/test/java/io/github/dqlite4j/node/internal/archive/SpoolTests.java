@@ -169,8 +169,9 @@ class SpoolTests {
 		try (DqliteNode node = this.test.node("a").archiveStore(null).start()) {
 			archiver = new Archiver(
 					new ArchiveSettings(this.test.store, Duration.ofMillis(100), Duration.ofDays(1), 1, 0), data,
-					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false, new SnapshotSource(Seed::writeWhole, () -> {
-}));
+					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false,
+					new SnapshotSource(Seed::writeWhole, () -> {
+					}));
 			archiver.start();
 			this.test.commit(node, CREATE);
 		}
