@@ -76,6 +76,16 @@ public interface ConnectionPool {
 		int maxSize();
 
 		/**
+		 * Create a pool with the same settings, but without meters or MBeans. Unless it
+		 * has init SQL, it only connects on demand.
+		 * @return the new pool, which the caller closes
+		 * @throws SQLException if this pool can't start
+		 */
+		default Bounded copy() throws SQLException {
+			return copy(new CopySettings("-spare", maxSize(), hasInitSql(), Duration.ofMillis(Integer.MAX_VALUE)));
+		}
+
+		/**
 		 * Create a pool like this one, but without meters or MBeans.
 		 * @param settings what else differs
 		 * @return the new pool, which the caller closes

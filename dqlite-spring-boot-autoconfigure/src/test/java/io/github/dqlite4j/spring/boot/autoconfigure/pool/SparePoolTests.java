@@ -188,6 +188,22 @@ class SparePoolTests {
 			.run((context) -> assertThat(context.getBean(DataSource.class)).isSameAs(own));
 	}
 
+	@Test
+	void copyWithoutSettingsHasThoseOfItsPool() throws SQLException {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(this.url);
+			pool.setMaximumPoolSize(3);
+			pool.setConnectionTimeout(0);
+			try (HikariDataSource copy = (HikariDataSource) new HikariConnectionPool(pool).copy().pool();
+					Connection connection = copy.getConnection()) {
+				assertThat(rows(connection, "select * from note")).isEmpty();
+				assertThat(copy.getMaximumPoolSize()).isEqualTo(3);
+				assertThat(copy.getMinimumIdle()).isZero();
+				assertThat(copy.getConnectionTimeout()).isEqualTo(pool.getConnectionTimeout());
+			}
+		}
+	}
+
 	private static Connection lock(DataSource source) throws SQLException {
 		Connection connection = source.getConnection();
 		connection.setAutoCommit(false);
