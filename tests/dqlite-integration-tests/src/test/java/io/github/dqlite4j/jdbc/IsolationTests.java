@@ -1,12 +1,5 @@
 package io.github.dqlite4j.jdbc;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -24,8 +17,8 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.InProcessNode;
-import io.github.dqlite4j.testing.Relay;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +49,7 @@ class IsolationTests {
 
 	private Connection second;
 
-	private Relay<Relay.Link> proxy;
+	private EarlierEngineProxy proxy;
 
 	@BeforeEach
 	void connect() throws SQLException {
@@ -115,8 +108,7 @@ class IsolationTests {
 	@CsvSource({ "'', false", "'', true", "RETURNING id, false", "RETURNING id, true", "RETURNING *, false" })
 	void firstWriteWaitsBehindASchemaChangeAndOtherWriters(String returning, boolean repeated) throws Exception {
 		if (repeated) {
-			this.proxy = new Relay<>(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-					() -> Relay.socketAddress(node.address()), LimitedWaits::new);
+			this.proxy = EarlierEngineProxy.withLimitedLockWaits(node.address());
 			this.second = DriverManager
 				.getConnection(node.url().replace(node.address(), this.proxy.address()) + "?busyTimeout=30s");
 		}
@@ -373,39 +365,6 @@ class IsolationTests {
 	private interface Action {
 
 		void run() throws SQLException;
-
-	}
-
-	/**
-	 * Shortens the wait for the write lock that a client names in its introduction.
-	 */
-	private static final class LimitedWaits implements Relay.Link {
-
-		private static final int WORD = 8;
-
-		private static final byte INTRODUCE = 104;
-
-		@Override
-		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
-			// the version of the protocol
-			node.write(client.readNBytes(WORD));
-			for (byte[] head = client.readNBytes(WORD); head.length == WORD; head = client.readNBytes(WORD)) {
-				ByteBuffer body = ByteBuffer
-					.wrap(client.readNBytes(WORD * ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt()))
-					.order(ByteOrder.LITTLE_ENDIAN);
-				if (head[Integer.BYTES] == INTRODUCE) {
-					int last = body.limit() - WORD;
-					body.putLong(last, Math.min(body.getLong(last), 2000));
-				}
-				node.write(head);
-				node.write(body.array());
-			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
-		}
 
 	}
 

@@ -7,10 +7,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.function.BiConsumer;
 
 /**
- * Makes a node look like one that lacks the requests for its status and its connections.
- * They get a type that no engine knows, so the refusal is the engine's own.
+ * Makes a node look like that of an earlier release. By default, it lacks the requests
+ * for its status and its connections. They get a type that no engine knows, so the
+ * refusal is the engine's own.
  */
 public final class EarlierEngineProxy implements AutoCloseable {
 
@@ -22,6 +24,8 @@ public final class EarlierEngineProxy implements AutoCloseable {
 
 	private static final byte STATUS = 103;
 
+	private static final byte INTRODUCE = 104;
+
 	private static final byte UNKNOWN = 127;
 
 	private final Relay<Relay.Link> relay;
@@ -32,8 +36,31 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public EarlierEngineProxy(String node) throws IOException {
+		this(node, (head, body) -> {
+			if (head[TYPE] >= CONNECTIONS && head[TYPE] <= STATUS) {
+				head[TYPE] = UNKNOWN;
+			}
+		});
+	}
+
+	private EarlierEngineProxy(String node, BiConsumer<byte[], ByteBuffer> edit) throws IOException {
 		this.relay = new Relay<>(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-				() -> Relay.socketAddress(node), RenamingLink::new);
+				() -> Relay.socketAddress(node), () -> new EditingLink(edit));
+	}
+
+	/**
+	 * Start a proxy for a node that has all requests, but lets each wait at most 2 s for
+	 * the write lock.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public static EarlierEngineProxy withLimitedLockWaits(String node) throws IOException {
+		return new EarlierEngineProxy(node, (head, body) -> {
+			if (head[TYPE] == INTRODUCE) {
+				int last = body.limit() - WORD;
+				body.putLong(last, Math.min(body.getLong(last), 2000));
+			}
+		});
 	}
 
 	/**
@@ -49,18 +76,17 @@ public final class EarlierEngineProxy implements AutoCloseable {
 		this.relay.close();
 	}
 
-	private static final class RenamingLink implements Relay.Link {
+	private record EditingLink(BiConsumer<byte[], ByteBuffer> edit) implements Relay.Link {
 
 		@Override
 		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
 			// the version of the protocol
 			node.write(client.readNBytes(WORD));
 			for (byte[] head = client.readNBytes(WORD); head.length == WORD; head = client.readNBytes(WORD)) {
-				if (head[TYPE] >= CONNECTIONS && head[TYPE] <= STATUS) {
-					head[TYPE] = UNKNOWN;
-				}
+				byte[] body = client.readNBytes(WORD * ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt());
+				this.edit.accept(head, ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN));
 				node.write(head);
-				node.write(client.readNBytes(WORD * ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt()));
+				node.write(body);
 			}
 		}
 
