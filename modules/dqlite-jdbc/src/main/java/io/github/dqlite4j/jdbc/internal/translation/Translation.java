@@ -39,6 +39,8 @@ public final class Translation {
 
 	private final Slot[] slots;
 
+	private final boolean usesClock;
+
 	private final List<Result> results;
 
 	private final boolean strict;
@@ -62,6 +64,7 @@ public final class Translation {
 	Translation(SqlStatement statement, List<Slot> slots, List<Result> results, Context context) throws SQLException {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
+		this.usesClock = slots.stream().anyMatch(Translation::isClock);
 		this.results = results;
 		this.strict = context.isStrictStatement();
 		this.relabels = results.stream().anyMatch((result) -> result.label != null);
@@ -85,6 +88,7 @@ public final class Translation {
 			boolean strict) {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
+		this.usesClock = slots.stream().anyMatch(Translation::isClock);
 		this.results = results;
 		this.strict = strict;
 		this.relabels = false;
@@ -224,7 +228,7 @@ public final class Translation {
 	 */
 	public @Nullable Object[] bind(@Nullable Object[] arguments, Clock clock) throws SQLException {
 		@Nullable Object[] values = new Object[this.slots.length];
-		for (int i = 0; i < values.length; i++) {
+		for (int i = 0; this.usesClock && i < values.length; i++) {
 			if (isClock(this.slots[i])) {
 				values[i] = clock.time(this.slots[i] == STATEMENT_CLOCK);
 			}
