@@ -82,11 +82,14 @@ final class Callers {
 			return true;
 		}
 		Transaction transaction = this.transactions.get();
-		if (transaction == null || transaction.completed || transaction.changes != caller.changes()
-				|| this.requests.get() != null) {
+		boolean inRequest = this.requests.get() != null;
+		if (inRequest && !ThreadTransaction.holdsNoData()) {
 			return false;
 		}
-		return ThreadTransaction.hasRunNothing();
+		if (transaction == null) {
+			return inRequest && caller.scope() == Scope.READING;
+		}
+		return !transaction.completed && transaction.changes == caller.changes() && ThreadTransaction.hasRunNothing();
 	}
 
 	/** Whether a caller may take a value without a further poll. */

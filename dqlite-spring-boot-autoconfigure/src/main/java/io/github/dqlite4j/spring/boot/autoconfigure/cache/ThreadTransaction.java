@@ -45,6 +45,17 @@ final class ThreadTransaction {
 		return !connections.isEmpty() && connections.stream().allMatch(ThreadTransaction::isUnused);
 	}
 
+	/**
+	 * Whether all resources of the thread are known to have no snapshot and no entity.
+	 */
+	static boolean holdsNoData() {
+		return TransactionSynchronizationManager.getResourceMap()
+			.values()
+			.stream()
+			.allMatch((resource) -> (resource instanceof ConnectionHolder holder) ? isUnused(holder)
+					: (ORM && Jpa.isEmptyEntityManager(resource)));
+	}
+
 	private static boolean isUnused(ConnectionHolder holder) {
 		try {
 			Connection connection = (holder.getConnectionHandle() != null) ? holder.getConnection() : null;
@@ -59,6 +70,12 @@ final class ThreadTransaction {
 
 	/** Only loaded if the application has JPA. */
 	private static final class Jpa {
+
+		static boolean isEmptyEntityManager(Object resource) {
+			return HIBERNATE && resource instanceof EntityManagerHolder holder
+					&& holder.getEntityManager().getDelegate() instanceof Session session
+					&& session.getStatistics().getEntityCount() == 0;
+		}
 
 		static boolean mayFlush() {
 			for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
