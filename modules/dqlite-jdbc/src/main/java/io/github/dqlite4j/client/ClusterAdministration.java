@@ -386,6 +386,18 @@ public final class ClusterAdministration {
 	}
 
 	/**
+	 * Return whether a transaction of this process holds the write lock, and has sent
+	 * nothing for a time. Only the bundled engine tells that.
+	 */
+	public static boolean isLockHolderIdleInThisProcess(Cluster cluster, Duration time, Deadline deadline)
+			throws IOException, EngineException {
+		try (Session session = cluster.openSession(deadline)) {
+			return session.isBundledEngine() && LockHolders.isIdleInThisProcess(connections(session, deadline),
+					cluster.options().database().toString(), time);
+		}
+	}
+
+	/**
 	 * Return the name under which a session is listed. The node may cut off its end.
 	 */
 	public static String clientName(Session session) {

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.client;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -9,7 +11,7 @@ import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says who holds the write lock, for the message of a timeout. The node knows the
+ * Says who holds the write lock, as for the message of a timeout. The node knows the
  * holder's process, address and statement. Its thread is only known in its own process.
  */
 final class LockHolders {
@@ -33,13 +35,20 @@ final class LockHolders {
 	 * Describe the holder among the connections of a node, or return {@code null}.
 	 */
 	static @Nullable String describe(List<OpenConnection> listed, String database) {
-		for (OpenConnection open : listed) {
-			if (open.holdsWriteLock() && open.database().equals(database)) {
-				return withThread("connection " + open.id() + " (" + open.client() + ", from " + open.address()
-						+ ") for " + open.lockAge().toMillis() + " ms, whose last statement is: " + open.statement());
-			}
-		}
-		return null;
+		return among(listed, database).findFirst()
+			.map((open) -> withThread("connection " + open.id() + " (" + open.client() + ", from " + open.address()
+					+ ") for " + open.lockAge().toMillis() + " ms, whose last statement is: " + open.statement()))
+			.orElse(null);
+	}
+
+	static boolean isIdleInThisProcess(List<OpenConnection> listed, String database, Duration time) {
+		return among(listed, database).anyMatch((open) -> open.client().contains(Introduction.PROCESS + ",")
+				&& (open.state().equals("idle in transaction") || open.state().equals("stepped aside"))
+				&& open.stateAge().compareTo(time) >= 0);
+	}
+
+	private static Stream<OpenConnection> among(List<OpenConnection> listed, String database) {
+		return listed.stream().filter((open) -> open.holdsWriteLock() && open.database().equals(database));
 	}
 
 	/**

@@ -140,12 +140,28 @@ class CacheTests {
 			writer.commit();
 		}
 		Awaiting.until("the other instance is told", () -> other() == 2);
-		// a dash marks what the background thread has sent, and no other attempt has
-		// taken a number
+		// a dash marks what invalidates on its own instance too, and no other attempt
+		// has taken a number
 		this.prices.raise(1).block();
 		assertThat(this.jdbc.queryForList(
 				"select substr(payload, 1, 1) from vc_dqlite_event where type = 'cache' order by rowid", String.class))
-			.containsExactly("-", "-", "1");
+			.startsWith("-", "-")
+			.containsOnly("-", "1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "begin", "begin immediate" })
+	void readAfterAnEvictionOnAnEventLoopIsFresh(String unrelatedWork) throws SQLException {
+		try (Connection unrelated = DriverManager.getConnection(this.url)) {
+			for (int price = 1; price <= 3; price++) {
+				Awaiting.until("the price is cached", () -> other() >= 0 && this.b.cache().get(1) != null);
+				this.prices.write(1).block();
+				Sql.execute(unrelated, unrelatedWork);
+				Mono.fromRunnable(() -> this.a.cache().evict(1)).subscribeOn(Schedulers.parallel()).block();
+				assertThat(this.b.bean(ReactivePrices.class).get(1).block()).isEqualTo(price);
+				Sql.execute(unrelated, "rollback");
+			}
+		}
 	}
 
 	@Test

@@ -30,6 +30,9 @@ final class AwaitedWrites implements AutoCloseable {
 	/** A holder that pauses for this long is taken to wait for something. */
 	private static final Duration IDLE = Duration.ofMillis(100);
 
+	/** Enough for a commit that finds the write lock free. */
+	private static final Duration BRIEF = Duration.ofMillis(20);
+
 	private final AtomicBoolean asking = new AtomicBoolean();
 
 	private final AtomicInteger running = new AtomicInteger();
@@ -38,7 +41,7 @@ final class AwaitedWrites implements AutoCloseable {
 
 	private final ExecutorService threads;
 
-	/** The last write that was found behind an idle holder. */
+	/** The last write that its caller has stopped waiting for. */
 	private volatile @Nullable Future<?> blocked;
 
 	AwaitedWrites(EventLog log, BackgroundTask task) {
@@ -48,16 +51,17 @@ final class AwaitedWrites implements AutoCloseable {
 
 	/**
 	 * Runs a write, which has a deadline and handles its own failure.
+	 * @param patient whether to wait for the write lock, and not just briefly
 	 * @return whether it has ended; if not, it may or may not go on
 	 */
-	boolean run(Runnable write) {
-		if (DqliteDataSource.currentThreadHoldsWriteLock()) {
+	boolean run(Runnable write, boolean patient) {
+		if (patient && DqliteDataSource.currentThreadHoldsWriteLock()) {
 			// the driver suspends the transaction of this thread
 			write.run();
 			return true;
 		}
 		try {
-			return !isBlocked() && await(this.threads.submit(() -> count(write)));
+			return !isBlocked() && await(this.threads.submit(() -> count(write)), patient);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -78,13 +82,17 @@ final class AwaitedWrites implements AutoCloseable {
 		}
 	}
 
-	private boolean await(Future<?> write) throws InterruptedException, ExecutionException {
+	private boolean await(Future<?> write, boolean patient) throws InterruptedException, ExecutionException {
 		while (!isBlocked()) {
 			try {
-				write.get(IDLE.toNanos(), TimeUnit.NANOSECONDS);
+				write.get((patient ? IDLE : BRIEF).toNanos(), TimeUnit.NANOSECONDS);
 				return true;
 			}
 			catch (TimeoutException ex) {
+				if (!patient) {
+					this.blocked = write;
+					return false;
+				}
 				askLeader(write);
 			}
 		}

@@ -290,9 +290,6 @@ final class Callers {
 		@Override
 		public void beforeCommit(boolean readOnly) {
 			this.committing = true;
-			if (DqliteDataSource.currentThreadHoldsWriteLock()) {
-				Callers.this.log.addBlocked(this.changes);
-			}
 			sendIfWriting();
 		}
 
@@ -324,7 +321,7 @@ final class Callers {
 		public void afterCompletion(int status) {
 			this.completed = true;
 			this.changes.end(status == STATUS_COMMITTED);
-			Callers.this.log.sendRest(this.changes, status == STATUS_COMMITTED);
+			Callers.this.log.sendAfter(this.changes, status == STATUS_COMMITTED);
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,6 +33,9 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 
 	private static final Set<Integer> EVERYTHING = Set.of(Slots.ALL);
 
+	/** In place of a number, it makes an entry invalidate on its own instance too. */
+	private static final String UNNUMBERED = "-";
+
 	private static final int MAX_WAITING = 10_000;
 
 	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
@@ -48,8 +52,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 
 	private final Set<Integer> backlog = ConcurrentHashMap.newKeySet();
 
-	/** What has been left to the transaction that holds the write lock. */
-	private final Set<Slots> blocked = ConcurrentHashMap.newKeySet();
+	private final AtomicBoolean warnedOfDelay = new AtomicBoolean();
 
 	private final BackgroundTask task = new BackgroundTask("dqlite-cache-sender");
 
@@ -91,17 +94,6 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		return allowsStaleness(caller) ? CompletableFuture.completedFuture(false) : this.log.catchUp();
 	}
 
-	/**
-	 * Gives the holder of the write lock the evictions that have returned without waiting
-	 * for it. They may be its own work, so nobody must see its commit without them.
-	 */
-	void addBlocked(Changes changes) {
-		for (Slots slots : this.blocked) {
-			this.blocked.remove(slots);
-			changes.change(slots, null);
-		}
-	}
-
 	String entryFor(Changes changes, Set<Integer> slots) {
 		if (this.sent.size() > MAX_WAITING) {
 			this.sent.clear();
@@ -130,28 +122,80 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 	}
 
 	/**
-	 * Sends what no transaction has carried. It never throws: the data has been changed,
-	 * and a caller that repeated its work would change it twice.
-	 * @param wait whether this thread may wait for the database
+	 * Sends what is left at the end of a transaction. Nobody waits for that of a
+	 * rollback.
 	 */
-	void sendRest(Changes changes, boolean wait) {
+	void sendAfter(Changes changes, boolean committed) {
+		if (committed) {
+			sendRest(changes, true);
+		}
+		else {
+			this.backlog.addAll(takeUnsent(changes));
+		}
+	}
+
+	/**
+	 * Sends what no transaction has carried, and returns when it is committed or
+	 * announced as pending.
+	 * @param patient whether this thread may wait for the write lock. If not, it may be
+	 * part of a reactive transaction that is yet to commit
+	 * @throws IllegalStateException if both have failed. It is no
+	 * {@link DataAccessException}, after which a caller might repeat its committed work
+	 */
+	void sendRest(Changes changes, boolean patient) {
+		Set<Integer> slots = takeUnsent(changes);
+		if (slots.isEmpty() || !this.log.isActive()) {
+			this.backlog.addAll(slots);
+			return;
+		}
+		CompletableFuture<Boolean> told = new CompletableFuture<>();
+		Runnable write = () -> {
+			if (sendAlone(patient ? entryFor(changes, slots) : text(UNNUMBERED, slots), slots)) {
+				told.complete(true);
+			}
+		};
+		if (!this.writes.run(write, patient)) {
+			this.backlog.addAll(slots);
+		}
+		if (!told.isDone()) {
+			// on a thread of its own, which an interrupt of the caller does not reach
+			this.task.thread(() -> announce(told)).start();
+			await(told);
+		}
+	}
+
+	private static Set<Integer> takeUnsent(Changes changes) {
 		Set<Slots> unsent = changes.unsent();
 		if (unsent.isEmpty()) {
-			return;
+			return Set.of();
 		}
 		changes.markSent(unsent);
-		Set<Integer> slots = Slots.numbers(unsent);
-		if (!wait || !this.log.isActive()) {
-			this.backlog.addAll(slots);
-			return;
+		return Slots.numbers(unsent);
+	}
+
+	private void announce(CompletableFuture<Boolean> told) {
+		try {
+			told.complete(this.log.announcePending());
 		}
-		AtomicBoolean committed = new AtomicBoolean();
-		if (!this.writes.run(() -> committed.set(sendAlone(entryFor(changes, slots), slots)))) {
-			this.blocked.addAll(unsent);
-			this.backlog.addAll(slots);
+		catch (Throwable ex) {
+			told.completeExceptionally(ex);
 		}
-		if (!committed.get()) {
-			this.log.announcePending();
+	}
+
+	/** The announcement has a deadline, which ends this wait. */
+	private void await(CompletableFuture<Boolean> told) {
+		try {
+			if (!told.join() && !this.warnedOfDelay.getAndSet(true)) {
+				logger.warn(
+						"The other instances were not told of a change to a cache before its call returned, and may serve old values until they are. Evict in the transaction of the change.");
+			}
+		}
+		catch (CompletionException ex) {
+			throw new IllegalStateException(
+					"The other instances were not told of a change to a cache, and may serve old values until a further attempt succeeds."
+							+ " This instance keeps trying. Don't repeat writes that have been committed. The cause: "
+							+ ex.getCause(),
+					ex.getCause());
 		}
 	}
 
@@ -177,8 +221,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		Set<Integer> slots = Set.copyOf(this.backlog);
 		slots.forEach(this.backlog::remove);
 		if (!slots.isEmpty()) {
-			// without a number, so that it invalidates here too
-			sendAlone(text("-", slots), slots);
+			sendAlone(text(UNNUMBERED, slots), slots);
 		}
 	}
 

@@ -132,7 +132,7 @@ final class ReactiveCallers implements TransactionExecutionListener {
 		return Mono.defer(() -> {
 			changes.end(committed);
 			return changes.unsent().isEmpty() ? Mono.empty()
-					: Mono.<Void>fromRunnable(() -> this.log.sendRest(changes, committed))
+					: Mono.<Void>fromRunnable(() -> this.log.sendAfter(changes, committed))
 						.subscribeOn(Schedulers.boundedElastic())
 						.cache();
 		});

@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +56,13 @@ class CacheConsistencyTests {
 		a = new Instance(patient, List.of(Prices.class));
 		b = new Instance(patient, List.of(Prices.class), "spring.datasource.hikari.maximum-pool-size=1");
 		trusting = new Instance(patient, List.of(Prices.class), Instance.TRUSTING);
+	}
+
+	/** A pending invalidation would turn the hits of the next test into misses. */
+	@AfterEach
+	void awaitHits() {
+		Awaiting.until("nothing is pending",
+				() -> Stream.of(a, b, trusting).allMatch((each) -> each.bean(EventLog.class).catchUp().join()));
 	}
 
 	@AfterAll
@@ -191,7 +200,7 @@ class CacheConsistencyTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void evictionsOfWorkersDoNotWaitForTheirCallerAndCommitWithIt(boolean inOwnTransaction) {
+	void evictionsOfWorkersDoNotWaitForTheirCallerAndLeaveNoOldValue(boolean inOwnTransaction) {
 		int second = ++lastId;
 		List<Integer> ids = List.of(this.id, second);
 		ids.forEach(b::price);

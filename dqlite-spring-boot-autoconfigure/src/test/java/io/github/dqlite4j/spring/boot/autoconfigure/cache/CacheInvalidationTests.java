@@ -350,8 +350,9 @@ class CacheInvalidationTests {
 
 	@AfterEach
 	void settle() {
-		a.catchUp();
-		b.catchUp();
+		for (Instance each : List.of(a, b)) {
+			Awaiting.until("nothing is pending", () -> each.catchUp().bean(EventLog.class).catchUp().join());
+		}
 	}
 
 	private record InPhase(String phase, Runnable work) implements TransactionSynchronization {

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.events.internal;
 
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,10 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,8 @@ public final class EventLog implements AutoCloseable {
 	public static final Duration CATCH_UP_PATIENCE = LogPoller.TIMEOUT;
 
 	private static final Duration START_PATIENCE = Duration.ofSeconds(2);
+
+	private static final Duration LOCK_HOLDER_PATIENCE = Duration.ofSeconds(1);
 
 	private final long origin = new SecureRandom().nextLong();
 
@@ -143,19 +149,27 @@ public final class EventLog implements AutoCloseable {
 	 */
 	public boolean isLockHolderIdleInThisProcess(Duration time) {
 		Running current = this.running;
-		return current != null && LockHolders.isIdleInThisProcess(current.cluster(), time);
+		try {
+			return current != null && ClusterAdministration.isLockHolderIdleInThisProcess(current.cluster(), time,
+					Deadline.after(LOCK_HOLDER_PATIENCE));
+		}
+		catch (IOException | EngineException ex) {
+			// the write that waits for the lock reports what is wrong with the leader
+			return false;
+		}
 	}
 
 	/**
 	 * Say that an entry is still to be appended, without waiting for the write lock. When
-	 * this returns, no other instance can {@linkplain #catchUp() catch up} until
+	 * this succeeds, no instance can {@linkplain #catchUp() catch up} until
 	 * {@link #endPendingIf} succeeds.
+	 * @return {@code false} if the engine has no means for that, or this instance is a
+	 * reader or has stopped
+	 * @throws IOException if the leader could not be told
 	 */
-	public void announcePending() {
+	public boolean announcePending() throws IOException, InterruptedException {
 		Running current = this.running;
-		if (current != null) {
-			current.poller().mark().set();
-		}
+		return current != null && current.poller().mark().set();
 	}
 
 	/**

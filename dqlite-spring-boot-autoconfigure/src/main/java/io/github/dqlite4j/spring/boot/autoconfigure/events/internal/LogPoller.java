@@ -117,9 +117,11 @@ final class LogPoller implements AutoCloseable {
 	private Deadline listValidity = Deadline.within(Duration.ZERO);
 
 	/**
-	 * Whether the last list of connections had the mark of another instance.
+	 * Whether the last list of connections had a mark, or could not be read.
 	 */
-	private boolean othersPending;
+	private boolean mayBePending;
+
+	private boolean warnedOfList;
 
 	/**
 	 * Whether somebody waits for the current poll.
@@ -162,7 +164,7 @@ final class LogPoller implements AutoCloseable {
 	 * Ask for a poll at once. One that is running does not count, because the node may
 	 * have answered it already. All who ask meanwhile share the next one.
 	 * @return whether it has succeeded; {@code false} at once while polls fail, and also
-	 * while another instance has a {@link PendingMark}
+	 * while an instance may have a {@link PendingMark}
 	 */
 	CompletableFuture<Boolean> catchUp() {
 		if (!this.inTouch || Thread.currentThread() == this.thread) {
@@ -210,7 +212,7 @@ final class LogPoller implements AutoCloseable {
 		}
 		finally {
 			if (waiting != null) {
-				waiting.complete(this.inTouch && !pause.isZero() && !this.othersPending);
+				waiting.complete(this.inTouch && !pause.isZero() && !this.mayBePending);
 			}
 		}
 	}
@@ -257,6 +259,8 @@ final class LogPoller implements AutoCloseable {
 			disconnect();
 			current = this.cluster.openSession(deadline());
 			this.session = current;
+			// a mark is lost with its leader, so no hit may come before that is noticed
+			this.nextWatch = Deadline.within(Duration.ZERO);
 			ClusterIdentity found = new ClusterAdministration(this.cluster, TIMEOUT).identityAndOrigin().orElse(null);
 			if (this.identity != null && !this.identity.equals(found)) {
 				this.loss = "the cluster was restored or recovered";
@@ -280,7 +284,7 @@ final class LogPoller implements AutoCloseable {
 		}
 		if (connections != null) {
 			this.listValidity = validity;
-			this.othersPending = this.mark.isSetByOthers(connections);
+			this.mayBePending = this.mark.isIn(connections);
 			watchIfDue(connections);
 		}
 		this.inTouch = true;
@@ -305,17 +309,26 @@ final class LogPoller implements AutoCloseable {
 	}
 
 	/**
-	 * Other engines have no list of connections, and readers may not see it.
+	 * Other engines have no list of connections, and so no marks. An instance that is
+	 * refused the list, as a reader is, must assume that it has a mark.
 	 */
 	private @Nullable List<OpenConnection> listIfDue(Session session) throws IOException, EngineException {
 		boolean due = (this.nextWatch.isOver() || this.awaited && this.listValidity.isOver())
-				&& session.isBundledEngine() && !this.cluster.isReader()
+				&& session.isBundledEngine()
 				&& this.subscribers.stream().anyMatch(EventLog.Subscriber::watchesInstances);
 		try {
 			return due ? ClusterAdministration.connections(session, deadline()) : null;
 		}
 		catch (EngineException ex) {
-			logger.debug("The leader does not list its connections: {}", ex.getMessage());
+			this.mayBePending = true;
+			if (this.awaited && !this.warnedOfList) {
+				this.warnedOfList = true;
+				logger
+					.warn("Cache hits that must be fresh go to the database, because this instance can't see pending invalidations."
+							+ " With a reader's token, set spring.datasource.dqlite.cache.max-staleness, and use read-only transactions. The leader does not list its connections: {}",
+							ex.getMessage());
+			}
+			this.listValidity = Deadline.within(this.warnedOfList ? WATCH_INTERVAL : Duration.ZERO);
 			this.nextWatch = Deadline.after(WATCH_INTERVAL);
 			return null;
 		}

@@ -8,14 +8,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 import io.github.dqlite4j.client.Cluster;
-import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells the other instances, without the write lock, that the log lacks an entry.
@@ -37,7 +34,7 @@ final class PendingMark implements AutoCloseable {
 	 */
 	private static final String NAME = "pending cache invalidation";
 
-	private static final Logger logger = LoggerFactory.getLogger(PendingMark.class);
+	private static final Duration CHECK_PATIENCE = Duration.ofSeconds(1);
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -45,34 +42,56 @@ final class PendingMark implements AutoCloseable {
 
 	private volatile @Nullable Session session;
 
+	private volatile boolean closed;
+
 	PendingMark(Cluster cluster) {
 		this.cluster = cluster;
 	}
 
 	/**
 	 * Set the mark, and return when every instance heeds it.
+	 * @return {@code false} if there can be no mark: the engine lists no connections, or
+	 * this instance is a reader or has stopped
+	 * @throws IOException if the leader has not got it
 	 */
-	void set() {
-		this.lock.lock();
+	boolean set() throws IOException, InterruptedException {
+		if (this.closed || this.cluster.isReader()) {
+			return false;
+		}
+		Deadline deadline = Deadline.after(LogPoller.TIMEOUT);
+		if (!this.lock.tryLock(deadline.remainingMillis(), TimeUnit.MILLISECONDS)) {
+			throw new IOException("The leader has not answered for " + LogPoller.TIMEOUT.toSeconds() + " s");
+		}
 		try {
-			Deadline deadline = Deadline.after(LogPoller.TIMEOUT);
-			if (!isOnLeader(deadline)) {
-				close();
-				Session opened = this.cluster.openSession(deadline);
-				this.session = opened;
-				opened.introduce(NAME, false, deadline);
-				TimeUnit.NANOSECONDS.sleep(LIST_VALIDITY.toNanos());
-			}
-		}
-		catch (IOException ex) {
-			close();
-			logger.debug("The leader is lost, so the other instances clear their caches", ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+			return isOnLeader(deadline.earlier(Deadline.after(CHECK_PATIENCE))) || open(deadline);
 		}
 		finally {
 			this.lock.unlock();
+			if (this.closed) {
+				remove();
+			}
+		}
+	}
+
+	/**
+	 * A session is only kept once it counts, because the next caller does not wait again.
+	 */
+	private boolean open(Deadline deadline) throws IOException, InterruptedException {
+		Session opened = this.cluster.openSession(deadline);
+		try {
+			if (!opened.isBundledEngine()) {
+				return false;
+			}
+			opened.introduce(NAME, false, deadline);
+			TimeUnit.NANOSECONDS.sleep(LIST_VALIDITY.toNanos());
+			remove();
+			this.session = opened;
+			return true;
+		}
+		finally {
+			if (this.session != opened) {
+				opened.close();
+			}
 		}
 	}
 
@@ -95,7 +114,7 @@ final class PendingMark implements AutoCloseable {
 		}
 		try {
 			if (isAllCommitted.getAsBoolean()) {
-				close();
+				remove();
 			}
 		}
 		finally {
@@ -104,19 +123,22 @@ final class PendingMark implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether a list has the mark of another instance.
+	 * Return whether a list has the mark of any instance. Our own counts too: the write
+	 * that an eviction is meant for may commit after it.
 	 */
-	boolean isSetByOthers(List<OpenConnection> connections) {
-		Session current = this.session;
-		String own = (current != null) ? ClusterAdministration.clientName(current) : "";
+	boolean isIn(List<OpenConnection> connections) {
 		String database = this.cluster.options().database().toString();
 		return connections.stream()
-			.anyMatch((open) -> open.database().equals(database) && open.client().startsWith(NAME + ",")
-					&& !own.equals(open.client()));
+			.anyMatch((open) -> open.database().equals(database) && open.client().startsWith(NAME + ","));
 	}
 
 	@Override
 	public void close() {
+		this.closed = true;
+		remove();
+	}
+
+	private void remove() {
 		Session current = this.session;
 		this.session = null;
 		if (current != null) {

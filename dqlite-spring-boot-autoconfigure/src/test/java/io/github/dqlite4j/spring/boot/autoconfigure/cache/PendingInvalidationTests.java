@@ -1,0 +1,163 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.cache;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.client.internal.ReaderTable;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Relay;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** Evictions that return before their invalidation is committed. */
+@Timeout(300)
+@ExtendWith(OutputCaptureExtension.class)
+class PendingInvalidationTests {
+
+	private final String url = Instance.newDatabase();
+
+	private static Instance start(String url, String... properties) {
+		return new Instance(url, List.of(Prices.class), properties);
+	}
+
+	private static void awaitHit(Instance instance) {
+		Awaiting.until("the price is cached", () -> {
+			instance.price(1);
+			return instance.cache().get(1) != null;
+		});
+	}
+
+	@Test
+	void readAfterAnInterruptedEvictionIsFresh() throws SQLException {
+		try (Instance a = start(this.url);
+				Instance b = start(this.url);
+				Connection unrelated = DriverManager.getConnection(this.url)) {
+			for (int price = 1; price <= 3; price++) {
+				awaitHit(b);
+				a.prices().write(1);
+				Sql.execute(unrelated, "begin immediate");
+				assertThat(Instance.elsewhere(() -> {
+					Thread.currentThread().interrupt();
+					a.prices().forget(1);
+					return Thread.interrupted();
+				})).isTrue();
+				assertThat(b.price(1)).isEqualTo(price);
+				Sql.execute(unrelated, "rollback");
+			}
+		}
+	}
+
+	/** The write that an eviction is meant for may commit after it. */
+	@Test
+	void evictingInstanceBypassesItsOwnCacheToo() {
+		try (Instance a = start(this.url)) {
+			Instance.withBrokenLog(this.url, () -> {
+				a.prices().forget(1);
+				a.price(1);
+				a.prices().write(1);
+				assertThat(a.price(1)).isOne();
+			});
+			awaitHit(a);
+			assertThat(a.price(1)).isOne();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void evictionThatNobodyHearsOfFailsAndIsRepeated() throws IOException {
+		AtomicBoolean refusing = new AtomicBoolean();
+		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
+		try (Relay<Gate> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
+				() -> new Gate(refusing.get()));
+				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=");
+				Instance b = start(this.url)) {
+			// opens the connection for invalidations
+			a.prices().forget(1);
+			awaitHit(b);
+			a.prices().write(1);
+			Instance.withBrokenLog(this.url, () -> {
+				refusing.set(true);
+				assertThatIllegalStateException().isThrownBy(() -> a.prices().forget(1))
+					.withMessageContaining("The other instances were not told of a change to a cache");
+				refusing.set(false);
+			});
+			Awaiting.until("the other instance is told", () -> b.price(1) == 1);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void readerOnlyGetsHitsIfTheyMayBeStale(@TempDir Path directory, CapturedOutput output) throws Exception {
+		ClusterSecret secret = ClusterSecret.generate();
+		NodeProcess.Program program = NodeProcess.Program.NODE
+			.wrappedBy(List.of("env", "DQLITE_SECRET=" + secret.text()));
+		try (NodeProcess node = NodeProcess.launch(program, directory.resolve("node"), List.of()).awaitReady()) {
+			String closed = "jdbc:dqlite://" + node.address() + "/app";
+			Instance.createPrices(new JdbcTemplate(new DriverManagerDataSource(closed, "", secret.text())));
+			ClientTls tls = new ClientTls(secret.forClient(null));
+			ReaderId ann = ReaderId.random("ann");
+			new ClusterAdministration(NodeAddress.parseList(node.address()), Awaiting.DEADLINE, tls)
+				.readersAfter(ReaderTable.add(ann));
+			String token = "spring.datasource.dqlite.secret=" + tls.tokenOf(ann);
+			try (Instance a = start(closed, "spring.datasource.dqlite.secret=" + secret.text());
+					Instance reader = start(closed, token);
+					Instance trusting = start(closed, token, Instance.TRUSTING);
+					Connection unrelated = DriverManager.getConnection(closed, "", secret.text())) {
+				awaitHit(trusting);
+				reader.price(1);
+				a.prices().write(1);
+				Sql.execute(unrelated, "begin immediate");
+				CompletableFuture.runAsync(() -> a.prices().forget(1)).join();
+				assertThat(reader.price(1)).isOne();
+				assertThat(output).contains("Cache hits that must be fresh go to the database");
+				trusting.prices().forget(1);
+				assertThat(trusting.price(1)).isOne();
+			}
+		}
+	}
+
+	private record Gate(boolean refuses) implements Relay.Link {
+
+		@Override
+		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
+			if (this.refuses) {
+				throw new IOException("refused");
+			}
+			client.transferTo(node);
+		}
+
+		@Override
+		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
+			node.transferTo(client);
+		}
+
+	}
+
+}
