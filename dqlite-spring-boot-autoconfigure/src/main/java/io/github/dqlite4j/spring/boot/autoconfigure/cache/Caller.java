@@ -70,8 +70,16 @@ class Caller {
 		return false;
 	}
 
-	/** Notes that a key is looked up. */
-	void asks(Stamps stamps, Object key) {
+	/** Whether it needs the method's own result, whatever the cache has. */
+	boolean skipsHits() {
+		return false;
+	}
+
+	/**
+	 * Notes that it looks up a key whose callers share one load, as with
+	 * {@code sync = true}.
+	 */
+	void loadsOnce(Stamps stamps, Object key) {
 	}
 
 	/** Notes that it gets a value that was current at a time. */

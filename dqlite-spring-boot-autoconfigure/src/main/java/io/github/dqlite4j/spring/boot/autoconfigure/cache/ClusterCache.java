@@ -106,6 +106,7 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	@SuppressWarnings("unchecked")
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
 		Caller caller = caller();
+		caller.loadsOnce(this.stamps, key);
 		boolean trusted = catchUp(caller);
 		ValueWrapper hit = lookUp(caller, key, true);
 		if (hit != null) {
@@ -141,8 +142,7 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	 * @param loading whether a load follows a miss
 	 */
 	private @Nullable ValueWrapper lookUp(Caller caller, Object key, boolean loading) {
-		caller.asks(this.stamps, key);
-		if (!caller.onDefault()) {
+		if (!caller.onDefault() || caller.skipsHits()) {
 			return null;
 		}
 		boolean trusted = this.caches.callers().isTrusted(caller) || (hasValue(caller, key) && catchUp(caller));
