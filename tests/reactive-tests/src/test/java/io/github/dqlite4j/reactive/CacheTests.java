@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
@@ -53,7 +52,6 @@ import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
-import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -186,11 +184,7 @@ class CacheTests {
 
 	/** Calls a method for a tenant, and subscribes on another thread. */
 	private static <T> T callAs(String name, boolean eventLoop, Supplier<Mono<T>> method) {
-		return assembleAs(name, eventLoop, method).subscribeOn(Schedulers.single()).block();
-	}
-
-	private static <T> Mono<T> assembleAs(String name, boolean eventLoop, Supplier<Mono<T>> method) {
-		return Mono.fromSupplier(() -> {
+		Mono<T> called = Mono.fromSupplier(() -> {
 			tenant.set(name);
 			try {
 				return method.get();
@@ -199,6 +193,7 @@ class CacheTests {
 				tenant.remove();
 			}
 		}).subscribeOn(eventLoop ? Schedulers.parallel() : Schedulers.immediate()).block();
+		return called.subscribeOn(Schedulers.single()).block();
 	}
 
 	@ParameterizedTest
@@ -216,52 +211,11 @@ class CacheTests {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void staleHitIsReplacedByWhatTheMethodReturnedOnTheThreadOfTheCall(boolean sync) {
-		Supplier<Mono<String>> method = () -> sync ? this.prices.labelOnce(1) : this.prices.label(1);
-		callAs("x", true, method);
-		Mono<String> hit = assembleAs("x", true, method);
-		this.b.bean(ReactivePrices.class).raise(1).block();
-		assertThat(hit.block()).isEqualTo("x1");
-		assertThat(callAs("x", true, method)).isEqualTo("x1");
-	}
-
 	@Test
-	void staleHitsOfASynchronizedMethodShareTheLoadOfTheLatestCall() {
-		callAs("x", true, () -> this.prices.labelOnce(1));
-		List<Mono<String>> hits = Stream.of("x", "y", "z")
-			.map((name) -> assembleAs(name, true, () -> this.prices.labelOnce(1)))
-			.toList();
-		this.b.bean(ReactivePrices.class).raise(1).block();
-		assertThat(Flux.merge(hits).collectList().block()).containsExactly("z1", "z1", "z1");
-		assertThat(this.prices.calls()).containsExactly("loaded x", "loaded z");
-	}
-
-	@Test
-	void staleHitWithoutAReserveFailsInATransactionAndCachesNothing() {
-		callAs("x", false, () -> this.prices.label(1));
-		Mono<String> hit = assembleAs("x", false, () -> this.prices.label(1));
-		this.b.bean(ReactivePrices.class).raise(1).block();
-		assertThatException().isThrownBy(hit.as(transaction(false)::transactional)::block)
-			.withMessageContaining("Mono.defer");
-		assertThat(callAs("x", false, () -> this.prices.label(1))).isEqualTo("x1");
-	}
-
-	@Test
-	void hitOnAnEventLoopNeitherSubscribesToTheMethodNorFailsWithIt() {
-		for (String name : List.of("x", "y", "nobody")) {
-			assertThat(callAs(name, true, () -> this.prices.label(1))).isEqualTo("x0");
-			assertThat(callAs(name, true, () -> this.prices.labelOnce(2))).isEqualTo("x0");
-		}
-		assertThat(this.prices.calls()).containsExactly("loaded x", "loaded x");
-	}
-
-	@Test
-	void hitThatIsCheckedAtTheCallDoesNotRunTheMethod() {
+	void hitDoesNotRunTheMethod() {
 		for (String name : List.of("x", "y", "x", "y")) {
 			callAs(name, false, this.prices::ofTenant);
-			callAs(name, false, () -> this.prices.get(1));
+			callAs(name, true, () -> this.prices.get(1));
 		}
 		assertThat(this.prices.calls()).containsExactly("x", "get", "y");
 	}
@@ -306,8 +260,7 @@ class CacheTests {
 	void hitFromBeforeALockIsCheckedBehindIt() {
 		for (int price = 1; price <= 5; price++) {
 			this.prices.get(1).block();
-			Mono<Integer> locked = assembleAs("x", true,
-					() -> this.prices.write(2).then(this.prices.get(1)).as(transaction(false)::transactional));
+			Mono<Integer> locked = this.prices.write(2).then(this.prices.get(1)).as(transaction(false)::transactional);
 			this.b.bean(ReactivePrices.class).raise(1).block();
 			assertThat(locked.block()).isEqualTo(price);
 		}
@@ -428,18 +381,6 @@ class CacheTests {
 		@Cacheable(key = "'all ' + target.tenant()")
 		public Flux<String> allOfTenant() {
 			return ofTenant().flux();
-		}
-
-		@Cacheable
-		public Mono<String> label(int id) {
-			String name = tenant();
-			Assert.state(!name.equals("nobody"), "no tenant");
-			return load(id).map((price) -> name + price).doOnNext((label) -> this.calls.add("loaded " + name));
-		}
-
-		@Cacheable(sync = true)
-		public Mono<String> labelOnce(int id) {
-			return label(id);
 		}
 
 		@CacheEvict(key = "target.tenant()", beforeInvocation = true)

@@ -59,6 +59,11 @@ abstract class CacheAdvice {
 	/** Whether a method puts or evicts, and is never skipped because of a hit. */
 	abstract boolean onlyChanges(Method method, Class<?> targetClass);
 
+	/** Whether a method only reads caches, with keys that may depend on the thread. */
+	boolean readsByThread(Method method, Class<?> targetClass) {
+		return false;
+	}
+
 	/** Like Spring's interceptor, this caches nothing until all singletons exist. */
 	final void start(BeanFactory beans) {
 		if (this.copy == null) {
@@ -83,6 +88,12 @@ abstract class CacheAdvice {
 				finally {
 					current.set(outer);
 				}
+			}
+
+			@Override
+			public boolean readsByThread() {
+				return target != null && CacheAdvice.this.readsByThread(invocation.getMethod(),
+						AopProxyUtils.ultimateTargetClass(target));
 			}
 
 			@Override
@@ -198,6 +209,13 @@ abstract class CacheAdvice {
 		private boolean needsThreadOfCall(CacheOperation operation) {
 			return hasOwnResolver(operation) || (operation instanceof CacheEvictOperation eviction
 					&& eviction.isBeforeInvocation() && mayDependOnThread(operation));
+		}
+
+		@Override
+		boolean readsByThread(Method method, Class<?> targetClass) {
+			Collection<CacheOperation> operations = operations(method, targetClass);
+			return operations.stream().allMatch(CacheableOperation.class::isInstance)
+					&& operations.stream().anyMatch(this::mayDependOnThread);
 		}
 
 		private boolean mayDependOnThread(CacheOperation operation) {

@@ -70,16 +70,8 @@ class Caller {
 		return false;
 	}
 
-	/** Whether it needs the method's own result, whatever the cache has. */
-	boolean skipsHits() {
-		return false;
-	}
-
-	/**
-	 * Notes that it looks up a key whose callers share one load, as with
-	 * {@code sync = true}.
-	 */
-	void loadsOnce(Stamps stamps, Object key) {
+	/** Notes that a key is looked up. */
+	void asks(Stamps stamps, Object key) {
 	}
 
 	/** Notes that it gets a value that was current at a time. */

@@ -242,6 +242,9 @@ final class Callers {
 
 		@Nullable Object run(Caller caller, MethodInvocation invocation) throws Throwable;
 
+		/** Whether it only reads caches, with keys that may depend on the thread. */
+		boolean readsByThread();
+
 		/** Whether our caches are left to a second call inside the transaction. */
 		boolean continuesInTransaction();
 

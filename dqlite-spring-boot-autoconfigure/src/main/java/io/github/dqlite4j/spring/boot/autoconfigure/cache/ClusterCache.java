@@ -106,7 +106,6 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	@SuppressWarnings("unchecked")
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
 		Caller caller = caller();
-		caller.loadsOnce(this.stamps, key);
 		boolean trusted = catchUp(caller);
 		ValueWrapper hit = lookUp(caller, key, true);
 		if (hit != null) {
@@ -142,7 +141,8 @@ record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable 
 	 * @param loading whether a load follows a miss
 	 */
 	private @Nullable ValueWrapper lookUp(Caller caller, Object key, boolean loading) {
-		if (!caller.onDefault() || caller.skipsHits()) {
+		caller.asks(this.stamps, key);
+		if (!caller.onDefault()) {
 			return null;
 		}
 		boolean trusted = this.caches.callers().isTrusted(caller) || (hasValue(caller, key) && catchUp(caller));

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import org.aopalliance.intercept.MethodInvocation;
@@ -24,10 +23,10 @@ import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
  * <p>
  * A hit is checked again at the subscription, because an event loop can't wait for a
  * poll, and a subscriber's transaction may take a lock after the call. If it is stale by
- * then, the method is needed after all, and the thread of the call is gone. Its key or
- * its body may read the tenant from that thread, so it is never called later. If a hit is
- * likely to need the check, the method is called at once, and its publisher is kept in
- * reserve. Without a reserve, a subscriber that must not get the hit fails.
+ * then, the method is needed after all, and the thread of the call is gone. That is
+ * harmless if the key only depends on the arguments, so the call is repeated. But a key
+ * may contain the tenant of the thread. Such a method is called at once, and its
+ * publisher is kept in reserve.
  */
 final class ReactiveCall extends Caller {
 
@@ -44,14 +43,11 @@ final class ReactiveCall extends Caller {
 
 	private final InvalidationLog log;
 
+	private final Lookup lookup = new Lookup();
+
 	private volatile Flux<Object> result = Flux.empty();
 
-	/** Gives a subscriber what replaces the hit. */
-	private volatile @Nullable Function<Caller, Flux<Object>> reserve;
-
-	private volatile @Nullable SharedReserve sharedReserve;
-
-	private volatile boolean skipsHits;
+	private volatile @Nullable Flux<Object> reserve;
 
 	private volatile @Nullable Hit hit;
 
@@ -70,61 +66,23 @@ final class ReactiveCall extends Caller {
 
 	/**
 	 * Runs the interceptor.
-	 * @param needsReserve whether a hit is likely to be checked at the subscription
+	 * @param mayBeInTransaction whether a reactive transaction is open
 	 * @return false if the method has returned null
 	 */
-	boolean start(boolean needsReserve) throws Throwable {
+	boolean start(boolean mayBeInTransaction) throws Throwable {
 		MethodInvocation method = copyOfInvocation();
 		Object publisher = this.work.run(this, new CacheAdvice.Relayed(method, method.getThis(), (next) -> {
 			this.invoked = true;
 			Object returned = next.proceed();
-			if (!this.started) {
-				this.reserve = (subscriber) -> toFlux(returned);
-			}
 			return (returned != null && this.work.continuesInTransaction()) ? proceedingAgain(returned) : returned;
 		}));
 		this.started = true;
 		this.result = toFlux(publisher);
-		if (this.hit != null && !this.invoked && needsReserve) {
-			SharedReserve shared = this.sharedReserve;
-			this.reserve = (shared != null) ? reserveIn(shared) : reserveAsMiss();
+		if (this.hit != null && !this.invoked && (mayBeInTransaction || !isTrusted(this))
+				&& this.work.readsByThread()) {
+			this.reserve = toFlux(copyOfInvocation().proceed());
 		}
 		return publisher != null;
-	}
-
-	/**
-	 * Runs the interceptor again, so that the reserve has the puts and evictions of a
-	 * miss.
-	 */
-	private Function<Caller, Flux<Object>> reserveAsMiss() {
-		ReactiveCall miss = new ReactiveCall(this.invocation, this.work, this, this.invalidations, this.log);
-		miss.skipsHits = true;
-		try {
-			miss.start(false);
-			return miss::resultFor;
-		}
-		catch (Throwable ex) {
-			return (subscriber) -> Flux.error(ex);
-		}
-	}
-
-	/**
-	 * With {@code sync = true}, the interceptor would subscribe at once, so this goes
-	 * around it.
-	 */
-	private Function<Caller, Flux<Object>> reserveIn(SharedReserve shared) {
-		SharedReserve.Offer offer = shared.offer(this::callMethod);
-		return (subscriber) -> (subscriber.scope() == Scope.CALL && subscriber.onDefault()) ? shared.loadFor(offer)
-				: offer.own();
-	}
-
-	private Flux<Object> callMethod() {
-		try {
-			return toFlux(copyOfInvocation().proceed());
-		}
-		catch (Throwable ex) {
-			return Flux.error(ex);
-		}
 	}
 
 	/**
@@ -133,7 +91,14 @@ final class ReactiveCall extends Caller {
 	 */
 	private Object proceedingAgain(Object first) {
 		AtomicBoolean subscribed = new AtomicBoolean();
-		Flux<Object> each = Flux.defer(() -> subscribed.getAndSet(true) ? callMethod() : toFlux(first));
+		Flux<Object> each = Flux.defer(() -> {
+			try {
+				return toFlux(subscribed.getAndSet(true) ? copyOfInvocation().proceed() : first);
+			}
+			catch (Throwable ex) {
+				return Flux.error(ex);
+			}
+		});
 		return (first instanceof Mono) ? each.singleOrEmpty() : each;
 	}
 
@@ -162,11 +127,11 @@ final class ReactiveCall extends Caller {
 		if (!subscriber.onDefault()) {
 			return instead(subscriber);
 		}
-		if (!subscriber.mayWrite() && (this.invoked || this.reserve == null)) {
+		boolean settled = !subscriber.mayWrite() && (this.invoked || isTrusted(this));
+		if (settled && (this.invoked || (this.reserve == null && this.work.readsByThread()))) {
 			// it was right at the call, and nothing better is at hand
 			return first;
 		}
-		boolean settled = !subscriber.mayWrite() && isTrusted(this);
 		return (settled ? Mono.just(true) : catchUp(subscriber))
 			.flatMapMany((trusted) -> (trusted && this.invalidations.isCurrent(taken.slots(), taken.time())
 					&& !changes.hasChanged(taken.slots())) ? first : instead(subscriber));
@@ -196,11 +161,21 @@ final class ReactiveCall extends Caller {
 
 	/** Replaces a hit that is wrong for a subscriber. */
 	private Flux<Object> instead(Caller subscriber) {
-		Function<Caller, Flux<Object>> kept = this.reserve;
-		return (kept != null) ? kept.apply(subscriber) : Flux.error(new IllegalStateException("The cached value of "
-				+ this.invocation.getMethod().getName()
-				+ " is not valid for its subscriber, and can't be loaded now, in case the method depends on the thread of the call."
-				+ " Call the method inside the transaction, as with Mono.defer or flatMap."));
+		Flux<Object> kept = this.reserve;
+		if (kept != null) {
+			return kept;
+		}
+		Repetition again = new Repetition(subscriber);
+		try {
+			Flux<Object> repeated = toFlux(this.work.run(again, copyOfInvocation()));
+			return again.lookup.isSameAs(this.lookup) ? repeated : Flux
+				.error(new IllegalStateException("The cached value of " + this.invocation.getMethod().getName()
+						+ " is not valid for its subscriber, and can't be loaded again, because its key or cache depends on the thread of the call."
+						+ " Call the method again, or pass what the thread knows, such as the tenant, as an argument."));
+		}
+		catch (Throwable ex) {
+			return Flux.error(ex);
+		}
 	}
 
 	@Override
@@ -209,14 +184,8 @@ final class ReactiveCall extends Caller {
 	}
 
 	@Override
-	boolean skipsHits() {
-		return this.skipsHits;
-	}
-
-	@Override
-	void loadsOnce(Stamps stamps, Object key) {
-		// a thread with entities of its own may read old data
-		this.sharedReserve = (scope() == Scope.CALL) ? stamps.sharedReserve(key) : new SharedReserve();
+	void asks(Stamps stamps, Object key) {
+		this.lookup.note(stamps, key);
 	}
 
 	@Override
@@ -249,6 +218,42 @@ final class ReactiveCall extends Caller {
 	}
 
 	private record Hit(Slots slots, long time) {
+	}
+
+	/** The first key that a run of the interceptor has looked up. */
+	private static final class Lookup {
+
+		private volatile List<Object> cacheAndKey = List.of();
+
+		void note(Stamps stamps, Object key) {
+			if (this.cacheAndKey.isEmpty()) {
+				this.cacheAndKey = List.of(stamps, key);
+			}
+		}
+
+		boolean isSameAs(Lookup other) {
+			return this.cacheAndKey.equals(other.cacheAndKey);
+		}
+
+	}
+
+	/** A subscriber that runs the interceptor itself. */
+	private static final class Repetition extends Caller {
+
+		private final Lookup lookup = new Lookup();
+
+		Repetition(Caller subscriber) {
+			super(subscriber.since(), subscriber.changes(), subscriber.onDefault(), subscriber.scope());
+			if (subscriber.isCaughtUp()) {
+				caughtUp();
+			}
+		}
+
+		@Override
+		void asks(Stamps stamps, Object key) {
+			this.lookup.note(stamps, key);
+		}
+
 	}
 
 }

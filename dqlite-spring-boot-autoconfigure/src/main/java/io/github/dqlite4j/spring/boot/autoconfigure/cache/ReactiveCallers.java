@@ -46,16 +46,12 @@ final class ReactiveCallers implements TransactionExecutionListener {
 
 	private final ObjectProvider<ReactiveEventLog> events;
 
-	/** Whether a subscriber can select a branch or commit, for which no hit is right. */
-	private final boolean hasVersions;
-
 	private volatile boolean anyOpen;
 
 	ReactiveCallers(Invalidations invalidations, InvalidationLog log, BeanFactory beans) {
 		this.invalidations = invalidations;
 		this.log = log;
 		this.events = beans.getBeanProvider(ReactiveEventLog.class);
-		this.hasVersions = beans.containsBean("dqliteConnectionFactoryRouting");
 	}
 
 	static boolean isOnEventLoop() {
@@ -95,7 +91,7 @@ final class ReactiveCallers implements TransactionExecutionListener {
 	/** Runs the cache interceptor on this thread, as Spring does. */
 	@Nullable Object call(MethodInvocation invocation, Callers.Work work, Caller thread) throws Throwable {
 		ReactiveCall call = new ReactiveCall(invocation, work, thread, this.invalidations, this.log);
-		if (!call.start(isOnEventLoop() || this.hasVersions || hasOpenTransactions())) {
+		if (!call.start(hasOpenTransactions())) {
 			return null;
 		}
 		Flux<Object> result = Flux.deferContextual((context) -> {

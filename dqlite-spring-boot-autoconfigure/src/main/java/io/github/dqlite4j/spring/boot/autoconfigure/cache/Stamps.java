@@ -1,7 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cache;
 
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -113,17 +112,6 @@ final class Stamps {
 		return (CompletableFuture<T>) load.result().copy();
 	}
 
-	/**
-	 * Returns where the callers that get the present value of a key leave their reserves.
-	 */
-	SharedReserve sharedReserve(Object key) {
-		Entry entry = this.entries.computeIfPresent(key, (same, present) -> {
-			present.reserve = Objects.requireNonNullElseGet(present.reserve, SharedReserve::new);
-			return present;
-		});
-		return (entry != null) ? Objects.requireNonNull(entry.reserve) : new SharedReserve();
-	}
-
 	@Nullable ValueWrapper locked(Store store, Object key, Supplier<@Nullable ValueWrapper> work) {
 		while (true) {
 			Entry entry = entry(store, key);
@@ -185,8 +173,6 @@ final class Stamps {
 		private final ReentrantLock lock = new ReentrantLock();
 
 		private volatile @Nullable Stamp stamp;
-
-		private volatile @Nullable SharedReserve reserve;
 
 		private boolean removed;
 
