@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -184,7 +185,11 @@ class CacheTests {
 
 	/** Calls a method for a tenant, and subscribes on another thread. */
 	private static <T> T callAs(String name, boolean eventLoop, Supplier<Mono<T>> method) {
-		Mono<T> called = Mono.fromSupplier(() -> {
+		return assembleAs(name, eventLoop, method).subscribeOn(Schedulers.single()).block();
+	}
+
+	private static <T> Mono<T> assembleAs(String name, boolean eventLoop, Supplier<Mono<T>> method) {
+		return Mono.fromSupplier(() -> {
 			tenant.set(name);
 			try {
 				return method.get();
@@ -193,7 +198,6 @@ class CacheTests {
 				tenant.remove();
 			}
 		}).subscribeOn(eventLoop ? Schedulers.parallel() : Schedulers.immediate()).block();
-		return called.subscribeOn(Schedulers.single()).block();
 	}
 
 	@ParameterizedTest
@@ -209,6 +213,40 @@ class CacheTests {
 			}
 			this.b.bean(ReactivePrices.class).raiseAndClear(1).block();
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+	void repeatedCallStoresNothing(boolean sync, boolean inTransaction) {
+		Supplier<Mono<String>> method = () -> sync ? this.prices.labelOnce(1, Mono.empty()) : this.prices.label(1);
+		callAs("x", true, method);
+		Mono<String> hit = assembleAs("x", true, method);
+		this.b.bean(ReactivePrices.class).raise(1).block();
+		this.a.catchUp();
+		assertThat((inTransaction ? hit.as(transaction(false)::transactional) : hit).block()).endsWith("1");
+		assertThat(callAs("x", true, method)).isEqualTo("x1");
+		assertThat(this.a.cache().get(1, String.class)).isEqualTo("x1");
+	}
+
+	@Test
+	void repeatedCallSharesItsLoadWithNobody() {
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		Supplier<Mono<String>> method = () -> this.prices.labelOnce(1, Mono.empty());
+		callAs("x", true, method);
+		Mono<String> hit = assembleAs("x", true, () -> this.prices.labelOnce(1, Mono.fromFuture(end)));
+		this.b.bean(ReactivePrices.class).raise(1).block();
+		CompletableFuture<String> repeated = hit.toFuture();
+		Awaiting.until("the repeated call has read", () -> end.getNumberOfDependents() > 0);
+		Mono<String> next = assembleAs("x", true, method);
+		end.complete(null);
+		assertThat(repeated.join()).endsWith("1");
+		assertThat(next.block()).isEqualTo("x1");
+	}
+
+	@Test
+	void hitThatIsAssembledBeforeAnUpdateGivesTheNewValue() {
+		this.prices.get(1).block();
+		assertThat(this.prices.raiseAndClear(1).then(this.prices.get(1)).block()).isOne();
 	}
 
 	@Test
@@ -243,6 +281,8 @@ class CacheTests {
 			this.prices.raise(1).block();
 			assertThat(Mono.defer(() -> reader.get(1)).subscribeOn(Schedulers.single()).block()).isEqualTo(price);
 		}
+		// a stale hit stores nothing
+		reader.get(1).block();
 		CompletableFuture<Integer> hit;
 		this.b.poller.lock();
 		try {
@@ -381,6 +421,17 @@ class CacheTests {
 		@Cacheable(key = "'all ' + target.tenant()")
 		public Flux<String> allOfTenant() {
 			return ofTenant().flux();
+		}
+
+		@Cacheable
+		public Mono<String> label(int id) {
+			String name = tenant();
+			return load(id).map((price) -> name + price);
+		}
+
+		@Cacheable(key = "#p0", sync = true)
+		public Mono<String> labelOnce(int id, Mono<Void> meanwhile) {
+			return label(id).delayUntil((label) -> meanwhile);
 		}
 
 		@CacheEvict(key = "target.tenant()", beforeInvocation = true)

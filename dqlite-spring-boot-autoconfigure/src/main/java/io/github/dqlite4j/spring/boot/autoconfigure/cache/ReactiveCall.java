@@ -23,9 +23,9 @@ import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
  * <p>
  * A hit is checked again at the subscription, because an event loop can't wait for a
  * poll, and a subscriber's transaction may take a lock after the call. If it is stale by
- * then, the method is needed after all, and the thread of the call is gone. That is
- * harmless if the key only depends on the arguments, so the call is repeated. But a key
- * may contain the tenant of the thread. Such a method is called at once, and its
+ * then, the method is needed after all, and the thread of the call is gone. If the key
+ * only depends on the arguments, the call is repeated for this subscriber alone. But a
+ * key may contain the tenant of the thread. Such a method is called at once, and its
  * publisher is kept in reserve.
  */
 final class ReactiveCall extends Caller {
@@ -237,13 +237,16 @@ final class ReactiveCall extends Caller {
 
 	}
 
-	/** A subscriber that runs the interceptor itself. */
+	/**
+	 * A subscriber that runs the interceptor itself. The method may miss a thread-local
+	 * of the call, so its value gets an unknown age, and is neither stored nor shared.
+	 */
 	private static final class Repetition extends Caller {
 
 		private final Lookup lookup = new Lookup();
 
 		Repetition(Caller subscriber) {
-			super(subscriber.since(), subscriber.changes(), subscriber.onDefault(), subscriber.scope());
+			super(Invalidations.UNKNOWN, subscriber.changes(), subscriber.onDefault(), subscriber.scope());
 			if (subscriber.isCaughtUp()) {
 				caughtUp();
 			}
