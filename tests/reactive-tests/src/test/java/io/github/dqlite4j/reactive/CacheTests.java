@@ -51,6 +51,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
@@ -163,6 +165,31 @@ class CacheTests {
 				Sql.execute(unrelated, "rollback");
 			}
 		}
+	}
+
+	@Test
+	void readAfterACommitWithAnUnknownOutcomeIsFresh() {
+		@SuppressWarnings("serial")
+		R2dbcTransactionManager manager = new R2dbcTransactionManager(this.a.bean(ConnectionFactory.class)) {
+			@Override
+			protected Mono<Void> doCommit(TransactionSynchronizationManager synchronizations,
+					GenericReactiveTransaction status) {
+				return super.doCommit(synchronizations, status)
+					.then(Mono.error(new IllegalStateException("no answer")));
+			}
+		};
+		// so that the transaction can't carry the invalidation
+		DefaultTransactionDefinition readOnly = new DefaultTransactionDefinition();
+		readOnly.setReadOnly(true);
+		this.prices.forget(2).block();
+		assertThat(other()).isZero();
+		this.prices.write(1).block();
+		this.jdbc.execute(SqlParser.verbatim(
+				"create trigger refuse before insert on vc_dqlite_event begin select raise(abort, 'broken log'); end"));
+		assertThatException()
+			.isThrownBy(TransactionalOperator.create(manager, readOnly).transactional(this.prices.forget(1))::block)
+			.withStackTraceContaining("no answer");
+		assertThat(other()).isOne();
 	}
 
 	@Test

@@ -259,6 +259,8 @@ final class Callers {
 
 		private boolean committing;
 
+		private boolean commitTried;
+
 		private boolean skipped;
 
 		private boolean completed;
@@ -291,6 +293,7 @@ final class Callers {
 		public void beforeCommit(boolean readOnly) {
 			this.committing = true;
 			sendIfWriting();
+			this.commitTried = true;
 		}
 
 		/** Later callbacks of {@code beforeCommit} may have made the first write. */
@@ -321,7 +324,7 @@ final class Callers {
 		public void afterCompletion(int status) {
 			this.completed = true;
 			this.changes.end(status == STATUS_COMMITTED);
-			Callers.this.log.sendAfter(this.changes, status == STATUS_COMMITTED);
+			Callers.this.log.sendAfter(this.changes, status == STATUS_COMMITTED, this.commitTried);
 		}
 
 	}

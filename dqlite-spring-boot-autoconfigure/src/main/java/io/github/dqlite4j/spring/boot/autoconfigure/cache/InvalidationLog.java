@@ -124,10 +124,12 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 	/**
 	 * Sends what is left at the end of a transaction. Nobody waits for that of a
 	 * rollback.
+	 * @param commitTried whether it got as far as its commit. If that has failed, it may
+	 * have taken effect, or still do so, even if Spring reports a rollback
 	 */
-	void sendAfter(Changes changes, boolean committed) {
-		if (committed) {
-			sendRest(changes, true);
+	void sendAfter(Changes changes, boolean committed, boolean commitTried) {
+		if (committed || commitTried) {
+			sendRest(changes, committed);
 		}
 		else {
 			this.backlog.addAll(takeUnsent(changes));
@@ -138,7 +140,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 	 * Sends what no transaction has carried, and returns when it is committed or
 	 * announced as pending.
 	 * @param patient whether this thread may wait for the write lock. If not, it may be
-	 * part of a reactive transaction that is yet to commit
+	 * part of a transaction that is yet to commit
 	 * @throws IllegalStateException if both have failed. It is no
 	 * {@link DataAccessException}, after which a caller might repeat its committed work
 	 */
@@ -289,6 +291,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		this.invalidations.caughtUp(nanoTime);
 		// in this order, because a sender that fails puts its slots back
 		this.log.endPendingIf(() -> !this.sender.isAlive() && this.backlog.isEmpty());
+		this.log.keepPending(this.task::thread);
 		Deadline next = this.pause;
 		if (!this.backlog.isEmpty() && !this.sender.isAlive() && (next == null || next.isOver())) {
 			Thread thread = this.task.thread(this::sendBacklog);

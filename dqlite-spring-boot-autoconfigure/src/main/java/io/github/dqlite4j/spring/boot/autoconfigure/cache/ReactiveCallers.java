@@ -104,7 +104,7 @@ final class ReactiveCallers implements TransactionExecutionListener {
 				.defaultIfEmpty(Flux.usingWhen(Mono.fromSupplier(() -> new Changes(this.invalidations, false)),
 						(changes) -> call
 							.resultFor(new Caller(this.invalidations.now(), changes, onDefault, Scope.CALL)),
-						(changes) -> end(changes, true)))
+						(changes) -> end(changes, true, true)))
 				.flatMapMany((running) -> running);
 		});
 		return (invocation.getMethod().getReturnType() == Mono.class) ? result.singleOrEmpty() : result;
@@ -128,11 +128,11 @@ final class ReactiveCallers implements TransactionExecutionListener {
 		}
 	}
 
-	private Mono<Void> end(Changes changes, boolean committed) {
+	private Mono<Void> end(Changes changes, boolean committed, boolean commitTried) {
 		return Mono.defer(() -> {
 			changes.end(committed);
 			return changes.unsent().isEmpty() ? Mono.empty()
-					: Mono.<Void>fromRunnable(() -> this.log.sendAfter(changes, committed))
+					: Mono.<Void>fromRunnable(() -> this.log.sendAfter(changes, committed, commitTried))
 						.subscribeOn(Schedulers.boundedElastic())
 						.cache();
 		});
@@ -144,6 +144,8 @@ final class ReactiveCallers implements TransactionExecutionListener {
 		});
 
 		private final Changes changes;
+
+		private volatile boolean commitTried;
 
 		Transaction(Changes changes) {
 			this.changes = changes;
@@ -161,6 +163,10 @@ final class ReactiveCallers implements TransactionExecutionListener {
 
 		@Override
 		public Mono<Void> beforeCommit(boolean readOnly) {
+			return sendInTransaction().doOnSuccess((nothing) -> this.commitTried = true);
+		}
+
+		private Mono<Void> sendInTransaction() {
 			Set<Slots> unsent = this.changes.unsent();
 			ReactiveEventLog target = unsent.isEmpty() ? null : ReactiveCallers.this.events.getIfAvailable();
 			if (target == null) {
@@ -181,7 +187,7 @@ final class ReactiveCallers implements TransactionExecutionListener {
 
 		@Override
 		public Mono<Void> afterCompletion(int status) {
-			return end(this.changes, status == STATUS_COMMITTED);
+			return end(this.changes, status == STATUS_COMMITTED, this.commitTried);
 		}
 
 	}

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -27,13 +30,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Evictions that return before their invalidation is committed. */
@@ -89,6 +100,56 @@ class PendingInvalidationTests {
 		}
 	}
 
+	/** Spring reports a rollback if the failure is no {@code TransactionException}. */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void readAfterACommitWithAnUnknownOutcomeIsFresh(boolean translated) {
+		DriverManagerDataSource other = new DriverManagerDataSource(this.url);
+		RuntimeException failure = translated ? new DataAccessResourceFailureException("no answer")
+				: new TransactionSystemException("no answer");
+		@SuppressWarnings("serial")
+		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(other) {
+			@Override
+			protected void doCommit(DefaultTransactionStatus status) {
+				super.doCommit(status);
+				throw failure;
+			}
+		});
+		try (Instance a = start(this.url); Instance b = start(this.url)) {
+			Instance.withBrokenLog(this.url, () -> {
+				awaitHit(b);
+				a.prices().write(1);
+				assertThatException()
+					.isThrownBy(() -> transaction.executeWithoutResult((status) -> a.prices().forget(1)))
+					.isSameAs(failure);
+				assertThat(b.price(1)).isOne();
+			});
+		}
+	}
+
+	@Test
+	void markWhoseConnectionIsCutIsSetAgain() throws IOException, SQLException {
+		Queue<InputStream> marks = new ConcurrentLinkedQueue<>();
+		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
+		try (Relay<MarkFinder> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
+				() -> new MarkFinder(marks));
+				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=",
+						"spring.datasource.dqlite.busy-timeout=10m");
+				Instance b = start(this.url);
+				Connection unrelated = DriverManager.getConnection(this.url)) {
+			awaitHit(b);
+			a.prices().write(1);
+			Sql.execute(unrelated, "begin immediate");
+			CompletableFuture.runAsync(() -> a.prices().forget(1)).join();
+			marks.remove().close();
+			Awaiting.until("the mark is set again", () -> !marks.isEmpty());
+			Awaiting.until("the other instance bypasses its cache", () -> b.cache().get(1) == null);
+			Sql.execute(unrelated, "rollback");
+			awaitHit(b);
+			assertThat(b.price(1)).isOne();
+		}
+	}
+
 	@Test
 	@Tag("slow")
 	void evictionThatNobodyHearsOfFailsAndIsRepeated() throws IOException {
@@ -141,6 +202,27 @@ class PendingInvalidationTests {
 				assertThat(trusting.price(1)).isOne();
 			}
 		}
+	}
+
+	/** Collects the connections that introduce themselves as a mark. */
+	private record MarkFinder(Queue<InputStream> marks) implements Relay.Link {
+
+		@Override
+		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
+			byte[] buffer = new byte[8192];
+			for (int length = client.read(buffer); length >= 0; length = client.read(buffer)) {
+				if (new String(buffer, 0, length, StandardCharsets.ISO_8859_1).contains("pending cache invalidation")) {
+					this.marks.add(client);
+				}
+				node.write(buffer, 0, length);
+			}
+		}
+
+		@Override
+		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
+			node.transferTo(client);
+		}
+
 	}
 
 	private record Gate(boolean refuses) implements Relay.Link {

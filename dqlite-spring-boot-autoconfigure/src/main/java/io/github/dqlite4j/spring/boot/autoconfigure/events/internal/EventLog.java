@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -179,6 +180,17 @@ public final class EventLog implements AutoCloseable {
 		Running current = this.running;
 		if (current != null) {
 			current.poller().mark().removeIf(areCommitted);
+		}
+	}
+
+	/**
+	 * Repeat an announcement that has failed or was lost, in the background. Call this
+	 * from {@link Subscriber#caughtUp}.
+	 */
+	public void keepPending(ThreadFactory threads) {
+		Running current = this.running;
+		if (current != null) {
+			current.poller().mark().renewIfDue(threads);
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.events.internal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,8 @@ import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells the other instances, without the write lock, that the log lacks an entry.
@@ -36,11 +39,20 @@ final class PendingMark implements AutoCloseable {
 
 	private static final Duration CHECK_PATIENCE = Duration.ofSeconds(1);
 
+	private static final Logger logger = LoggerFactory.getLogger(PendingMark.class);
+
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Cluster cluster;
 
 	private volatile @Nullable Session session;
+
+	/**
+	 * Whether there should be a mark. It only changes under the lock.
+	 */
+	private volatile boolean wanted;
+
+	private volatile Deadline nextRenewal = Deadline.within(Duration.ZERO);
 
 	private volatile boolean closed;
 
@@ -63,10 +75,54 @@ final class PendingMark implements AutoCloseable {
 			throw new IOException("The leader has not answered for " + LogPoller.TIMEOUT.toSeconds() + " s");
 		}
 		try {
-			return isOnLeader(deadline.earlier(Deadline.after(CHECK_PATIENCE))) || open(deadline);
+			this.wanted = true;
+			ensure(deadline);
+			return this.wanted;
 		}
 		finally {
 			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Set a wanted mark again if the leader lacks it. That takes a thread of its own,
+	 * because the one that repeats the entry may be waiting for the write lock.
+	 */
+	void renewIfDue(ThreadFactory threads) {
+		if (this.wanted && !this.lock.isLocked() && this.nextRenewal.isOver()) {
+			this.nextRenewal = Deadline.after(LIST_VALIDITY);
+			threads.newThread(this::renew).start();
+		}
+	}
+
+	private void renew() {
+		if (this.closed || !this.lock.tryLock()) {
+			return;
+		}
+		try {
+			if (this.wanted) {
+				ensure(Deadline.after(LogPoller.TIMEOUT));
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("A pending cache invalidation could not be announced. This instance keeps trying", ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Leaves the mark wanted, unless the engine can have none.
+	 */
+	private void ensure(Deadline deadline) throws IOException, InterruptedException {
+		try {
+			this.wanted = isOnLeader(deadline.earlier(Deadline.after(CHECK_PATIENCE))) || open(deadline);
+		}
+		finally {
 			if (this.closed) {
 				remove();
 			}
@@ -109,11 +165,12 @@ final class PendingMark implements AutoCloseable {
 	 * Remove the mark if nothing is pending, and nobody is setting it.
 	 */
 	void removeIf(BooleanSupplier isAllCommitted) {
-		if (this.session == null || !this.lock.tryLock()) {
+		if ((!this.wanted && this.session == null) || !this.lock.tryLock()) {
 			return;
 		}
 		try {
 			if (isAllCommitted.getAsBoolean()) {
+				this.wanted = false;
 				remove();
 			}
 		}
