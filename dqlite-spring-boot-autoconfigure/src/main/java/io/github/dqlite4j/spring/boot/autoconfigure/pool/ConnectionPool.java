@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 
 import javax.sql.DataSource;
@@ -71,9 +72,11 @@ public interface ConnectionPool {
 
 		/**
 		 * Return how many connections the pool may have.
-		 * @return the number, which is {@link Integer#MAX_VALUE} if there is no limit
+		 * @return the number, which is {@link Integer#MAX_VALUE} if no limit is known
 		 */
-		int maxSize();
+		default int maxSize() {
+			return Integer.MAX_VALUE;
+		}
 
 		/**
 		 * Create a pool with the same settings, but without meters or MBeans. Unless it
@@ -89,9 +92,12 @@ public interface ConnectionPool {
 		 * Create a pool like this one, but without meters or MBeans.
 		 * @param settings what else differs
 		 * @return the new pool, which the caller closes
-		 * @throws SQLException if this pool can't start
+		 * @throws SQLException if this pool can't start, or does not implement this
 		 */
-		Bounded copy(CopySettings settings) throws SQLException;
+		default Bounded copy(CopySettings settings) throws SQLException {
+			throw new SQLFeatureNotSupportedException(
+					getClass().getName() + " can't be copied with " + settings + ". Implement copy(CopySettings).");
+		}
 
 		/**
 		 * Fill those fields of a proxy of the pool that libraries read by reflection.

@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 
 import javax.sql.DataSource;
 
@@ -204,6 +205,16 @@ class SparePoolTests {
 		}
 	}
 
+	@Test
+	void implementationForAnEarlierReleaseStillWorks() throws SQLException {
+		ConnectionPool.Bounded pool = new EarlierPool(new DqliteDataSource());
+		assertThat(pool.copy()).isEqualTo(pool);
+		assertThat(pool.maxSize()).isEqualTo(Integer.MAX_VALUE);
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> pool.copy(new ConnectionPool.CopySettings("-spare", 1, false, Duration.ZERO)))
+			.withMessageContaining("Implement copy(CopySettings)");
+	}
+
 	private static Connection lock(DataSource source) throws SQLException {
 		Connection connection = source.getConnection();
 		connection.setAutoCommit(false);
@@ -223,6 +234,51 @@ class SparePoolTests {
 			runner = runner.withPropertyValues("spring.datasource." + property);
 		}
 		return runner;
+	}
+
+	/** Has only the methods that release 58e546e4 asked for. */
+	private record EarlierPool(DataSource pool) implements ConnectionPool.Bounded {
+
+		@Override
+		public String url() {
+			return null;
+		}
+
+		@Override
+		public void validateOnBorrow() {
+		}
+
+		@Override
+		public void connectBy(HiddenOptions options) {
+		}
+
+		@Override
+		public void resetOnReturn() {
+		}
+
+		@Override
+		public void evict() {
+		}
+
+		@Override
+		public boolean isSubclassed() {
+			return false;
+		}
+
+		@Override
+		public boolean hasInitSql() {
+			return false;
+		}
+
+		@Override
+		public Bounded copy() {
+			return new EarlierPool(this.pool);
+		}
+
+		@Override
+		public void close() {
+		}
+
 	}
 
 }
