@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -50,6 +51,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
@@ -140,12 +143,53 @@ class CacheTests {
 			writer.commit();
 		}
 		Awaiting.until("the other instance is told", () -> other() == 2);
-		// a dash marks what the background thread has sent, and no other attempt has
-		// taken a number
+		// a dash marks what invalidates on its own instance too, and no other attempt
+		// has taken a number
 		this.prices.raise(1).block();
 		assertThat(this.jdbc.queryForList(
 				"select substr(payload, 1, 1) from vc_dqlite_event where type = 'cache' order by rowid", String.class))
-			.containsExactly("-", "-", "1");
+			.startsWith("-", "-")
+			.containsOnly("-", "1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "begin", "begin immediate" })
+	void readAfterAnEvictionOnAnEventLoopIsFresh(String unrelatedWork) throws SQLException {
+		try (Connection unrelated = DriverManager.getConnection(this.url)) {
+			for (int price = 1; price <= 3; price++) {
+				Awaiting.until("the price is cached", () -> other() >= 0 && this.b.cache().get(1) != null);
+				this.prices.write(1).block();
+				Sql.execute(unrelated, unrelatedWork);
+				Mono.fromRunnable(() -> this.a.cache().evict(1)).subscribeOn(Schedulers.parallel()).block();
+				assertThat(this.b.bean(ReactivePrices.class).get(1).block()).isEqualTo(price);
+				Sql.execute(unrelated, "rollback");
+			}
+		}
+	}
+
+	@Test
+	void readAfterACommitWithAnUnknownOutcomeIsFresh() {
+		@SuppressWarnings("serial")
+		R2dbcTransactionManager manager = new R2dbcTransactionManager(this.a.bean(ConnectionFactory.class)) {
+			@Override
+			protected Mono<Void> doCommit(TransactionSynchronizationManager synchronizations,
+					GenericReactiveTransaction status) {
+				return super.doCommit(synchronizations, status)
+					.then(Mono.error(new IllegalStateException("no answer")));
+			}
+		};
+		// so that the transaction can't carry the invalidation
+		DefaultTransactionDefinition readOnly = new DefaultTransactionDefinition();
+		readOnly.setReadOnly(true);
+		this.prices.forget(2).block();
+		assertThat(other()).isZero();
+		this.prices.write(1).block();
+		this.jdbc.execute(SqlParser.verbatim(
+				"create trigger refuse before insert on vc_dqlite_event begin select raise(abort, 'broken log'); end"));
+		assertThatException()
+			.isThrownBy(TransactionalOperator.create(manager, readOnly).transactional(this.prices.forget(1))::block)
+			.withStackTraceContaining("no answer");
+		assertThat(other()).isOne();
 	}
 
 	@Test
@@ -168,7 +212,11 @@ class CacheTests {
 
 	/** Calls a method for a tenant, and subscribes on another thread. */
 	private static <T> T callAs(String name, boolean eventLoop, Supplier<Mono<T>> method) {
-		Mono<T> called = Mono.fromSupplier(() -> {
+		return assembleAs(name, eventLoop, method).subscribeOn(Schedulers.single()).block();
+	}
+
+	private static <T> Mono<T> assembleAs(String name, boolean eventLoop, Supplier<Mono<T>> method) {
+		return Mono.fromSupplier(() -> {
 			tenant.set(name);
 			try {
 				return method.get();
@@ -177,7 +225,6 @@ class CacheTests {
 				tenant.remove();
 			}
 		}).subscribeOn(eventLoop ? Schedulers.parallel() : Schedulers.immediate()).block();
-		return called.subscribeOn(Schedulers.single()).block();
 	}
 
 	@ParameterizedTest
@@ -193,6 +240,40 @@ class CacheTests {
 			}
 			this.b.bean(ReactivePrices.class).raiseAndClear(1).block();
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+	void repeatedCallStoresNothing(boolean sync, boolean inTransaction) {
+		Supplier<Mono<String>> method = () -> sync ? this.prices.labelOnce(1, Mono.empty()) : this.prices.label(1);
+		callAs("x", true, method);
+		Mono<String> hit = assembleAs("x", true, method);
+		this.b.bean(ReactivePrices.class).raise(1).block();
+		this.a.catchUp();
+		assertThat((inTransaction ? hit.as(transaction(false)::transactional) : hit).block()).endsWith("1");
+		assertThat(callAs("x", true, method)).isEqualTo("x1");
+		assertThat(this.a.cache().get(1, String.class)).isEqualTo("x1");
+	}
+
+	@Test
+	void repeatedCallSharesItsLoadWithNobody() {
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		Supplier<Mono<String>> method = () -> this.prices.labelOnce(1, Mono.empty());
+		callAs("x", true, method);
+		Mono<String> hit = assembleAs("x", true, () -> this.prices.labelOnce(1, Mono.fromFuture(end)));
+		this.b.bean(ReactivePrices.class).raise(1).block();
+		CompletableFuture<String> repeated = hit.toFuture();
+		Awaiting.until("the repeated call has read", () -> end.getNumberOfDependents() > 0);
+		Mono<String> next = assembleAs("x", true, method);
+		end.complete(null);
+		assertThat(repeated.join()).endsWith("1");
+		assertThat(next.block()).isEqualTo("x1");
+	}
+
+	@Test
+	void hitThatIsAssembledBeforeAnUpdateGivesTheNewValue() {
+		this.prices.get(1).block();
+		assertThat(this.prices.raiseAndClear(1).then(this.prices.get(1)).block()).isOne();
 	}
 
 	@Test
@@ -227,6 +308,8 @@ class CacheTests {
 			this.prices.raise(1).block();
 			assertThat(Mono.defer(() -> reader.get(1)).subscribeOn(Schedulers.single()).block()).isEqualTo(price);
 		}
+		// a stale hit stores nothing
+		reader.get(1).block();
 		CompletableFuture<Integer> hit;
 		this.b.poller.lock();
 		try {
@@ -365,6 +448,17 @@ class CacheTests {
 		@Cacheable(key = "'all ' + target.tenant()")
 		public Flux<String> allOfTenant() {
 			return ofTenant().flux();
+		}
+
+		@Cacheable
+		public Mono<String> label(int id) {
+			String name = tenant();
+			return load(id).map((price) -> name + price);
+		}
+
+		@Cacheable(key = "#p0", sync = true)
+		public Mono<String> labelOnce(int id, Mono<Void> meanwhile) {
+			return label(id).delayUntil((label) -> meanwhile);
 		}
 
 		@CacheEvict(key = "target.tenant()", beforeInvocation = true)

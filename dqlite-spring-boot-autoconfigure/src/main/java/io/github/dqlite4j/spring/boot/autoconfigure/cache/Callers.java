@@ -82,11 +82,14 @@ final class Callers {
 			return true;
 		}
 		Transaction transaction = this.transactions.get();
-		if (transaction == null || transaction.completed || transaction.changes != caller.changes()
-				|| this.requests.get() != null) {
+		boolean inRequest = this.requests.get() != null;
+		if (inRequest && !ThreadTransaction.holdsNoData()) {
 			return false;
 		}
-		return ThreadTransaction.hasRunNothing();
+		if (transaction == null) {
+			return inRequest && caller.scope() == Scope.READING;
+		}
+		return !transaction.completed && transaction.changes == caller.changes() && ThreadTransaction.hasRunNothing();
 	}
 
 	/** Whether a caller may take a value without a further poll. */
@@ -256,6 +259,8 @@ final class Callers {
 
 		private boolean committing;
 
+		private boolean commitTried;
+
 		private boolean skipped;
 
 		private boolean completed;
@@ -287,10 +292,8 @@ final class Callers {
 		@Override
 		public void beforeCommit(boolean readOnly) {
 			this.committing = true;
-			if (DqliteDataSource.currentThreadHoldsWriteLock()) {
-				Callers.this.log.addBlocked(this.changes);
-			}
 			sendIfWriting();
+			this.commitTried = true;
 		}
 
 		/** Later callbacks of {@code beforeCommit} may have made the first write. */
@@ -321,7 +324,7 @@ final class Callers {
 		public void afterCompletion(int status) {
 			this.completed = true;
 			this.changes.end(status == STATUS_COMMITTED);
-			Callers.this.log.sendRest(this.changes, status == STATUS_COMMITTED);
+			Callers.this.log.sendAfter(this.changes, status == STATUS_COMMITTED, this.commitTried);
 		}
 
 	}
