@@ -23,11 +23,11 @@ class NodeMemoryTests {
 	}
 
 	@Test
-	void countsACompressedSnapshotWithItsContent() throws Exception {
+	void countsASnapshotWithItsPages() throws Exception {
 		try (DqliteNode node = DqliteNode.builder(this.directory).setting(NodeKey.LOG_SIZE, "1MB").start()) {
 			Sql.execute("jdbc:dqlite://" + node.address() + "/app", "CREATE TABLE t AS SELECT zeroblob(5000000) AS v");
 			Awaiting.until("a snapshot is written", () -> NodeMemory.snapshotOnDisk(this.directory) > 0);
-			assertThat(NodeMemory.snapshotOnDisk(this.directory)).isLessThan(1_000_000);
+			assertThat(NodeMemory.snapshotOnDisk(this.directory)).isBetween(5_000_000L, 5_100_000L);
 			assertThat(NodeMemory.of(this.directory).databases()).isBetween(5_000_000L, 5_100_000L);
 		}
 	}

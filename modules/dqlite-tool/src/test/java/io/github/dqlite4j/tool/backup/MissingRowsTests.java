@@ -9,9 +9,11 @@ import java.util.UUID;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.Tmpfs;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,8 +92,9 @@ class MissingRowsTests {
 	}
 
 	@Test
-	void splitsWhatIsTooLargeAndGoesOnAfterAFullDatabase() throws Exception {
-		try (DqliteNode small = DqliteNode.builder(this.directory.resolve("node"))
+	@Tag("slow")
+	void splitsWhatIsTooLargeAndGoesOnAfterAFullDatabase(@TempDir(factory = Tmpfs.class) Path data) throws Exception {
+		try (DqliteNode small = DqliteNode.builder(data)
 			.diskReserve(0)
 			.setting(NodeKey.MEMORY, "52MB")
 			.setting(NodeKey.TRANSACTION_SIZE, "1MB")
