@@ -146,6 +146,7 @@ static void add_sizes(struct table *table, struct dqlite_node *node)
 	add_value(table, "cache_hits", 0, file.hits);
 	add_value(table, "cache_misses", 0, file.misses);
 	add_value(table, "page_file_bytes", 0, node->config.disk_room.file_bytes);
+	add_value(table, "has_damaged_page", 0, node->config.page_care.has_damage);
 	add_value(table, "scrubbed_bytes", 0, node->config.page_care.reported.verified * SLOT_SIZE);
 	queue *item;
 	QUEUE_FOREACH(item, &node->registry.dbs)

@@ -12,6 +12,9 @@
 /* A step is followed by a pause of four times its length, so the scrub takes at most a fifth of the disk's time. */
 enum { PAUSE_PER_STEP = 4, MILLISECONDS_BETWEEN_PASSES = 24 * 60 * 60 * 1000 };
 
+/* The other voter may be damaged too, and hand the leadership back. */
+enum { MILLISECONDS_BETWEEN_HANDOVERS = 10 * 1000 };
+
 static int trim(struct raft_io_async_work *work)
 {
 	page_file_trim(((struct dqlite_node *)work->data)->config.snapshots.file);
@@ -63,6 +66,22 @@ static bool is_dispensable(const struct raft *r)
 	return self == NULL || self->role != RAFT_VOTER || configurationVoterCount(&r->configuration) > 2;
 }
 
+static const char *way_back(const struct raft *r)
+{
+	return configurationVoterCount(&r->configuration) > 1 ? "run three voters, so that the node gets the data from the others"
+							      : "restore the archive or a backup into an empty data directory";
+}
+
+/* One of two voters must keep voting, but the other can answer the clients and send the data to a third. */
+static void hand_over(struct dqlite_node *node)
+{
+	struct page_care *care = &node->config.page_care;
+	const uint64_t now = uv_now(&node->loop);
+	if (now >= care->next_handover_at && raft_transfer(&node->raft, &care->handover, 0, NULL) == 0) {
+		care->next_handover_at = now + MILLISECONDS_BETWEEN_HANDOVERS;
+	}
+}
+
 static void act_on_damage(struct dqlite_node *node, struct page_file_meters file)
 {
 	struct config *config = &node->config;
@@ -78,8 +97,9 @@ static void act_on_damage(struct dqlite_node *node, struct page_file_meters file
 	} else if (file.damaged != 0) {
 		snprintf(text, sizeof text,
 			 "The dqlite node at %.100s has lost a page, because %s. Statements and backups that need it fail. Check the disk, and"
-			 " restore the archive or a backup into an empty data directory. See docs/recovery.md.",
-			 config->address, cause);
+			 " %s. See docs/recovery.md.",
+			 config->address, cause, way_back(&node->raft));
+		hand_over(node);
 		if (!config->page_care.has_damage) {
 			notices_add(&config->notices, NOTICE_ERROR, "%s", text);
 		}
@@ -123,8 +143,8 @@ bool page_care_report(struct gateway *g, struct handle *req, int status)
 	char text[CLIENT_TEXT_SIZE];
 	snprintf(text, sizeof text,
 		 "the statement was not applied, because a page of the database %.100s is damaged on the disk of the node."
-		 " Restore the archive or a backup into an empty data directory",
-		 g->leader->db->filename);
+		 " If that recurs, %s",
+		 g->leader->db->filename, way_back(g->raft));
 	failure(req, FAILURE_DAMAGED_PAGE, text);
 	return true;
 }

@@ -23,6 +23,8 @@ struct page_care {
 	uint64_t step_began_at;
 	uint64_t next_step_at;
 	bool has_damage;
+	struct raft_transfer handover;
+	uint64_t next_handover_at;
 };
 
 void page_care_watch(struct dqlite_node *node);

@@ -41,7 +41,8 @@ bool transaction_size_report(struct gateway *g, struct handle *req, int status)
 	char text[400];
 	snprintf(text, sizeof text,
 		 "the transaction changes more than %" PRIu64 " %s of the database, %s. Change the rows in several"
-		 " transactions%s. VACUUM changes the whole database, and CREATE INDEX the whole index",
+		 " transactions%s. VACUUM changes the whole database, and CREATE INDEX the whole index."
+		 " Most kinds of ALTER TABLE copy the whole table",
 		 in_megabytes ? limit / MEGABYTE : limit, in_megabytes ? "MB" : "bytes",
 		 limit == LARGEST ? "the most that transaction-size can allow" : "the limit transaction-size of the node",
 		 limit == LARGEST ? "" : follows_memory ? ", or give all nodes more memory, which the limit follows" : ", or raise the limit");

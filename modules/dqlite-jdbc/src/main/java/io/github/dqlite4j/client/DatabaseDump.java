@@ -2,6 +2,7 @@ package io.github.dqlite4j.client;
 
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -222,7 +223,13 @@ public final class DatabaseDump implements Closeable {
 
 		@Override
 		public int read(byte[] target, int offset, int length) throws IOException {
-			return DatabaseDump.this.connection.receiveBody(target, offset, length, deadline());
+			try {
+				return DatabaseDump.this.connection.receiveBody(target, offset, length, deadline());
+			}
+			catch (EOFException ex) {
+				throw new EOFException("The node " + node() + " has ended the backup: " + ex.getMessage()
+						+ ". It does so if a page is damaged, if it lacks room, or if it stops. See its log.");
+			}
 		}
 
 	}

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.engine;
 
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -7,7 +8,12 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.DatabaseDump;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.StoppedNode;
+import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sheets;
@@ -25,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static io.github.dqlite4j.engine.PagedNodes.awaitLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests for damage to the page file. With 70 MB of data, a start does not read all pages.
@@ -58,6 +65,13 @@ class DamagedPageTests {
 			.containsPattern("page \\d+ of its database app has a wrong checksum");
 		node.restart();
 		awaitLog(node, "restore the archive or a backup");
+		Cluster cluster = new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app"));
+		try (DatabaseDump dump = DatabaseDump.open(cluster, false, Deadline.after(Awaiting.DEADLINE))) {
+			assertThatIOException()
+				.isThrownBy(() -> dump.copy(cluster.options().database(), (name, length) -> OutputStream.nullOutputStream()))
+				.withMessageContaining("if a page is damaged");
+		}
+		assertThat(this.nodes.usage().pages().isDamaged()).isTrue();
 		try (Connection connection = this.nodes.connect("app")) {
 			assertDamaged(() -> Sheets.read(connection, "true"));
 			assertDamaged(() -> updateInOneBatch(connection));
@@ -95,6 +109,19 @@ class DamagedPageTests {
 			assertThat(Sql.rows(connection, "SELECT version FROM sheet WHERE id IN (1, 2, 5000)")).containsOnly("1");
 		}
 		assertRepairs(leader);
+	}
+
+	@Test
+	void oneOfTwoVotersHandsOverAndIsRepairedWhenAThirdHasJoined() throws Exception {
+		NodeProcess damaged = this.nodes.start(2, 40);
+		Awaiting.until("both vote", () -> this.nodes.administration().members().get(1).role() == NodeRole.VOTER);
+		assertThat(Sheets.damage(damaged.directory(), 5000)).isPositive();
+		try (Connection connection = this.nodes.connect("app")) {
+			Awaiting.until("the other voter answers", () -> Sheets.read(connection, "id = 5000").size() == 1);
+		}
+		awaitLog(damaged, "run three voters");
+		this.nodes.add();
+		assertRepairs(damaged);
 	}
 
 	@Test

@@ -41,20 +41,24 @@ final class PagedNodes implements AutoCloseable {
 	 */
 	NodeProcess start(int size, int megabytes, String... settings) throws Exception {
 		while (this.all.size() < size) {
-			Path data = this.directory.resolve("node" + this.all.size());
-			List<String> arguments = new ArrayList<>(
-					List.of("--address", FreePort.address(), "--memory", "32MB", "--latency", "100"));
-			arguments.addAll(this.all.isEmpty() ? List.of() : List.of("--join", addresses()));
-			arguments.addAll(List.of(settings));
-			SimulatedDisk disk = new SimulatedDisk(data);
-			this.disks.add(disk);
-			this.all.add(NodeProcess.launch(disk.program(), data, arguments).awaitReady());
+			add(settings);
 		}
 		try (Connection connection = connect("app")) {
 			Sheets.create(connection, megabytes);
 		}
 		awaitCaughtUp();
 		return leader();
+	}
+
+	void add(String... settings) throws Exception {
+		Path data = this.directory.resolve("node" + this.all.size());
+		List<String> arguments = new ArrayList<>(
+				List.of("--address", FreePort.address(), "--memory", "32MB", "--latency", "100"));
+		arguments.addAll(this.all.isEmpty() ? List.of() : List.of("--join", addresses()));
+		arguments.addAll(List.of(settings));
+		SimulatedDisk disk = new SimulatedDisk(data);
+		this.disks.add(disk);
+		this.all.add(NodeProcess.launch(disk.program(), data, arguments).awaitReady());
 	}
 
 	void awaitCaughtUp() throws Exception {

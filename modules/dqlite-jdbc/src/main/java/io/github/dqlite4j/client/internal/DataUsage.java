@@ -73,8 +73,9 @@ public record DataUsage(long size, long quota, Map<String, Long> free, boolean f
 	 * @param hits how often SQLite has found a page in memory
 	 * @param misses how often it has needed the file
 	 * @param scrubbed the size of the pages that were verified in the background
+	 * @param isDamaged whether the node knows of a page that it can't read
 	 */
-	public record Pages(long onDisk, long cached, long hits, long misses, long scrubbed) {
+	public record Pages(long onDisk, long cached, long hits, long misses, long scrubbed, boolean isDamaged) {
 
 	}
 

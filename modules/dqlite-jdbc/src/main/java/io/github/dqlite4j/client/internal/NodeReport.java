@@ -69,7 +69,8 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 		});
 		DataUsage.Pages pages = values.containsKey("page_file_bytes")
 				? new DataUsage.Pages(value(values, "page_file_bytes"), value(values, "cache_bytes"),
-						value(values, "cache_hits"), value(values, "cache_misses"), value(values, "scrubbed_bytes"))
+						value(values, "cache_hits"), value(values, "cache_misses"), value(values, "scrubbed_bytes"),
+						value(values, "has_damaged_page") != 0)
 				: null;
 		return new DataUsage(value(values, "data_bytes"), value(values, "data_quota_bytes"), Map.copyOf(free),
 				values.getOrDefault("data_quota_follows_disk", 0L) != 0, pages);

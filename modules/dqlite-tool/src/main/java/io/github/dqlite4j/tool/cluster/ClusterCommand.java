@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.NodeReport;
@@ -51,6 +52,7 @@ public final class ClusterCommand implements Callable<Integer> {
 		long committed = led.map(NodeReport::committed).orElse(0L);
 		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+		List<String> warnings = new ArrayList<>();
 		for (NodeInfo member : members) {
 			Response response = ask(cluster, member);
 			NodeReport report = response.report();
@@ -58,6 +60,9 @@ public final class ClusterCommand implements Callable<Integer> {
 			MemberState state = (response.answers() || member.address().equals(leader))
 					? MemberState.of(MemberState.dueRole(member.role(), members), report, committed) : MemberState.GONE;
 			states.put(member, state);
+			if (report != null && isDamaged(report.data())) {
+				warnings.add("The node " + member.address() + " has lost a page. Its log names the way back.");
+			}
 			Map<String, @Nullable Object> row = new LinkedHashMap<>();
 			row.put("id", Members.id(member));
 			row.put("address", member.address());
@@ -70,12 +75,14 @@ public final class ClusterCommand implements Callable<Integer> {
 			rows.add(row);
 		}
 		this.output.rows(rows);
-		String warning = MemberState.warning(states, false);
-		if (warning != null) {
-			this.output.err().println("Warning: " + warning);
-			this.output.err().flush();
-		}
+		Optional.ofNullable(MemberState.warning(states, false)).ifPresent(warnings::add);
+		warnings.forEach((warning) -> this.output.err().println("Warning: " + warning));
+		this.output.err().flush();
 		return ExitStatus.OK;
+	}
+
+	private static boolean isDamaged(@Nullable DataUsage data) {
+		return data != null && data.pages() != null && data.pages().isDamaged();
 	}
 
 	private static Response ask(Cluster cluster, NodeInfo member) {
