@@ -208,7 +208,8 @@ static void add_range(struct range added)
 	for (struct range *range = control->ranges; range < control->ranges + RANGES; range++) {
 		if (range->from == range->to) {
 			place = range;
-		} else if (range->inode == added.inode && range->is_lost == added.is_lost) {
+		} else if (range->inode == added.inode && range->is_lost == added.is_lost && range->from <= added.to &&
+			   added.from <= range->to) {
 			added.from = range->from < added.from ? range->from : added.from;
 			added.to = range->to > added.to ? range->to : added.to;
 			place = range;

@@ -10,6 +10,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +34,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.MemoryLimit;
 import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.RawClient;
+import io.github.dqlite4j.testing.Sheets;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -292,10 +295,10 @@ class CatchUpTests {
 	void leaderDoesNotCompleteASnapshotThatIsDamagedMeanwhile() throws Exception {
 		leadWithALargeDatabase(50);
 		// this pushes the first pages out of the cache
-		for (String table : List.of("u", "w")) {
-			Sql.execute(url("app"), "CREATE TABLE " + table + " AS SELECT * FROM t");
-			awaitOwnSnapshot();
+		try (Connection connection = DriverManager.getConnection(url("app"))) {
+			Sheets.create(connection, 100);
 		}
+		awaitOwnSnapshot();
 		SlowReceiver receiver = stall(this.cluster.a);
 		try (RandomAccessFile file = new RandomAccessFile(pageFile().toFile(), "rw")) {
 			file.seek(LARGE - (2 << 20));

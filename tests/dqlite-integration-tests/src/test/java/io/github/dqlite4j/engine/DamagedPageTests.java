@@ -67,8 +67,8 @@ class DamagedPageTests {
 		awaitLog(node, "restore the archive or a backup");
 		Cluster cluster = new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app"));
 		try (DatabaseDump dump = DatabaseDump.open(cluster, false, Deadline.after(Awaiting.DEADLINE))) {
-			assertThatIOException()
-				.isThrownBy(() -> dump.copy(cluster.options().database(), (name, length) -> OutputStream.nullOutputStream()))
+			assertThatIOException().isThrownBy(
+					() -> dump.copy(cluster.options().database(), (name, length) -> OutputStream.nullOutputStream()))
 				.withMessageContaining("if a page is damaged");
 		}
 		assertThat(this.nodes.usage().pages().isDamaged()).isTrue();
