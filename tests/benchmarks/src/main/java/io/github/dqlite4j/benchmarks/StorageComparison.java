@@ -46,6 +46,12 @@ public final class StorageComparison {
 
 	private static final int BUDGET = 128;
 
+	/**
+	 * A command that runs its arguments in 512 MB. Without it, the system's cache has no
+	 * limit.
+	 */
+	private static final String CONTAINER = System.getenv().getOrDefault("STORAGE_CONTAINER", "");
+
 	private static final String READ = "SELECT v FROM t WHERE id = ?";
 
 	private static final String UPDATE = "UPDATE t SET n = n + 1 WHERE id = ?";
@@ -113,8 +119,8 @@ public final class StorageComparison {
 
 	private void start(Path place, String classPath, int budget, int megabytes) throws Exception {
 		String addresses = String.join(",", FreePort.address(), FreePort.address(), FreePort.address());
-		Program program = new Program(List.of("env", "_JAVA_OPTIONS=-Xmx128m"), classPath, Program.NODE.main(),
-				budget + 384);
+		String wrapper = "env _JAVA_OPTIONS=-Xmx128m " + ((budget == BUDGET) ? CONTAINER : "");
+		Program program = new Program(List.of(wrapper.split(" +")), classPath, Program.NODE.main(), budget + 384);
 		for (String address : addresses.split(",")) {
 			this.nodes.add(NodeProcess.launch(program, place.resolve("node" + this.nodes.size()),
 					List.of("--address", address, "--join", addresses, "--memory", budget + "MB", "--latency", "200")));
