@@ -96,7 +96,7 @@ public final class StorageComparison {
 					.start(place.resolve("before"), previous + "/*:" + classPath, Math.max(BUDGET, 4 * megabytes),
 							megabytes);
 			}
-			OUT.printf("%n| %d MB | per second | now / before | KB on disk for each, now and before |%n", megabytes);
+			OUT.printf("%n| %d MB | per second | KB on disk for each | KB before | now / before |%n", megabytes);
 			int rows = megabytes * ROWS_PER_MEGABYTE;
 			for (Job job : List.of(new Job("read in use", READ, ROWS_IN_USE, 1),
 					new Job("update in use", UPDATE, ROWS_IN_USE, 1), new Job("update in use", UPDATE, ROWS_IN_USE, 16),
@@ -155,9 +155,10 @@ public final class StorageComparison {
 			.mapToDouble((i) -> rates[0][i] / rates[peer][i])
 			.sorted()
 			.toArray();
-		OUT.printf(Locale.ROOT, "| %s, %d | %.0f | %.2f (%.2f to %.2f) | %.0f, %.0f |%n", job.name(), job.clients(),
-				sums[0] / ROUNDS / job.seconds(), sums[0] / sums[peer], ratios[0], ratios[ROUNDS - 1],
-				kilobytes[0] / sums[0] / 3, kilobytes[peer] / sums[peer] / 3);
+		OUT.printf(Locale.ROOT, "| %s, %d | %.0f | %.0f |", job.name(), job.clients(), sums[0] / ROUNDS / job.seconds(),
+				kilobytes[0] / sums[0] / 3);
+		OUT.printf(Locale.ROOT, (peer > 0) ? " %.0f | %.2f (%.2f to %.2f) |%n" : " | |%n",
+				kilobytes[peer] / sums[peer] / 3, sums[0] / sums[peer], ratios[0], ratios[ROUNDS - 1]);
 	}
 
 	/**
