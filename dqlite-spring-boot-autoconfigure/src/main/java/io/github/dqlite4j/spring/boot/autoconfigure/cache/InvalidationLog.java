@@ -291,7 +291,6 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		this.invalidations.caughtUp(nanoTime);
 		// in this order, because a sender that fails puts its slots back
 		this.log.endPendingIf(() -> !this.sender.isAlive() && this.backlog.isEmpty());
-		this.log.keepPending(this.task::thread);
 		Deadline next = this.pause;
 		if (!this.backlog.isEmpty() && !this.sender.isAlive() && (next == null || next.isOver())) {
 			Thread thread = this.task.thread(this::sendBacklog);

@@ -21,6 +21,7 @@ import io.github.dqlite4j.client.internal.ReaderTable;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Relay;
@@ -151,13 +152,52 @@ class PendingInvalidationTests {
 	}
 
 	@Test
+	void markThatIsLostForGoodLeavesNoOldValue() throws IOException, SQLException {
+		AtomicBoolean refusing = new AtomicBoolean();
+		Queue<InputStream> marks = new ConcurrentLinkedQueue<>();
+		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
+		try (Relay<Relay.Link> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
+				() -> refusing.get() ? new Gate(true) : new MarkFinder(marks));
+				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=",
+						"spring.datasource.dqlite.busy-timeout=10m");
+				Instance b = start(this.url);
+				Connection unrelated = DriverManager.getConnection(this.url)) {
+			awaitHit(b);
+			a.prices().write(1);
+			Sql.execute(unrelated, "begin immediate");
+			CompletableFuture.runAsync(() -> a.prices().forget(1)).join();
+			refusing.set(true);
+			marks.remove().close();
+			Awaiting.until("the mark is gone", () -> b.bean(EventLog.class).catchUp().join());
+			assertThat(b.price(1)).isOne();
+			refusing.set(false);
+		}
+	}
+
+	@Test
+	void markThatEndsInOrderKeepsOtherValues() throws SQLException {
+		try (Instance a = start(this.url, "spring.application.name=shop, process 1");
+				Instance b = start(this.url);
+				Connection unrelated = DriverManager.getConnection(this.url)) {
+			awaitHit(b);
+			Sql.execute(unrelated, "begin immediate");
+			CompletableFuture.runAsync(() -> a.prices().forget(2)).join();
+			assertThat(b.cache().get(1)).isNull();
+			Sql.execute(unrelated, "rollback");
+			Awaiting.until("the mark is gone", () -> b.bean(EventLog.class).catchUp().join());
+			assertThat(b.cache().get(1)).isNotNull();
+		}
+	}
+
+	@Test
 	@Tag("slow")
 	void evictionThatNobodyHearsOfFailsAndIsRepeated() throws IOException {
 		AtomicBoolean refusing = new AtomicBoolean();
 		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
 		try (Relay<Gate> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
 				() -> new Gate(refusing.get()));
-				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=");
+				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=",
+						"spring.datasource.dqlite.leader-timeout=5s");
 				Instance b = start(this.url)) {
 			// opens the connection for invalidations
 			a.prices().forget(1);
@@ -165,6 +205,7 @@ class PendingInvalidationTests {
 			a.prices().write(1);
 			Instance.withBrokenLog(this.url, () -> {
 				refusing.set(true);
+				relay.cut((link) -> true);
 				assertThatIllegalStateException().isThrownBy(() -> a.prices().forget(1))
 					.withMessageContaining("The other instances were not told of a change to a cache");
 				refusing.set(false);

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -170,27 +169,17 @@ public final class EventLog implements AutoCloseable {
 	 */
 	public boolean announcePending() throws IOException, InterruptedException {
 		Running current = this.running;
-		return current != null && current.poller().mark().set();
+		return current != null && current.poller().canMark() && current.poller().mark().set();
 	}
 
 	/**
-	 * Take that back if all such entries are committed. This never waits.
+	 * Take that back if all such entries are committed. Call this from
+	 * {@link Subscriber#caughtUp}.
 	 */
 	public void endPendingIf(BooleanSupplier areCommitted) {
 		Running current = this.running;
 		if (current != null) {
 			current.poller().mark().removeIf(areCommitted);
-		}
-	}
-
-	/**
-	 * Repeat an announcement that has failed or was lost, in the background. Call this
-	 * from {@link Subscriber#caughtUp}.
-	 */
-	public void keepPending(ThreadFactory threads) {
-		Running current = this.running;
-		if (current != null) {
-			current.poller().mark().renewIfDue(threads);
 		}
 	}
 

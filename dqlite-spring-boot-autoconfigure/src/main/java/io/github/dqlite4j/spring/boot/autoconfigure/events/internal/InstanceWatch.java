@@ -5,9 +5,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.net.Deadline;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notices lost instances in the leader's list of connections, so nobody has to write
@@ -28,6 +32,16 @@ final class InstanceWatch {
 
 	private static final Duration SILENCE = Duration.ofSeconds(5);
 
+	/**
+	 * A little less than the longest time between two lists.
+	 */
+	private static final Duration UNTIL_SECOND_REPORT = Duration.ofMillis(400);
+
+	/**
+	 * The part of a client's name that a {@link PendingMark} changes.
+	 */
+	private static final Pattern APPLICATION = Pattern.compile("^.*, (?=process \\d)");
+
 	private final String database;
 
 	private final Set<String> stopped = new HashSet<>();
@@ -37,7 +51,7 @@ final class InstanceWatch {
 	 */
 	private volatile Map<Poller, Boolean> pollers = Map.of();
 
-	private boolean lostBefore;
+	private @Nullable Deadline secondReport;
 
 	InstanceWatch(String database) {
 		this.database = database;
@@ -45,7 +59,7 @@ final class InstanceWatch {
 
 	void stopped(String client) {
 		if (!this.pollers.isEmpty()) {
-			this.stopped.add(client);
+			this.stopped.add(originOf(client));
 		}
 	}
 
@@ -62,20 +76,25 @@ final class InstanceWatch {
 	boolean reportsLoss(List<OpenConnection> connections) {
 		Map<Poller, Boolean> listed = new HashMap<>();
 		for (OpenConnection connection : connections) {
-			Poller poller = new Poller(connection.node(), connection.id(), connection.client());
-			if (this.pollers.containsKey(poller) || isPoller(connection)) {
-				listed.put(poller, connection.stateAge().compareTo(SILENCE) > 0);
+			Optional<Poller> known = this.pollers.keySet().stream().filter((poller) -> poller.is(connection)).findAny();
+			if (known.isPresent() || isPoller(connection)) {
+				listed.put(
+						known.orElseGet(
+								() -> new Poller(connection.node(), connection.id(), originOf(connection.client()))),
+						connection.stateAge().compareTo(SILENCE) > 0);
 			}
 		}
 		boolean lost = false;
 		for (Poller poller : this.pollers.keySet()) {
 			boolean fellSilent = listed.getOrDefault(poller, false) && !this.pollers.getOrDefault(poller, false);
-			lost |= (fellSilent || !listed.containsKey(poller)) && this.stopped.stream().noneMatch(poller::isNamed);
+			lost |= (fellSilent || !listed.containsKey(poller)) && this.stopped.stream().noneMatch(poller::isFrom);
 		}
-		this.stopped.removeIf((client) -> listed.keySet().stream().noneMatch((poller) -> poller.isNamed(client)));
+		this.stopped.removeIf((origin) -> listed.keySet().stream().noneMatch((poller) -> poller.isFrom(origin)));
 		this.pollers = listed;
-		boolean reports = lost || this.lostBefore;
-		this.lostBefore = lost;
+		boolean reports = lost || (this.secondReport != null && this.secondReport.isOver());
+		if (reports) {
+			this.secondReport = lost ? Deadline.after(UNTIL_SECOND_REPORT) : null;
+		}
 		return reports;
 	}
 
@@ -83,10 +102,22 @@ final class InstanceWatch {
 		return connection.database().equals(this.database) && connection.statement().startsWith(LogPoller.SELECT);
 	}
 
-	private record Poller(String node, long id, String client) {
+	private static String originOf(String client) {
+		return APPLICATION.matcher(client).replaceFirst("");
+	}
 
-		boolean isNamed(String name) {
-			return name.startsWith(this.client);
+	private record Poller(String node, long id, String origin) {
+
+		boolean is(OpenConnection connection) {
+			return this.id == connection.id() && this.node.equals(connection.node())
+					&& isFrom(originOf(connection.client()));
+		}
+
+		/**
+		 * The list cuts long names short.
+		 */
+		boolean isFrom(String other) {
+			return other.startsWith(this.origin) || this.origin.startsWith(other);
 		}
 
 	}

@@ -134,7 +134,11 @@ final class LogPoller implements AutoCloseable {
 		this.subscribers = subscribers;
 		this.pruner = pruner;
 		this.watch = new InstanceWatch(cluster.options().database().toString());
-		this.mark = new PendingMark(cluster);
+		this.mark = new PendingMark(cluster.options(), this.thread);
+	}
+
+	boolean canMark() {
+		return !this.closed && !this.cluster.isReader();
 	}
 
 	PendingMark mark() {
@@ -231,7 +235,10 @@ final class LogPoller implements AutoCloseable {
 	 */
 	private Duration attempt() {
 		try {
-			boolean caughtUp = poll(connect());
+			Session current = connect();
+			this.mark.beforePoll(current, deadline());
+			boolean caughtUp = poll(current);
+			this.mark.afterPoll();
 			this.answeredAt = System.nanoTime();
 			if (this.warned) {
 				this.warned = false;
@@ -285,7 +292,10 @@ final class LogPoller implements AutoCloseable {
 		if (connections != null) {
 			this.listValidity = validity;
 			this.mayBePending = this.mark.isIn(connections);
-			watchIfDue(connections);
+			this.nextWatch = Deadline.after(WATCH_INTERVAL);
+			if (this.watch.reportsLoss(connections)) {
+				this.subscribers.forEach(EventLog.Subscriber::instanceLost);
+			}
 		}
 		this.inTouch = true;
 		this.subscribers.forEach((subscriber) -> subscriber.caughtUp(sentAt));
@@ -297,15 +307,6 @@ final class LogPoller implements AutoCloseable {
 			this.ready.countDown();
 		}
 		return true;
-	}
-
-	private void watchIfDue(List<OpenConnection> connections) {
-		if (this.nextWatch.isOver()) {
-			this.nextWatch = Deadline.after(WATCH_INTERVAL);
-			if (this.watch.reportsLoss(connections)) {
-				this.subscribers.forEach(EventLog.Subscriber::instanceLost);
-			}
-		}
 	}
 
 	/**
@@ -444,7 +445,6 @@ final class LogPoller implements AutoCloseable {
 		this.task.close();
 		this.thread.interrupt();
 		loseTouch();
-		this.mark.close();
 		this.pruner.close();
 	}
 

@@ -2,29 +2,34 @@ package io.github.dqlite4j.spring.boot.autoconfigure.events.internal;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadFactory;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.client.net.EngineException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells the other instances, without the write lock, that the log lacks an entry.
  * <p>
  * Take an eviction that must return while a transaction holds the lock. Its instance
- * opens a connection with a known name, and closes it when the entry is committed. Nobody
- * counts as caught up who sees such a connection in the leader's list. Thread-safe.
+ * gives the connection of its poller a known name, until the entry is committed. Nobody
+ * counts as caught up who sees that name in the leader's list. If the connection is cut,
+ * the mark does not vanish unnoticed: {@link InstanceWatch} reports a lost instance.
+ * <p>
+ * Only {@link #set} is for other threads than the poller's.
  */
-final class PendingMark implements AutoCloseable {
+final class PendingMark {
 
 	/**
 	 * For how long an instance relies on a list, and so how long a new mark takes to
@@ -37,146 +42,77 @@ final class PendingMark implements AutoCloseable {
 	 */
 	private static final String NAME = "pending cache invalidation";
 
-	private static final Duration CHECK_PATIENCE = Duration.ofSeconds(1);
-
-	private static final Logger logger = LoggerFactory.getLogger(PendingMark.class);
-
-	private final ReentrantLock lock = new ReentrantLock();
-
-	private final Cluster cluster;
-
-	private volatile @Nullable Session session;
-
 	/**
-	 * Whether there should be a mark. It only changes under the lock.
+	 * What those wait for who have asked since the last poll began.
 	 */
-	private volatile boolean wanted;
+	private final AtomicReference<@Nullable CompletableFuture<Boolean>> requested = new AtomicReference<>();
 
-	private volatile Deadline nextRenewal = Deadline.within(Duration.ZERO);
+	private final List<CompletableFuture<Boolean>> unconfirmed = new ArrayList<>();
 
-	private volatile boolean closed;
+	private final ConnectionOptions options;
 
-	PendingMark(Cluster cluster) {
-		this.cluster = cluster;
+	private final Thread poller;
+
+	private @Nullable Session marked;
+
+	private boolean wanted;
+
+	private volatile long countsFrom = System.nanoTime();
+
+	PendingMark(ConnectionOptions options, Thread poller) {
+		this.options = options;
+		this.poller = poller;
 	}
 
 	/**
 	 * Set the mark, and return when every instance heeds it.
-	 * @return {@code false} if there can be no mark: the engine lists no connections, or
-	 * this instance is a reader or has stopped
-	 * @throws IOException if the leader has not got it
+	 * @return {@code false} if the engine lists no connections
+	 * @throws IOException if the leader has not got it. The poller keeps trying
 	 */
 	boolean set() throws IOException, InterruptedException {
-		if (this.closed || this.cluster.isReader()) {
-			return false;
-		}
-		Deadline deadline = Deadline.after(LogPoller.TIMEOUT);
-		if (!this.lock.tryLock(deadline.remainingMillis(), TimeUnit.MILLISECONDS)) {
-			throw new IOException("The leader has not answered for " + LogPoller.TIMEOUT.toSeconds() + " s");
-		}
+		CompletableFuture<Boolean> next = Objects.requireNonNull(
+				this.requested.updateAndGet((waiting) -> (waiting != null) ? waiting : new CompletableFuture<>()));
+		LockSupport.unpark(this.poller);
 		try {
+			boolean shown = next.get(LogPoller.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+			TimeUnit.NANOSECONDS.sleep(this.countsFrom - System.nanoTime());
+			return shown;
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			throw new IOException("The leader has not answered for " + LogPoller.TIMEOUT.toSeconds() + " s", ex);
+		}
+	}
+
+	/**
+	 * Give the session of a poll the name that is wanted.
+	 */
+	void beforePoll(Session session, Deadline deadline) throws IOException {
+		CompletableFuture<Boolean> waiting = this.requested.getAndSet(null);
+		if (waiting != null) {
+			this.unconfirmed.add(waiting);
 			this.wanted = true;
-			ensure(deadline);
-			return this.wanted;
 		}
-		finally {
-			this.lock.unlock();
+		boolean shows = this.wanted && session.isBundledEngine();
+		session.introduce(shows ? NAME : this.options.applicationName(), false, deadline);
+		if (shows && this.marked != session) {
+			this.countsFrom = System.nanoTime() + LIST_VALIDITY.toNanos();
 		}
+		this.marked = shows ? session : null;
 	}
 
 	/**
-	 * Set a wanted mark again if the leader lacks it. That takes a thread of its own,
-	 * because the one that repeats the entry may be waiting for the write lock.
+	 * Note that the poll was answered, which shows that its node is the leader.
 	 */
-	void renewIfDue(ThreadFactory threads) {
-		if (this.wanted && !this.lock.isLocked() && this.nextRenewal.isOver()) {
-			this.nextRenewal = Deadline.after(LIST_VALIDITY);
-			threads.newThread(this::renew).start();
-		}
-	}
-
-	private void renew() {
-		if (this.closed || !this.lock.tryLock()) {
-			return;
-		}
-		try {
-			if (this.wanted) {
-				ensure(Deadline.after(LogPoller.TIMEOUT));
-			}
-		}
-		catch (IOException ex) {
-			logger.debug("A pending cache invalidation could not be announced. This instance keeps trying", ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		finally {
-			this.lock.unlock();
-		}
+	void afterPoll() {
+		this.unconfirmed.forEach((waiting) -> waiting.complete(this.marked != null));
+		this.unconfirmed.clear();
 	}
 
 	/**
-	 * Leaves the mark wanted, unless the engine can have none.
-	 */
-	private void ensure(Deadline deadline) throws IOException, InterruptedException {
-		try {
-			this.wanted = isOnLeader(deadline.earlier(Deadline.after(CHECK_PATIENCE))) || open(deadline);
-		}
-		finally {
-			if (this.closed) {
-				remove();
-			}
-		}
-	}
-
-	/**
-	 * A session is only kept once it counts, because the next caller does not wait again.
-	 */
-	private boolean open(Deadline deadline) throws IOException, InterruptedException {
-		Session opened = this.cluster.openSession(deadline);
-		try {
-			if (!opened.isBundledEngine()) {
-				return false;
-			}
-			opened.introduce(NAME, false, deadline);
-			TimeUnit.NANOSECONDS.sleep(LIST_VALIDITY.toNanos());
-			remove();
-			this.session = opened;
-			return true;
-		}
-		finally {
-			if (this.session != opened) {
-				opened.close();
-			}
-		}
-	}
-
-	private boolean isOnLeader(Deadline deadline) {
-		Session current = this.session;
-		try {
-			return current != null && current.isLeader(deadline);
-		}
-		catch (IOException | EngineException ex) {
-			return false;
-		}
-	}
-
-	/**
-	 * Remove the mark if nothing is pending, and nobody is setting it.
+	 * Let the next poll remove the mark, if nothing is pending.
 	 */
 	void removeIf(BooleanSupplier isAllCommitted) {
-		if ((!this.wanted && this.session == null) || !this.lock.tryLock()) {
-			return;
-		}
-		try {
-			if (isAllCommitted.getAsBoolean()) {
-				this.wanted = false;
-				remove();
-			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		this.wanted = this.wanted && !isAllCommitted.getAsBoolean();
 	}
 
 	/**
@@ -184,23 +120,9 @@ final class PendingMark implements AutoCloseable {
 	 * that an eviction is meant for may commit after it.
 	 */
 	boolean isIn(List<OpenConnection> connections) {
-		String database = this.cluster.options().database().toString();
+		String database = this.options.database().toString();
 		return connections.stream()
 			.anyMatch((open) -> open.database().equals(database) && open.client().startsWith(NAME + ","));
-	}
-
-	@Override
-	public void close() {
-		this.closed = true;
-		remove();
-	}
-
-	private void remove() {
-		Session current = this.session;
-		this.session = null;
-		if (current != null) {
-			current.close();
-		}
 	}
 
 }
