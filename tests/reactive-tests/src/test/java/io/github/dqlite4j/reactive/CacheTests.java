@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration;
 import org.springframework.boot.r2dbc.autoconfigure.R2dbcTransactionManagerAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -271,9 +274,34 @@ class CacheTests {
 	}
 
 	@Test
-	void hitThatIsAssembledBeforeAnUpdateGivesTheNewValue() {
-		this.prices.get(1).block();
-		assertThat(this.prices.raiseAndClear(1).then(this.prices.get(1)).block()).isOne();
+	void methodAroundARepeatedCallStoresNothing() {
+		Supplier<Mono<String>> outer = () -> this.prices.around(2, () -> this.prices.label(1));
+		callAs("x", true, () -> this.prices.label(1));
+		Mono<String> miss = assembleAs("x", true, outer);
+		this.b.bean(ReactivePrices.class).raise(1).block();
+		assertThat(miss.block()).endsWith("1");
+		assertThat(callAs("x", true, outer)).isEqualTo("x1");
+		assertThat(this.a.cache().get(2, String.class)).isEqualTo("x1");
+	}
+
+	@Test
+	void methodInsideARepeatedCallStoresNothing() {
+		Supplier<Mono<String>> outer = () -> this.prices.around(2, () -> this.prices.label(1));
+		callAs("x", true, outer);
+		Mono<String> hit = assembleAs("x", true, outer);
+		this.b.bean(ReactivePrices.class).raiseAndClear(1).block();
+		assertThat(hit.block()).endsWith("1");
+		assertThat(callAs("x", true, () -> this.prices.label(1))).isEqualTo("x1");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void hitThatIsAssembledBeforeAnUpdateGivesTheNewValueAndWarnsOnce(CapturedOutput output) {
+		for (int price = 1; price <= 2; price++) {
+			this.prices.get(1).block();
+			assertThat(this.prices.raiseAndClear(1).then(this.prices.get(1)).block()).isEqualTo(price);
+		}
+		assertThat(output).containsOnlyOnce("ReactivePrices.get was called at its subscription");
 	}
 
 	@Test
@@ -454,6 +482,11 @@ class CacheTests {
 		public Mono<String> label(int id) {
 			String name = tenant();
 			return load(id).map((price) -> name + price);
+		}
+
+		@Cacheable(key = "#p0")
+		public Mono<String> around(int id, Supplier<Mono<String>> inner) {
+			return inner.get();
 		}
 
 		@Cacheable(key = "#p0", sync = true)

@@ -81,6 +81,9 @@ abstract class CacheAdvice {
 			@Override
 			public @Nullable Object run(Caller caller, MethodInvocation proceeding) throws Throwable {
 				Call outer = current.get();
+				if (outer != null) {
+					caller.runsIn(outer.caller());
+				}
 				current.set(new Call(caller, part));
 				try {
 					return interceptor.invoke(new Relayed(proceeding, target, MethodInvocation::proceed));

@@ -19,6 +19,10 @@ class Caller {
 
 	private volatile boolean caughtUp;
 
+	private volatile @Nullable Caller outer;
+
+	private volatile boolean displaced;
+
 	Caller(long since, @Nullable Changes changes, boolean onDefault, Scope scope) {
 		this.since = onDefault ? since : Invalidations.UNKNOWN;
 		this.changes = changes;
@@ -63,6 +67,29 @@ class Caller {
 		if (this.since != Invalidations.UNKNOWN) {
 			this.since = time;
 		}
+	}
+
+	/** Notes that the method of another call has made this one. */
+	final void runsIn(Caller call) {
+		this.outer = call;
+		if (call.displaced) {
+			displace();
+		}
+	}
+
+	/**
+	 * Notes that a method runs away from the thread of its call, and may miss a
+	 * thread-local. So neither this call stores a value, nor those around or inside it.
+	 */
+	final void displace() {
+		for (Caller call = this; call != null; call = call.outer) {
+			call.displaced = true;
+			call.since = Invalidations.UNKNOWN;
+		}
+	}
+
+	final boolean isDisplaced() {
+		return this.displaced;
 	}
 
 	/** Whether it takes a value that may be stale, and checks that before it uses it. */

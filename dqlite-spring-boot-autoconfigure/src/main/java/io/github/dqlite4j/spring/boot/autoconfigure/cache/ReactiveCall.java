@@ -43,6 +43,8 @@ final class ReactiveCall extends Caller {
 
 	private final InvalidationLog log;
 
+	private final Runnable beforeRepetition;
+
 	private final Lookup lookup = new Lookup();
 
 	private volatile Flux<Object> result = Flux.empty();
@@ -56,12 +58,13 @@ final class ReactiveCall extends Caller {
 	private volatile boolean invoked;
 
 	ReactiveCall(MethodInvocation invocation, Callers.Work work, Caller thread, Invalidations invalidations,
-			InvalidationLog log) {
+			InvalidationLog log, Runnable beforeRepetition) {
 		super(thread.since(), null, thread.onDefault(), thread.scope());
 		this.invocation = invocation;
 		this.work = work;
 		this.invalidations = invalidations;
 		this.log = log;
+		this.beforeRepetition = beforeRepetition;
 	}
 
 	/**
@@ -165,7 +168,10 @@ final class ReactiveCall extends Caller {
 		if (kept != null) {
 			return kept;
 		}
+		this.beforeRepetition.run();
+		displace();
 		Repetition again = new Repetition(subscriber);
+		again.runsIn(this);
 		try {
 			Flux<Object> repeated = toFlux(this.work.run(again, copyOfInvocation()));
 			return again.lookup.isSameAs(this.lookup) ? repeated : Flux
@@ -209,7 +215,7 @@ final class ReactiveCall extends Caller {
 	@Override
 	List<Caller> owners() {
 		List<Caller> present = List.copyOf(this.subscribers);
-		if (present.size() == 1) {
+		if (present.size() == 1 && !isDisplaced()) {
 			return present;
 		}
 		return (present.isEmpty() ? List.<Caller>of(this) : present).stream()
@@ -237,10 +243,7 @@ final class ReactiveCall extends Caller {
 
 	}
 
-	/**
-	 * A subscriber that runs the interceptor itself. The method may miss a thread-local
-	 * of the call, so its value gets an unknown age, and is neither stored nor shared.
-	 */
+	/** A subscriber that runs the interceptor itself. */
 	private static final class Repetition extends Caller {
 
 		private final Lookup lookup = new Lookup();

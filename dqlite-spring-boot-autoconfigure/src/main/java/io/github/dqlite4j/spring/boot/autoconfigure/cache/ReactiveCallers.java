@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.cache.Caller.Scope;
@@ -12,6 +13,8 @@ import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -24,6 +27,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Does what {@link Callers} does for methods that return a {@code Mono} or {@code Flux}.
@@ -31,6 +35,10 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  * it.
  */
 final class ReactiveCallers implements TransactionExecutionListener {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReactiveCallers.class);
+
+	private final Set<Method> repeated = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * When each transaction began. A subscriber can't tell which of them is its own, and
@@ -90,7 +98,8 @@ final class ReactiveCallers implements TransactionExecutionListener {
 
 	/** Runs the cache interceptor on this thread, as Spring does. */
 	@Nullable Object call(MethodInvocation invocation, Callers.Work work, Caller thread) throws Throwable {
-		ReactiveCall call = new ReactiveCall(invocation, work, thread, this.invalidations, this.log);
+		ReactiveCall call = new ReactiveCall(invocation, work, thread, this.invalidations, this.log,
+				() -> warnOfRepetition(invocation.getMethod()));
 		if (!call.start(hasOpenTransactions())) {
 			return null;
 		}
@@ -108,6 +117,14 @@ final class ReactiveCallers implements TransactionExecutionListener {
 				.flatMapMany((running) -> running);
 		});
 		return (invocation.getMethod().getReturnType() == Mono.class) ? result.singleOrEmpty() : result;
+	}
+
+	private void warnOfRepetition(Method method) {
+		if (this.repeated.add(method)) {
+			logger.warn("{} was called at its subscription, because its cached value was no longer valid by then."
+					+ " That is harmless unless it reads a thread-local, such as the tenant. If it does, pass that as an argument.",
+					ClassUtils.getQualifiedMethodName(method));
+		}
 	}
 
 	private Transaction transaction(TransactionSynchronizationManager manager) {
