@@ -5,6 +5,7 @@
 
 #include "../conn.h"
 #include "../protocol.h"
+#include "../raft/log.h"
 #include "../server.h"
 #include "database_pages.h"
 #include "page_counts.h"
@@ -20,6 +21,7 @@ struct streamed_dump {
 	struct snapshot_stream *stream;
 	const struct page_table *table;
 	size_t gap; /* where the pages belong in the response */
+	raft_index last_entry;
 	uint64_t memory;
 	transport_write_cb done;
 };
@@ -50,6 +52,7 @@ bool streamed_dump_begin(struct gateway *g, struct handle *req, const char *data
 	struct page_image *image = page_image_create(database_pages_file(vfs));
 	struct streamed_dump *dump = g->client.dump = awaited_calloc(sizeof *dump);
 	dump->table = page_image_add(image, database, database_pages_copy(vfs, database));
+	dump->last_entry = g->raft->last_applied;
 	dump->stream = snapshot_stream_open(image, false);
 
 	const uint64_t files = 2;
@@ -114,11 +117,12 @@ void streamed_dump_watch(struct conn *c)
 	if (c->closed || dump == NULL) {
 		return;
 	}
-	const uint64_t before = dump->memory;
 	dump->memory = page_table_own_memory(dump->table);
 	/* What it keeps is not spare itself, so it has then taken two thirds of what was. */
 	const bool lacks_memory = !workspace_has_spare(node_of(g), dump->memory / 2);
-	if (lacks_memory || (g->config->disk_room.is_short && before > 0)) {
+	/* Until a snapshot has later entries, the node needs the same slots itself. */
+	const bool keeps_slots = dump->memory > 0 && logSnapshotIndex(g->raft->log) > dump->last_entry;
+	if (lacks_memory || (keeps_slots && g->config->disk_room.is_short)) {
 		char client[CLIENT_NAME_SIZE * 2];
 		client_describe(g, client, sizeof client);
 		notices_add(&g->config->notices, NOTICE_WARNING,

@@ -3,6 +3,7 @@ package io.github.dqlite4j.engine;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 
 import io.github.dqlite4j.client.Cluster;
@@ -99,6 +100,16 @@ class StreamedDumpTests {
 			});
 		}));
 		assertThat(dump(() -> Sql.number(this.url, "SELECT 1")).length).isGreaterThan(MEGABYTES << 20);
+	}
+
+	@Test
+	void slowBackupOfAFullDiskGoesOnWhileNothingIsWritten() throws Exception {
+		// at least one of them stays in the WAL
+		Sql.execute(this.url, "INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)");
+		this.disk.resize(1);
+		Deadline severalChecks = Deadline.after(Duration.ofSeconds(2));
+		assertThat(dump(() -> Awaiting.until("the node has checked its disk", severalChecks::isOver)).length)
+			.isGreaterThan(MEGABYTES << 20);
 	}
 
 	@Test
