@@ -196,7 +196,7 @@ class CatchUpTests {
 			reader.sendQuery(UNINTERRUPTIBLE);
 			Awaiting.until("the statement runs", () -> this.cluster.node.cpuTicks() > idle + 30);
 			peer.sendSnapshot(4, new Position(100, 4), membership, snapshot);
-			assertThat(peer.await(ScriptedPeer.APPENDED).confirmed()).isEqualTo(100);
+			assertThat(peer.awaitAnswerToSnapshot().confirmed()).isEqualTo(100);
 			assertThat(peer.append(4, new Position(100, 4), 101, Entry.empty(4)).confirmed()).isEqualTo(101);
 			assertThat(peer.ask(Ballot.AFTER_HANDOVER, 5, new Position(101, 4)).grantsVote()).isTrue();
 			Awaiting.until("the node reports that it is behind",
@@ -243,7 +243,7 @@ class CatchUpTests {
 		try (RawClient client = this.cluster.client().open("used")) {
 			assertThat(client.exec("UPDATE t SET v = 'b'")).isEqualTo(WatchedNode.DONE);
 			peer.sendSnapshot(4, new Position(100, 4), membership, snapshotOf("app", dump("app")));
-			assertThat(peer.await(ScriptedPeer.APPENDED).confirmed()).isEqualTo(100);
+			assertThat(peer.awaitAnswerToSnapshot().confirmed()).isEqualTo(100);
 			peer.send(ScriptedPeer.TAKE_OVER, 4, 100, 4);
 			Awaiting.until("the node leads", () -> RaftView.status(this.cluster.node).raft() == Raft.LEADER);
 			assertThat(Sql.rows(url("used"), "SELECT name FROM sqlite_schema")).isEmpty();
@@ -424,7 +424,7 @@ class CatchUpTests {
 	}
 
 	/**
-	 * Let a follower ask for a snapshot, and stop reading after its header.
+	 * Let a follower ask for a snapshot, and hardly read on after its header.
 	 */
 	private static SlowReceiver stall(ScriptedPeer follower) {
 		SlowReceiver receiver = new SlowReceiver();
@@ -475,8 +475,18 @@ class CatchUpTests {
 		@Override
 		public void receive(InputStream in, long size) throws IOException {
 			this.size.complete(size);
+			ByteArrayOutputStream received = new ByteArrayOutputStream();
+			// a node gives up a link on which nothing moves for ten seconds
+			while (!Awaiting.holdsWithin(Duration.ofSeconds(2), this.resumed::isDone) && received.size() < size / 2) {
+				byte[] piece = in.readNBytes(512 << 10);
+				if (piece.length == 0) {
+					break;
+				}
+				received.writeBytes(piece);
+			}
 			this.resumed.join();
-			this.content.complete(in.readNBytes((int) size));
+			received.writeBytes(in.readNBytes((int) size - received.size()));
+			this.content.complete(received.toByteArray());
 		}
 
 		byte[] finish() {

@@ -80,7 +80,7 @@ class FollowerDiskErrorTests {
 			return List.of(OLD_END, COMMON_END, NEW_END);
 		}
 		cluster.a.sendSnapshot(4, new Position(10, 4), membership, words(1, 0));
-		return isConfirmed(cluster, () -> cluster.a.await(ScriptedPeer.APPENDED).confirmed() == 10) ? List.of(SNAPSHOT)
+		return isConfirmed(cluster, () -> cluster.a.awaitAnswerToSnapshot().confirmed() == 10) ? List.of(SNAPSHOT)
 				: List.of(NEW_END, SNAPSHOT);
 	}
 

@@ -199,7 +199,7 @@ class RaftRuleTests {
 		this.cluster.follow(membership);
 		this.b.append(3, new Position(2, 2), 2, Entry.empty(3));
 		this.a.sendSnapshot(4, new Position(3, 2), membership, words(1, 0));
-		assertThat(this.a.await(ScriptedPeer.APPENDED).confirmed()).isEqualTo(3);
+		assertThat(this.a.awaitAnswerToSnapshot().confirmed()).isEqualTo(3);
 		assertThat(this.a.append(4, new Position(3, 2), 3, Entry.empty(4)).confirmed()).isEqualTo(4);
 	}
 

@@ -136,6 +136,13 @@ final class ScriptedPeer implements AutoCloseable {
 	}
 
 	/**
+	 * Skip the pulses of a node that receives a snapshot, which confirm the empty log.
+	 */
+	Message awaitAnswerToSnapshot() throws InterruptedException {
+		return await((message) -> message.type() == APPENDED && message.confirmed() != 0);
+	}
+
+	/**
 	 * Return the number of pulses since the last other message.
 	 */
 	int pulsesInARow() {
