@@ -51,6 +51,8 @@ public final class LeaderWatch implements NodeConnection.Observer {
 
 	private final LeaderProbe probe;
 
+	private final VoterConnections connections;
+
 	private final AtomicBoolean asking = new AtomicBoolean();
 
 	private volatile long askAgainAt = System.nanoTime();
@@ -60,6 +62,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	LeaderWatch(Cluster cluster, LeaderProbe probe) {
 		this.cluster = cluster;
 		this.probe = probe;
+		this.connections = new VoterConnections(cluster.connector(), cluster.options().connectTimeout());
 	}
 
 	@Override
@@ -88,7 +91,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	private void ask(List<NodeAddress> voters) {
 		try {
 			long askedAt = System.nanoTime();
-			Response.Leader leader = majority(voters, Deadline.after(ANSWER_TIMEOUT));
+			Response.Leader leader = majority(voters, this.connections::whoLeads, Deadline.after(ANSWER_TIMEOUT));
 			if (leader != null) {
 				// record it first, so that the next session connects to the new leader
 				this.cluster.leaderNamed(leader);
@@ -112,9 +115,13 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	 * voters
 	 */
 	Response.@Nullable Leader majority(List<NodeAddress> voters, Deadline deadline) {
+		return majority(voters, this.probe::whoLeads, deadline);
+	}
+
+	private static Response.@Nullable Leader majority(List<NodeAddress> voters, Question question, Deadline deadline) {
 		BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 		for (NodeAddress voter : voters) {
-			LeaderSearch.inBackground(() -> answers.add(new Answer(ask(voter, deadline))));
+			LeaderSearch.inBackground(() -> answers.add(new Answer(ask(voter, question, deadline))));
 		}
 		Map<Long, Integer> votes = new HashMap<>();
 		int most = 0;
@@ -144,14 +151,20 @@ public final class LeaderWatch implements NodeConnection.Observer {
 		}
 	}
 
-	private Response.@Nullable Leader ask(NodeAddress voter, Deadline deadline) {
+	private static Response.@Nullable Leader ask(NodeAddress voter, Question question, Deadline deadline) {
 		try {
-			return this.probe.whoLeads(voter, deadline);
+			return question.whoLeads(voter, deadline);
 		}
 		catch (IOException ex) {
 			logger.debug("Voter {} can't name the leader: {}", voter, ex.getMessage());
 			return null;
 		}
+	}
+
+	private interface Question {
+
+		Response.Leader whoLeads(NodeAddress voter, Deadline deadline) throws IOException;
+
 	}
 
 	private record Answer(Response.@Nullable Leader leader) {

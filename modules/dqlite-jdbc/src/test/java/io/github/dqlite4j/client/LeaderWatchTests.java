@@ -113,10 +113,39 @@ class LeaderWatchTests {
 		this.leader.always("LEADER", Answer.stall());
 		this.second.follow("");
 		this.third.follow("");
-		int before = this.leader.openConnections();
+		assertThat(this.cluster.leaderWatch().majority(this.cluster.voters(), Deadline.NEVER)).isNull();
 		write();
-		Await.until("two questions wait for the silent node at once",
-				() -> this.leader.openConnections() >= before + 2);
+		awaitPolls(4);
+	}
+
+	@Test
+	void questionsToAVoterShareAConnectionThatEndsWithTheWait() throws Exception {
+		CountDownLatch gate = new CountDownLatch(1);
+		this.leader.always("INSERT", Answer.result(7, 1).after(gate));
+		names(this.second, 1, this.leader);
+		this.third.always("LEADER", Answer.stall());
+		Future<Response.Result> write = write();
+		awaitPolls(12);
+		// a pause of this process can end a connection
+		assertThat(this.second.accepted()).isLessThan(6);
+		assertThat(this.third.accepted()).isLessThan(6);
+		gate.countDown();
+		write.get();
+		Await.until("the connection is closed", () -> this.second.openConnections() == 0);
+	}
+
+	@Test
+	void voterWhoseConnectionBreaksIsAskedOnAnother() throws IOException {
+		this.leader.always("INSERT", Answer.stall());
+		names(this.second, 1, this.leader);
+		names(this.third, 3, this.third);
+		Future<Response.Result> write = write();
+		awaitPolls(2);
+		this.second.cutAll();
+		this.second.reset();
+		names(this.second, 3, this.third);
+		assertThatExceptionOfType(ExecutionException.class).isThrownBy(write::get)
+			.withMessageContaining("is now the leader");
 	}
 
 	@Test
