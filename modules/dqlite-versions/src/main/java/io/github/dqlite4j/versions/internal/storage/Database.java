@@ -9,9 +9,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
@@ -20,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.nesting.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs SQL on a connection, verbatim: a history keeps and compares values as they are
@@ -198,6 +198,13 @@ public final class Database {
 		try (PreparedStatement statement = prepare(sql, parameters); ResultSet results = statement.executeQuery()) {
 			return results.next() ? results.getObject(1, type) : null;
 		}
+	}
+
+	/**
+	 * Return the result of a query that always gives one number, such as a count.
+	 */
+	long number(String sql, Object... parameters) throws SQLException {
+		return Objects.requireNonNull(value(Long.class, sql, parameters));
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.client.internal.DataUsage;
@@ -95,13 +94,12 @@ public final class HistoryPruner {
 	 * Return the size of a portion that takes everything.
 	 */
 	private long rowsUpTo(long point) throws SQLException {
-		long rows = number(
-				"""
-						SELECT max((SELECT count(*) FROM vc_point WHERE gen <= ?1), (SELECT count(*) FROM vc_merged WHERE base < ?1),
-							(SELECT count(*) FROM vc_origin WHERE gen < ?1))""",
-				point);
+		long rows = Math.max(this.repository.merged().countBefore(point), this.database.number(
+				"SELECT max((SELECT count(*) FROM vc_point WHERE gen <= ?1), (SELECT count(*) FROM vc_origin WHERE gen < ?1))",
+				point));
 		for (int history : histories()) {
-			rows = Math.max(rows, number("SELECT count(*) FROM vc_h_" + history + " WHERE vc_gen <= ?", point));
+			rows = Math.max(rows,
+					this.database.number("SELECT count(*) FROM vc_h_" + history + " WHERE vc_gen <= ?", point));
 		}
 		return rows;
 	}
@@ -115,7 +113,7 @@ public final class HistoryPruner {
 	boolean deletePortion(long target, long rows) throws SQLException {
 		return this.database.atomically(() -> {
 			this.database.strings(DataUsage.MAINTENANCE);
-			long oldest = number("SELECT min(gen) FROM vc_point");
+			long oldest = this.database.number("SELECT min(gen) FROM vc_point");
 			if (oldest > target) {
 				// another client has come further
 				return true;
@@ -143,7 +141,7 @@ public final class HistoryPruner {
 	private long reachableWith(long rows, long limit) throws SQLException {
 		long point = limit;
 		for (int history : histories()) {
-			point = number("SELECT coalesce((SELECT vc_gen FROM vc_h_" + history
+			point = this.database.number("SELECT coalesce((SELECT vc_gen FROM vc_h_" + history
 					+ " WHERE vc_gen < ?1 ORDER BY vc_gen LIMIT 1 OFFSET ?2), ?1)", point, rows);
 		}
 		return point;
@@ -184,10 +182,6 @@ public final class HistoryPruner {
 	private List<Integer> histories() throws SQLException {
 		return this.database.query((row) -> row.getInt(1),
 				"SELECT CAST(substr(name, 6) AS INTEGER) FROM sqlite_schema WHERE type = 'table' AND name GLOB 'vc_h_[0-9]*'");
-	}
-
-	private long number(String query, Object... parameters) throws SQLException {
-		return Objects.requireNonNull(this.database.value(Long.class, query, parameters));
 	}
 
 }

@@ -14,9 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.RowChange;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commits in the log whose states this branch has not gone through, because they were
@@ -153,8 +152,7 @@ public record MergedCommits(Database database) {
 	}
 
 	long countBefore(long point) throws SQLException {
-		return Objects
-			.requireNonNull(this.database.value(Long.class, "SELECT count(*) FROM vc_merged WHERE base < ?", point));
+		return this.database.number("SELECT count(*) FROM vc_merged WHERE base < ?", point);
 	}
 
 	/**
