@@ -99,7 +99,12 @@ public enum MemberState {
 			return null;
 		}
 		if (failed.isEmpty()) {
-			return "The next failure stops the dqlite cluster: only 2 voters are left. Add a third node.";
+			return "The next failure stops the dqlite cluster: only 2 voters are left. " + members.keySet()
+				.stream()
+				.filter((member) -> members.get(member) == BEHIND)
+				.findFirst()
+				.map((next) -> "Stop no node until " + next.address() + " has the data and votes.")
+				.orElse("Add a third node.");
 		}
 		return ((working == quorum) ? "The next failure stops the dqlite cluster: " : "The dqlite cluster may stop: ")
 				+ working + " of " + voters.size() + " voters work, and it needs " + quorum + ". "

@@ -52,4 +52,13 @@ class MemberStateTests {
 		assertThat(MemberState.warning(members, hadThreeVoters) != null).isEqualTo(warns);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "GONE, Add a third node.", "BEHIND, Stop no node until db3:9001 has the data and votes." })
+	void adviceForTwoVoters(MemberState third, String advice) {
+		Map<NodeInfo, MemberState> members = Map.of(new NodeInfo(1, "db1:9001", NodeRole.VOTER), MemberState.OK,
+				new NodeInfo(2, "db2:9001", NodeRole.VOTER), MemberState.OK,
+				new NodeInfo(3, "db3:9001", NodeRole.STANDBY), third);
+		assertThat(MemberState.warning(members, true)).endsWith(advice);
+	}
+
 }

@@ -181,7 +181,7 @@ public final class DiskWatch implements AutoCloseable {
 		this.suspended = false;
 		this.reason = null;
 		this.loggedObstacle = null;
-		logger.info("The disk of the {} works and has enough space again: the node has restarted", this.node);
+		logger.info("The disk of the {} works and has enough space: the node has restarted", this.node);
 		return INTERVAL;
 	}
 
