@@ -131,7 +131,7 @@ class RedirectPolicyTests {
 		Cluster cluster = cluster();
 		List<IOException> failures = new ArrayList<>();
 		try (Session session = cluster.openSession(Deadline.NEVER)) {
-			int asked = this.given.accepted();
+			long asked = this.given.count("LEADER");
 			this.given.always("INSERT", Answer.stall());
 			Thread writer = new Thread(() -> {
 				try {
@@ -142,7 +142,7 @@ class RedirectPolicyTests {
 				}
 			});
 			writer.start();
-			Await.until("the voters are asked", () -> this.given.accepted() >= asked + 3);
+			Await.until("the voters are asked", () -> this.given.count("LEADER") >= asked + 3);
 			assertThat(this.other.accepted()).isZero();
 			session.close();
 			writer.join();
