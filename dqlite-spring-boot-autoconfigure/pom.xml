@@ -228,6 +228,11 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>io.micrometer</groupId>
+			<artifactId>context-propagation</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-native</artifactId>
 			<scope>test</scope>

@@ -19,6 +19,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoC
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.ReactiveVersionsTemplate;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
+import io.micrometer.context.ContextRegistry;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -273,6 +274,25 @@ class CacheTests {
 		assertThat(next.block()).isEqualTo("x1");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+	void repeatedCallSeesThePropagatedThreadLocalsOfItsCall(boolean eventLoop, boolean inTransaction) {
+		ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", tenant);
+		try {
+			callAs("x", eventLoop, () -> this.prices.label(1));
+			Mono<String> hit = assembleAs("x", eventLoop, () -> this.prices.label(1));
+			this.b.bean(ReactivePrices.class).raise(1).block();
+			this.a.catchUp();
+			tenant.set("subscriber");
+			assertThat((inTransaction ? hit.as(transaction(false)::transactional) : hit).block()).isEqualTo("x1");
+			assertThat(tenant.get()).isEqualTo("subscriber");
+		}
+		finally {
+			tenant.remove();
+			ContextRegistry.getInstance().removeThreadLocalAccessor("tenant");
+		}
+	}
+
 	@Test
 	void methodAroundARepeatedCallStoresNothing() {
 		Supplier<Mono<String>> outer = () -> this.prices.around(2, () -> this.prices.label(1));
@@ -282,6 +302,22 @@ class CacheTests {
 		assertThat(miss.block()).endsWith("1");
 		assertThat(callAs("x", true, outer)).isEqualTo("x1");
 		assertThat(this.a.cache().get(2, String.class)).isEqualTo("x1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void methodsThatSubscribeToARepeatedCallStoreNothing(boolean sync) {
+		callAs("x", true, () -> this.prices.label(1));
+		Mono<String> hit = assembleAs("x", true, () -> this.prices.label(1));
+		this.b.bean(ReactivePrices.class).raise(1).block();
+		Supplier<Mono<String>> inner = () -> this.prices.load(3).flatMap((price) -> hit);
+		Supplier<Mono<String>> middle = () -> this.prices.load(3)
+			.flatMap((price) -> sync ? this.prices.aroundOnce(2, inner) : this.prices.around(2, inner));
+		assertThat(this.prices.around(3, middle).block()).endsWith("1");
+		for (int key : List.of(2, 3)) {
+			assertThat(this.prices.around(key, () -> Mono.just("loaded")).block()).isEqualTo("loaded");
+			assertThat(this.a.cache().get(key, String.class)).isEqualTo("loaded");
+		}
 	}
 
 	@Test
@@ -486,6 +522,11 @@ class CacheTests {
 
 		@Cacheable(key = "#p0")
 		public Mono<String> around(int id, Supplier<Mono<String>> inner) {
+			return inner.get();
+		}
+
+		@Cacheable(key = "#p0", sync = true)
+		public Mono<String> aroundOnce(int id, Supplier<Mono<String>> inner) {
 			return inner.get();
 		}
 

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Signal;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
@@ -24,9 +26,9 @@ import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
  * A hit is checked again at the subscription, because an event loop can't wait for a
  * poll, and a subscriber's transaction may take a lock after the call. If it is stale by
  * then, the method is needed after all, and the thread of the call is gone. If the key
- * only depends on the arguments, the call is repeated for this subscriber alone. But a
- * key may contain the tenant of the thread. Such a method is called at once, and its
- * publisher is kept in reserve.
+ * only depends on the arguments, the call is repeated for this subscriber alone, with the
+ * {@link ThreadLocals} that are known. But a key may contain the tenant of the thread.
+ * Such a method is called at once, and its publisher is kept in reserve.
  */
 final class ReactiveCall extends Caller {
 
@@ -53,6 +55,8 @@ final class ReactiveCall extends Caller {
 
 	private volatile @Nullable Hit hit;
 
+	private volatile ThreadLocals threadLocals = ThreadLocals.NONE;
+
 	private volatile boolean started;
 
 	private volatile boolean invoked;
@@ -77,15 +81,38 @@ final class ReactiveCall extends Caller {
 		Object publisher = this.work.run(this, new CacheAdvice.Relayed(method, method.getThis(), (next) -> {
 			this.invoked = true;
 			Object returned = next.proceed();
-			return (returned != null && this.work.continuesInTransaction()) ? proceedingAgain(returned) : returned;
+			if (returned == null) {
+				return null;
+			}
+			return subscribedForThisCall(this.work.continuesInTransaction() ? proceedingAgain(returned) : returned);
 		}));
 		this.started = true;
 		this.result = toFlux(publisher);
+		if (this.hit != null) {
+			this.threadLocals = ThreadLocals.ofThisThread();
+		}
 		if (this.hit != null && !this.invoked && (mayBeInTransaction || !isTrusted(this))
 				&& this.work.readsByThread()) {
 			this.reserve = toFlux(copyOfInvocation().proceed());
 		}
 		return publisher != null;
+	}
+
+	/** Lets the calls to which the method's publisher subscribes find this one. */
+	private Object subscribedForThisCall(Object publisher) {
+		Context context = Context.of(ReactiveCall.class, this);
+		return (publisher instanceof Mono<?> mono) ? mono.contextWrite(context)
+				: toFlux(publisher).contextWrite(context);
+	}
+
+	/**
+	 * Keeps what a repetition has given out of the cache of the method that subscribes,
+	 * as in {@code flatMap}.
+	 */
+	void emits(Signal<?> signal) {
+		if (isDisplaced()) {
+			signal.getContextView().<Caller>getOrEmpty(ReactiveCall.class).ifPresent(Caller::displace);
+		}
 	}
 
 	/**
@@ -172,7 +199,8 @@ final class ReactiveCall extends Caller {
 		displace();
 		Repetition again = new Repetition(subscriber);
 		again.runsIn(this);
-		try {
+		ThreadLocals.Scope scope = this.threadLocals.set();
+		try (scope) {
 			Flux<Object> repeated = toFlux(this.work.run(again, copyOfInvocation()));
 			return again.lookup.isSameAs(this.lookup) ? repeated : Flux
 				.error(new IllegalStateException("The cached value of " + this.invocation.getMethod().getName()

@@ -115,14 +115,15 @@ final class ReactiveCallers implements TransactionExecutionListener {
 							.resultFor(new Caller(this.invalidations.now(), changes, onDefault, Scope.CALL)),
 						(changes) -> end(changes, true, true)))
 				.flatMapMany((running) -> running);
-		});
+		}).doOnEach(call::emits);
 		return (invocation.getMethod().getReturnType() == Mono.class) ? result.singleOrEmpty() : result;
 	}
 
 	private void warnOfRepetition(Method method) {
 		if (this.repeated.add(method)) {
 			logger.warn("{} was called at its subscription, because its cached value was no longer valid by then."
-					+ " That is harmless unless it reads a thread-local, such as the tenant. If it does, pass that as an argument.",
+					+ " That is harmless unless it reads a thread-local, such as the tenant. If it does, pass that as an argument,"
+					+ " or register it with Micrometer's context propagation.",
 					ClassUtils.getQualifiedMethodName(method));
 		}
 	}
