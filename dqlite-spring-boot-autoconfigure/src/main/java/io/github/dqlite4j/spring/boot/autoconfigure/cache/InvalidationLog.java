@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
@@ -160,9 +161,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 			this.backlog.addAll(slots);
 		}
 		if (!told.isDone()) {
-			// on a thread of its own, which an interrupt of the caller does not reach
-			this.task.thread(() -> announce(told)).start();
-			await(told);
+			await(told.applyToEither(this.log.announcePending(), Function.identity()));
 		}
 	}
 
@@ -175,16 +174,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		return Slots.numbers(unsent);
 	}
 
-	private void announce(CompletableFuture<Boolean> told) {
-		try {
-			told.complete(this.log.announcePending());
-		}
-		catch (Throwable ex) {
-			told.completeExceptionally(ex);
-		}
-	}
-
-	/** The announcement has a deadline, which ends this wait. */
+	/** The announcement has a deadline, which ends this wait. An interrupt does not. */
 	private void await(CompletableFuture<Boolean> told) {
 		try {
 			if (!told.join() && !this.warnedOfDelay.getAndSet(true)) {

@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.ReaderId;
@@ -57,6 +58,18 @@ class PendingInvalidationTests {
 
 	private static Instance start(String url, String... properties) {
 		return new Instance(url, List.of(Prices.class), properties);
+	}
+
+	private String node() {
+		return URI.create(this.url.substring("jdbc:".length())).getAuthority();
+	}
+
+	private <L extends Relay.Link> Relay<L> relay(Supplier<L> links) throws IOException {
+		return new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node()), links);
+	}
+
+	private Instance startBehind(Relay<?> relay, String property) {
+		return start(this.url.replace(node(), relay.address()) + "?allowedNodes=", property);
 	}
 
 	private static void awaitHit(Instance instance) {
@@ -131,11 +144,8 @@ class PendingInvalidationTests {
 	@Test
 	void markWhoseConnectionIsCutIsSetAgain() throws IOException, SQLException {
 		Queue<InputStream> marks = new ConcurrentLinkedQueue<>();
-		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
-		try (Relay<MarkFinder> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
-				() -> new MarkFinder(marks));
-				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=",
-						"spring.datasource.dqlite.busy-timeout=10m");
+		try (Relay<MarkFinder> relay = relay(() -> new MarkFinder(marks));
+				Instance a = startBehind(relay, "spring.datasource.dqlite.busy-timeout=10m");
 				Instance b = start(this.url);
 				Connection unrelated = DriverManager.getConnection(this.url)) {
 			awaitHit(b);
@@ -155,11 +165,8 @@ class PendingInvalidationTests {
 	void markThatIsLostForGoodLeavesNoOldValue() throws IOException, SQLException {
 		AtomicBoolean refusing = new AtomicBoolean();
 		Queue<InputStream> marks = new ConcurrentLinkedQueue<>();
-		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
-		try (Relay<Relay.Link> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
-				() -> refusing.get() ? new Gate(true) : new MarkFinder(marks));
-				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=",
-						"spring.datasource.dqlite.busy-timeout=10m");
+		try (Relay<Relay.Link> relay = relay(() -> refusing.get() ? new Gate(true) : new MarkFinder(marks));
+				Instance a = startBehind(relay, "spring.datasource.dqlite.busy-timeout=10m");
 				Instance b = start(this.url);
 				Connection unrelated = DriverManager.getConnection(this.url)) {
 			awaitHit(b);
@@ -193,11 +200,8 @@ class PendingInvalidationTests {
 	@Tag("slow")
 	void evictionThatNobodyHearsOfFailsAndIsRepeated() throws IOException {
 		AtomicBoolean refusing = new AtomicBoolean();
-		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
-		try (Relay<Gate> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
-				() -> new Gate(refusing.get()));
-				Instance a = start(this.url.replace(node, relay.address()) + "?allowedNodes=",
-						"spring.datasource.dqlite.leader-timeout=5s");
+		try (Relay<Gate> relay = relay(() -> new Gate(refusing.get()));
+				Instance a = startBehind(relay, "spring.datasource.dqlite.leader-timeout=5s");
 				Instance b = start(this.url)) {
 			// opens the connection for invalidations
 			a.prices().forget(1);

@@ -164,12 +164,12 @@ public final class EventLog implements AutoCloseable {
 	 * this succeeds, no instance can {@linkplain #catchUp() catch up} until
 	 * {@link #endPendingIf} succeeds.
 	 * @return {@code false} if the engine has no means for that, or this instance is a
-	 * reader or has stopped
-	 * @throws IOException if the leader could not be told
+	 * reader or has stopped. It fails if the leader could not be told in time
 	 */
-	public boolean announcePending() throws IOException, InterruptedException {
+	public CompletableFuture<Boolean> announcePending() {
 		Running current = this.running;
-		return current != null && current.poller().canMark() && current.poller().mark().set();
+		return (current != null && current.poller().canMark()) ? current.poller().mark().set()
+				: CompletableFuture.completedFuture(false);
 	}
 
 	/**

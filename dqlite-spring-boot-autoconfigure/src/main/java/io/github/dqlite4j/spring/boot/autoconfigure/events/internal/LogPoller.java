@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.Cluster;
@@ -84,10 +83,7 @@ final class LogPoller implements AutoCloseable {
 
 	private final PendingMark mark;
 
-	/**
-	 * What those wait for who have asked for a poll since the last one began.
-	 */
-	private final AtomicReference<@Nullable CompletableFuture<Boolean>> requested = new AtomicReference<>();
+	private final PollRequest request = new PollRequest(this.thread);
 
 	private volatile @Nullable Session session;
 
@@ -174,10 +170,7 @@ final class LogPoller implements AutoCloseable {
 		if (!this.inTouch || Thread.currentThread() == this.thread) {
 			return CompletableFuture.completedFuture(false);
 		}
-		CompletableFuture<Boolean> next = Objects.requireNonNull(
-				this.requested.updateAndGet((waiting) -> (waiting != null) ? waiting : new CompletableFuture<>()));
-		LockSupport.unpark(this.thread);
-		return next;
+		return this.request.make();
 	}
 
 	/**
@@ -194,7 +187,7 @@ final class LogPoller implements AutoCloseable {
 		try {
 			while (!this.closed) {
 				Duration pause = attemptUntilCaughtUp();
-				if (this.requested.get() == null) {
+				if (!this.request.isWaiting()) {
 					LockSupport.parkNanos(pause.toNanos());
 				}
 			}
@@ -205,7 +198,7 @@ final class LogPoller implements AutoCloseable {
 	}
 
 	private Duration attemptUntilCaughtUp() {
-		CompletableFuture<Boolean> waiting = this.requested.getAndSet(null);
+		CompletableFuture<Boolean> waiting = this.request.take();
 		this.awaited = waiting != null;
 		Duration pause = Duration.ZERO;
 		try {
@@ -223,7 +216,7 @@ final class LogPoller implements AutoCloseable {
 
 	private void loseTouch() {
 		this.inTouch = false;
-		CompletableFuture<Boolean> waiting = this.requested.getAndSet(null);
+		CompletableFuture<Boolean> waiting = this.request.take();
 		if (waiting != null) {
 			waiting.complete(false);
 		}

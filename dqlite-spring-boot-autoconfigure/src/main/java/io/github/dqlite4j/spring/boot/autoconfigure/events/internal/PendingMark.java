@@ -4,13 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 import io.github.dqlite4j.client.ConnectionOptions;
@@ -42,16 +37,11 @@ final class PendingMark {
 	 */
 	private static final String NAME = "pending cache invalidation";
 
-	/**
-	 * What those wait for who have asked since the last poll began.
-	 */
-	private final AtomicReference<@Nullable CompletableFuture<Boolean>> requested = new AtomicReference<>();
-
 	private final List<CompletableFuture<Boolean>> unconfirmed = new ArrayList<>();
 
 	private final ConnectionOptions options;
 
-	private final Thread poller;
+	private final PollRequest request;
 
 	private @Nullable Session marked;
 
@@ -61,33 +51,30 @@ final class PendingMark {
 
 	PendingMark(ConnectionOptions options, Thread poller) {
 		this.options = options;
-		this.poller = poller;
+		this.request = new PollRequest(poller);
 	}
 
 	/**
-	 * Set the mark, and return when every instance heeds it.
-	 * @return {@code false} if the engine lists no connections
-	 * @throws IOException if the leader has not got it. The poller keeps trying
+	 * Set the mark.
+	 * @return {@code true} once every instance heeds it, or {@code false} if the engine
+	 * lists no connections. It fails with an {@link IOException} if the leader has not
+	 * got the mark in time, though the poller keeps trying
 	 */
-	boolean set() throws IOException, InterruptedException {
-		CompletableFuture<Boolean> next = Objects.requireNonNull(
-				this.requested.updateAndGet((waiting) -> (waiting != null) ? waiting : new CompletableFuture<>()));
-		LockSupport.unpark(this.poller);
-		try {
-			boolean shown = next.get(LogPoller.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-			TimeUnit.NANOSECONDS.sleep(this.countsFrom - System.nanoTime());
-			return shown;
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			throw new IOException("The leader has not answered for " + LogPoller.TIMEOUT.toSeconds() + " s", ex);
-		}
+	CompletableFuture<Boolean> set() {
+		return this.request.make()
+			.copy()
+			.orTimeout(LogPoller.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+			.exceptionallyCompose((timeout) -> CompletableFuture.failedFuture(
+					new IOException("The leader has not answered for " + LogPoller.TIMEOUT.toSeconds() + " s")))
+			.thenCompose((shown) -> new CompletableFuture<Boolean>().completeOnTimeout(shown,
+					this.countsFrom - System.nanoTime(), TimeUnit.NANOSECONDS));
 	}
 
 	/**
 	 * Give the session of a poll the name that is wanted.
 	 */
 	void beforePoll(Session session, Deadline deadline) throws IOException {
-		CompletableFuture<Boolean> waiting = this.requested.getAndSet(null);
+		CompletableFuture<Boolean> waiting = this.request.take();
 		if (waiting != null) {
 			this.unconfirmed.add(waiting);
 			this.wanted = true;
