@@ -114,6 +114,34 @@
 	</dependencies>
 
 	<build>
+		<pluginManagement>
+			<plugins>
+				<plugin>
+					<groupId>org.codehaus.mojo</groupId>
+					<artifactId>exec-maven-plugin</artifactId>
+					<executions>
+						<execution>
+							<!-- a profile that needs the previous release gives this a phase -->
+							<id>copy-release</id>
+							<phase>none</phase>
+							<goals>
+								<goal>exec</goal>
+							</goals>
+							<configuration>
+								<executable>sh</executable>
+								<!-- Hibernate is provided -->
+								<classpathScope>compile</classpathScope>
+								<arguments>
+									<argument>${project.basedir}/src/build/copy-release.sh</argument>
+									<argument>${project.build.directory}/release</argument>
+									<classpath/>
+								</arguments>
+							</configuration>
+						</execution>
+					</executions>
+				</plugin>
+			</plugins>
+		</pluginManagement>
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
@@ -539,17 +567,6 @@
 							<execution>
 								<id>copy-release</id>
 								<phase>package</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>sh</executable>
-									<arguments>
-										<argument>${project.basedir}/src/build/copy-release.sh</argument>
-										<argument>${project.build.directory}/release</argument>
-										<classpath/>
-									</arguments>
-								</configuration>
 							</execution>
 							<execution>
 								<id>run-storage-comparison</id>
@@ -648,17 +665,6 @@
 							<execution>
 								<id>copy-release</id>
 								<phase>package</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>sh</executable>
-									<arguments>
-										<argument>${project.basedir}/src/build/copy-release.sh</argument>
-										<argument>${project.build.directory}/release</argument>
-										<classpath/>
-									</arguments>
-								</configuration>
 							</execution>
 							<execution>
 								<id>run-release-comparison</id>

@@ -239,7 +239,7 @@ public final class StorageComparison {
 		 * A short turn would leave the snapshots of the previous release to its pauses.
 		 */
 		int seconds() {
-			return this.sql.equals(UPDATE) ? 4 : 1;
+			return this.sql.equals(UPDATE) ? 8 : 2;
 		}
 
 		boolean isCold() {
