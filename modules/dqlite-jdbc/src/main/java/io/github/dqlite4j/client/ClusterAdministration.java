@@ -404,7 +404,7 @@ public final class ClusterAdministration {
 		return session.introduction().client();
 	}
 
-	private static List<OpenConnection> connections(NodeConnection node, Deadline deadline)
+	static List<OpenConnection> connections(NodeConnection node, Deadline deadline)
 			throws IOException, EngineException {
 		try {
 			return OpenConnection.read(node.address().toString(),

@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
+import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +52,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 
 	private final LeaderProbe probe;
 
-	private final VoterConnections connections;
+	private final RepeatedQuestion<Response.Leader> whoLeads;
 
 	private final AtomicBoolean asking = new AtomicBoolean();
 
@@ -62,7 +63,8 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	LeaderWatch(Cluster cluster, LeaderProbe probe) {
 		this.cluster = cluster;
 		this.probe = probe;
-		this.connections = new VoterConnections(cluster.connector(), cluster.options().connectTimeout());
+		this.whoLeads = new RepeatedQuestion<>(cluster.connector(), cluster.options().connectTimeout(),
+				(voter, deadline) -> voter.exchange(Request.leader(), Response.Leader.class, deadline));
 	}
 
 	@Override
@@ -91,7 +93,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	private void ask(List<NodeAddress> voters) {
 		try {
 			long askedAt = System.nanoTime();
-			Response.Leader leader = majority(voters, this.connections::whoLeads, Deadline.after(ANSWER_TIMEOUT));
+			Response.Leader leader = majority(voters, this.whoLeads::ask, Deadline.after(ANSWER_TIMEOUT));
 			if (leader != null) {
 				// record it first, so that the next session connects to the new leader
 				this.cluster.leaderNamed(leader);
@@ -131,7 +133,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 				return null;
 			}
 			Response.Leader leader = answer.leader();
-			if (leader != null) {
+			if (leader != null && leader.isKnown()) {
 				most = Math.max(most, votes.merge(leader.id(), 1, Integer::sum));
 				if (2 * most > voters.size()) {
 					return leader;

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.internal.ResponseWait;
 import io.github.dqlite4j.client.leader.LeaderSearch;
-import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +36,8 @@ final class LockWatch {
 
 	private final Cluster cluster;
 
+	private final RepeatedQuestion<List<OpenConnection>> connections;
+
 	private final long patienceNanos;
 
 	private final long pauseNanos;
@@ -50,6 +52,8 @@ final class LockWatch {
 
 	LockWatch(Cluster cluster, Duration slowQueryThreshold) {
 		this.cluster = cluster;
+		this.connections = new RepeatedQuestion<>(cluster.connector(), cluster.options().connectTimeout(),
+				ClusterAdministration::connections);
 		this.patienceNanos = slowQueryThreshold.isZero() ? INTERVAL_NANOS
 				: Math.min(INTERVAL_NANOS, slowQueryThreshold.toNanos() / 4);
 		this.pauseNanos = slowQueryThreshold.isZero() ? INTERVAL_NANOS : 0;
@@ -85,9 +89,9 @@ final class LockWatch {
 		long askedAt = System.nanoTime();
 		List<OpenConnection> listed = null;
 		try {
-			listed = new ClusterAdministration(this.cluster, this.cluster.options().connectTimeout()).connections(node);
+			listed = this.connections.ask(node, Deadline.after(this.cluster.options().connectTimeout()));
 		}
-		catch (IOException | EngineException ex) {
+		catch (IOException ex) {
 			logger.debug("Node {} does not tell who waits for the write lock: {}", node, ex.getMessage());
 		}
 		finally {

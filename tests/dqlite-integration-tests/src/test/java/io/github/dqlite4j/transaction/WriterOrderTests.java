@@ -1,6 +1,10 @@
 package io.github.dqlite4j.transaction;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -9,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -17,6 +22,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.RawClient;
+import io.github.dqlite4j.testing.Relay;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -91,6 +97,26 @@ class WriterOrderTests {
 		Awaiting.until("the read timeout has passed",
 				() -> writer.task.isDone() || hasWaited("a", Duration.ofMillis(3300)));
 		assertOrder(List.of(writer));
+	}
+
+	/**
+	 * With a secret, each connection would cost the busy leader a handshake.
+	 */
+	@Test
+	void longWaitIsWatchedOnOneConnection() throws Exception {
+		AtomicInteger opened = new AtomicInteger();
+		try (Relay<Plain> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"),
+				() -> Relay.socketAddress(node.address()), () -> new Plain(opened.incrementAndGet()));
+				Connection connection = DriverManager.getConnection("jdbc:dqlite://" + relay.address() + "/"
+						+ node.database() + "?busyTimeout=4m&applicationName=a&allowedNodes=")) {
+			Writer writer = waiting(connection, "INSERT INTO t (who) VALUES (0)");
+			int before = opened.get();
+			awaitWaitOf("a", Duration.ofMillis(3300));
+			// a pause of this process can end a connection
+			assertThat(opened.get() - before).isLessThan(4);
+			assertOrder(List.of(writer));
+			Awaiting.until("only the writer is connected", () -> relay.links().size() == 1);
+		}
 	}
 
 	@ParameterizedTest
@@ -187,6 +213,20 @@ class WriterOrderTests {
 			.stream()
 			.filter((open) -> open.database().equals(node.database()) && open.waitsForLock())
 			.toList();
+	}
+
+	private record Plain(int number) implements Relay.Link {
+
+		@Override
+		public void forwardRequests(InputStream client, OutputStream server) throws IOException {
+			client.transferTo(server);
+		}
+
+		@Override
+		public void forwardResponses(InputStream server, OutputStream client) throws IOException {
+			server.transferTo(client);
+		}
+
 	}
 
 	private record Writer(Thread thread, FutureTask<Boolean> task) {

@@ -20,55 +20,53 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.NodeConnector;
-import io.github.dqlite4j.protocol.Request;
-import io.github.dqlite4j.protocol.Response;
 
 /**
- * Keeps one connection to each voter while {@link LeaderWatch} asks again and again.
+ * Keeps one connection to each node while a watch asks it the same again and again.
  * <p>
  * A busy node answers late, which is what makes the watch ask. With a TLS handshake for
  * each question, the watch would keep that node busy. So a connection also outlasts a
  * question that was given up, and serves the next one.
+ *
+ * @param <T> the answer
  */
-final class VoterConnections {
+final class RepeatedQuestion<T> {
 
 	/**
-	 * Longer than the watch pauses between two questions.
+	 * Longer than a watch pauses between two questions.
 	 */
 	private static final long IDLE_MILLIS = 1500;
 
-	private final Map<NodeAddress, BlockingQueue<CompletableFuture<Response.Leader>>> questions = new ConcurrentHashMap<>();
+	private final Map<NodeAddress, BlockingQueue<CompletableFuture<T>>> questions = new ConcurrentHashMap<>();
 
 	private final NodeConnector connector;
 
 	private final Duration timeout;
 
-	VoterConnections(NodeConnector connector, Duration timeout) {
+	private final Exchange<T> exchange;
+
+	RepeatedQuestion(NodeConnector connector, Duration timeout, Exchange<T> exchange) {
 		this.connector = connector;
 		this.timeout = timeout;
+		this.exchange = exchange;
 	}
 
 	/**
-	 * Return the leader that a voter names in answer to a request sent after this call.
-	 * @throws IOException if it knows none, or does not answer in time
+	 * Return the answer of a node to a request sent after this call.
+	 * @throws IOException if it refuses, or does not answer in time
 	 */
-	Response.Leader whoLeads(NodeAddress voter, Deadline deadline) throws IOException {
-		CompletableFuture<Response.Leader> answer = new CompletableFuture<>();
-		this.questions.compute(voter, (key, served) -> {
-			BlockingQueue<CompletableFuture<Response.Leader>> queue = (served != null) ? served
-					: new LinkedBlockingQueue<>();
+	T ask(NodeAddress node, Deadline deadline) throws IOException {
+		CompletableFuture<T> answer = new CompletableFuture<>();
+		this.questions.compute(node, (key, served) -> {
+			BlockingQueue<CompletableFuture<T>> queue = (served != null) ? served : new LinkedBlockingQueue<>();
 			queue.add(answer);
 			if (served == null) {
-				LeaderSearch.inBackground(() -> serve(voter, queue));
+				LeaderSearch.inBackground(() -> serve(node, queue));
 			}
 			return queue;
 		});
 		try {
-			Response.Leader leader = answer.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
-			if (!leader.isKnown()) {
-				throw new IOException("knows no leader");
-			}
-			return leader;
+			return answer.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			throw new IOException("has not answered: " + ex, ex);
@@ -79,17 +77,16 @@ final class VoterConnections {
 		}
 	}
 
-	private void serve(NodeAddress voter, BlockingQueue<CompletableFuture<Response.Leader>> queue) {
-		List<CompletableFuture<Response.Leader>> asked = new ArrayList<>();
+	private void serve(NodeAddress node, BlockingQueue<CompletableFuture<T>> queue) {
+		List<CompletableFuture<T>> asked = new ArrayList<>();
 		Exception end = new IOException("its connection was closed");
-		try (NodeConnection connection = this.connector.connect(voter, Deadline.after(this.timeout))) {
-			CompletableFuture<Response.Leader> first = queue.poll();
+		try (NodeConnection connection = this.connector.connect(node, Deadline.after(this.timeout))) {
+			CompletableFuture<T> first = queue.poll();
 			while (first != null) {
 				asked.add(first);
 				queue.drainTo(asked);
-				Response.Leader leader = connection.exchange(Request.leader(), Response.Leader.class,
-						Deadline.after(this.timeout));
-				asked.forEach((answer) -> answer.complete(leader));
+				T result = this.exchange.run(connection, Deadline.after(this.timeout));
+				asked.forEach((answer) -> answer.complete(result));
 				asked.clear();
 				first = queue.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
 			}
@@ -101,12 +98,18 @@ final class VoterConnections {
 			Thread.currentThread().interrupt();
 		}
 		finally {
-			this.questions.remove(voter);
+			this.questions.remove(node);
 			queue.drainTo(asked);
-			for (CompletableFuture<Response.Leader> answer : asked) {
+			for (CompletableFuture<T> answer : asked) {
 				answer.completeExceptionally(end);
 			}
 		}
+	}
+
+	interface Exchange<T> {
+
+		T run(NodeConnection connection, Deadline deadline) throws IOException, EngineException;
+
 	}
 
 }
