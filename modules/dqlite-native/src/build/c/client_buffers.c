@@ -52,7 +52,7 @@ uint64_t client_buffers_next_part(struct conn *c, uint64_t size)
 	if (client->skipped.unread == 0) {
 		client->skipped.size = 0;
 		if (size < LARGE || c->config->limits.transaction_size_is_default == 0 ||
-		    workspace_has_spare(node_of(&c->gateway), COPIES_OF_REQUEST * size)) {
+		    COPIES_OF_REQUEST * size <= workspace_spare(node_of(&c->gateway))) {
 			return size;
 		}
 		client->skipped.size = size;

@@ -12,6 +12,7 @@ int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value)
 		uint64_t *value;
 	} known[] = {
 		{ "workspace", &limits->workspace },
+		{ "container-memory", &limits->container_memory },
 		{ "statement-memory", &limits->statement_memory },
 		{ "statement-memory-per-byte", &limits->statement_memory_per_byte },
 		{ "transaction-size", &limits->transaction_size },

@@ -10,6 +10,7 @@
 /* Sizes are in bytes and times in milliseconds. 0 lifts a limit, and all are 0 until they are set. */
 struct node_limits {
 	uint64_t workspace; /* see workspace.h */
+	uint64_t container_memory; /* of the whole process; see container_room.h */
 	uint64_t statement_memory;
 	uint64_t statement_memory_per_byte; /* what statement_memory grows by for each byte of the database; 0 if it was set */
 	uint64_t transaction_size;

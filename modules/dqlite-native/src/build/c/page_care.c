@@ -6,6 +6,7 @@
 #include "../gateway.h"
 #include "../raft/configuration.h"
 #include "../server.h"
+#include "container_room.h"
 #include "page_image.h"
 #include "responses.h"
 
@@ -117,7 +118,7 @@ void page_care_watch(struct dqlite_node *node)
 	struct page_care *care = &node->config.page_care;
 	struct page_file *file = node->config.snapshots.file;
 	const struct page_file_meters meters = page_file_meters(file);
-	page_file_fit_cache(file);
+	page_file_fit_cache(file, container_room_for_cache(node, meters.cache_bytes));
 	act_on_damage(node, meters);
 	if (care->is_working || node->config.fault.exists) {
 		return;

@@ -25,6 +25,7 @@ struct page_care {
 	bool has_damage;
 	struct raft_transfer handover;
 	uint64_t next_handover_at;
+	uint64_t process_bytes; /* at the last look of container_room.h */
 };
 
 void page_care_watch(struct dqlite_node *node);

@@ -304,12 +304,14 @@ void page_file_trim(struct page_file *file)
 	}
 }
 
-void page_file_fit_cache(struct page_file *file)
+void page_file_fit_cache(struct page_file *file, uint64_t most)
 {
 	page_file_lock(file);
 	const uint64_t tables = file->chunks * SLOT_SIZE + file->slots * sizeof *file->users;
 	const uint64_t least = file->room / LEAST_PART_FOR_CACHE;
-	slot_cache_fit(&file->cache, pages_in(tables < file->room - least ? file->room - tables : least));
+	const uint64_t planned = tables < file->room - least ? file->room - tables : least;
+	const uint64_t allowed = most > least / 2 ? most : least / 2;
+	slot_cache_fit(&file->cache, pages_in(planned < allowed ? planned : allowed));
 	page_file_unlock(file);
 }
 

@@ -102,8 +102,8 @@ bool page_file_repair(struct page_file *file, slot_ref ref, const void *content,
 /* Returns a portion of the free slots to the file system. Some stay, because the next snapshot would take them again. */
 void page_file_trim(struct page_file *file);
 
-/* Gives the cache the room that the tables leave. */
-void page_file_fit_cache(struct page_file *file);
+/* Gives the cache the room that the tables leave, up to `most` bytes. It always keeps a little. */
+void page_file_fit_cache(struct page_file *file, uint64_t most);
 
 struct page_file_meters page_file_meters(struct page_file *file);
 

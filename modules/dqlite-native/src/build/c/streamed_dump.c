@@ -119,7 +119,7 @@ void streamed_dump_watch(struct conn *c)
 	}
 	dump->memory = page_table_own_memory(dump->table);
 	/* What it keeps is not spare itself, so it has then taken two thirds of what was. */
-	const bool lacks_memory = !workspace_has_spare(node_of(g), dump->memory / 2);
+	const bool lacks_memory = dump->memory / 2 > workspace_spare(node_of(g));
 	/* Until a snapshot has later entries, the node needs the same slots itself. */
 	const bool keeps_slots = dump->memory > 0 && logSnapshotIndex(g->raft->log) > dump->last_entry;
 	if (lacks_memory || (keeps_slots && g->config->disk_room.is_short)) {

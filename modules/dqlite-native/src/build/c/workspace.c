@@ -66,11 +66,11 @@ static uint64_t in_temporary_tables(struct dqlite_node *node)
 	return bytes;
 }
 
-bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes)
+uint64_t workspace_spare(struct dqlite_node *node)
 {
 	const uint64_t workspace = node->config.limits.workspace;
 	const uint64_t pages = taken_by_pages(node, workspace, page_counts_update(&node->vfs).data);
-	return workspace == 0 || bytes <= spare_of(workspace, pages + workspace_in_transit(node));
+	return workspace != 0 ? spare_of(workspace, pages + workspace_in_transit(node)) : UINT64_MAX;
 }
 
 void workspace_divide(struct dqlite_node *node)

@@ -12,7 +12,6 @@
  */
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct dqlite_node;
@@ -29,7 +28,7 @@ void workspace_divide(struct dqlite_node *node);
 /* The bytes for the cache and the tables of pages. Any thread may ask. */
 uint64_t workspace_for_pages(uint64_t workspace);
 
-/* Whether so many more bytes are spare. */
-bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes);
+/* The bytes that are spare now */
+uint64_t workspace_spare(struct dqlite_node *node);
 
 #endif

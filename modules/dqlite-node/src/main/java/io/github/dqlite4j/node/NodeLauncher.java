@@ -126,6 +126,7 @@ final class NodeLauncher {
 		}
 		node.setLimit(NodeKey.TRANSACTION_SIZE.key(), this.settings.number(NodeKey.TRANSACTION_SIZE));
 		node.setLimitIfKnown("workspace", memory.workspace());
+		node.setLimitIfKnown("container-memory", Hosting.containerMemory());
 		node.setLimitIfKnown("transaction-size-is-default", this.settings.isFixed(NodeKey.TRANSACTION_SIZE) ? 0 : 1);
 		if (this.engine.hasPageFile()) {
 			long reserve = this.settings.number(NodeKey.DISK_RESERVE);

@@ -143,6 +143,39 @@ class SmallContainerTests {
 		}
 	}
 
+	/**
+	 * The heap stands for the classes and compiled code of a large application.
+	 */
+	@Test
+	void cacheGivesWayWhenJavaTakesMoreThanPlanned() throws Exception {
+		this.addresses = FreePort.address();
+		Program large = Program.NODE
+			.wrappedBy(List.of("env", "DQLITE_SECRET=" + this.secret.text(),
+					"_JAVA_OPTIONS=-Xms340m -Xmx340m -XX:+AlwaysPreTouch"))
+			.limitedTo(512);
+		NodeProcess node = NodeProcess.launch(large, this.directory.resolve("node"),
+				List.of("--address", this.addresses, "--memory", "128MB"));
+		this.nodes.add(node);
+		await(this.nodes);
+		try (Connection connection = connect()) {
+			Sql.execute(connection, "CREATE TABLE sheet (content BLOB)");
+			for (int i = 0; i < 60; i++) {
+				addSheets(connection, 256);
+			}
+			String read = "SELECT count(*) FROM sheet WHERE length(hex(content)) = 8000";
+			assertThat(Sql.number(connection, read)).isEqualTo(60 * 256);
+			Awaiting.until("the cache has less than 30 of its 38 MB",
+					() -> status(node).data().pages().cached() < 30 << 20);
+			addSheets(connection, 7000);
+			assertThat(Sql.number(connection, read)).isEqualTo(60 * 256 + 7000);
+		}
+	}
+
+	private static void addSheets(Connection connection, int pages) throws SQLException {
+		Sql.execute(connection, "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " + pages
+				+ ") INSERT INTO sheet SELECT randomblob(4000) FROM n");
+	}
+
 	private static void inThirds(Connection connection, long rows, String change) throws SQLException {
 		for (int i = 0; i < 3; i++) {
 			Sql.execute(connection, change + " AND id > " + rows * i / 3 + " AND id <= " + rows * (i + 1) / 3);
