@@ -122,8 +122,8 @@ final class ReactiveCallers implements TransactionExecutionListener {
 	private void warnOfRepetition(Method method) {
 		if (this.repeated.add(method)) {
 			logger.warn("{} was called at its subscription, because its cached value was no longer valid by then."
-					+ " That is harmless unless it reads a thread-local, such as the tenant. If it does, pass that as an argument,"
-					+ " or register it with Micrometer's context propagation.",
+					+ " That is harmless unless it reads a thread-local, such as the tenant, that is not registered with"
+					+ " Micrometer's context propagation. Register such a one, or pass its value as an argument.",
 					ClassUtils.getQualifiedMethodName(method));
 		}
 	}
