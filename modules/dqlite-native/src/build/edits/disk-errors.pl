@@ -45,6 +45,9 @@ C
 $file = 'src/raft/uv_append.c';
 change $file, qr/(?=\t\/\* Check if the write was successful\.)/, "\tnode_fault_after_write(uv, status, s->counter, s->writer.fd);\n\n";
 change $file, qr/let's wait\. \*\/\n\tif \(!queue_empty\(&uv->append_writing_reqs\)\K/, ' || node_fault_exists(uv)';
+# After a fault, segments can wait behind one that is idle. If that were closed first, the next would be taken for a busy one, and stay.
+change $file, qr/RAFT_CANCELED\);\n\K\n\tuvFinalizeCurrentAliveSegmentOnceIdle\(uv\);\n/, '';
+change $file, qr/written == 0\);\n\t\tuvAliveSegmentFinalize\(segment\);\n\t\}\n\K/, "\tuvFinalizeCurrentAliveSegmentOnceIdle(uv);\n";
 change 'src/raft/uv_writer.c', '"write failed: %d", result', '"write: %s", uv_strerror(result)';
 
 # Closing a segment, and removing entries
