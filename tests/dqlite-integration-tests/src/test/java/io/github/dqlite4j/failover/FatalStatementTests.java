@@ -175,6 +175,15 @@ class FatalStatementTests {
 	}
 
 	@Test
+	void statementThatHasOnlyViolatedAConstraintHasWorkedToo() throws Exception {
+		startCluster();
+		Sql.execute(this.url, "ALTER TABLE t ADD CHECK (a <> 'refused')");
+		assertThat(failureOf(() -> change("refused")).getSQLState()).isEqualTo("23514");
+		this.mostEnds.set(2);
+		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("40001");
+	}
+
+	@Test
 	void askingForTheColumnsOfOneQueryDoesNotStopThoseOfOthers() throws Exception {
 		startCluster();
 		this.fatalWords = List.of("dqlite_columns", "fatal");

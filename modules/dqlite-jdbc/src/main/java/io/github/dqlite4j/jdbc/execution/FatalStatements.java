@@ -196,9 +196,15 @@ final class FatalStatements {
 
 	/**
 	 * Note that the node has answered with an error.
+	 * @param ran whether the error shows that the node has run the statement
 	 */
-	void rejected() {
-		forget(true);
+	void rejected(boolean ran) {
+		if (ran) {
+			succeeded();
+		}
+		else {
+			forget(true);
+		}
 	}
 
 	/**

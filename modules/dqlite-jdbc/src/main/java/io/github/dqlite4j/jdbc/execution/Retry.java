@@ -177,7 +177,7 @@ final class Retry {
 			this.fatal.undecided();
 		}
 		else {
-			this.fatal.rejected();
+			this.fatal.rejected(kind == FailureKind.CONSTRAINT);
 		}
 	}
 
