@@ -57,6 +57,8 @@ public final class SqlParser {
 	 */
 	private static final int MAX_SEQUENCE_QUERY_LENGTH = 1000;
 
+	private static final String AS_STORED = VERBATIM + " /* as stored */";
+
 	/**
 	 * A cache of parsed texts.
 	 */
@@ -70,6 +72,8 @@ public final class SqlParser {
 
 	private final boolean verbatim;
 
+	private final boolean asStored;
+
 	private final List<SqlStatement> statements = new ArrayList<>();
 
 	private final List<String> texts = new ArrayList<>();
@@ -77,6 +81,7 @@ public final class SqlParser {
 	private SqlParser(String sql) {
 		this.sql = sql;
 		this.verbatim = isVerbatim(sql);
+		this.asStored = sql.startsWith(AS_STORED);
 	}
 
 	/**
@@ -95,6 +100,14 @@ public final class SqlParser {
 	 */
 	public static String verbatim(String sql) {
 		return isVerbatim(sql) ? sql : VERBATIM + ' ' + sql;
+	}
+
+	/**
+	 * Return a verbatim text in which even wide decimals stay the texts that are stored.
+	 * This is for the library's own statements.
+	 */
+	public static String asStored(String sql) {
+		return AS_STORED + ' ' + sql;
 	}
 
 	/**
@@ -171,6 +184,7 @@ public final class SqlParser {
 	private void finish(Draft draft) {
 		if (draft.start >= 0) {
 			draft.addTrait(SqlStatement.Trait.VERBATIM, this.verbatim);
+			draft.addTrait(SqlStatement.Trait.AS_STORED, this.asStored);
 			this.texts.add(this.sql.substring(draft.start, draft.end));
 			this.statements.add(new SqlStatement(draft.text(), draft.kind(), List.copyOf(draft.words), draft.pragma(),
 					draft.parameters.highest(), draft.traits, draft.lockTimeout));

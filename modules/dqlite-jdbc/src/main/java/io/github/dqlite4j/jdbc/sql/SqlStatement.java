@@ -136,7 +136,12 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		/**
 		 * Is part of a text that begins with {@link SqlParser#VERBATIM}.
 		 */
-		VERBATIM
+		VERBATIM,
+
+		/**
+		 * Is verbatim, and part of a text from {@link SqlParser#asStored}.
+		 */
+		AS_STORED
 
 	}
 

@@ -27,7 +27,7 @@ final class DataCheck {
 	 * Leaves out what belongs to SQLite or the driver, and the history of a database with
 	 * versions.
 	 */
-	private static final String OBJECTS = SqlParser.verbatim("""
+	private static final String OBJECTS = SqlParser.asStored("""
 			SELECT name, sql FROM sqlite_schema WHERE type = '%s' AND name NOT GLOB 'sqlite_*'
 			AND name NOT IN ('dqlite_sequence', 'dqlite_definition', 'vc_dqlite_event')
 			AND sql NOT LIKE 'CREATE VIRTUAL %%' AND NOT
@@ -139,7 +139,7 @@ final class DataCheck {
 		}
 		sql.append(query, copied, query.length());
 		try (Statement statement = this.connection.createStatement()) {
-			statement.executeQuery(SqlParser.verbatim(sql.toString())).close();
+			statement.executeQuery(SqlParser.asStored(sql.toString())).close();
 			return true;
 		}
 		catch (SQLException ex) {

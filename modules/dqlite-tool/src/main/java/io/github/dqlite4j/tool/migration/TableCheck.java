@@ -91,7 +91,7 @@ final class TableCheck {
 		long count = 0;
 		try (Statement statement = connection.createStatement();
 				ResultSet row = statement
-					.executeQuery(SqlParser.verbatim("SELECT " + columns + " FROM " + Quoting.identifier(this.name)))) {
+					.executeQuery(SqlParser.asStored("SELECT " + columns + " FROM " + Quoting.identifier(this.name)))) {
 			while (row.next()) {
 				count++;
 				for (ColumnCheck check : this.checks) {

@@ -104,7 +104,7 @@ final class LeaderTimeStorage implements StorageAccessor {
 
 	private boolean run(String template, LockConfiguration lock) {
 		ColumnNames columns = this.configuration.getColumnNames();
-		String sql = SqlParser.verbatim(template.formatted(this.configuration.getTableName(), columns.getName(),
+		String sql = SqlParser.asStored(template.formatted(this.configuration.getTableName(), columns.getName(),
 				columns.getLockUntil(), columns.getLockedAt(), columns.getLockedBy()));
 		Map<String, String> values = Map.of("name", lock.getName(), "holder", this.configuration.getLockedByValue(),
 				"atMost", later(lock.getLockAtMostFor()), "atLeast", later(lock.getLockAtLeastFor()));

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.analysis;
 
 import java.sql.SQLException;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -59,6 +60,21 @@ public final class Analysis {
 		if (!this.facts.containsKey(expression)) {
 			this.queries.expressions().analyze(expression, names);
 		}
+	}
+
+	/**
+	 * Return all expressions so far, each after its operands. Those of views are among
+	 * them.
+	 */
+	public List<Expression> expressions() {
+		return this.queries.expressions().visited();
+	}
+
+	/**
+	 * Return the queries, parts or writes of some class so far, in any order.
+	 */
+	public <T> List<T> clauses(Class<T> type) {
+		return this.clauses.keySet().stream().filter(type::isInstance).map(type::cast).toList();
 	}
 
 	/**

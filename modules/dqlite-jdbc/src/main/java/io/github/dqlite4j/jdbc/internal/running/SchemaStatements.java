@@ -242,7 +242,7 @@ final class SchemaStatements implements SchemaSession {
 		// an index can be stored with a comment at its end, which would hide a semicolon
 		String text = (sql.lastIndexOf("--") > sql.lastIndexOf('\n')) ? sql + "\n" : sql;
 		return new SqlStatement(text, parsed.kind(), parsed.words(), parsed.pragma(), 0,
-				Set.of(SqlStatement.Trait.VERBATIM));
+				Set.of(SqlStatement.Trait.VERBATIM, SqlStatement.Trait.AS_STORED));
 	}
 
 	private void define(List<SqlStatement> definitions) throws SQLException {

@@ -267,7 +267,7 @@ final class SequenceStatements {
 	}
 
 	private void execute(String sql, Parameters parameters, Deadline deadline) throws SQLException {
-		this.executor.execute(SqlParser.parse(SqlParser.verbatim(sql)).get(0), parameters, deadline);
+		this.executor.execute(SqlParser.parse(SqlParser.asStored(sql)).get(0), parameters, deadline);
 	}
 
 	@Nullable SequenceDefinition find(String name, Deadline deadline) throws SQLException {

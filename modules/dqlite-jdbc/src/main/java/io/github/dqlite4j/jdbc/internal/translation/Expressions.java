@@ -27,6 +27,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayCalls;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayOperations;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.calls.ResultTypes;
 import io.github.dqlite4j.jdbc.internal.translation.calls.SqliteCalls;
@@ -86,7 +87,7 @@ public final class Expressions {
 	 * Translate an expression for a rule that knows nothing of arrays.
 	 */
 	public Value of(Expression expression) throws SQLException {
-		Value value = orArray(expression);
+		Value value = TextualArrays.asText(this.context, orArray(expression));
 		if (value.is(Kind.ARRAY)) {
 			throw ArrayValues.refusal("This use of the array " + Place.shown(expression.place().text()));
 		}

@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.stored.DdlTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
@@ -91,14 +92,14 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 * it.
 	 */
 	public static boolean needsTables(SqlStatement statement) throws SQLException {
-		return definesByQuery(statement)
+		return definesByQuery(statement) || VerbatimDecimals.concern(statement) && !statement.listsColumns()
 				|| !statement.words().contains("TABLE") && !statement.has(SqlStatement.Trait.VERBATIM)
 						&& StoredSql.needsTables(StatementParser.read(statement.sql()));
 	}
 
 	/**
 	 * Translate a statement.
-	 * @param statement the statement
+	 * @param written the statement
 	 * @param arguments the values of its parameters, of which only the types and
 	 * spellings count
 	 * @param earlier an earlier translation of the statement that does not fit them
@@ -106,8 +107,10 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 * @throws SQLException if the statement has no right answer here, or exceeds the
 	 * {@link Limits}
 	 */
-	public Translation translate(SqlStatement statement, @Nullable Object[] arguments, @Nullable Translation earlier)
+	public Translation translate(SqlStatement written, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
+		SqlStatement statement = VerbatimDecimals.concern(written)
+				? written.withSql(new VerbatimDecimals(this.catalog).rewrite(written)) : written;
 		if (isStored(statement)) {
 			DdlTranslator definitions = new DdlTranslator(this);
 			return new Translation(statement.withSql(definitions.translate(statement)),

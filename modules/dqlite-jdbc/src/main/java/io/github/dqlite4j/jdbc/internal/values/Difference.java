@@ -112,6 +112,17 @@ public enum Difference {
 	STORED_DIGITS("A CHECK, generated column or trigger calculates decimals with 15 digits. "
 			+ "A longer result is rounded or refused, although a column could hold it. Calculate such values in the statement"),
 
+	VERBATIM_DECIMAL(
+			"This verbatim statement takes a wide decimal for a text, so 9.5 can be greater than 100, and 1.0 differ from 1.00. "
+					+ "Write CAST(… AS NUMERIC) around the column, or let the driver translate the statement"),
+
+	ARRAY_AS_TEXT(
+			"This array is used as a text, which PostgreSQL refuses or does in another way. The statement sees its JSON, such as [\"a\",\"b\"]. "
+					+ "Use ANY, unnest or array_to_string, or declare the column as TEXT"),
+
+	DEFAULT_OF_ARRAY(
+			"The default of this column is no array, which PostgreSQL refuses. The column stores any value, as a TEXT does. For an array, write '{}'"),
+
 	RANGE_BOUNDS("The bounds of this frame may be calculated as doubles, so a row exactly on a bound can be missed. "
 			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset"),
 

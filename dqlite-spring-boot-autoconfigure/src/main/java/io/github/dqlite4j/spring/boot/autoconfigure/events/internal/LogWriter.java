@@ -36,7 +36,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class LogWriter implements AutoCloseable {
 
-	private static final String INSERT = SqlParser.verbatim(EventTable.INSERT);
+	private static final String INSERT = SqlParser.asStored(EventTable.INSERT);
 
 	private final ConnectionOptions options;
 
@@ -222,7 +222,7 @@ final class LogWriter implements AutoCloseable {
 			try (Statement statement = connection.createStatement()) {
 				statement.execute("BEGIN IMMEDIATE");
 				for (String sql : List.of(DataUsage.MAINTENANCE, EventTable.CREATE, EventTable.DELETE_OLDER_HALF)) {
-					statement.execute(SqlParser.verbatim(sql));
+					statement.execute(SqlParser.asStored(sql));
 				}
 				insert(connection, type, text);
 				statement.execute("COMMIT");
@@ -233,7 +233,7 @@ final class LogWriter implements AutoCloseable {
 	private void insert(Connection connection, String type, String text) throws SQLException {
 		if (!this.hasTable.getAsBoolean()) {
 			try (Statement create = connection.createStatement()) {
-				create.execute(SqlParser.verbatim(EventTable.CREATE));
+				create.execute(SqlParser.asStored(EventTable.CREATE));
 			}
 		}
 		try (PreparedStatement insert = connection.prepareStatement(INSERT)) {

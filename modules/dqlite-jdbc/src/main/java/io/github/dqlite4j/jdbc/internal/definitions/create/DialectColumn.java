@@ -26,6 +26,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +113,9 @@ final class DialectColumn {
 
 	private String storedType() throws SQLException {
 		if (isArray()) {
+			if (isWrittenWithWord()) {
+				this.added.add("CONSTRAINT " + Quoting.name(ArrayType.TEXTUAL) + " CHECK (1)");
+			}
 			return arrayType();
 		}
 		String ofSerial = this.type.ofSerial();
@@ -137,16 +141,29 @@ final class DialectColumn {
 
 	/**
 	 * SQLite accepts {@code text array} as the name of a type, and stores any value. That
-	 * stays so without {@code strict}, and for elements that an array can't have.
+	 * stays so without {@code strict}, for elements that an array can't have, and for a
+	 * default that is no array.
 	 */
 	private boolean isArray() throws SQLException {
-		String words = this.type.name();
-		if (this.type.irregular() || !words.endsWith(" ARRAY")) {
+		if (!isWrittenWithWord()) {
 			return this.type.array();
 		}
-		return this.table.surroundings().isStrict()
-				&& (ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) != null
-						|| !elementLabels().isEmpty());
+		String words = this.type.name();
+		if (!this.table.surroundings().isStrict()
+				|| ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) == null
+						&& elementLabels().isEmpty()) {
+			return false;
+		}
+		if (this.column.defaultValue() instanceof Expression.Literal literal
+				&& literal.kind() != Expression.Literal.Kind.NULL && !literal.value().matches("(?s)\\s*[{\\[].*")) {
+			Difference.DEFAULT_OF_ARRAY.appliesTo(this.table.name() + "." + this.name);
+			return false;
+		}
+		return true;
+	}
+
+	private boolean isWrittenWithWord() {
+		return !this.type.irregular() && this.type.name().endsWith(" ARRAY");
 	}
 
 	private String arrayType() throws SQLException {

@@ -52,6 +52,7 @@ public final class ArrayCalls {
 
 	/**
 	 * Translate a call, or return {@code null} if it has nothing to do with arrays.
+	 * @param arguments its arguments, of which those are replaced that count as texts
 	 */
 	public @Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text, SqlType type,
 			@Nullable IndexConditions searches) throws SQLException {
@@ -84,6 +85,12 @@ public final class ArrayCalls {
 			return Value.of(ofDimension ? "nullif(" + length + ", 0)" : length, type, Form.STORED);
 		}
 
+		for (int i = 0; i < arguments.size(); i++) {
+			arguments.set(i, TextualArrays.asText(this.context, arguments.get(i)));
+		}
+		if (!ArrayValues.occurIn(arguments)) {
+			return null;
+		}
 		throw ArrayValues
 			.refusal("The function " + name.toLowerCase(Locale.ROOT).replaceFirst("^pg_", "") + " with an array");
 	}

@@ -170,6 +170,9 @@ public final class ArrayValues {
 
 	public static Value cast(Context context, Value value, String declared) throws SQLException {
 		if (!ArrayType.isWritten(declared)) {
+			if (SqlType.declared(declared).kind() == Kind.TEXT && TextualArrays.is(context, value)) {
+				return Coercions.exactCast(context, TextualArrays.cast(context, value), declared);
+			}
 			throw refusal("The cast of an array to " + Place.shown(declared));
 		}
 		String element = EnumArrayColumn.elementName(declared);

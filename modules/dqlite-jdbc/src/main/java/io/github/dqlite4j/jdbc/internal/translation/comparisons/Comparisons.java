@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Context;
 import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
@@ -222,7 +223,7 @@ public final class Comparisons {
 			return context.textOrder().apply(collation, group(context, value));
 		}
 		if (value.is(Kind.ARRAY)) {
-			return ArrayValues.sortKey(value);
+			return TextualArrays.sortKey(context, value);
 		}
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {

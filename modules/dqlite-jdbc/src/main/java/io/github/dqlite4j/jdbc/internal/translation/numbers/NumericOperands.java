@@ -1,0 +1,319 @@
+package io.github.dqlite4j.jdbc.internal.translation.numbers;
+
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * Turns the wide decimals of a verbatim statement into numbers where it compares, sorts
+ * or calculates. Where it only copies or returns them, they keep all digits.
+ * <p>
+ * {@code SELECT a FROM t WHERE a > 10} becomes
+ * {@code SELECT a FROM t WHERE CAST(+(a) AS NUMERIC) > 10}.
+ */
+final class NumericOperands {
+
+	private static final Set<String> EQUALITIES = Set.of("=", "<>", "IS", "IS NOT");
+
+	private static final Set<String> OF_NUMBERS = Set.of("<", "<=", ">", ">=", "+", "-", "*", "/", "%");
+
+	private static final Set<String> EXTREMES = Set.of("MIN", "MAX");
+
+	/**
+	 * The functions that return one of their arguments.
+	 */
+	private static final Set<String> CHOICES = Set.of("COALESCE", "IFNULL", "IIF", "IF", "LAG", "LEAD", "FIRST_VALUE",
+			"LAST_VALUE", "NTH_VALUE");
+
+	private final Analysis analysis;
+
+	private final String sql;
+
+	private final List<Map.Entry<Place, UnaryOperator<String>>> edits = new ArrayList<>();
+
+	NumericOperands(Analysis analysis, String sql) {
+		this.analysis = analysis;
+		this.sql = sql;
+	}
+
+	Splice rewrite() throws SQLException {
+		this.analysis.expressions().stream().filter(this::isOwn).forEach(this::operands);
+		for (Query query : this.analysis.clauses(Query.class)) {
+			if (query.place().sql().equals(this.sql)) {
+				clauses(query);
+			}
+		}
+		for (Statement.Change change : this.analysis.clauses(Statement.Change.class)) {
+			numbers(change.order());
+			keepLabels(change.returning());
+		}
+		this.analysis.clauses(Statement.Insert.class).forEach((insert) -> keepLabels(insert.returning()));
+		for (Query.Select select : this.analysis.clauses(Query.Select.class)) {
+			keepLabels(select.items());
+		}
+		Splice text = new Splice(new Place(this.sql, 0, this.sql.length()));
+		this.edits.sort(Comparator.comparingInt((edit) -> edit.getKey().end() - edit.getKey().start()));
+		for (Map.Entry<Place, UnaryOperator<String>> edit : this.edits) {
+			text.wrap(edit.getKey(), edit.getValue());
+		}
+		return text;
+	}
+
+	/**
+	 * The analysis also has the expressions of views.
+	 */
+	private boolean isOwn(Expression expression) {
+		return expression.place().sql().equals(this.sql);
+	}
+
+	private void operands(Expression expression) {
+		List<Expression> operands = Expression.operands(expression);
+		if (expression instanceof Expression.Binary binary && EQUALITIES.contains(binary.operator())
+				|| expression instanceof Expression.In in && in.query() == null) {
+			equal(operands);
+		}
+		else if (expression instanceof Expression.Binary binary && OF_NUMBERS.contains(binary.operator())
+				|| expression instanceof Expression.Between) {
+			numbers(operands);
+		}
+		else if (expression instanceof Expression.In in && in.query() != null) {
+			among(in.value(), in.query());
+		}
+		else if (expression instanceof Expression.Case choice && choice.subject() != null) {
+			equal(operands.subList(0, 1 + choice.conditions().size()));
+		}
+		else if (expression instanceof Expression.Call call) {
+			call(call);
+		}
+	}
+
+	private void call(Expression.Call call) {
+		if (EXTREMES.contains(call.name())) {
+			numbers(call.arguments());
+		}
+		else if (call.name().equals("NULLIF")) {
+			equal(call.arguments());
+		}
+		else if (call.distinct()) {
+			call.arguments().forEach(this::grouped);
+		}
+		numbers(call.order());
+		if (call.window() != null) {
+			window(call.window());
+		}
+	}
+
+	private void window(Expression.Window window) {
+		numbers(window.order());
+		window.partition().forEach(this::grouped);
+	}
+
+	private void clauses(Query query) {
+		for (Query.Part part : query.parts()) {
+			if (part instanceof Query.Select select) {
+				select.windows().forEach(this::window);
+				select.groups().forEach(this::grouped);
+				if (select.distinct() || query.comparesRows()) {
+					select.items()
+						.stream()
+						.flatMap((item) -> Stream.ofNullable(item.expression()))
+						.forEach(this::grouped);
+				}
+				query.order().forEach((term) -> sorted(term, select, query.parts().size() == 1));
+			}
+		}
+	}
+
+	/**
+	 * Sort by a number.
+	 * @param alone whether the query has no other part, so that it can sort by
+	 * expressions
+	 */
+	private void sorted(Expression term, Query.Select select, boolean alone) {
+		Expression meant = select.meant(term);
+		if (!alone) {
+			select.items()
+				.stream()
+				.flatMap((item) -> Stream.ofNullable(item.expression()))
+				.filter((item) -> item == meant || item instanceof Expression.Name name
+						&& term instanceof Expression.Name other && name.name().equalsIgnoreCase(other.name()))
+				.filter(this::isText)
+				.forEach(this::warn);
+		}
+		else if (meant instanceof Expression.Name && isText(meant)) {
+			edit(term, (text) -> DecimalTexts.nearest(meant.place().text()));
+		}
+		else if (meant == term && Query.position(term) < 0) {
+			numbers(List.of(term));
+		}
+		else if (isText(meant)) {
+			warn(meant);
+		}
+	}
+
+	/**
+	 * Without a fixed scale, equal values can be different texts.
+	 */
+	private void grouped(Expression term) {
+		SqlType type = this.analysis.of(term).type();
+		if (isText(term) && !WideDecimals.areSpelledAlike(type, type)) {
+			warn(term);
+		}
+	}
+
+	private void among(Expression value, Query query) {
+		List<Expression> operands = new ArrayList<>(List.of(value));
+		for (Query.Part part : query.parts()) {
+			if (part instanceof Query.Select select && select.items().size() == 1
+					&& select.items().get(0).expression() != null) {
+				operands.add(Objects.requireNonNull(select.items().get(0).expression()));
+			}
+			else {
+				if (isText(value) || this.analysis.of(query).row().at(0).type().isWide()) {
+					warn(value);
+				}
+				return;
+			}
+		}
+		equal(operands);
+	}
+
+	private void numbers(List<Expression> operands) {
+		for (Expression operand : items(operands)) {
+			if (isText(operand)) {
+				edit(operand, DecimalTexts::nearest);
+			}
+		}
+	}
+
+	/**
+	 * Compare for equality. The nearest numbers would not do: a key of 20 digits would
+	 * equal its neighbours.
+	 */
+	private void equal(List<Expression> given) {
+		List<Expression> operands = items(given).stream()
+			.filter((operand) -> this.analysis.of(operand).type().kind() != SqlType.Kind.NULL)
+			.toList();
+		if (operands.size() < 2 || operands.stream().noneMatch(this::isText)) {
+			return;
+		}
+		SqlType first = this.analysis.of(operands.get(0)).type();
+		if (operands.stream()
+			.map((operand) -> this.analysis.of(operand))
+			.allMatch((facts) -> facts.column() != null && facts.type().isWide()
+					&& WideDecimals.areSpelledAlike(first, facts.type()))) {
+			return;
+		}
+		for (Expression operand : operands) {
+			BigDecimal literal = Decimals
+				.parse((operand instanceof Expression.Literal text) ? text.value() : operand.place().text());
+			if (literal != null) {
+				edit(operand, (text) -> exact(literal));
+			}
+			else if (isText(operand) || operand.bare() instanceof Expression.Parameter) {
+				edit(operand, NumericOperands::exact);
+			}
+		}
+	}
+
+	/**
+	 * Return the number of a value if that has all its digits, or else its text without
+	 * trailing zeros.
+	 */
+	private static String exact(String value) {
+		return ("iif(typeof(%1$s) <> 'text' OR (%1$s) GLOB '*[^-+.0-9eE]*', (%1$s), iif(length(trim(replace((%1$s), '.', ''), '-0')) > 15"
+				+ " AND CAST((%1$s) AS INTEGER) || '' <> %2$s AND (%1$s) NOT LIKE '%%e%%', %2$s, CAST((%1$s) AS NUMERIC)))")
+			.formatted(value, DecimalTexts.trimmed(value));
+	}
+
+	private static String exact(BigDecimal literal) {
+		BigDecimal digits = literal.stripTrailingZeros();
+		boolean fits = digits.precision() <= Decimals.DOUBLE_DIGITS
+				|| digits.scale() <= 0 && digits.toBigInteger().bitLength() < Long.SIZE;
+		return fits ? "(" + digits.toPlainString() + ")" : Quoting.literal(digits.toPlainString());
+	}
+
+	/**
+	 * Return operands, with the items of a row in its place.
+	 */
+	private static List<Expression> items(List<Expression> operands) {
+		return operands.stream()
+			.flatMap((operand) -> (operand.bare() instanceof Expression.Group row) ? row.items().stream()
+					: Stream.of(operand))
+			.toList();
+	}
+
+	/**
+	 * Return whether an expression may give the text of a wide decimal.
+	 */
+	private boolean isText(Expression given) {
+		Expression expression = given.bare();
+		if (expression instanceof Expression.Call call) {
+			return CHOICES.contains(call.name()) && call.arguments().stream().anyMatch(this::isText)
+					|| call.name().equals("NULLIF") && call.arguments().stream().limit(1).anyMatch(this::isText);
+		}
+		if (expression instanceof Expression.Case choice) {
+			return choice.results().stream().anyMatch(this::isText);
+		}
+		if (expression instanceof Expression.Unary unary) {
+			return Set.of("+", "COLLATE").contains(unary.operator()) && isText(unary.operand());
+		}
+		return (expression instanceof Expression.Name || expression instanceof Expression.Subquery
+				|| expression instanceof Expression.Literal) && this.analysis.of(expression).type().isWide();
+	}
+
+	private void edit(Expression expression, UnaryOperator<String> change) {
+		this.edits.add(Map.entry(expression.place(), change));
+	}
+
+	/**
+	 * SQLite names a result column by its text.
+	 */
+	private void keepLabels(List<Query.Item> items) {
+		for (Query.Item item : items) {
+			Expression expression = item.expression();
+			if (expression != null && item.name() == null && isOwn(expression)
+					&& !(expression instanceof Expression.Name)
+					&& this.edits.stream()
+						.map(Map.Entry::getKey)
+						.anyMatch((place) -> place.start() >= expression.place().start()
+								&& place.end() <= expression.place().end())) {
+				edit(expression, (text) -> text + " AS " + Quoting.name(expression.place().text()));
+			}
+		}
+	}
+
+	private void warn(Expression expression) {
+		Difference.VERBATIM_DECIMAL.appliesTo(expression.walk()
+			.stream()
+			.map(this.analysis::of)
+			.filter((facts) -> facts.type().isWide())
+			.flatMap((facts) -> Stream.ofNullable(facts.column()))
+			.map(Table.Column::fullName)
+			.findFirst()
+			.orElse(SqlTokens.withoutValues(expression.place().text())));
+	}
+
+}

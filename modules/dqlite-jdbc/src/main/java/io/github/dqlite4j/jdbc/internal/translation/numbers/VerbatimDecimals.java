@@ -1,0 +1,178 @@
+package io.github.dqlite4j.jdbc.internal.translation.numbers;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Environment;
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets verbatim SQL, which was written for numbers, see numbers in wide decimals too.
+ * Nothing else is translated. What {@link NumericOperands} can't mend gets a warning.
+ *
+ * @param catalog the tables
+ */
+public record VerbatimDecimals(Translator.Catalog catalog) implements Environment {
+
+	private static final Set<String> COMPARING = Set.of("SELECT", "WHERE", "SET", "RETURNING", "WHEN", "INDEX");
+
+	/**
+	 * Return whether a statement is the application's, and may compare a column.
+	 */
+	public static boolean concern(SqlStatement statement) {
+		return statement.has(SqlStatement.Trait.VERBATIM) && !statement.has(SqlStatement.Trait.AS_STORED)
+				&& SqlTokens.all(statement.sql()).stream().anyMatch((token) -> COMPARING.stream().anyMatch(token::is));
+	}
+
+	/**
+	 * Return the text to send.
+	 */
+	public String rewrite(SqlStatement statement) throws SQLException {
+		List<String> columns = new ArrayList<>();
+		try {
+			if (!mayMeetWideColumns(statement, columns)) {
+				return statement.sql();
+			}
+			String sql = Placeholders.numbered(statement.sql(), false);
+			String rewritten = rewrite(sql, Namespace.empty());
+			if (rewritten != null) {
+				return rewritten.equals(sql) ? statement.sql() : rewritten;
+			}
+		}
+		catch (SQLException ex) {
+			// SQLite accepts more than the parser
+			if (ex.getErrorCode() != 0 || !String.valueOf(ex.getSQLState()).matches("(0A|42|54).*")) {
+				throw ex;
+			}
+		}
+		columns.forEach(Difference.VERBATIM_DECIMAL::appliesTo);
+		return statement.sql();
+	}
+
+	/**
+	 * Look for the tables and views that a statement names.
+	 * @param named receives their wide columns, as far as it names them too
+	 */
+	private boolean mayMeetWideColumns(SqlStatement statement, List<String> named) throws SQLException {
+		boolean found = false;
+		for (NameUse use : SchemaNames.in(statement)) {
+			Table table = (use.role() == NameUse.Role.TABLE) ? find(null, use.name()) : null;
+			for (Table.Column column : (table != null) ? table.columns() : List.<Table.Column>of()) {
+				found |= column.type().isWide();
+				if (column.type().isWide() && SqlTokens.all(statement.sql())
+					.stream()
+					.anyMatch((token) -> token.name().equalsIgnoreCase(column.name()))) {
+					named.add(column.fullName());
+				}
+			}
+			found |= table != null && table.view() != null;
+		}
+		return found;
+	}
+
+	/**
+	 * Rewrite a statement, or return {@code null} if it is not understood.
+	 * @param outer has the rows of a trigger
+	 */
+	private @Nullable String rewrite(String sql, Namespace outer) throws SQLException {
+		Statement tree = StatementParser.read(sql).tree();
+		Analysis analysis = new Analysis(this);
+		if (tree instanceof Definition.Trigger trigger) {
+			Namespace row = Namespace.of(RowType.of(find(null, trigger.table().text())), "new", "old");
+			if (trigger.when() != null) {
+				analysis.add(trigger.when(), row);
+			}
+			Splice text = new NumericOperands(analysis, sql).rewrite();
+			for (Place part : trigger.statements()) {
+				String rewritten = rewrite(part.text(), row);
+				if (rewritten == null) {
+					return null;
+				}
+				text.put(part, rewritten);
+			}
+			return text.text();
+		}
+		if (tree instanceof Statement.Index index) {
+			return mayDiffer(index) ? null : sql;
+		}
+		if (tree instanceof Statement.Unknown) {
+			return null;
+		}
+		analysis.add(tree, outer);
+		return new NumericOperands(analysis, sql).rewrite().text();
+	}
+
+	/**
+	 * Only a unique index can change an answer.
+	 */
+	private boolean mayDiffer(Statement.Index index) throws SQLException {
+		Table table = find(null, index.table());
+		return index.unique() && table != null
+				&& Stream.concat(index.terms().stream(), Stream.ofNullable(index.where()))
+					.anyMatch((part) -> StoredDecimals.occurIn(part, table));
+	}
+
+	@Override
+	public @Nullable Table find(@Nullable String schema, String name) throws SQLException {
+		String lower = name.toLowerCase(Locale.ROOT);
+		return (lower.startsWith("sqlite_") || lower.startsWith("pragma_")) ? null : this.catalog.table(schema, name);
+	}
+
+	@Override
+	public @Nullable RowType supplied(Query.Source source, boolean inView) {
+		return null;
+	}
+
+	@Override
+	public @Nullable Table declaredBy(Query query) throws SQLException {
+		return StoredRows.declaredBy(query);
+	}
+
+	@Override
+	public String nameOf(Query.Item item) {
+		Expression expression = Objects.requireNonNull(item.expression());
+		return Objects.requireNonNullElse(item.name(),
+				(expression instanceof Expression.Name name) ? name.name() : expression.place().text());
+	}
+
+	@Override
+	public SqlType.Kind boundKind(int parameter) {
+		return SqlType.Kind.UNKNOWN;
+	}
+
+	@Override
+	public boolean isStrict() {
+		return false;
+	}
+
+	@Override
+	public boolean checksStatement() {
+		return false;
+	}
+
+}

@@ -1,0 +1,167 @@
+package io.github.dqlite4j.types;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that verbatim SQL gives the same answers for a wide decimal as for a narrow one.
+ */
+class VerbatimDecimalTests {
+
+	@RegisterExtension
+	static final InProcessNode node = new InProcessNode();
+
+	private static final String VERBATIM = "/* verbatim */ ";
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select id from t where amount > 10 order by id", "select id from t where amount = 20",
+			"select id from t where '20' = amount", "select id from t where amount <> 20.0 order by 1",
+			"select id from t where amount in (9.5, 100) order by 1", "select id from t where amount is 20",
+			"select id from t where amount between 10 and 99", "select max(amount), min(t.amount) from t",
+			"select id from t order by amount desc", "select amount + 0, id from t order by amount",
+			"select id from (select id, amount a from t order by 2 limit 2) order by a desc",
+			"select id from t where coalesce(amount, 0) < 10 order by id", "select amount / 3 from t order by id",
+			"select case amount when 20 then 'x' end from t order by id", "select id from v where price > 50",
+			"with c (n) as (select amount from t) select count(*) from c where n >= 20",
+			"select id from t where amount = (select max(amount) from t)",
+			"select id from t where (amount, id) > (20, 0) order by id",
+			"select id from t where 20 in (select amount from t) order by id",
+			"select id, rank() over (order by amount) from t order by id",
+			"select count(*) from t group by id % 2 having max(amount) > 99",
+			"select a.id, b.id from t a join t b on a.amount < b.amount order by 1, 2",
+			"delete from t where amount < 10; select id from t",
+			"update t set amount = amount * 2 where amount >= 20 returning id, amount > 100; select sum(amount) from t",
+			"insert into t values (3, 5) on conflict do update set id = 7 where excluded.amount < amount; select id from t",
+			"create view w as select id from t where amount > 10; select * from w order by 1",
+			"create table big as select id from t where amount > 10; select * from big order by 1",
+			"create trigger big after insert on t when new.amount > 500 begin insert into log values (new.id); end; "
+					+ "insert into t values (5, 60), (6, 1000); select * from log",
+			"create trigger top after insert on t begin insert into log select id from t where amount > new.amount; end; "
+					+ "insert into t values (5, 60); select * from log" })
+	void givesTheAnswersOfANarrowColumn(String sql) throws SQLException {
+		for (String type : List.of("numeric(19,4)", "numeric")) {
+			try (Connection narrow = create(type, false); Connection wide = create(type, true)) {
+				assertThat(results(wide, VERBATIM + sql)).as(type).isEqualTo(results(narrow, VERBATIM + sql));
+			}
+		}
+	}
+
+	@Test
+	void comparesParametersOfAnyClassOnAVerbatimConnection() throws SQLException {
+		try (Connection wide = create("numeric(19,4)", true);
+				Connection verbatim = DriverManager
+					.getConnection(wide.getMetaData().getURL().split("\\?")[0] + "?verbatim=true");
+				PreparedStatement query = verbatim
+					.prepareStatement("select group_concat(id) from t where amount = ? or amount > ? and id > ?")) {
+			for (Object twenty : List.of(20, 20.0, "20", "20.00", new BigDecimal("20.0"))) {
+				query.setObject(1, twenty);
+				query.setObject(2, twenty);
+				query.setInt(3, 0);
+				ResultSet rows = query.executeQuery();
+				assertThat(rows.next() ? rows.getString(1) : "").as("%s", twenty).isEqualTo("2,3");
+			}
+		}
+	}
+
+	@Test
+	void keepsLongValuesApartAndCopiesAllDigits() throws SQLException {
+		try (Connection wide = create("numeric", true);
+				PreparedStatement delete = wide.prepareStatement(VERBATIM + "delete from t where amount = ?")) {
+			Sql.execute(wide, "insert into t values (5, 12345678901234567890.10), (6, 12345678901234567890.2)",
+					VERBATIM + "insert into t select 7, amount from t where amount = 12345678901234567890.1");
+			delete.setBigDecimal(1, new BigDecimal("12345678901234567890.20"));
+			assertThat(delete.executeUpdate()).isOne();
+			assertThat(Sql.rows(wide, VERBATIM + "select id, amount from t where amount > 100 order by id"))
+				.containsExactly("5|12345678901234567890.10", "7|12345678901234567890.10");
+		}
+	}
+
+	@Test
+	void triggerKeepsItsMeaningWhenItsColumnIsWidened() throws SQLException {
+		try (Connection narrow = create("numeric", false);
+				Connection strict = DriverManager
+					.getConnection(narrow.getMetaData().getURL().split("\\?")[0] + "?strict=true")) {
+			Sql.execute(strict, VERBATIM
+					+ "create trigger big after insert on t when new.amount > 500 begin insert into log values (new.id); end",
+					"drop view v", "alter table t alter amount type numeric",
+					"insert into t values (5, 60), (6, 1000)");
+			assertThat(Sql.rows(strict, "select * from log")).containsExactly("6");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select amount from t union all select 5 order by 1", "select * from t order by 2",
+			"select count(distinct amount) from t", "select 1 from t group by amount",
+			"create unique index one_large on t ((1)) where amount > 99" })
+	void warnsWhereItStillSeesTexts(String sql) throws SQLException {
+		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		Level level = logger.getLevel();
+		try (Connection wide = create("numeric", true)) {
+			Sql.execute(wide, "delete from t");
+			log.start();
+			logger.setLevel(Level.DEBUG);
+			logger.addAppender(log);
+			Sql.execute(wide, VERBATIM + sql);
+		}
+		finally {
+			logger.detachAppender(log);
+			logger.setLevel(level);
+		}
+		assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage)
+			.anyMatch((message) -> message.startsWith("t.amount: This verbatim statement") && message.contains("CAST"));
+	}
+
+	private static Connection create(String type, boolean strict) throws SQLException {
+		Connection connection = DriverManager
+			.getConnection("jdbc:dqlite://" + node.address() + "/v" + UUID.randomUUID() + "?strict=" + strict);
+		Sql.execute(connection, "create table t (id int primary key, amount " + type + ")", "create table log (id int)",
+				"create view v as select id, amount as price from t",
+				"insert into t values (1, 9.5), (2, 100), (3, 20), (4, null)");
+		return connection;
+	}
+
+	/**
+	 * Return the labels and values of all results.
+	 */
+	private static List<String> results(Connection connection, String sql) throws SQLException {
+		List<String> cells = new ArrayList<>();
+		try (Statement statement = connection.createStatement()) {
+			for (boolean more = statement.execute(sql); more
+					|| statement.getUpdateCount() >= 0; more = statement.getMoreResults()) {
+				ResultSet rows = statement.getResultSet();
+				while (more && rows.next()) {
+					for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+						cells.add(rows.getMetaData().getColumnLabel(i) + "="
+								+ String.valueOf(rows.getString(i)).replaceFirst("\\.0+$", ""));
+					}
+				}
+			}
+		}
+		assertThat(cells).isNotEmpty();
+		return cells;
+	}
+
+}
