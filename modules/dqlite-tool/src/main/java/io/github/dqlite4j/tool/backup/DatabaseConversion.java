@@ -220,7 +220,7 @@ final class DatabaseConversion {
 	private @Nullable ForeignColumn fill(ForeignSchema source, ForeignTable table) throws SQLException {
 		List<ForeignColumn> columns = table.storedColumns();
 		try (Statement statement = source.connection().createStatement();
-				PreparedStatement insert = this.target.prepareStatement(SqlParser.verbatim(table.insertSql()))) {
+				PreparedStatement insert = this.target.prepareStatement(SqlParser.asStored(table.insertSql()))) {
 			statement.setFetchSize(BATCH);
 			ResultSet rows = statement.executeQuery(source.selectSql(table));
 			for (long number = 1; rows.next(); number++) {

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -28,6 +29,14 @@ final class Dump {
 
 	private static final String FIRST_LINE = "-- PostgreSQL database dump";
 
+	/**
+	 * What pg_dump writes before the first table, with or without its comments.
+	 */
+	private static final Pattern OF_POSTGRESQL = Pattern
+		.compile(FIRST_LINE + "|SET standard_conforming_strings = on;|SELECT pg_catalog\\.set_config\\(");
+
+	private static final int LINES_OF_SETTINGS = 50;
+
 	private Dump() {
 	}
 
@@ -42,6 +51,20 @@ final class Dump {
 			String head = new String(in.readNBytes(16), StandardCharsets.ISO_8859_1);
 			return BEGINNING.matcher(head).lookingAt()
 					|| file.toString().toLowerCase(Locale.ROOT).endsWith(".sql") && !head.startsWith("SQLite format");
+		}
+	}
+
+	/**
+	 * Return whether pg_dump has written a dump.
+	 */
+	static boolean isOfPostgreSql(Path file, @Nullable Charset encoding) throws IOException {
+		try (BufferedReader text = new BufferedReader(ScriptFile.open(file, encoding))) {
+			for (int i = 0; i < LINES_OF_SETTINGS; i++) {
+				if (OF_POSTGRESQL.matcher(Objects.toString(text.readLine(), "")).lookingAt()) {
+					return true;
+				}
+			}
+			return false;
 		}
 	}
 

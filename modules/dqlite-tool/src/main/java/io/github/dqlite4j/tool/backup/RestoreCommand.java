@@ -149,13 +149,37 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (!url && !Dump.isOne(Path.of(this.source))) {
 			return restore(options, Path.of(this.source), name);
 		}
-		Progress progress = new Progress(this.output.err(), this.output.isJson());
-		try (TemporaryDirectory directory = TemporaryDirectory.create();
-				Staging staging = new Staging(directory.path(), options)) {
-			List<String> omissions = translate(staging, url, progress);
-			int status = restore(options, staging.backUp(), name);
-			omissions.forEach((omission) -> this.output.err().println("Not copied: " + omission));
+		try (TemporaryDirectory directory = TemporaryDirectory.create()) {
+			Staged staged = (!url && !this.cluster.sets(OptionKey.STRICT)
+					&& Dump.isOfPostgreSql(Path.of(this.source), this.encoding))
+							? stageWithTypesOfPostgreSql(directory.path(), options)
+							: stage(directory.path(), options, url);
+			int status = restore(options, staged.file(), name);
+			staged.omissions().forEach((omission) -> this.output.err().println("Not copied: " + omission));
 			return status;
+		}
+	}
+
+	/**
+	 * Only {@code strict} gives a column all that its type holds in PostgreSQL. A dump
+	 * that it refuses has always been restored without it.
+	 */
+	private Staged stageWithTypesOfPostgreSql(Path directory, ConnectionOptions options)
+			throws IOException, SQLException {
+		try {
+			return stage(directory, options.toBuilder().set(OptionKey.STRICT, "true").build(), false);
+		}
+		catch (CommandFailure refusal) {
+			try {
+				Staged staged = stage(directory, options, false);
+				warn("The dump is restored without strict, so its NUMERIC columns hold only 15 digits."
+						+ " 'dqlite check' prints the statements that widen them. With strict: "
+						+ String.valueOf(refusal.getMessage()).replace("Nothing was restored: ", ""));
+				return staged;
+			}
+			catch (CommandFailure ex) {
+				throw refusal;
+			}
 		}
 	}
 
@@ -187,19 +211,25 @@ public final class RestoreCommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Fill a database from another one or from a dump.
-	 * @return what is left out
+	 * Fill a database from another one or from a dump, and back it up into a directory.
 	 */
-	private List<String> translate(Staging staging, boolean url, Progress progress) throws IOException, SQLException {
-		try (Connection connection = staging.connect()) {
-			if (!url) {
-				Dump.load(Path.of(this.source), this.encoding, this.mysql, connection, progress);
-				return List.of();
+	private Staged stage(Path directory, ConnectionOptions options, boolean url) throws IOException, SQLException {
+		Progress progress = new Progress(this.output.err(), this.output.isJson());
+		try (TemporaryDirectory data = TemporaryDirectory.create();
+				Staging staging = new Staging(data.path(), options)) {
+			List<String> omissions = List.of();
+			try (Connection connection = staging.connect()) {
+				if (url) {
+					try (ForeignDatabase database = ForeignDatabase.open(this.source, this.driver)) {
+						omissions = DatabaseConversion.run(ForeignSchema.of(database.connection(), this.keepsHistory),
+								connection, progress);
+					}
+				}
+				else {
+					Dump.load(Path.of(this.source), this.encoding, this.mysql, connection, progress);
+				}
 			}
-			try (ForeignDatabase database = ForeignDatabase.open(this.source, this.driver)) {
-				return DatabaseConversion.run(ForeignSchema.of(database.connection(), this.keepsHistory), connection,
-						progress);
-			}
+			return new Staged(staging.backUp(directory), omissions);
 		}
 		finally {
 			progress.clear();
@@ -408,6 +438,13 @@ public final class RestoreCommand implements Callable<Integer> {
 		row.put("foreign_key_violations", result.violations());
 		row.put("checksum_verified", verified);
 		this.output.row(row);
+	}
+
+	/**
+	 * The backup of a {@link Staging} database, and what is left out of it.
+	 */
+	private record Staged(Path file, List<String> omissions) {
+
 	}
 
 }

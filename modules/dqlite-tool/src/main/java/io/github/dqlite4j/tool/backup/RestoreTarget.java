@@ -254,7 +254,7 @@ final class RestoreTarget implements Closeable {
 	List<String> texts(String sql) throws SQLException {
 		List<String> texts = new ArrayList<>();
 		try (Statement statement = connect().createStatement();
-				ResultSet rows = statement.executeQuery(SqlParser.verbatim(sql))) {
+				ResultSet rows = statement.executeQuery(SqlParser.asStored(sql))) {
 			while (rows.next()) {
 				String text = rows.getString(1);
 				texts.add((text != null) ? text : "0");
@@ -265,12 +265,12 @@ final class RestoreTarget implements Closeable {
 
 	static void execute(Connection connection, String sql) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			statement.execute(SqlParser.verbatim(sql));
+			statement.execute(SqlParser.asStored(sql));
 		}
 	}
 
 	static PreparedStatement prepare(Connection connection, String sql) throws SQLException {
-		return connection.prepareStatement(SqlParser.verbatim(sql));
+		return connection.prepareStatement(SqlParser.asStored(sql));
 	}
 
 	/**

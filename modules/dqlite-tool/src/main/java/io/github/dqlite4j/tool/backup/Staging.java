@@ -21,8 +21,6 @@ import io.github.dqlite4j.jdbc.DqliteUrl;
  */
 final class Staging implements Closeable {
 
-	private final Path directory;
-
 	private final DevelopmentNode node;
 
 	private final ConnectionOptions options;
@@ -33,7 +31,6 @@ final class Staging implements Closeable {
 	 * @param target the database that it is for, whose limits and strictness apply
 	 */
 	Staging(Path directory, ConnectionOptions target) throws IOException {
-		this.directory = directory;
 		this.node = DevelopmentNode.start(directory.resolve("node"));
 		ConnectionOptions.Builder builder = DqliteUrl
 			.parse("jdbc:dqlite://" + this.node.address() + "/" + target.database())
@@ -51,9 +48,9 @@ final class Staging implements Closeable {
 	/**
 	 * Write the backup, with the counters of its sequences.
 	 */
-	Path backUp() throws IOException {
+	Path backUp(Path directory) throws IOException {
 		return new DatabaseBackup(new Cluster(this.options), new BackupListener() {
-		}).run(this.directory.resolve("copy.db")).file();
+		}).run(directory.resolve("copy.db")).file();
 	}
 
 	@Override

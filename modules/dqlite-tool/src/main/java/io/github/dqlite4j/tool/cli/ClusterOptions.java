@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -109,6 +110,19 @@ public final class ClusterOptions {
 	 */
 	public boolean isGiven() {
 		return this.nodes != null || this.url != null || this.database != null;
+	}
+
+	/**
+	 * Return whether the URL or an option gives a key a value, even its default.
+	 * @param key the key
+	 * @return whether it is set
+	 */
+	public boolean sets(OptionKey key) {
+		String[] parts = url(ANY_DATABASE, null).split("[?&;]");
+		return Stream
+			.concat(this.options.keySet().stream(), Stream.of(parts).skip(1).map((part) -> part.split("=", 2)[0]))
+			.flatMap((name) -> OptionKey.of(name).stream())
+			.anyMatch(key::equals);
 	}
 
 	private ConnectionOptions resolve(@Nullable String defaultDatabase, @Nullable String defaultNodes) {

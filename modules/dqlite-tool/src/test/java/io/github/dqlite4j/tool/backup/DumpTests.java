@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -48,6 +50,39 @@ class DumpTests {
 		Tool.run("sql", "--url", node.url("single"), "-1", "-f", DUMP.toString()).ok();
 		assertShop("single");
 		Tool.run("check", DUMP.toString()).ok();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "-- PostgreSQL database dump\n%s-- PostgreSQL database dump complete\n",
+			"\uFEFF--\r\n-- PostgreSQL database dump\r\n%s-- PostgreSQL database dump complete\r\n",
+			"SET statement_timeout = 0;\nSET standard_conforming_strings = on;\n%s" })
+	void decimalsHoldWhatTheyHeldInPostgreSql(String frame, @TempDir Path directory) throws IOException, SQLException {
+		String url = node.url("pay" + UUID.randomUUID().toString().substring(0, 8));
+		Path file = Files.writeString(directory.resolve("pay.sql"), frame.formatted("""
+				CREATE TABLE public.pay (amount numeric(19,4), rate numeric);
+				COPY public.pay (amount, rate) FROM stdin;
+				123456789012345.6789\t1.50
+				\\.
+				"""));
+		assertThat(Tool.run("restore", "--url", url, file.toString()).ok().err()).doesNotContain("Warning");
+		Sql.execute(url + "?strict=true", "insert into pay values (1, 2 / 3.0)");
+		assertThat(Sql.rows(url, "select * from pay order by amount")).containsExactly("1.0000|0.66666666666666666667",
+				"123456789012345.6789|1.50");
+	}
+
+	@Test
+	void dumpThatStrictRefusesIsRestoredWithAWarning(@TempDir Path directory) throws IOException, SQLException {
+		String file = Files.writeString(directory.resolve("lax.sql"), """
+				SET standard_conforming_strings = on;
+				CREATE TABLE t (n numeric, i integer);
+				INSERT INTO t VALUES (1.50, CAST('10 kg' AS double precision));
+				""").toString();
+		assertThat(Tool.run("restore", "--url", node.url("lax"), file).ok().err()).contains("without strict",
+				"15 digits", "line 3");
+		assertThat(Sql.rows(node.url("lax"), "select * from t")).containsExactly("1.5|10");
+		Tool.run("restore", "--url", node.url("stern"), "-o", "strict=true", file).failed(ExitStatus.FAILED, "line 3");
+		assertThat(Tool.run("restore", "--url", node.url("chosen") + "?strict=false", file).ok().err())
+			.doesNotContain("without strict");
 	}
 
 	@Test
