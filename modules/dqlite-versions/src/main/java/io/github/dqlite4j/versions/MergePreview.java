@@ -14,9 +14,24 @@ import java.util.List;
  * resolved in favor of this branch
  * @param conflictingDefinitions the tables, indexes and views that the sides have changed
  * in ways that exclude each other; no rows are compared then
+ * @param discarded the values that would go with a dropped column, unless there are
+ * violations or conflicting definitions
  */
 public record MergePreview(MergeResult.Kind kind, List<RowChange> changes, List<Conflict> conflicts,
-		List<ConstraintViolation> violations, List<String> conflictingDefinitions) {
+		List<ConstraintViolation> violations, List<String> conflictingDefinitions, List<DiscardedValues> discarded) {
+
+	/**
+	 * Create the preview of a merge that discards no values.
+	 * @param kind the kind of merge
+	 * @param changes how the rows of this branch would change
+	 * @param conflicts the rows that both sides have changed differently
+	 * @param violations the rows that would violate a constraint
+	 * @param conflictingDefinitions the definitions that exclude each other
+	 */
+	public MergePreview(MergeResult.Kind kind, List<RowChange> changes, List<Conflict> conflicts,
+			List<ConstraintViolation> violations, List<String> conflictingDefinitions) {
+		this(kind, changes, conflicts, violations, conflictingDefinitions, List.of());
+	}
 
 	/**
 	 * Return whether the merge would succeed without a resolver.

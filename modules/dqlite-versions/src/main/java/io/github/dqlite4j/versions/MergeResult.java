@@ -1,12 +1,24 @@
 package io.github.dqlite4j.versions;
 
+import java.util.List;
+
 /**
  * The result of a merge.
  *
  * @param head the last commit of the branch after the merge
  * @param kind the kind of merge
+ * @param discarded the values that have gone with a dropped column
  */
-public record MergeResult(Commit head, Kind kind) {
+public record MergeResult(Commit head, Kind kind, List<DiscardedValues> discarded) {
+
+	/**
+	 * Create the result of a merge that has discarded no values.
+	 * @param head the last commit of the branch after the merge
+	 * @param kind the kind of merge
+	 */
+	public MergeResult(Commit head, Kind kind) {
+		this(head, kind, List.of());
+	}
 
 	/**
 	 * The kinds of merges.

@@ -173,6 +173,49 @@ class RecordedMigrationTests {
 		assertMergesBothWays(before, onMain, script, after);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					DELETE FROM orders WHERE person NOT IN (SELECT id FROM person) ! HIRE
+					DELETE FROM orders WHERE person NOT IN (SELECT id FROM person) ! SELL
+					CREATE TABLE role (name TEXT PRIMARY KEY); INSERT INTO role SELECT DISTINCT role FROM person ! HIRE
+					UPDATE orders SET state = 'X' WHERE id = 1; DELETE FROM orders WHERE state = 'X' AND qty > 5 ! UPDATE orders SET qty = 4
+					ALTER TABLE person DROP fax; UPDATE orders SET qty = (SELECT max(id) FROM person WHERE id < 3 OR role = 'x') + (SELECT count(DISTINCT role) FROM person) ! HIRE
+					DO $$ BEGIN IF EXISTS (SELECT 1 FROM person) THEN CENTS; END IF; END $$ ! HIRE
+					""")
+	void scriptThatWouldGiveTheSameRowsIsMergedBothWays(String script, String write) throws SQLException {
+		migrate(this.branch, script);
+		run(this.main, sql(write));
+		assertThat(this.main.unwrap(Versions.class).previewMerge("f").isMergeable()).isTrue();
+		assertMergesBothWays(write, script);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					UPDATE orders SET state = (SELECT name FROM person WHERE id = orders.person || '') ! HIRE ! SELECT 1 ! SELECT 1
+					BUYER ! UPDATE person SET name = 'Anna' WHERE id = 1 ! UPDATE orders SET person = 3 WHERE id = 2 ! UPDATE orders SET buyer = 'Ann' WHERE id = 1
+					TRUNCATE orders ! SELL ! UPDATE orders SET qty = 7 ! SELECT 1
+					INSERT INTO person (id, role) VALUES (2, 'boss') ON CONFLICT (id) DO UPDATE SET role = excluded.role ! DEMOTE ! HIRE ! SELECT 1
+					UPDATE person p SET fax = s.n FROM (SELECT person, sum(qty) AS n FROM orders GROUP BY person) s WHERE s.person = p.id ! SELL ! UPDATE orders SET qty = 4 WHERE id = 2 ! SELECT 1
+					UPDATE person SET fax = 'a' WHERE id IN (SELECT id FROM admins) ! DEMOTE ! UPDATE person SET role = 'admin' WHERE id = 3 ! SELECT 1
+					CREATE TEMP TABLE x AS SELECT id, name FROM person; UPDATE orders SET state = (SELECT name FROM x WHERE x.id = person); DROP TABLE x ! HIRE ! SELL ! SELECT 1
+					CREATE TABLE log (role TEXT); INSERT INTO log SELECT role FROM person ! DEMOTE ! UPDATE person SET name = 'Al' ! SELECT 1
+					ROLES ! HIRE ! DEMOTE ! UPDATE person_role SET role = 'guest' WHERE person = 4
+					""")
+	void scriptOfBothSidesIsRehearsedWithTheEditsOfBoth(String script, String before, String onMain, String after)
+			throws SQLException {
+		run(this.branch, sql(before));
+		migrate(this.branch, script);
+		commit(this.branch, after);
+		run(this.main, sql(onMain));
+		migrate(this.main, script);
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(content(this.main)).isEqualTo(inARow(before, onMain, script, after));
+		run(this.branch, "CALL dolt_merge('main~1')");
+		assertThat(content(this.branch)).isEqualTo(content(this.main));
+	}
+
 	@Test
 	void editInTheCommitOfAScriptWithEqualResultsIsMerged() throws SQLException {
 		String edit = "UPDATE person SET fax = '1'; INSERT INTO person_role VALUES (1, 'editor')";
@@ -200,7 +243,7 @@ class RecordedMigrationTests {
 	@CsvSource(delimiter = '!', quoteCharacter = '"',
 			textBlock = """
 					ROLES ! SELECT 1 ! DEMOTE ! INSERT INTO person_role VALUES (1, 'editor')
-					ROLES ! HIRE ! DEMOTE ! SELECT 1
+					BUYER ! UPDATE person SET name = 'Anna' WHERE id = 1 ! SELL ! SELECT 1
 					CREATE TABLE stat (n INT PRIMARY KEY); INSERT INTO stat SELECT count(*) FROM person ! HIRE ! INSERT INTO person (id) VALUES (7) ! SELECT 1
 					TOTAL ! UPDATE orders SET price = 2 ! UPDATE orders SET qty = 7 ! SELECT 1
 					""")
@@ -260,13 +303,14 @@ class RecordedMigrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
-			id SERIAL PRIMARY KEY, person INT ! HIRE ! SELECT 1 ! DELETE FROM perm WHERE person < 4
-			id SERIAL PRIMARY KEY, person INT ! HIRE ! SELECT 1 ! SELECT 1
-			person INT PRIMARY KEY ! HIRE ! SELECT 1 ! DELETE FROM perm WHERE person = 2
-			person INT PRIMARY KEY ! SELECT 1 ! DELETE FROM perm WHERE person = 2 ! SELECT 1
-			person INT PRIMARY KEY ! SELECT 1 ! UPDATE person SET role = 'user' WHERE id = 1 ! SELECT 1
-			""")
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					id SERIAL PRIMARY KEY, person INT ! HIRE ! SELECT 1 ! DELETE FROM perm WHERE person < 4
+					id SERIAL PRIMARY KEY, person INT ! HIRE ! SELECT 1 ! SELECT 1
+					person INT PRIMARY KEY, at TEXT DEFAULT gen_random_uuid() ! HIRE ! SELECT 1 ! DELETE FROM perm WHERE person = 2
+					person INT PRIMARY KEY ! SELECT 1 ! DELETE FROM perm WHERE person = 2 ! SELECT 1
+					person INT PRIMARY KEY ! SELECT 1 ! UPDATE person SET role = 'user' WHERE id = 1 ! SELECT 1
+					""")
 	void resultOfMainThatTheBranchLacksIsNotPassedOver(String columns, String before, String inSameCommit, String after)
 			throws SQLException {
 		String script = "INSERT INTO perm (person) SELECT id FROM person; UPDATE person SET role = 'admin'";
@@ -356,6 +400,16 @@ class RecordedMigrationTests {
 			.containsExactly("Bob");
 		migrate(this.main, "FLAG");
 		assertMergesBothWays("DEMOTE; HIRE; FLAG");
+	}
+
+	@Test
+	void recordOfFormat5IsRehearsed() throws Exception {
+		String script = "DELETE FROM orders WHERE person NOT IN (SELECT id FROM person)";
+		commit(this.branch, "CREATE INDEX by_person ON orders (person); " + entry(2));
+		run(this.branch, "ALTER TABLE person ADD x INT", "CALL dolt_reset('--hard')",
+				Files.readString(Path.of("src/test/resources/format-5.sql")));
+		run(this.main, sql("HIRE"));
+		assertMergesBothWays("HIRE", script);
 	}
 
 	private void assertMergesBothWays(String... steps) throws SQLException {

@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -63,6 +64,43 @@ class ReservedNameTests {
 				"INSERT INTO t VALUES (2)", COMMIT);
 		run(main, MERGE);
 		assertThat(query(main, "SELECT id FROM vc_fund UNION ALL SELECT id FROM t")).containsExactly("1", "2");
+	}
+
+	@Test
+	void tablesWithNamesLikeOursOutliveConflictsAndPruning() throws SQLException {
+		List<String> names = List.of("vc_q_2024", "dolt_history_notes", "dolt_conflicts_old", "vc_m_1", "vc_h_2024",
+				"vc_d_9", "vc_w_5", "vc_merge_table", "dolt_constraint_violations_2024");
+		Connection main = withConflict(names);
+		assertThatThrownBy(() -> run(main, MERGE)).isInstanceOf(MergeConflictException.class);
+		run(main, "CALL dolt_conflicts_resolve('--theirs')", "CALL dolt_branch('-D', 'f')",
+				"CALL dolt_gc('2999-01-01')");
+		for (String name : names) {
+			assertThat(query(main, "SELECT * FROM " + name)).as(name).containsExactly("1");
+		}
+		assertThat(query(main, "SHOW TABLES")).hasSize(names.size() + 1).containsAll(names);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "vc_contested", "vc_merge", "dolt_conflicts_t" })
+	void conflictsDoNotTakeTheNameOfATable(String name) throws SQLException {
+		Connection main = withConflict(List.of(name));
+		assertThatThrownBy(() -> run(main, MERGE)).hasMessageContainingAll("'" + name + "'", "Rename");
+		run(main, "ALTER TABLE " + name + " RENAME TO mine");
+		assertThatThrownBy(() -> run(main, MERGE)).isInstanceOf(MergeConflictException.class);
+		assertThat(query(main, "SELECT * FROM mine")).containsExactly("1");
+	}
+
+	private static Connection withConflict(List<String> names) throws SQLException {
+		Connection main = node.connect();
+		for (String name : names) {
+			run(main, "CREATE TABLE " + name + " (id INT)", "INSERT INTO " + name + " VALUES (1)",
+					"CALL dolt_commit('--skip-empty', '-Am', 'work')",
+					"INSERT INTO dolt_ignore VALUES ('" + name + "', 1)");
+		}
+		run(main, "CREATE TABLE t (id INT PRIMARY KEY, a INT)", "INSERT INTO t VALUES (1, 1)", COMMIT,
+				"CALL dolt_branch('f')", "UPDATE t SET a = 2", COMMIT);
+		run(node.connect("?branch=f"), "UPDATE t SET a = 3", COMMIT);
+		return main;
 	}
 
 	@Test

@@ -106,6 +106,23 @@ class WideDecimalMergeTests {
 		return main;
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			UPDATE t SET n = 2 | UPDATE t SET n = 1.50 | 2
+			UPDATE t SET n = 1.50 | UPDATE t SET n = 2 | 2
+			UPDATE t SET n = 2.0 | UPDATE t SET n = 2.00 | 2.00
+			UPDATE t SET n = 1.500 | SELECT 1 | 1.500
+			DELETE FROM t | UPDATE t SET n = 1.50 | ''
+			UPDATE t SET n = 1.50 | DELETE FROM t | ''
+			""")
+	void equalDecimalsDoNotConflict(String onBranch, String onMain, String merged) throws SQLException {
+		Connection main = node.connect("?strict=true&versions=true");
+		run(main, "CREATE TABLE t (id INT PRIMARY KEY, n NUMERIC)", "INSERT INTO t VALUES (1, 1.5)",
+				"CALL dolt_commit('-Am', 'row')", "CALL dolt_checkout('-b', 'other')", onBranch,
+				"CALL dolt_commit('-Am', 'other')", "CALL dolt_checkout('main')", onMain, "CALL dolt_merge('other')");
+		assertThat(String.join("", query(main, "SELECT n FROM t"))).isEqualTo(merged);
+	}
+
 	@Test
 	void mergedKeysGoByValue() throws SQLException {
 		Connection main = node.connect("?strict=true&versions=true");

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Random histories in which a script calculates from rows on a branch, while main is
  * written to. The advice of each refusal is followed to its end. Main must then have what
  * all writes and the script give in a database without branches, which is PostgreSQL with
- * {@code -Poracle}.
+ * {@code -Poracle}. Other histories revert or pick the script or the writes.
  */
 @Tag("slow")
 class BackfillMergeTests {
@@ -54,9 +54,9 @@ class BackfillMergeTests {
 
 	@Test
 	void mergesAgreeWithTheStepsInARow() throws SQLException {
-		for (int i = 0; i < Integer.getInteger("oracle.backfills", 30); i++) {
+		for (int i = 0; i < Integer.getInteger("oracle.backfills", 60); i++) {
 			try (Connection reference = DriverManager.getConnection(SharedNode.createDatabase() + "?strict=true")) {
-				follow(reference, i);
+				follow(reference, i / 2, i % 2 == 1);
 			}
 		}
 		report();
@@ -68,9 +68,9 @@ class BackfillMergeTests {
 		try (PostgreSql server = new PostgreSql();
 				Database oracle = server.createDatabase();
 				Connection reference = oracle.connect(false)) {
-			for (int i = 0; i < Integer.getInteger("oracle.backfills", 60); i++) {
+			for (int i = 0; i < Integer.getInteger("oracle.backfills", 100); i++) {
 				Sql.execute(reference, "drop schema public cascade", "create schema public");
-				follow(reference, i);
+				follow(reference, i / 2, i % 2 == 1);
 			}
 		}
 		report();
@@ -79,12 +79,14 @@ class BackfillMergeTests {
 	private void report() {
 		System.getLogger("oracle").log(Level.INFO, "Backfills: " + this.outcomes);
 		assertThat(this.failures).isEmpty();
-		if (this.outcomes.values().stream().mapToInt(Integer::intValue).sum() >= 30) {
-			assertThat(this.outcomes).containsKeys("merged", "merged after the script has run on main");
+		if (this.outcomes.values().stream().mapToInt(Integer::intValue).sum() >= 60) {
+			assertThat(this.outcomes).containsKeys("merged", "merged after the script has run on main",
+					"script reverted", "script reverted after the writes", "writes reverted",
+					"writes reverted on a branch", "writes picked", "writes picked after the script");
 		}
 	}
 
-	private void follow(Connection reference, int number) {
+	private void follow(Connection reference, int number, boolean undoes) {
 		long seed = Long.getLong("oracle.seed", 1) + number;
 		String url = SharedNode.createDatabase() + "?versions=true&strict=true";
 		this.dice = new Dice(seed * 0x9E3779B97F4A7C15L + 1);
@@ -96,6 +98,14 @@ class BackfillMergeTests {
 				.collect(Collectors.joining());
 			String writes = several(1 + this.dice.below(3), () -> write(1));
 			String edits = several(this.dice.oneIn(2) ? 0 : 1 + this.dice.below(2), () -> write(0));
+			if (undoes) {
+				run(main, start, COMMIT);
+				Sql.execute(reference, start);
+				String outcome = undo(number, url, main, reference, several(1 + this.dice.below(2), this::statement),
+						writes);
+				this.outcomes.merge(outcome, 1, Integer::sum);
+				return;
+			}
 			String script = several(1 + this.dice.below(3), this::statement)
 					+ this.dice.of("", "", "; alter table a drop z");
 			run(main, start, COMMIT, "call dolt_branch('f')", writes);
@@ -114,6 +124,118 @@ class BackfillMergeTests {
 		catch (SQLException | RuntimeException | AssertionError ex) {
 			this.failures.add("With -Doracle.seed=" + seed + ":\n" + this.story + ex);
 		}
+	}
+
+	private String undo(int number, String url, Connection main, Connection reference, String script, String writes)
+			throws SQLException {
+		run(main, "call dolt_branch('f')");
+		try (Connection branch = DriverManager.getConnection(url + "&branch=f")) {
+			return switch (number % 4) {
+				case 0 -> revertScript(main, reference, script, writes);
+				case 1 -> revertWrites(url, main, reference, script, writes);
+				case 2 -> pickWrites(main, branch, reference, script, writes);
+				default -> pickScript(main, branch, reference, script, writes);
+			};
+		}
+	}
+
+	/**
+	 * The reverted script runs again at the next start, and must not spoil the writes.
+	 */
+	private String revertScript(Connection main, Connection reference, String script, String writes)
+			throws SQLException {
+		migrate(main, script);
+		run(main, writes, COMMIT, "call dolt_tag('writes')");
+		if (succeeds(main, "dolt_revert('writes~1')", "undo these changes first", "undo their changes",
+				"Drop or keep")) {
+			migrate(main, script);
+			assertSameValues(main, reference, script, writes);
+			return "script reverted";
+		}
+		run(main, "call dolt_revert('writes', 'writes~1')");
+		assertThat(content(main)).isEqualTo(content(reference));
+		return "script reverted after the writes";
+	}
+
+	private String revertWrites(String url, Connection main, Connection reference, String script, String writes)
+			throws SQLException {
+		run(main, writes, COMMIT, "call dolt_tag('writes')");
+		migrate(main, script);
+		String outcome = "writes reverted";
+		if (!succeeds(main, "dolt_revert('writes')", "dolt_branch('undo'")) {
+			run(main, "call dolt_branch('undo', 'writes')");
+			try (Connection undo = DriverManager.getConnection(url + "&branch=undo")) {
+				run(undo, "call dolt_revert('writes')");
+				migrate(undo, script);
+			}
+			run(main, "call dolt_merge('undo')");
+			outcome = "writes reverted on a branch";
+		}
+		Sql.execute(reference, script);
+		assertThat(content(main)).isEqualTo(content(reference));
+		return outcome;
+	}
+
+	private String pickWrites(Connection main, Connection branch, Connection reference, String script, String writes)
+			throws SQLException {
+		migrate(branch, script);
+		run(branch, writes, COMMIT);
+		boolean picked = succeeds(main, "dolt_cherry_pick('f')", "Run the script on main", "Run the same migration");
+		migrate(main, script);
+		if (!picked) {
+			run(main, "call dolt_cherry_pick('f')");
+		}
+		assertSameValues(main, reference, script, writes);
+		return picked ? "writes picked" : "writes picked after the script";
+	}
+
+	private String pickScript(Connection main, Connection branch, Connection reference, String script, String writes)
+			throws SQLException {
+		migrate(branch, script);
+		run(main, writes);
+		boolean picked = succeeds(main, "dolt_cherry_pick('f')", "Run the script on main");
+		if (!picked) {
+			migrate(main, script);
+		}
+		Sql.execute(reference, writes, script);
+		assertThat(content(main)).isEqualTo(content(reference));
+		return picked ? "script picked" : "script run instead";
+	}
+
+	/**
+	 * Compare with the script and then the writes, in the columns that do not come and go
+	 * with the script. A conversion of y may read an x that was written later.
+	 */
+	private static void assertSameValues(Connection main, Connection reference, String script, String writes)
+			throws SQLException {
+		Sql.execute(reference, script, writes);
+		for (String table : List.of("a", "b")) {
+			String query = "select id, x, z, note" + (script.contains("y + x") ? "" : ", y") + " from " + table
+					+ " order by id";
+			assertThat(Sql.rows(main, query)).isEqualTo(Sql.rows(reference, query));
+		}
+	}
+
+	/**
+	 * Call a procedure, which may have conflicts or refuse with some advice.
+	 */
+	private boolean succeeds(Connection side, String call, String... advice) throws SQLException {
+		Map<String, List<String>> before = content(side);
+		try {
+			run(side, "call " + call);
+			return true;
+		}
+		catch (MergeConflictException ex) {
+			run(side, "call dolt_merge('--abort')");
+		}
+		catch (SQLException ex) {
+			if (ex.getMessage().startsWith("Nothing to commit")) {
+				return true;
+			}
+			assertThat(ex.getMessage()).containsAnyOf(advice);
+		}
+		assertThat(content(side)).isEqualTo(before);
+		return false;
 	}
 
 	private String merge(Connection main, Connection branch, String script) throws SQLException {

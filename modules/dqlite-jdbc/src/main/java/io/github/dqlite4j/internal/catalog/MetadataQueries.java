@@ -50,10 +50,9 @@ public final class MetadataQueries {
 			)""";
 
 	/**
-	 * The condition that the column {@code name} names an object of the versions module.
+	 * The condition that the column {@code name} names an object that meets another one.
 	 */
-	public static final String OF_VERSIONS = "((name glob 'vc_*' or name glob 'dolt_*')"
-			+ " and exists (select 1 from sqlite_schema s where s.name = 'dolt_log'))";
+	public static final String NAMES_ONE = "(name IN (select name from sqlite_schema where %s))";
 
 	private MetadataQueries() {
 	}

@@ -31,8 +31,11 @@ final class CsvPrinter implements ResultPrinter {
 		return count;
 	}
 
+	/**
+	 * psql takes a line with only {@code \.} for the end of the data.
+	 */
 	private static String quote(String text) {
-		boolean plain = !text.isEmpty()
+		boolean plain = !text.isEmpty() && !text.equals("\\.")
 				&& text.chars().noneMatch((c) -> c == ',' || c == '"' || c == '\n' || c == '\r');
 		return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
 	}

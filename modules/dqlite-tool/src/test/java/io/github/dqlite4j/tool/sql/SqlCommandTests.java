@@ -91,6 +91,12 @@ class SqlCommandTests {
 	}
 
 	@Test
+	void csvQuotesWhatPsqlTakesForTheEnd() {
+		assertThat(lines("-m", "csv", "-c", "select '\\.' as \"\\.\" union all select '\\..'"))
+			.containsExactly("\"\\.\"", "\"\\.\"", "\\..");
+	}
+
+	@Test
 	void csvQuotesAndDistinguishesNullFromEmptyText() {
 		assertThat(run("-m", "csv", "-c", "select id, name, price, data from item").ok().out())
 			.isEqualToNormalizingNewlines(

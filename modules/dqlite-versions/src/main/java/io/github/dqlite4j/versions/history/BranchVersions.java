@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
@@ -35,15 +33,16 @@ import io.github.dqlite4j.versions.internal.branches.Merges;
 import io.github.dqlite4j.versions.internal.branches.References;
 import io.github.dqlite4j.versions.internal.branches.Review;
 import io.github.dqlite4j.versions.internal.merging.MergeState;
+import io.github.dqlite4j.versions.internal.merging.MigrationCommit;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
-import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.HistoryPruner;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Default {@link Versions} implementation, for the branch of a connection.
@@ -190,8 +189,21 @@ public final class BranchVersions implements Versions {
 	 * @throws SQLException if it fails
 	 */
 	public Optional<Commit> commit(Staging staging, Draft draft) throws SQLException {
-		return this.connection.getAutoCommit() ? BranchChanges.repeat(() -> present().commit(staging, draft))
-				: present().commit(staging, draft);
+		return repeatedInAutoCommit(() -> present().commit(staging, draft));
+	}
+
+	/**
+	 * Commit what Flyway or Liquibase has done since the last commit, if anything.
+	 * @param author the author
+	 * @param message the commit message
+	 * @throws SQLException if it fails
+	 */
+	public void commitMigrations(Author author, String message) throws SQLException {
+		repeatedInAutoCommit(() -> new MigrationCommit(present()).make(Draft.of(author, message)));
+	}
+
+	private <T> T repeatedInAutoCommit(Database.Work<T> work) throws SQLException {
+		return this.connection.getAutoCommit() ? BranchChanges.repeat(work) : work.run();
 	}
 
 	/**
@@ -335,14 +347,7 @@ public final class BranchVersions implements Versions {
 	 * @throws SQLException if no branch has the state
 	 */
 	public String branchWith(String hash) throws SQLException {
-		return present().hasState(hash) ? this.branch
-				: this.branches.readAll((repository) -> repository.hasState(hash))
-					.entrySet()
-					.stream()
-					.filter(Map.Entry::getValue)
-					.map(Map.Entry::getKey)
-					.findFirst()
-					.orElseThrow(() -> CommitLog.noState(hash));
+		return present().hasState(hash) ? this.branch : new EarlierTables(this.branches, present()).branchWith(hash);
 	}
 
 	/**
@@ -376,14 +381,7 @@ public final class BranchVersions implements Versions {
 	 * @throws SQLException if no branch has had the table
 	 */
 	public List<String> columns(String table) throws SQLException {
-		List<String> columns = present().history().lastColumns(table);
-		return !columns.isEmpty() ? columns
-				: this.branches.readAll((repository) -> repository.history().lastColumns(table))
-					.values()
-					.stream()
-					.filter((others) -> !others.isEmpty())
-					.findFirst()
-					.orElseThrow(() -> new SQLException("There is no table '" + table + "' with versions", "55000"));
+		return new EarlierTables(this.branches, present()).columns(table);
 	}
 
 	/**
@@ -441,7 +439,8 @@ public final class BranchVersions implements Versions {
 	@Override
 	public Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
 		return apart(
-				() -> merges().apply(Operation.REVERT, List.of(ref), author, resolver, false, MergeOptions.DEFAULT));
+				() -> merges().apply(Operation.REVERT, List.of(ref), author, resolver, false, MergeOptions.DEFAULT))
+			.head();
 	}
 
 	@Override
@@ -453,7 +452,8 @@ public final class BranchVersions implements Versions {
 	public Commit cherryPick(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
 			throws SQLException {
 		return apart(() -> merges().apply(Operation.CHERRY_PICK, List.of(ref), author, resolver, false,
-				MergeOptions.DEFAULT));
+				MergeOptions.DEFAULT))
+			.head();
 	}
 
 	@Override

@@ -49,8 +49,8 @@ record CallsInValues(Rewriter rewriter) {
 		List<String> results = new ArrayList<>();
 		try {
 			for (int call : calls) {
-				results
-					.add(Literals.of(new Procedures(connection).value(text.name(call), arguments.get(results.size()))));
+				results.add(Literals.of(new Procedures(connection, this.rewriter.execution()).value(text.name(call),
+						arguments.get(results.size()))));
 			}
 			rest.run(replace(text, calls, results));
 		}

@@ -82,7 +82,7 @@ record Catalog(VersionedConnection connection) {
 		String like = (end < text.size()) ? " AND name " + text.from(end).sql() + " ESCAPE '\\'" : "";
 		execution.proceed(SqlParser.verbatim(CatalogQuery.OBJECTS + "SELECT name AS "
 				+ Quoting.name("Tables_in_" + this.connection.database()) + type + " FROM objects WHERE type IN "
-				+ "('TABLE', 'VIEW') AND name NOT GLOB 'vc_*' AND name NOT GLOB 'dolt_*'" + like + " ORDER BY name"));
+				+ "('TABLE', 'VIEW') AND NOT " + CatalogAdditions.OF_VERSIONS + like + " ORDER BY name"));
 	}
 
 }

@@ -68,7 +68,7 @@ final class Interpreter {
 		Rewriter rewriter = new Rewriter(this.connection, execution);
 		Calls calls = Calls.parse(text, rewriter);
 		if (calls != null) {
-			calls.run(new Procedures(this.connection), execution);
+			calls.run(new Procedures(this.connection, execution), execution);
 		}
 		else if (text.has(0, "show")) {
 			new Catalog(this.connection).show(text, execution);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeOptions;
@@ -16,14 +17,20 @@ import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The procedures that can have conflicts, and the one that resolves them.
  *
  * @param connection the connection
+ * @param execution the statement that calls them
  */
-record MergeProcedures(VersionedConnection connection) {
+record MergeProcedures(VersionedConnection connection, Execution execution) {
+
+	private static final Logger logger = LoggerFactory.getLogger(MergeProcedures.class);
 
 	private Merges merges() throws SQLException {
 		return this.connection.versions().merges();
@@ -46,12 +53,25 @@ record MergeProcedures(VersionedConnection connection) {
 				!arguments.has("no-ff", "squash"), arguments.has("squash"), false, resolver(arguments),
 				arguments.has("ff-only"), !arguments.has("no-commit"), arguments.has("force"));
 		MergeResult result = merges().merge(arguments.atMost(1).name(0, "the branch"), options, true);
+		String discarded = warnOfDiscarded(result);
 		return switch (result.kind()) {
 			case UP_TO_DATE -> merged(result.head().hash(), false, "Everything up-to-date");
 			case FAST_FORWARD -> merged(result.head().hash(), true, "merge successful");
-			case MERGED -> options.commits() ? merged(result.head().hash(), false, "merge successful")
-					: merged("", false, "merge successful, but not committed");
+			case MERGED -> merged(options.commits() ? result.head().hash() : "", false, "merge successful"
+					+ (options.commits() ? "" : ", but not committed") + (discarded.isEmpty() ? "" : ". " + discarded));
 		};
+	}
+
+	/**
+	 * Programs rely on the columns of the results, so the count is a warning.
+	 */
+	private String warnOfDiscarded(MergeResult result) {
+		String discarded = RowText.discarded(result.discarded());
+		if (!discarded.isEmpty()) {
+			logger.warn(discarded);
+			this.execution.warn(discarded);
+		}
+		return discarded;
 	}
 
 	private static Map<String, @Nullable Object> merged(String hash, boolean fastForward, String message) {
@@ -77,10 +97,10 @@ record MergeProcedures(VersionedConnection connection) {
 		}
 		else {
 			arguments.name(0, "the commit");
-			hash = merges()
-				.apply(operation, arguments.names(), arguments.author(), resolver(arguments), true,
-						arguments.has("force") ? MergeOptions.DEFAULT.asForced() : MergeOptions.DEFAULT)
-				.hash();
+			MergeResult result = merges().apply(operation, arguments.names(), arguments.author(), resolver(arguments),
+					true, arguments.has("force") ? MergeOptions.DEFAULT.asForced() : MergeOptions.DEFAULT);
+			warnOfDiscarded(result);
+			hash = result.head().hash();
 		}
 		return (operation == Operation.REVERT) ? Procedures.status() : Procedures.row("hash", hash, "data_conflicts",
 				0L, "schema_conflicts", 0L, "constraint_violations", 0L);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
@@ -46,9 +47,9 @@ final class Procedures {
 
 	private final MergeProcedures merges;
 
-	Procedures(VersionedConnection connection) {
+	Procedures(VersionedConnection connection, Execution execution) {
 		this.connection = connection;
-		this.merges = new MergeProcedures(connection);
+		this.merges = new MergeProcedures(connection, execution);
 	}
 
 	static boolean exists(String name) {

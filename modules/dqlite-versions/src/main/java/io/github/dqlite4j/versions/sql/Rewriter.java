@@ -179,7 +179,8 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 			edit.putTable(index, last, new TableFunctions(this.connection.versions()).query(name, arguments));
 		}
 		else {
-			edit.replace(index, last, Literals.of(new Procedures(this.connection).value(name, arguments)));
+			edit.replace(index, last,
+					Literals.of(new Procedures(this.connection, this.execution).value(name, arguments)));
 		}
 		return last;
 	}

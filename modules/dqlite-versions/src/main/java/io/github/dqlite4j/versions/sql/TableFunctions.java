@@ -44,7 +44,8 @@ record TableFunctions(BranchVersions versions) {
 	private static final Map<String, String> FORMS = Map.of("dolt_diff", "(from, to, table) or (range, table)",
 			"dolt_diff_summary", "(from, to[, table]) or (range[, table])", "dolt_log", "(revision, …)",
 			"dolt_preview_merge_conflicts", "(ours, theirs, table)", "dolt_preview_merge_conflicts_summary",
-			"(ours, theirs)", "dolt_preview_merge_violations", "(ours, theirs)");
+			"(ours, theirs)", "dolt_preview_merge_violations", "(ours, theirs)", "dolt_preview_merge_discarded",
+			"(ours, theirs)");
 
 	static boolean exists(String name) {
 		return FORMS.containsKey(name);
@@ -70,6 +71,11 @@ record TableFunctions(BranchVersions versions) {
 					preview(arguments).violations()
 						.stream()
 						.map((each) -> List.of(each.table(), each.type(), each.description(), RowText.of(each.row())))
+						.toList());
+			case "dolt_preview_merge_discarded/2" -> Literals.query(List.of("table", "column", "num_values"),
+					preview(arguments).discarded()
+						.stream()
+						.map((each) -> List.<Object>of(each.table(), each.column(), each.count()))
 						.toList());
 			default -> throw new SQLSyntaxErrorException(
 					name + " has the arguments " + FORMS.get(name) + ", but got " + arguments,

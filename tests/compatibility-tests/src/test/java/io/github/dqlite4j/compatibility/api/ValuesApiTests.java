@@ -3,6 +3,7 @@ package io.github.dqlite4j.compatibility.api;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,11 @@ import io.github.dqlite4j.spring.boot.autoconfigure.cluster.QuorumLostEvent;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.QuorumRegainedEvent;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEventsMissed;
 import io.github.dqlite4j.versions.Author;
+import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
+import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.MergePreview;
 import io.github.dqlite4j.versions.MergeResult;
@@ -164,6 +167,18 @@ class ValuesApiTests {
 			.isEqualTo(violations);
 		assertThat(new MergePreview(MergeResult.Kind.MERGED, List.of(), List.of(), violations, List.of()).isMergeable())
 			.isFalse();
+	}
+
+	@Test
+	void discardedValuesDoNotStopAMerge() {
+		List<DiscardedValues> discarded = List.of(new DiscardedValues("item", "color", 2));
+		MergePreview preview = new MergePreview(MergeResult.Kind.MERGED, List.of(), List.of(), List.of(), List.of(),
+				discarded);
+		Commit head = new Commit("1", List.of(), new Author("Ann", ""), Instant.EPOCH, "Merge");
+		DiscardedValues values = new MergeResult(head, preview.kind(), preview.discarded()).discarded().get(0);
+		assertThat(preview.isMergeable()).isTrue();
+		assertThat(values.table() + "." + values.column() + " " + values.count()).isEqualTo("item.color 2");
+		assertThat(new MergeResult(head, preview.kind()).discarded()).isEmpty();
 	}
 
 }

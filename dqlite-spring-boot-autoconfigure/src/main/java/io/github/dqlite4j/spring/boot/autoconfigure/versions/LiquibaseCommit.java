@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Versions;
+import io.github.dqlite4j.versions.history.BranchVersions;
 import liquibase.GlobalConfiguration;
 import liquibase.integration.spring.SpringLiquibase;
 
@@ -33,12 +34,25 @@ record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProce
 	private static final Author LIQUIBASE = new Author("Liquibase", "");
 
 	@Override
+	public Object postProcessBeforeInitialization(Object bean, String name) {
+		return commit(bean, true);
+	}
+
+	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
+		return commit(bean, false);
+	}
+
+	/**
+	 * Commit if the bean is that of Liquibase.
+	 * @param onlyFirst whether to commit only if there is no version yet
+	 */
+	private Object commit(Object bean, boolean onlyFirst) {
 		if (bean instanceof SpringLiquibase liquibase) {
 			String table = liquibase.getDatabaseChangeLogTable();
 			try (Connection connection = this.dataSource.get().getConnection()) {
 				if (connection.isWrapperFor(Versions.class)) {
-					commitInTurn(connection, (table != null) ? table : "DATABASECHANGELOG");
+					commitInTurn(connection, (table != null) ? table : "DATABASECHANGELOG", onlyFirst);
 				}
 			}
 			catch (SQLException ex) {
@@ -51,13 +65,13 @@ record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProce
 	/**
 	 * Wait for other instances as long as Liquibase waits for its own lock.
 	 */
-	private static void commitInTurn(Connection connection, String table) throws SQLException {
+	private static void commitInTurn(Connection connection, String table, boolean onlyFirst) throws SQLException {
 		Deadline deadline = Deadline
 			.within(Duration.ofMinutes(GlobalConfiguration.CHANGELOGLOCK_WAIT_TIME.getCurrentValue()));
 		connection.setAutoCommit(true);
 		while (true) {
 			try {
-				commit(connection, table);
+				commit(connection, table, onlyFirst);
 				return;
 			}
 			catch (SQLException ex) {
@@ -70,15 +84,16 @@ record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProce
 		}
 	}
 
-	private static void commit(Connection connection, String table) throws SQLException {
-		Versions versions = connection.unwrap(Versions.class);
-		if (versions.status().stream().noneMatch((status) -> status.table().equalsIgnoreCase(table))) {
+	private static void commit(Connection connection, String table, boolean onlyFirst) throws SQLException {
+		BranchVersions versions = connection.unwrap(BranchVersions.class);
+		if (onlyFirst && !versions.resolve("HEAD").parents().isEmpty()
+				|| versions.status().stream().noneMatch((status) -> status.table().equalsIgnoreCase(table))) {
 			return;
 		}
 		try (Statement statement = connection.createStatement();
 				ResultSet rows = statement.executeQuery(
 						"SELECT id FROM \"" + table.replace("\"", "\"\"") + "\" ORDER BY orderexecuted DESC LIMIT 1")) {
-			versions.commit(LIQUIBASE, "Change sets" + (rows.next() ? " up to " + rows.getString(1) : ""));
+			versions.commitMigrations(LIQUIBASE, "Change sets" + (rows.next() ? " up to " + rows.getString(1) : ""));
 		}
 	}
 

@@ -8,15 +8,17 @@ import java.util.Arrays;
 
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Versions;
+import io.github.dqlite4j.versions.history.BranchVersions;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commits a version of the data after migrations, so that later changes by users can be
- * distinguished from them. If there were no migrations, uncommitted changes remain
- * uncommitted, unless there is no version yet.
+ * distinguished from them. Other changes remain uncommitted, unless there is no version
+ * yet. What an older database has then is committed before the migrations.
  */
 final class MigrationCommit implements Callback {
 
@@ -33,7 +35,7 @@ final class MigrationCommit implements Callback {
 
 	@Override
 	public boolean supports(Event event, Context context) {
-		return event == Event.AFTER_MIGRATE || event == Event.AFTER_MIGRATE_APPLIED;
+		return event == Event.BEFORE_MIGRATE || event == Event.AFTER_MIGRATE || event == Event.AFTER_MIGRATE_APPLIED;
 	}
 
 	@Override
@@ -49,9 +51,12 @@ final class MigrationCommit implements Callback {
 				// Flyway's connection waits for the write lock before a statement, as
 				// long as for a migration. The unwrapped one would give up much sooner.
 				connection.createStatement().close();
-				Versions versions = connection.unwrap(Versions.class);
+				BranchVersions versions = connection.unwrap(BranchVersions.class);
 				if (event == Event.AFTER_MIGRATE_APPLIED || versions.resolve("HEAD").parents().isEmpty()) {
-					versions.commit(FLYWAY, lastMigration(connection, context.getConfiguration().getTable()));
+					String last = lastMigration(connection, context.getConfiguration().getTable());
+					if (last != null || event != Event.BEFORE_MIGRATE) {
+						versions.commitMigrations(FLYWAY, "Migrations" + ((last != null) ? " up to " + last : ""));
+					}
 				}
 			}
 		}
@@ -60,12 +65,12 @@ final class MigrationCommit implements Callback {
 		}
 	}
 
-	private static String lastMigration(Connection connection, String history) throws SQLException {
+	private static @Nullable String lastMigration(Connection connection, String history) throws SQLException {
 		try (Statement statement = connection.createStatement();
 				ResultSet rows = statement
 					.executeQuery("SELECT coalesce('V' || version || ' ', '') || description FROM \""
 							+ history.replace("\"", "\"\"") + "\" ORDER BY installed_rank DESC LIMIT 1")) {
-			return "Migrations" + (rows.next() ? " up to " + rows.getString(1) : "");
+			return rows.next() ? rows.getString(1) : null;
 		}
 	}
 

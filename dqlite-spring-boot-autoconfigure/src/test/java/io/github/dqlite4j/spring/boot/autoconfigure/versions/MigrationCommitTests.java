@@ -1,6 +1,8 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -8,8 +10,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import javax.sql.DataSource;
+
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.Sql;
+import liquibase.Scope;
+import liquibase.changelog.FastCheckService;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.callback.BaseCallback;
@@ -18,7 +24,10 @@ import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,6 +79,56 @@ class MigrationCommitTests {
 			commit.get(60, TimeUnit.SECONDS);
 			assertThat(Sql.rows(url, "SELECT message FROM dolt_log").get(0)).startsWith("Migrations");
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Flyway, true", "Flyway, false", "Liquibase, true", "Liquibase, false" })
+	void revertOfAMigrationKeepsTheRowsOfTheApplication(String library, boolean versionedBefore,
+			@TempDir Path directory) throws Exception {
+		try (DqliteNode node = DqliteNode.builder(directory.resolve("node")).diskReserve(0).start()) {
+			String plain = "jdbc:dqlite://" + node.address() + "/app?strict=true";
+			String url = plain + "&versions=true";
+			Path scripts = Files.createDirectory(directory.resolve("scripts"));
+			migrate(library, versionedBefore ? url : plain, scripts, 1, "CREATE TABLE team (id INT PRIMARY KEY)");
+			Sql.execute(plain, "INSERT INTO team VALUES (1)");
+			migrate(library, url, scripts, 2, "ALTER TABLE team ADD motto TEXT");
+			Sql.execute(url, "INSERT INTO team VALUES (2, NULL)", "CALL dolt_revert('HEAD')");
+			assertThat(Sql.rows(url, "SELECT * FROM team ORDER BY id")).containsExactly("1", "2");
+			migrate(library, url, scripts, 3, "UPDATE team SET motto = 'again'");
+			assertThat(Sql.rows(url, "SELECT motto FROM team AS OF 'HEAD'")).containsExactly("again", "again");
+		}
+	}
+
+	/**
+	 * Add a script, and migrate as the starter does.
+	 */
+	private static void migrate(String library, String url, Path scripts, int version, String sql) throws Exception {
+		DataSource dataSource = new DriverManagerDataSource(url);
+		if (library.equals("Flyway")) {
+			Files.writeString(scripts.resolve("V" + version + "__script.sql"), sql);
+			Flyway.configure()
+				.dataSource(dataSource)
+				.locations("filesystem:" + scripts)
+				.callbacks(MigrationCommit.addTo(new Callback[0]))
+				.load()
+				.migrate();
+			return;
+		}
+		Path log = Files
+			.writeString(
+					scripts.resolve("log.sql"), ((version == 1) ? "--liquibase formatted sql\n" : "")
+							+ "--changeset shop:" + version + "\n" + sql + ";\n",
+					StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+		Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
+		SpringLiquibase liquibase = new SpringLiquibase();
+		liquibase.setAnalyticsEnabled(false);
+		liquibase.setDataSource(dataSource);
+		liquibase.setResourceLoader(new DefaultResourceLoader());
+		liquibase.setChangeLog(log.toUri().toString());
+		LiquibaseCommit commit = new LiquibaseCommit(() -> dataSource);
+		commit.postProcessBeforeInitialization(liquibase, "liquibase");
+		liquibase.afterPropertiesSet();
+		commit.postProcessAfterInitialization(liquibase, "liquibase");
 	}
 
 	@Test

@@ -124,7 +124,8 @@ final class SourceAnalyzer {
 		}
 		Table table = this.analysis.environment().find(source.schema(), source.name());
 		boolean checked = this.analysis.isChecked();
-		if (source.name().toLowerCase(Locale.ROOT).startsWith("sqlite_") || SystemTables.contains(source.name())) {
+		if (source.name().toLowerCase(Locale.ROOT).startsWith("sqlite_")
+				|| table != null && SystemTables.isDefinedBy(table.sql())) {
 			// the query or view is written for SQLite, most likely by ourselves
 			this.analysis.setChecked(false);
 		}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.MetadataQueries;
+import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
@@ -23,7 +24,7 @@ public record CatalogAdditions(List<View> views) {
 	 * The condition that the column {@code name} is that of an object of versions. The
 	 * driver knows them itself, because a database tool lacks the module.
 	 */
-	public static final String OF_VERSIONS = MetadataQueries.OF_VERSIONS;
+	public static final String OF_VERSIONS = MetadataQueries.NAMES_ONE.formatted(SystemTables.CONDITION);
 
 	private static final String OBJECTS = "select name, schema, iif(type in ('TABLE', 'VIEW') and " + OF_VERSIONS
 			+ ", 'SYSTEM ' || type, type) as type from objects";

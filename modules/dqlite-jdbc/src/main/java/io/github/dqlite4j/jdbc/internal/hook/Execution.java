@@ -58,4 +58,9 @@ public interface Execution {
 	 */
 	void returnCount(long count);
 
+	/**
+	 * Let the statement have an {@link java.sql.SQLWarning} besides its result.
+	 */
+	void warn(String warning);
+
 }

@@ -30,7 +30,8 @@ public interface MigrationObserver {
 
 	/**
 	 * Note that a statement has succeeded.
+	 * @param nested whether it is a part of another one, such as {@code DO}
 	 */
-	void after(List<DataAccess> accesses) throws SQLException;
+	void after(SqlStatement statement, List<DataAccess> accesses, boolean nested) throws SQLException;
 
 }

@@ -121,7 +121,8 @@ public final class HookedStatements {
 		try {
 			Run run = new Run(runner, statement, call, unchanged);
 			this.hook.execute(run);
-			return Objects.requireNonNull(run.result, "The hook has given no result");
+			Result result = Objects.requireNonNull(run.result, "The hook has given no result");
+			return (run.warning != null) ? new Result(result.rows(), result.updateCount(), run.warning) : result;
 		}
 		finally {
 			this.running = false;
@@ -142,6 +143,8 @@ public final class HookedStatements {
 		private final Action<Result> unchanged;
 
 		private @Nullable Result result;
+
+		private @Nullable String warning;
 
 		Run(Runner runner, SqlStatement statement, Call call, Action<Result> unchanged) {
 			this.runner = runner;
@@ -217,6 +220,11 @@ public final class HookedStatements {
 		@Override
 		public void returnCount(long count) {
 			this.result = Result.of(count);
+		}
+
+		@Override
+		public void warn(String warning) {
+			this.warning = (this.warning != null) ? this.warning + " " + warning : warning;
 		}
 
 	}

@@ -56,6 +56,8 @@ final class MigrationStatements {
 	 */
 	private final Map<List<Object>, Effects> effects = new HashMap<>();
 
+	private boolean running;
+
 	MigrationStatements(Runner runner, MigrationObserver observer) {
 		this.runner = runner;
 		this.observer = observer;
@@ -95,11 +97,19 @@ final class MigrationStatements {
 		}
 		List<DataAccess> accesses = List.copyOf(found);
 		this.observer.before(statement, accesses);
-		T result = action.run();
+		boolean nested = this.running;
+		T result;
+		this.running = true;
+		try {
+			result = action.run();
+		}
+		finally {
+			this.running = nested;
+		}
 		if (!kind.readsTables() && !kind.countsRows()) {
 			this.effects.clear();
 		}
-		this.observer.after(accesses);
+		this.observer.after(statement, accesses, nested);
 		return result;
 	}
 

@@ -64,8 +64,7 @@ final class PsqlScript {
 		this.schemas = Schemas.read(source::rows);
 		this.excluded.addAll(excluded);
 		this.omissions.add("tables' definitions, indexes, views and triggers: the migrations create them");
-		boolean versioned = source.hasVersions();
-		if (versioned) {
+		if (source.hasVersions()) {
 			this.omissions
 				.add("commits, tags, other branches and open conflicts: the export has the present rows of main");
 		}
@@ -73,8 +72,7 @@ final class PsqlScript {
 			this.omissions.add("events for all instances: PostgreSQL does not deliver them");
 		}
 		for (SchemaObject object : source.objects()) {
-			String name = object.name();
-			if (!OF_DRIVER.contains(name) && !(versioned && SystemTables.contains(name))) {
+			if (!OF_DRIVER.contains(object.name()) && !SystemTables.isDefinedBy(object.sql())) {
 				add(object, zone);
 			}
 		}

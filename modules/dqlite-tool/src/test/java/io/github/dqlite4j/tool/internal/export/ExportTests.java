@@ -118,6 +118,17 @@ class ExportTests {
 			.isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "vc_q_2024", "dolt_history_notes", "vc_contested", "vc_h_7", "vc_merge",
+			"dolt_conflicts_old", "vc_alteration" })
+	void exportsATableWhateverItsName(String name) throws Exception {
+		Sql.execute(this.url + "?versions=true", "create table t (id int primary key)",
+				"call dolt_commit('-Am', 'First')", "create table " + name + " (id int)",
+				"insert into " + name + " values (7)");
+		export().ok();
+		assertThat(rows(this.file)).containsExactly("7");
+	}
+
 	@Test
 	void refusesWhatIsNoWholeBackup() throws Exception {
 		export().failed(1, "has no database");

@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions.internal.branches;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -20,6 +21,7 @@ import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.ConstraintViolationException;
+import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergePreview;
@@ -41,6 +43,7 @@ import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
+import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,8 +192,9 @@ public record BranchChanges(Branches branches, String branch) {
 				for (String table : difference.altered(difference.after(), alterations)) {
 					tables.put(table, states.tables(working).read(table));
 				}
-				return () -> Merge.applyUncommitted(repository, difference, Sides.following(tables::get, alterations),
-						null);
+				return () -> Merge
+					.applyUncommitted(repository, difference, Sides.following(tables::get, alterations), null)
+					.changed();
 			}
 		});
 	}
@@ -201,39 +205,44 @@ public record BranchChanges(Branches branches, String branch) {
 
 	/**
 	 * Revert or pick commits, all or none.
-	 * @return the last new commit
+	 * @return the last new commit, with what all have discarded
 	 */
-	Commit apply(List<Step> steps, @Nullable ConflictResolver resolver) throws SQLException {
+	MergeResult apply(List<Step> steps, @Nullable ConflictResolver resolver) throws SQLException {
 		return change((repository) -> {
 			Commit made = repository.log().find(steps.get(steps.size() - 1).draft().hash());
 			if (made != null) {
-				return made;
+				return new MergeResult(made, MergeResult.Kind.MERGED);
 			}
+			List<DiscardedValues> discarded = new ArrayList<>();
 			for (Step step : steps) {
 				new MergeState(repository.database()).begin(step.merge());
-				if (!apply(repository, step, resolver, steps.size() > 1)) {
+				Merge.Outcome outcome = apply(repository, step, resolver, steps.size() > 1);
+				if (outcome.changed().isEmpty()) {
 					throw new SQLException("Nothing to commit: the branch already has these changes",
 							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
+				discarded.addAll(outcome.discarded());
 			}
-			return repository.log().head();
+			return new MergeResult(repository.log().head(), MergeResult.Kind.MERGED, discarded);
 		});
 	}
 
 	/**
-	 * Commit the difference between two commits.
-	 * @return whether anything has changed
+	 * Commit the difference between two commits, unless it changes nothing.
 	 */
-	private boolean apply(Repository repository, Step step, @Nullable ConflictResolver resolver, boolean withOthers)
-			throws SQLException {
+	private Merge.Outcome apply(Repository repository, Step step, @Nullable ConflictResolver resolver,
+			boolean withOthers) throws SQLException {
 		Difference difference;
+		Merge.Outcome outcome;
 		try (States states = new States(this.branches, repository)) {
 			Incoming incoming = new Incoming(states, step.from(), step.to());
 			difference = incoming.difference();
 			repository.commitBefore(step.draft(), incoming.affected(repository));
-			if (!Merge.apply(repository, difference,
-					incoming.checkedInto(repository, this.branch, step.merge().options()), resolver)) {
-				return false;
+			outcome = Merge.apply(repository, difference,
+					incoming.checkedInto(repository, this.branch, step.merge().operation(), step.merge().options()),
+					resolver);
+			if (outcome.changed().isEmpty()) {
+				return outcome;
 			}
 		}
 		catch (MergeConflictException ex) {
@@ -245,13 +254,13 @@ public record BranchChanges(Branches branches, String branch) {
 					+ operation.noun() + " of " + step.merge().source() + " expects", remedy, ex.conflicts());
 		}
 		requireConstraints(repository);
-		repository.add(step.draft());
+		repository.add(step.draft().noting(RowText.discarded(outcome.discarded())));
 		if (step.merge().operation() == Operation.CHERRY_PICK) {
 			try (States states = new States(this.branches, repository)) {
 				new MergedHistory(repository, states).afterPick(step.to(), difference);
 			}
 		}
-		return true;
+		return outcome;
 	}
 
 	/**
@@ -287,7 +296,7 @@ public record BranchChanges(Branches branches, String branch) {
 				return merge(ours, merge, draft);
 			}
 			MergeResult result = WorkingStates.rolledBack(ours.database(), () -> merge(ours, merge, draft));
-			return new MergeResult(ours.log().head(), result.kind());
+			return new MergeResult(ours.log().head(), result.kind(), result.discarded());
 		});
 	}
 
@@ -370,7 +379,7 @@ public record BranchChanges(Branches branches, String branch) {
 				requireConstraints(ours);
 				String from = (result.kind() == MergeResult.Kind.MERGED) ? result.head().parents().get(0) : before;
 				return new MergePreview(result.kind(), difference(ours, from, result.head().hash()).changes(),
-						List.copyOf(conflicts), List.of(), List.of());
+						List.copyOf(conflicts), List.of(), List.of(), result.discarded());
 			}
 			catch (ConstraintViolationException ex) {
 				return new MergePreview(prepared.kind(), theirChanges.run(), List.copyOf(conflicts), ex.violations(),

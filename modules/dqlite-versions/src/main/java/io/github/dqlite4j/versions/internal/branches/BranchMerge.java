@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Commit;
+import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.internal.merging.Difference;
@@ -18,6 +20,7 @@ import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +115,7 @@ final class BranchMerge {
 							+ "branch has commits or uncommitted changes of its own. Allow a merge commit",
 					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
-		Sides sides = incoming.checkedInto(this.ours, target, options);
+		Sides sides = incoming.checkedInto(this.ours, target, Operation.MERGE, options);
 		Set<String> missing = this.graph.ancestors(this.commit);
 		missing.removeAll(this.graph.ancestors(this.ourGraph.head()));
 		if (!options.squash()) {
@@ -129,16 +132,17 @@ final class BranchMerge {
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.FAST_FORWARD);
 		}
 		if (!options.commits()) {
-			this.uncommitted = Merge.applyUncommitted(this.ours, difference, sides, options.resolver());
-			return new MergeResult(this.ours.log().head(), MergeResult.Kind.MERGED);
+			Merge.Outcome outcome = Merge.applyUncommitted(this.ours, difference, sides, options.resolver());
+			this.uncommitted = outcome.changed();
+			return new MergeResult(this.ours.log().head(), MergeResult.Kind.MERGED, outcome.discarded());
 		}
-		Merge.apply(this.ours, difference, sides, options.resolver());
+		List<DiscardedValues> discarded = Merge.apply(this.ours, difference, sides, options.resolver()).discarded();
 		Draft merge = options.squash() ? draft : draft.merging(this.commit);
-		Commit made = this.ours.add(merge);
+		Commit made = this.ours.add(merge.noting((options.message() == null) ? RowText.discarded(discarded) : ""));
 		if (!options.squash()) {
 			new MergedHistory(this.ours, this.states).afterMerge(made.parents().get(1), missing, difference);
 		}
-		return new MergeResult(made, MergeResult.Kind.MERGED);
+		return new MergeResult(made, MergeResult.Kind.MERGED, discarded);
 	}
 
 	/**

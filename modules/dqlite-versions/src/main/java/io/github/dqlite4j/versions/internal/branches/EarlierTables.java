@@ -56,6 +56,33 @@ public record EarlierTables(Branches branches, Repository present) {
 	}
 
 	/**
+	 * Return a branch that has had the state of a commit.
+	 */
+	public String branchWith(String hash) throws SQLException {
+		return this.branches.readAll((repository) -> repository.hasState(hash))
+			.entrySet()
+			.stream()
+			.filter(Map.Entry::getValue)
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElseThrow(() -> CommitLog.noState(hash));
+	}
+
+	/**
+	 * Return the columns of a table, which may have been dropped or be on another branch.
+	 */
+	public List<String> columns(String table) throws SQLException {
+		List<String> columns = this.present.history().lastColumns(table);
+		return !columns.isEmpty() ? columns
+				: this.branches.readAll((repository) -> repository.history().lastColumns(table))
+					.values()
+					.stream()
+					.filter((others) -> !others.isEmpty())
+					.findFirst()
+					.orElseThrow(() -> new SQLException("There is no table '" + table + "' with versions", "55000"));
+	}
+
+	/**
 	 * Return the query for a table.
 	 * @param current whether to include the columns that were added or renamed since
 	 */

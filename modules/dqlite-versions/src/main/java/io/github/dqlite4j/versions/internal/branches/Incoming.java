@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
+import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.MigrationRule;
+import io.github.dqlite4j.versions.internal.merging.Rehearsal;
 import io.github.dqlite4j.versions.internal.merging.Sides;
 import io.github.dqlite4j.versions.internal.merging.TableContent;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
@@ -90,8 +93,22 @@ final class Incoming implements MigrationRule.Timeline {
 	/**
 	 * Return the sides, unless a migration forbids the merge.
 	 */
-	Sides checkedInto(Repository ours, String branch, MergeOptions options) throws SQLException {
-		return MigrationRule.apply(ours, branch, this, into(ours), options.forced());
+	Sides checkedInto(Repository ours, String branch, Operation operation, MergeOptions options) throws SQLException {
+		Rehearsal rehearsal = (options.forced() || !this.furtherBases.isEmpty()) ? null
+				: new RolledBackRehearsal(ours, branch, this.states, this.base);
+		return MigrationRule.apply(ours, new MigrationRule.Request(branch, operation, options.forced(), rehearsal),
+				this, into(ours));
+	}
+
+	@Override
+	public String base() {
+		return this.base;
+	}
+
+	@Override
+	public @Nullable Commit commit(String hash) throws SQLException {
+		State state = this.states.find(hash);
+		return (state != null) ? state.repository().log().find(hash) : null;
 	}
 
 	@Override

@@ -106,15 +106,15 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 	 * @param keep whether to store conflicts and violations in tables, if there is only
 	 * one commit
 	 * @param options says whether migrations may refuse it
-	 * @return the last new commit
+	 * @return the last new commit, with what all have discarded
 	 */
-	public Commit apply(Operation operation, List<String> refs, @Nullable Author author,
+	public MergeResult apply(Operation operation, List<String> refs, @Nullable Author author,
 			@Nullable ConflictResolver resolver, boolean keep, MergeOptions options) throws SQLException {
 		List<Step> steps = new ArrayList<>();
 		for (String ref : refs) {
 			steps.add(step(operation, references().resolve(ref), author, options));
 		}
-		Database.Work<Commit> work = () -> this.changes.apply(steps, resolver);
+		Database.Work<MergeResult> work = () -> this.changes.apply(steps, resolver);
 		return (keep && steps.size() == 1) ? keepingFailure(steps.get(0).merge(), work) : work.run();
 	}
 

@@ -193,6 +193,13 @@ final class Lineage {
 	}
 
 	/**
+	 * Return the IDs of the columns that the side has, by their names.
+	 */
+	Map<String, String> present() {
+		return this.ids;
+	}
+
+	/**
 	 * Return the IDs of all columns that the side has or had.
 	 */
 	Set<String> all() {

@@ -58,8 +58,7 @@ final class Matches {
 			.noneMatch((step) -> ids.contains(step.id()) && step.change().calculates());
 	}
 
-	private static List<@Nullable Object> numbered(List<@Nullable Object> values,
-			Map<List<@Nullable Object>, Integer> copies) {
+	static List<@Nullable Object> numbered(List<@Nullable Object> values, Map<List<@Nullable Object>, Integer> copies) {
 		List<@Nullable Object> numbered = new ArrayList<>(values);
 		numbered.add(copies.merge(values, 1, Integer::sum));
 		return numbered;

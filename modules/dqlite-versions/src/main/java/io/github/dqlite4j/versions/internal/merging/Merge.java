@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.ConstraintViolationException;
+import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
@@ -58,6 +59,8 @@ public final class Merge {
 
 	private final Sides sides;
 
+	private List<DiscardedValues> discarded = List.of();
+
 	private Merge(Repository ours, Difference difference, Sides sides, @Nullable ConflictResolver resolver)
 			throws SQLException {
 		this.ours = ours;
@@ -75,20 +78,19 @@ public final class Merge {
 	 * @param difference the changes
 	 * @param sides the states that they lie between
 	 * @param resolver resolves conflicts, or {@code null} to fail
-	 * @return whether anything has changed
+	 * @return what has changed
 	 * @throws MergeConflictException if there are unresolved conflicts
 	 * @throws SQLException if definitions conflict or a constraint would be violated
 	 */
-	public static boolean apply(Repository ours, Difference difference, Sides sides,
+	public static Outcome apply(Repository ours, Difference difference, Sides sides,
 			@Nullable ConflictResolver resolver) throws SQLException {
-		return !new Merge(ours, difference, sides, resolver).run(sides.brought(), true).isEmpty();
+		return new Merge(ours, difference, sides, resolver).run(sides.brought(), true);
 	}
 
 	/**
 	 * Apply changes as {@link #apply}, but leave them uncommitted.
-	 * @return the tables that have changed
 	 */
-	public static Set<String> applyUncommitted(Repository ours, Difference difference, Sides sides,
+	public static Outcome applyUncommitted(Repository ours, Difference difference, Sides sides,
 			@Nullable ConflictResolver resolver) throws SQLException {
 		return new Merge(ours, difference, sides, resolver).run(sides.brought(), false);
 	}
@@ -104,7 +106,7 @@ public final class Merge {
 	 * Merge.
 	 * @param alterations what to log for the next commit
 	 */
-	private Set<String> run(List<Alteration> alterations, boolean record) throws SQLException {
+	private Outcome run(List<Alteration> alterations, boolean record) throws SQLException {
 		try {
 			this.ours.alterations().discardOutdated();
 			this.ours.alterations().add(alterations);
@@ -112,7 +114,7 @@ public final class Merge {
 			if (record) {
 				this.ours.schema().record(this.last + 1, this.changed, redefined);
 			}
-			return this.changed;
+			return new Outcome(this.changed, this.discarded);
 		}
 		catch (SQLException ex) {
 			if (!INVALID.matcher(String.valueOf(ex.getSQLState())).matches() || ex instanceof MergeConflictException
@@ -218,7 +220,7 @@ public final class Merge {
 				this.changed.add(table);
 			}
 		}
-		refills.fill(this.resolver, conflicts, violations);
+		this.discarded = refills.fill(this.resolver, conflicts, violations);
 		if (!conflicts.isEmpty()) {
 			throw new MergeConflictException(conflicts);
 		}
@@ -305,6 +307,16 @@ public final class Merge {
 				History.rows(table, columns, this.last));
 		counts.values().removeIf((count) -> count == 0);
 		return counts.isEmpty() ? null : RowText.of(TableContent.named(columns, counts.keySet().iterator().next()));
+	}
+
+	/**
+	 * What a merge has done.
+	 *
+	 * @param changed the tables that have changed
+	 * @param discarded the values that have gone with dropped columns
+	 */
+	public record Outcome(Set<String> changed, List<DiscardedValues> discarded) {
+
 	}
 
 }

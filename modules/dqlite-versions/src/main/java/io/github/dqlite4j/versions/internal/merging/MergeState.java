@@ -16,6 +16,8 @@ import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.OwnTables;
+import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,8 @@ public record MergeState(Database database) {
 	 */
 	public @Nullable PendingMerge pending() throws SQLException {
 		List<String> signs = this.database.strings("SELECT 'conflicts ' || branch FROM (SELECT branch FROM vc_conflict "
-				+ "LIMIT 1) UNION ALL SELECT name FROM sqlite_schema WHERE name = 'vc_merge'");
+				+ "LIMIT 1) UNION ALL SELECT name FROM sqlite_schema WHERE name = 'vc_merge' AND "
+				+ SystemTables.CONDITION);
 		PendingMerge stored = signs.contains("vc_merge")
 				? this.database.first(MergeState::read, "SELECT * FROM vc_merge") : null;
 		if (stored != null && (stored.isApplied() || signs.contains("conflicts " + stored.label()))) {
@@ -68,7 +71,8 @@ public record MergeState(Database database) {
 	}
 
 	private void write(PendingMerge merge) throws SQLException {
-		this.database.run("DROP TABLE IF EXISTS vc_merge", """
+		tables().drop("vc_merge");
+		tables().create("vc_merge", """
 				CREATE TABLE vc_merge (operation TEXT NOT NULL, source TEXT NOT NULL, hash TEXT, message TEXT,
 					fast_forward INTEGER NOT NULL, squash INTEGER NOT NULL, commits INTEGER NOT NULL, fingerprint TEXT,
 					forced INTEGER NOT NULL)""");
@@ -95,7 +99,7 @@ public record MergeState(Database database) {
 		displaceOther(merge, "would stay uncommitted");
 		clear();
 		write(merge);
-		this.database.run("CREATE TABLE vc_merge_table (name TEXT NOT NULL)");
+		tables().create("vc_merge_table", "CREATE TABLE vc_merge_table (name TEXT NOT NULL)");
 		for (String table : tables) {
 			this.database.update("INSERT INTO vc_merge_table VALUES (?)", table);
 		}
@@ -144,7 +148,7 @@ public record MergeState(Database database) {
 			clear();
 		}
 		else {
-			drop("name GLOB '" + VIOLATIONS + "*'");
+			tables().drop(VIOLATIONS + "*");
 		}
 	}
 
@@ -152,7 +156,7 @@ public record MergeState(Database database) {
 	 * Store the rows that have made a merge fail, until the next attempt.
 	 */
 	public void keepViolations(String source, List<ConstraintViolation> violations) throws SQLException {
-		drop("name GLOB '" + VIOLATIONS + "*'");
+		tables().drop(VIOLATIONS + "*");
 		Map<String, List<ConstraintViolation>> tables = new LinkedHashMap<>();
 		violations.forEach((each) -> tables.computeIfAbsent(each.table(), (name) -> new ArrayList<>()).add(each));
 		for (Map.Entry<String, List<ConstraintViolation>> table : tables.entrySet()) {
@@ -177,7 +181,8 @@ public record MergeState(Database database) {
 				definitions
 					.add(types.fitting(column, rows.stream().map((row) -> row.get(index)).toList()).definition(column));
 			}
-			this.database.run("CREATE TABLE " + name + " (" + String.join(", ", definitions) + ")");
+			tables().create(VIOLATIONS + table.getKey(),
+					"CREATE TABLE " + name + " (" + String.join(", ", definitions) + ")");
 			this.database.insert(name, columns, rows);
 		}
 	}
@@ -186,9 +191,7 @@ public record MergeState(Database database) {
 	 * Return the tables that have stored violations.
 	 */
 	public List<String> tablesWithViolations() throws SQLException {
-		return this.database.strings(
-				"SELECT substr(name, ?) FROM sqlite_schema WHERE type = 'table' AND name GLOB ? " + "ORDER BY name",
-				VIOLATIONS.length() + 1, VIOLATIONS + "*");
+		return tables().named(VIOLATIONS + "*").stream().map((name) -> name.substring(VIOLATIONS.length())).toList();
 	}
 
 	/**
@@ -196,14 +199,11 @@ public record MergeState(Database database) {
 	 */
 	public void clear() throws SQLException {
 		new StoredConflicts(this.database).clear();
-		drop("name GLOB 'vc_merge' OR name GLOB 'vc_merge_table' OR name GLOB '" + VIOLATIONS + "*'");
+		tables().drop("vc_merge", "vc_merge_table", VIOLATIONS + "*");
 	}
 
-	private void drop(String condition) throws SQLException {
-		for (String table : this.database
-			.strings("SELECT name FROM sqlite_schema WHERE type = 'table' AND (" + condition + ")")) {
-			this.database.run("DROP TABLE " + Database.quote(table));
-		}
+	private OwnTables tables() {
+		return new OwnTables(this.database);
 	}
 
 }

@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Cells;
 import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Side;
@@ -57,8 +58,9 @@ final class MigratedTable {
 	/**
 	 * Insert the merged rows into the empty table.
 	 * @param clues what is known about the statements of a side
+	 * @return the values that are left out with their columns
 	 */
-	void fill(Repository ours, Function<Side, Doubts.Clues> clues, @Nullable ConflictResolver resolver,
+	List<DiscardedValues> fill(Repository ours, Function<Side, Doubts.Clues> clues, @Nullable ConflictResolver resolver,
 			List<Conflict> conflicts) throws SQLException {
 		this.converted.run(ours.database());
 		Matches matches = new Matches(this.converted, this.ids, this.key);
@@ -66,8 +68,10 @@ final class MigratedTable {
 		for (Side side : sides) {
 			new Doubts(this.table, this.ids, this.converted, matches, this.violations).find(side, clues.apply(side));
 		}
+		List<DiscardedValues> discarded = new ArrayList<>();
 		for (Side side : sides) {
 			this.ids.forEach((id) -> share(side, id, matches));
+			discarded.addAll(discarded(side, matches));
 		}
 		TableMerge merge = new TableMerge(ours.database(), this.table);
 		List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -89,6 +93,25 @@ final class MigratedTable {
 		rows.sort(Comparator
 			.comparing((row) -> this.key.size() == 1 && row.get(this.ids.indexOf(this.key.get(0))) == null));
 		this.violations.insert(this.table, this.names, rows);
+		return discarded;
+	}
+
+	/**
+	 * Count what a side has written to the columns that the other has dropped.
+	 */
+	private List<DiscardedValues> discarded(Side side, Matches matches) {
+		List<DiscardedValues> discarded = new ArrayList<>();
+		List<String> dropped = this.converted.other(side).columns().dropped();
+		side.columns().present().forEach((column, id) -> {
+			long count = !dropped.contains(id) ? 0 : matches.all().stream().filter((match) -> {
+				Cells row = match.of(side);
+				return row != null && row.get(id) != null && (match.base() == null || match.isUpdated(side, id));
+			}).count();
+			if (count > 0) {
+				discarded.add(new DiscardedValues(this.table, column, count));
+			}
+		});
+		return discarded;
 	}
 
 	/**

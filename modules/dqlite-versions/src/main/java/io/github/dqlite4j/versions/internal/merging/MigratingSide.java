@@ -53,7 +53,7 @@ record MigratingSide(String head, Difference changes, List<Alteration> log, List
 	}
 
 	Stream<MigrationRecord.Step> steps() {
-		return this.records.stream().flatMap((record) -> record.steps().stream());
+		return MigrationRecord.steps(this.records).stream();
 	}
 
 	/**
@@ -78,14 +78,26 @@ record MigratingSide(String head, Difference changes, List<Alteration> log, List
 	 * Return the tables whose rows a data statement or a calculated default may meet.
 	 */
 	Set<String> accessedTables() {
-		return accessedTables(this.log);
+		return accessedTables(this.records, this.log);
 	}
 
-	static Set<String> accessedTables(List<Alteration> log) {
-		List<MigrationRecord.Step> steps = MigrationRecord.among(log)
-			.stream()
-			.flatMap((record) -> record.steps().stream())
-			.toList();
+	/**
+	 * Return the statements of the scripts in one commit.
+	 * @param scripts the scripts
+	 * @param all the records of their side, of which no others may be in that commit
+	 * @return none unless all can be repeated
+	 */
+	static List<String> statements(List<MigrationRecord> scripts, List<MigrationRecord> all) {
+		boolean whole = !scripts.isEmpty() && scripts
+			.equals(all.stream().filter((record) -> record.commit().equals(scripts.get(0).commit())).toList());
+		return (whole && scripts.stream()
+			.noneMatch((script) -> script.statements().isEmpty()
+					&& !script.steps().stream().allMatch(MigrationRecord.Step::isOfOthers)))
+							? scripts.stream().flatMap((script) -> script.statements().stream()).toList() : List.of();
+	}
+
+	static Set<String> accessedTables(List<MigrationRecord> records, List<Alteration> log) {
+		List<MigrationRecord.Step> steps = MigrationRecord.steps(records);
 		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		steps.stream().flatMap((step) -> Stream.ofNullable(step.access())).forEach((access) -> {
 			tables.add(access.table());

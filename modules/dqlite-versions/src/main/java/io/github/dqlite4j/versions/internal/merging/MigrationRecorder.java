@@ -2,14 +2,13 @@ package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
@@ -20,9 +19,8 @@ import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord.Step;
 import io.github.dqlite4j.versions.internal.storage.Repository;
-import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowsDigest;
-import io.github.dqlite4j.versions.internal.storage.Staging;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +34,12 @@ public final class MigrationRecorder implements MigrationObserver {
 	 * of them equal.
 	 */
 	private static final int MAX_FILTERED = 1000;
+
+	/**
+	 * How many bytes of old rows are committed before a script if there are no branches.
+	 * They count towards the size of the script's transaction.
+	 */
+	private static final long MAX_COMMITTED_FIRST = 4_000_000;
 
 	/**
 	 * The driver's table of sequences, whose rows differ from run to run of the same DDL.
@@ -55,7 +59,11 @@ public final class MigrationRecorder implements MigrationObserver {
 	 */
 	private final Set<Step> repeatable = new HashSet<>();
 
-	private final Map<String, List<String>> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+	private final LibraryTables library;
+
+	private ScriptText text = new ScriptText();
+
+	private ScriptChanges changes;
 
 	private @Nullable Boolean recording;
 
@@ -76,6 +84,8 @@ public final class MigrationRecorder implements MigrationObserver {
 		this.database = database;
 		this.repository = new Repository(database);
 		this.hasBranches = hasBranches;
+		this.library = new LibraryTables(this.repository);
+		this.changes = new ScriptChanges(database, Map.of(), List.of());
 	}
 
 	/**
@@ -102,6 +112,7 @@ public final class MigrationRecorder implements MigrationObserver {
 
 	private void clear() {
 		this.parent = null;
+		this.text = new ScriptText();
 		this.steps.clear();
 		this.repeatable.clear();
 	}
@@ -109,48 +120,83 @@ public final class MigrationRecorder implements MigrationObserver {
 	@Override
 	public void before(SqlStatement statement, List<DataAccess> accesses) throws SQLException {
 		String table = accesses.isEmpty() ? "" : accesses.get(0).table();
-		if (Migration.fits(columns(table))) {
-			this.lastRank = last(table).rank();
+		if (this.library.isHistory(table)) {
+			this.lastRank = this.library.last(table).rank();
 		}
-		else if (this.parent == null && statement.kind().writes() && !isOfLibrary(table)) {
-			this.branched = this.hasBranches.run();
-			this.parent = this.database.atomically(this::begin);
+		else if (statement.kind().writes() && !this.library.contains(table)) {
+			begin();
+			this.changes.before(statement, accesses);
 		}
 	}
 
-	/**
-	 * If another branch runs the script too, a merge has to tell its rows from those that
-	 * the application had not committed. So these get a commit of their own.
-	 */
 	private String begin() throws SQLException {
+		if (this.parent == null) {
+			this.branched = this.hasBranches.run();
+			this.parent = this.database.atomically(this::separateFromOthers);
+		}
+		return this.parent;
+	}
+
+	/**
+	 * The rows that the application has not committed get a commit of their own, so that
+	 * a revert of the script leaves them alone, and a merge can tell them from its
+	 * results. What stays uncommitted is noted.
+	 */
+	private String separateFromOthers() throws SQLException {
 		Repository.open(this.database).alterations().discardOutdated();
 		MigrationRecord earlier = this.repository.alterations().lastUncommittedMigration();
-		if (this.branched && earlier == null && new MergeState(this.database).pending() == null) {
-			this.repository.commitBefore(Draft.of(new Author("dqlite", ""), "Migrations"),
-					uncommittedTables()::contains);
+		if (earlier == null && new MergeState(this.database).pending() == null) {
+			Set<String> tables = committedFirst();
+			if (!tables.isEmpty()) {
+				this.database.strings(DataUsage.MAINTENANCE);
+				this.repository.commitBefore(Draft.of(new Author("dqlite", ""), "Migrations"), tables::contains);
+			}
 		}
-		for (String table : uncommittedTables()) {
+		List<String> uncommitted = this.library.uncommittedOthers();
+		for (String table : uncommitted) {
 			if (!this.branched || earlier == null || !digest(table).equals(earlier.digests().get(table))) {
 				this.steps.add(0, new Step(table, null, null));
 			}
 		}
+		this.changes = new ScriptChanges(this.database, (earlier != null) ? earlier.changes() : Map.of(), uncommitted);
 		return this.repository.log().head().hash();
 	}
 
+	private Set<String> committedFirst() throws SQLException {
+		Set<String> tables = new HashSet<>(this.library.uncommittedOthers());
+		long room = MAX_COMMITTED_FIRST;
+		for (SchemaObject table : this.branched ? Set.<SchemaObject>of() : this.repository.schema().live()) {
+			long size = (table.history() != 0 && tables.contains(table.name()))
+					? this.database.size("vc_d_" + table.history()) : 0;
+			if (size > room) {
+				tables.remove(table.name());
+			}
+			else {
+				room -= size;
+			}
+		}
+		return tables;
+	}
+
 	@Override
-	public void after(List<DataAccess> accesses) throws SQLException {
+	public void after(SqlStatement statement, List<DataAccess> accesses, boolean nested) throws SQLException {
+		boolean ofScript = accesses.isEmpty() && statement.kind().writes();
 		for (DataAccess access : accesses) {
 			boolean query = access.kind() == DataAccess.Kind.QUERY;
-			if (Migration.fits(columns(access.table()))) {
-				end(access.table(), last(access.table()));
+			if (this.library.isHistory(access.table())) {
+				end(access.table(), this.library.last(access.table()));
 			}
-			else if (query ? readsApplicationTable(access) : !isOfLibrary(access.table())) {
+			else if (query ? readsApplicationTable(access) : !this.library.contains(access.table())) {
+				ofScript = true;
 				boolean filtered = this.steps.size() < MAX_FILTERED && !access.reads().isEmpty();
 				Step step = new Step(access.table(), filtered ? access : access.unfiltered(), null);
 				if (filtered || this.repeatable.add(step)) {
 					this.steps.add(step);
 				}
 			}
+		}
+		if (ofScript && !nested) {
+			this.text.add(statement);
 		}
 	}
 
@@ -178,70 +224,34 @@ public final class MigrationRecorder implements MigrationObserver {
 	}
 
 	private void store(String history, Migration last) throws SQLException {
-		List<String> uncommitted = (this.parent != null) ? uncommittedTables() : List.of();
-		if (uncommitted.contains(SEQUENCES)) {
+		String before = begin();
+		List<String> uncommitted = this.library.uncommittedOthers();
+		boolean counts = uncommitted.contains(SEQUENCES);
+		if (counts) {
 			this.steps.add(new Step(SEQUENCES,
 					new DataAccess(DataAccess.Kind.INSERT, SEQUENCES, List.of(), List.of(), List.of()), null));
 		}
-		if (!this.steps.isEmpty()) {
-			String head = this.repository.log().head().hash();
-			Map<String, String> digests = new TreeMap<>();
-			for (String table : (this.branched && head.equals(this.parent)) ? uncommitted : List.<String>of()) {
+		Map<String, String> digests = new TreeMap<>();
+		if (this.branched && this.repository.log().head().hash().equals(before)) {
+			for (String table : uncommitted) {
 				digests.put(table, digest(table));
 			}
-			MigrationRecord record = new MigrationRecord(last.name(), last.checksum(), last.label(),
-					Objects.requireNonNullElse(this.parent, head), "", this.steps, digests);
-			this.repository.alterations().add(List.of(record.toEntry(history)));
 		}
-	}
-
-	private Migration last(String history) throws SQLException {
-		List<String> names = columns(history);
-		return this.database
-			.query((row) -> new Migration(Row.read(row, names, 1)),
-					"SELECT " + Database.quote(names) + " FROM " + Database.quote(history))
-			.stream()
-			.filter((row) -> row.rank() > 0)
-			.max(Comparator.comparing(Migration::rank))
-			.orElse(new Migration(Map.of()));
-	}
-
-	private List<String> uncommittedTables() throws SQLException {
-		List<String> tables = new ArrayList<>();
-		for (String table : this.repository.tables(Staging.ALL)) {
-			if (!isOfLibrary(table)) {
-				tables.add(table);
-			}
-		}
-		return tables;
+		this.changes.end(uncommitted);
+		MigrationRecord record = new MigrationRecord(last.name(), last.checksum(), last.label(), before, "", this.steps,
+				digests, counts ? List.of() : this.text.statements(), this.changes.digests());
+		this.repository.alterations().add(List.of(record.toEntry(history)));
 	}
 
 	private String digest(String table) throws SQLException {
-		this.columns.remove(table);
-		return columns(table).isEmpty() ? ""
-				: RowsDigest.of(this.database, table, columns(table).stream().map(Database::quote).toList());
+		List<String> columns = this.database.columns(table);
+		return columns.isEmpty() ? ""
+				: RowsDigest.of(this.database, table, columns.stream().map(Database::quote).toList());
 	}
 
 	private boolean readsApplicationTable(DataAccess query) throws SQLException {
-		return query.reads().size() > 1 || !query.reads().isEmpty() && !isOfLibrary(query.reads().get(0).table());
-	}
-
-	private boolean isOfLibrary(String table) throws SQLException {
-		return Migration.fits(columns(table)) || columns(table).stream().anyMatch("lockgranted"::equalsIgnoreCase);
-	}
-
-	/**
-	 * Return the stored columns of a table; none for a view.
-	 */
-	private List<String> columns(String table) throws SQLException {
-		List<String> names = table.isEmpty() ? List.of() : this.columns.get(table);
-		if (names == null) {
-			names = this.database.exists("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE",
-					table) ? this.database.strings("SELECT name FROM pragma_table_info(?) ORDER BY cid", table)
-							: List.of();
-			this.columns.put(table, names);
-		}
-		return names;
+		return query.reads().size() > 1
+				|| !query.reads().isEmpty() && !this.library.contains(query.reads().get(0).table());
 	}
 
 }

@@ -1,18 +1,18 @@
 package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
+import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.RowChange;
@@ -23,22 +23,25 @@ import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
-import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
-import io.github.dqlite4j.versions.internal.storage.TableShape;
 import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule for recorded migrations: a script that calculates from rows is run, not
- * merged. If one side has run it, the merge is refused where the other has changed what
- * it reads. If both have, see {@link SharedMigrations}.
+ * The rule for recorded migrations in merges, reverts and cherry-picks: a script that
+ * calculates from rows is run, not merged. If only one side has it, the other must not
+ * have changed what it reads: see {@link MissedChanges}. If both have run it, see
+ * {@link SharedMigrations}.
  */
 public final class MigrationRule {
 
 	private static final int MAX_SHOWN = 3;
 
+	private static final String NEW_SCRIPT = "Undo the script with a new one";
+
 	private final Repository repository;
+
+	private final Request request;
 
 	private final Timeline timeline;
 
@@ -46,19 +49,20 @@ public final class MigrationRule {
 
 	private final MigratingSide theirs;
 
-	private final String branch;
-
-	private MigrationRule(Repository repository, String branch, Timeline timeline, Sides sides) throws SQLException {
+	private MigrationRule(Repository repository, Request request, Timeline timeline, Sides sides) throws SQLException {
 		String head = repository.log().head().hash();
-		Set<String> tables = MigratingSide
-			.accessedTables(Stream.concat(sides.ourAlterations().stream(), sides.theirAlterations().stream()).toList());
+		List<Alteration> log = Stream.concat(sides.ourAlterations().stream(), sides.theirAlterations().stream())
+			.toList();
+		Set<String> tables = MigratingSide.accessedTables(
+				Stream.concat(MigrationRecord.among(log).stream(), MigrationRecord.undoneAmong(log).stream()).toList(),
+				log);
 		for (SchemaObject table : repository.history().tables(Long.MAX_VALUE).values()) {
 			if (Migration.fits(ColumnChanges.creating(table.sql()).stream().map(ColumnChange::column).toList())) {
 				tables.add(table.name());
 			}
 		}
 		this.repository = repository;
-		this.branch = branch;
+		this.request = request;
 		this.timeline = timeline;
 		this.ours = new MigratingSide(head, timeline.sinceBase(head, tables), sides.ourAlterations());
 		this.theirs = new MigratingSide(timeline.source(), timeline.sinceBase(timeline.source(), tables),
@@ -67,113 +71,80 @@ public final class MigrationRule {
 
 	/**
 	 * Check a merge before it changes anything.
-	 * @param branch the name of the current branch
-	 * @param forced whether to refuse nothing
 	 * @return the sides with what the records say about them
 	 */
-	public static Sides apply(Repository ours, String branch, Timeline timeline, Sides sides, boolean forced)
-			throws SQLException {
-		if (Stream.concat(sides.ourAlterations().stream(), sides.theirAlterations().stream())
-			.noneMatch((entry) -> entry.isMigration() && !entry.undone())) {
-			return sides.with(Sides.Recorded.none(forced));
+	public static Sides apply(Repository ours, Request request, Timeline timeline, Sides sides) throws SQLException {
+		Commit reverted = (request.operation == Operation.REVERT && !request.forced) ? timeline.commit(timeline.base())
+				: null;
+		if (reverted != null) {
+			MigratingSide undoing = new MigratingSide(timeline.source(),
+					timeline.sinceBase(timeline.source(), Set.of()), sides.theirAlterations());
+			refuse(new MixedCommit(reverted, undoing, timeline).hits(),
+					"the revert of \"%s\" would also undo changes of %s that the application may have made",
+					NEW_SCRIPT);
 		}
-		return sides.with(new MigrationRule(ours, branch, timeline, sides).apply(forced));
+		if (Stream.concat(sides.ourAlterations().stream(), sides.theirAlterations().stream())
+			.noneMatch(Alteration::isMigration)) {
+			return sides.with(Sides.Recorded.none(request.forced));
+		}
+		return sides.with(new MigrationRule(ours, request, timeline, sides).apply());
 	}
 
-	private Sides.Recorded apply(boolean forced) throws SQLException {
+	private Sides.Recorded apply() throws SQLException {
 		// two scripts with one version come first, because neither can be run on the
 		// other side
 		AppliedMigrations.arrange(this.repository, this.theirs.changes(), Sides.Recorded.none(true));
 		new RenamedColumns(this.repository.database()).addAll(this.theirs.changes().renamed());
-		MigratingSide yielding = (!this.branch.equals(Versions.MAIN) && this.timeline.isFromMain()) ? this.ours
-				: this.theirs;
+		boolean weYield = !this.request.branch.equals(Versions.MAIN) && this.timeline.isFromMain();
 		SharedMigrations shared = new SharedMigrations(this.repository.database(), this.timeline, this.ours,
-				this.theirs, yielding);
-		if (!forced) {
-			refuse(missed(this.theirs, this.ours, (yielding == this.ours) ? shared.unchanged() : Set.of()),
-					"%s has calculated from rows of %s that are different on " + this.branch.replace("%", "%%"),
-					"Run the script on " + this.branch + ", and then merge again or delete the branch");
-			refuse(missed(this.ours, this.theirs, (yielding == this.theirs) ? shared.unchanged() : Set.of()),
-					"%s has run on " + this.branch.replace("%", "%%") + " without the incoming changes of %s",
-					"Run the script on the branch of these changes too, commit, and merge that branch; or make the changes again here");
+				this.theirs, weYield ? this.ours : this.theirs, this.request.rehearsal);
+		Set<String> kept = weYield ? Set.of() : shared.unchanged();
+		if (!this.request.forced) {
+			requireNoMissedChanges(weYield ? shared.unchanged() : Set.of(), kept);
 			refuse(shared.unresolved(),
 					"both sides have run %s, and its results can't be separated from other changes of %s",
 					"Make the other changes again on a new branch from main, and delete the old one");
 		}
-		return new Sides.Recorded(forced, this.ours.recordedTables(), this.theirs.recordedTables(), shared.bases(),
-				(yielding == this.theirs) ? shared.unchanged() : Set.of(), shared.written());
+		return new Sides.Recorded(this.request.forced, this.ours.recordedTables(), this.theirs.recordedTables(),
+				shared.bases(), kept, shared.written());
 	}
 
 	/**
-	 * Return the changes of one side that matter to the scripts that only the other has
-	 * run.
-	 * @param ignored tables whose changes the merge leaves behind
+	 * Refuse the changes of each side that do not fit the scripts of the other.
+	 * @param ourIgnored the tables of the current branch whose changes the merge leaves
+	 * behind
+	 * @param theirIgnored the same for the other side
 	 */
-	private List<Hit> missed(MigratingSide migrating, MigratingSide writing, Set<String> ignored) throws SQLException {
-		List<MigrationRecord> own = new ArrayList<>(migrating.records());
-		own.removeAll(migrating.sharedWith(writing));
-		Set<String> accessed = migrating.accessedTables();
-		if (own.isEmpty() || accessed.isEmpty()) {
-			return List.of();
-		}
-		MigrationTrace trace = new MigrationTrace(this.repository.database(), writing.changes().before(),
-				(table, changed) -> (writing == this.ours) ? changed || !writing.changes().changes(table)
-						: !writing.changes().changes(table) && !migrating.changes().changes(table));
-		trace.add(writing.changes(), (table) -> accessed.contains(table) && !ignored.contains(table));
-		addOwnChanges(trace, migrating, own.get(0));
-		if (writing == this.ours && this.branch.equals(Versions.MAIN)) {
-			addUnversioned(trace, accessed);
-		}
-		for (Alteration entry : Alteration.without(migrating.log(), writing.log())) {
-			for (MigrationRecord record : MigrationRecord.among(List.of(entry))) {
-				if (own.contains(record)) {
-					trace.follow(record);
-				}
-			}
-			if (!entry.isMigration() && !migrating.isRecorded(entry)
-					&& entry.change().kind() != ColumnChange.Kind.DROP_TABLE) {
-				trace.alter(own.get(0).script(), entry.table(), entry.change());
-			}
-		}
-		return trace.hits().values().stream().flatMap(List::stream).toList();
-	}
-
-	/**
-	 * The scripts have seen what their own side had changed before in the same rows. A
-	 * new row that both sides have is no difference.
-	 */
-	private void addOwnChanges(MigrationTrace trace, MigratingSide side, MigrationRecord first) throws SQLException {
-		for (RowChanges all : side.changes().rows().values()) {
-			trace.table(all.table()).rows.removeIf(
-					(row) -> row.from == null && row.to != null && all.hasKey() && !all.key().contains(TableShape.ROWID)
-							&& Optional.ofNullable(all.rows().get(all.keyOf(row.to)))
-								.filter((same) -> RowChanges.areEqual(same.to(), row.to))
-								.isPresent());
-		}
-		for (RowChanges earlier : this.timeline.has(first.parent())
-				? this.timeline.sinceBase(first.parent(), side.accessedTables()).rows().values()
-				: List.<RowChanges>of()) {
-			for (TracedRow row : trace.table(earlier.table()).rows) {
-				RowChange edit = (row.from != null) ? earlier.rows().get(earlier.keyOf(row.from)) : null;
-				Decisions.orEmpty((edit != null) ? edit.to() : null).forEach((column, value) -> {
-					if (row.to == null || !row.differsIn(List.of(column))) {
-						row.states().forEach((state) -> state.replace(column, value));
-					}
-				});
-			}
-		}
-	}
-
-	/**
-	 * A table without versions is empty on a branch, so a script there has seen none of
-	 * its rows.
-	 */
-	private void addUnversioned(MigrationTrace trace, Set<String> accessed) throws SQLException {
+	private void requireNoMissedChanges(Set<String> ourIgnored, Set<String> theirIgnored) throws SQLException {
 		Database database = this.repository.database();
-		for (String table : database.strings(Repository.UNVERSIONED_TABLES)) {
-			trace.table(table).untraced |= accessed.contains(table)
-					&& database.exists("SELECT 1 FROM " + Database.quote(table));
+		MissedChanges present = new MissedChanges(database, this.request, this.timeline, this.theirs, this.ours, true);
+		MissedChanges incoming = new MissedChanges(database, this.request, this.timeline, this.ours, this.theirs,
+				false);
+		String branch = this.request.branch;
+		String inFormat = branch.replace("%", "%%");
+		refuse(present.beforeScripts(ourIgnored), "%s has calculated from rows of %s that are different on " + inFormat,
+				"Run the script on " + branch + ", and then merge again or delete the branch");
+		refuse(incoming.beforeScripts(theirIgnored),
+				"%s has run on " + inFormat + " without the incoming changes of %s",
+				waysAround() + "; or make the changes again here");
+		refuse(present.afterUndoneScripts(),
+				"%s would be undone, but not for the rows of %s that " + inFormat + " has written after it",
+				NEW_SCRIPT + " that converts these rows too; or undo these changes first");
+		refuse(incoming.afterUndoneScripts(),
+				inFormat + " lacks %s, but the incoming changes of %s were made after that script",
+				"Run the script on " + branch + ", and try again");
+	}
+
+	/**
+	 * Return how incoming changes get through the scripts that they have missed. Those of
+	 * a revert have no branch yet.
+	 */
+	private String waysAround() {
+		if (this.request.operation != Operation.REVERT) {
+			return "Run the script on the branch of these changes too, commit, and merge that branch";
 		}
+		return "Create a branch with dolt_branch('undo', '" + this.timeline.base()
+				+ "'), and revert that commit there. Then run the later scripts on that branch, commit, and merge it";
 	}
 
 	/**
@@ -204,9 +175,41 @@ public final class MigrationRule {
 	}
 
 	/**
+	 * What is asked for.
+	 *
+	 * @param branch the name of the current branch
+	 * @param operation what brings the changes
+	 * @param forced whether to refuse nothing
+	 * @param rehearsal settles doubts, if that is possible
+	 */
+	public record Request(String branch, Operation operation, boolean forced, @Nullable Rehearsal rehearsal) {
+
+	}
+
+	/**
 	 * The commits around a merge, which may be on several branches.
 	 */
 	public interface Timeline {
+
+		/**
+		 * Return the merge base, which is the commit that a revert takes back.
+		 */
+		String base();
+
+		/**
+		 * Return a commit, or {@code null} if its state can't be read.
+		 */
+		@Nullable Commit commit(String hash) throws SQLException;
+
+		/**
+		 * Return the first parent of a commit, or {@code null} unless the states of both
+		 * can be read.
+		 */
+		default @Nullable String parent(String hash) throws SQLException {
+			Commit commit = commit(hash);
+			return (commit != null && !commit.parents().isEmpty() && has(commit.parents().get(0)))
+					? commit.parents().get(0) : null;
+		}
 
 		/**
 		 * Return the commit that is merged.

@@ -12,7 +12,6 @@ import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
-import io.github.dqlite4j.versions.internal.storage.RowsDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +73,7 @@ final class MigrationRun {
 		for (MigrationRecord script : scripts) {
 			boolean shared = this.records.contains(script);
 			for (MigrationRecord.Step step : script.steps()) {
-				this.trace.table(step.table()).untraced |= !shared || step.access() == null && step.change() == null;
+				this.trace.table(step.table()).untraced |= !shared || step.isOfOthers();
 				if (!shared && step.access() != null) {
 					step.access().sideEffects().forEach((table) -> this.trace.table(table).untraced = true);
 				}
@@ -100,9 +99,7 @@ final class MigrationRun {
 		for (String table : tables) {
 			TableContent content = this.timeline.tables(last.commit()).read(table);
 			if (content != null) {
-				RowsDigest digest = new RowsDigest();
-				content.rows().forEach(digest::add);
-				this.trace.table(table).untraced |= !digest.toString().equals(last.digests().get(table));
+				this.trace.table(table).untraced |= !content.digest().equals(last.digests().get(table));
 			}
 		}
 	}
@@ -139,14 +136,9 @@ final class MigrationRun {
 	/**
 	 * Return the rows that the scripts have added to a table.
 	 */
-	List<Map<String, @Nullable Object>> inserted(String table) throws SQLException {
-		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-		for (RowChange change : this.trace.table(table).hasOtherRows() ? results(table) : List.<RowChange>of()) {
-			if (change.from() == null) {
-				rows.add(Decisions.orEmpty(change.to()));
-			}
-		}
-		return rows;
+	List<RowChange> inserted(String table) throws SQLException {
+		return this.trace.table(table).hasOtherRows()
+				? results(table).stream().filter((change) -> change.from() == null).toList() : List.of();
 	}
 
 	/**

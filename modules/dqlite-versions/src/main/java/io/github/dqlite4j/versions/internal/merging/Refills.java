@@ -1,6 +1,7 @@
 package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
@@ -197,12 +199,14 @@ final class Refills {
 
 	/**
 	 * Fill the tables, which are empty and have their merged definitions.
+	 * @return the values that are left out with their columns
 	 */
-	void fill(@Nullable ConflictResolver resolver, List<Conflict> conflicts, Violations violations)
+	List<DiscardedValues> fill(@Nullable ConflictResolver resolver, List<Conflict> conflicts, Violations violations)
 			throws SQLException {
 		for (Map.Entry<String, TableContent> table : this.taken.entrySet()) {
 			violations.insert(table.getKey(), table.getValue().columns(), table.getValue().rows());
 		}
+		List<DiscardedValues> discarded = new ArrayList<>();
 		for (Map.Entry<SchemaObject, ConvertedRows> table : this.migrated.entrySet()) {
 			ConvertedRows converted = table.getValue();
 			String name = table.getKey().name();
@@ -216,9 +220,10 @@ final class Refills {
 			Doubts.Clues their = new Doubts.Clues(recorded.forced(), theirRecord,
 					!theirRecord && !converted.theirs().columns().abandoned().isEmpty() && fillsOthers(name, converted,
 							this.theirTables, this.sides.theirs(), this.sides.theirAlterations()));
-			new MigratedTable(table.getKey(), converted, violations).fill(this.ours,
-					(side) -> (side == converted.ours()) ? own : their, resolver, conflicts);
+			discarded.addAll(new MigratedTable(table.getKey(), converted, violations).fill(this.ours,
+					(side) -> (side == converted.ours()) ? own : their, resolver, conflicts));
 		}
+		return discarded;
 	}
 
 	/**

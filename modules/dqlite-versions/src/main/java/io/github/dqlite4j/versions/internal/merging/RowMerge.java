@@ -1,5 +1,6 @@
 package io.github.dqlite4j.versions.internal.merging;
 
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,12 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges a row column by column. If only one side has changed a column, its value is
@@ -33,16 +34,26 @@ record RowMerge(@Nullable Map<String, @Nullable Object> row, @Nullable Conflict 
 	 */
 	static RowMerge of(RowChange change, @Nullable Map<String, @Nullable Object> ours, Collection<String> columns,
 			Set<String> unknown) {
+		return of(change, ours, columns, unknown, Set.of());
+	}
+
+	/**
+	 * Merge a row with wide decimals. A side that has only turned 1.5 into 1.50 yields to
+	 * any change of the other.
+	 * @param decimals the columns of these
+	 */
+	static RowMerge of(RowChange change, @Nullable Map<String, @Nullable Object> ours, Collection<String> columns,
+			Set<String> unknown, Set<String> decimals) {
 		Map<String, @Nullable Object> base = change.from();
 		Map<String, @Nullable Object> theirs = change.to();
 		if (ours == null) {
 			// a deleted row needs no values in a new column
 			List<String> known = columns.stream().filter((column) -> !unknown.contains(column)).toList();
-			boolean changed = base != null && theirs != null && !agree(known, base, theirs);
+			boolean changed = base != null && theirs != null && !agree(known, base, theirs, decimals);
 			return new RowMerge((base == null) ? theirs : null, changed ? conflict(change, null) : null);
 		}
 		if (theirs == null) {
-			boolean changed = base != null && !agree(columns, base, ours);
+			boolean changed = base != null && !agree(columns, base, ours, decimals);
 			return new RowMerge(changed ? ours : null, changed ? conflict(change, ours) : null);
 		}
 		Map<String, @Nullable Object> merged = Row.copy(ours);
@@ -53,11 +64,13 @@ record RowMerge(@Nullable Map<String, @Nullable Object> row, @Nullable Conflict 
 			if (!ours.containsKey(column) || Objects.deepEquals(cell.getValue(), own)) {
 				continue;
 			}
-			if (unknown.contains(column) || base != null && Objects.deepEquals(own, base.get(column))) {
+			List<String> only = List.of(column);
+			boolean theirsKept = base != null && base.containsKey(column) && agree(only, base, theirs, decimals);
+			if (unknown.contains(column) || base != null && (Objects.deepEquals(own, base.get(column))
+					|| !theirsKept && base.containsKey(column) && agree(only, base, ours, decimals))) {
 				merged.put(column, cell.getValue());
 			}
-			else if (base == null || !base.containsKey(column)
-					|| !Objects.deepEquals(cell.getValue(), base.get(column))) {
+			else if (!theirsKept && !agree(only, ours, theirs, decimals)) {
 				conflicting.put(column, cell.getValue());
 			}
 		}
@@ -97,10 +110,17 @@ record RowMerge(@Nullable Map<String, @Nullable Object> row, @Nullable Conflict 
 	 * Return whether two rows have the same values in the columns that both have.
 	 */
 	private static boolean agree(Collection<String> columns, Map<String, @Nullable Object> one,
-			Map<String, @Nullable Object> other) {
+			Map<String, @Nullable Object> other, Set<String> decimals) {
 		return columns.stream()
 			.filter((column) -> one.containsKey(column) && other.containsKey(column))
-			.allMatch((column) -> Objects.deepEquals(one.get(column), other.get(column)));
+			.allMatch((column) -> Objects.deepEquals(one.get(column), other.get(column))
+					|| decimals.contains(column) && areEqualDecimals(one.get(column), other.get(column)));
+	}
+
+	private static boolean areEqualDecimals(@Nullable Object one, @Nullable Object other) {
+		BigDecimal first = Decimals.parse(String.valueOf(one));
+		BigDecimal second = Decimals.parse(String.valueOf(other));
+		return first != null && second != null && first.compareTo(second) == 0;
 	}
 
 	private static Conflict conflict(RowChange change, @Nullable Map<String, @Nullable Object> ours) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,14 +14,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
-import io.github.dqlite4j.versions.internal.storage.Row;
-import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Suppose that the script has filled {@code person_role}, with Bob as an administrator on
  * the branch and as a user on main. Against the new base, the branch has changed nothing
  * and main has replaced one row, so Bob is only a user.
+ * <p>
+ * Where the records do not tell what the edits have done to the results,
+ * {@link RehearsedRuns} gives the base.
  */
 final class SharedMigrations {
 
@@ -56,10 +55,22 @@ final class SharedMigrations {
 
 	private final Map<String, Set<String>> written = new HashMap<>();
 
-	private final List<Hit> unresolved = new ArrayList<>();
+	/**
+	 * By table, the earlier edits whose effect on it is not known.
+	 */
+	private final Map<String, List<Hit>> doubts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+	/**
+	 * The tables whose results on the yielding side are replaced.
+	 */
+	private final Set<String> rebased = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private Map<String, TableContent> rehearsed = Map.of();
+
+	private List<Hit> unresolved;
 
 	SharedMigrations(Database database, MigrationRule.Timeline timeline, MigratingSide ours, MigratingSide theirs,
-			MigratingSide yielding) throws SQLException {
+			MigratingSide yielding, @Nullable Rehearsal rehearsal) throws SQLException {
 		this.database = database;
 		this.timeline = timeline;
 		this.ours = ours;
@@ -79,75 +90,49 @@ final class SharedMigrations {
 				// that both sides have
 				Stream.concat(this.yielding.hits(table).stream(), prevailing().hits(table).stream())
 					.filter((hit) -> !hit.additive())
-					.forEach(this.unresolved::add);
+					.forEach(doubts(table)::add);
 				if (recorded && !table.equals(MigrationRecorder.SEQUENCES)) {
-					findUndoneResults(table);
+					doubts(table).addAll(unmatched(table).undoneResults());
 				}
 			}
-			else if (this.yielding.hasEdits()) {
-				findEditsOfUnmatchedRows(table);
-			}
+		}
+		this.unresolved = findUnresolved();
+		if (!this.unresolved.isEmpty() && recorded && rehearsal != null) {
+			rehearse(rehearsal, tables);
+			this.unresolved = findUnresolved();
 		}
 	}
 
-	/**
-	 * Against the usual merge base, an edit that undoes a result of the script is no
-	 * change, and would be lost. So the yielding side must still have each result of the
-	 * other, except for those that come from the other's own new rows. Under generated
-	 * keys, the two can't be told apart.
-	 */
-	private void findUndoneResults(String table) throws SQLException {
-		TableContent last = this.timeline.tables(this.yielding.side.head()).read(table);
-		if (last == null) {
-			return;
+	private List<Hit> doubts(String table) {
+		return this.doubts.computeIfAbsent(table, (name) -> new ArrayList<>());
+	}
+
+	private UnmatchedRows unmatched(String table) throws SQLException {
+		return new UnmatchedRows(table, this.timeline, this.yielding, prevailing());
+	}
+
+	private List<Hit> findUnresolved() throws SQLException {
+		List<Hit> hits = new ArrayList<>();
+		this.doubts.values().forEach(hits::addAll);
+		for (String table : this.rebased) {
+			if (this.yielding.hasEdits() && this.yielding.trace.table(table).hasOtherRows()) {
+				hits.addAll(unmatched(table).editsOfReplacedRows(this.rehearsed));
+			}
 		}
-		TableDefinition definition = TableDefinition.parse(last.sql());
-		List<String> key = definition.primaryColumns().isEmpty() ? last.columns() : definition.primaryColumns();
-		boolean generated = definition.rowidAlias() != null || definition.columns()
-			.stream()
-			.anyMatch((column) -> key.contains(column.name()) && column.defaultValue() != null);
-		boolean mayLack = !generated && !this.yielding.trace.table(table).untraced;
-		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = byKey(last, key);
-		Set<List<@Nullable Object>> inserted = new HashSet<>();
-		for (Map<String, @Nullable Object> row : this.yielding.inserted(table)) {
-			inserted.add(RowChanges.values(key, TracedRow.cells(row)));
-		}
-		for (RowChange result : prevailing().results(table)) {
-			Map<String, @Nullable Object> from = Decisions.orEmpty(result.from());
-			Map<String, @Nullable Object> to = Decisions.orEmpty(result.to());
-			List<@Nullable Object> id = RowChanges.values(key, TracedRow.cells(to.isEmpty() ? from : to));
-			Map<String, @Nullable Object> row = rows.get(id);
-			boolean undone;
-			if (from.isEmpty()) {
-				undone = (row == null) ? !mayLack || inserted.contains(id) : generated && !RowChanges.areEqual(row, to);
+		return hits;
+	}
+
+	private void rehearse(Rehearsal rehearsal, Set<String> tables) throws SQLException {
+		RehearsedRuns runs = new RehearsedRuns(rehearsal, this.timeline, this.yielding, prevailing(), tables);
+		this.rehearsed = runs.results();
+		for (Map.Entry<String, TableContent> base : runs.bases().entrySet()) {
+			if (use(base.getKey(), base.getValue(), null)) {
+				this.doubts.remove(base.getKey());
 			}
 			else {
-				undone = row != null && (to.isEmpty() || to.keySet()
-					.stream()
-					.anyMatch((column) -> !Objects.deepEquals(from.get(column), to.get(column))
-							&& Objects.deepEquals(from.get(column), row.get(column))));
-			}
-			if (undone) {
-				this.unresolved.add(new Hit(this.yielding.script(table), table, result, false, false));
+				this.rehearsed.remove(base.getKey());
 			}
 		}
-	}
-
-	private void findEditsOfUnmatchedRows(String table) throws SQLException {
-		List<Map<String, @Nullable Object>> inserted = this.yielding.inserted(table);
-		if (inserted.isEmpty()) {
-			return;
-		}
-		TableContent others = this.timeline
-			.tables(this.timeline.has(prevailing().commit) ? prevailing().commit : prevailing().side.head())
-			.read(table);
-		UnmatchedRows unmatched = new UnmatchedRows(table, inserted, others, this.yielding.side);
-		for (RowChange edit : this.yielding.laterEdits()) {
-			if (unmatched.areMeantBy(edit)) {
-				this.unresolved.add(new Hit(this.yielding.script(table), edit.table(), edit, false, false));
-			}
-		}
-		unmatched.derivedTables().forEach((name) -> this.unresolved.addAll(this.yielding.hits(name)));
 	}
 
 	Map<String, Sides.Base> bases() {
@@ -204,29 +189,43 @@ final class SharedMigrations {
 				|| !this.yielding.hits(table).isEmpty() && !prevailing().hits(table).stream().allMatch(Hit::inPlace)) {
 			return false;
 		}
+		TableContent base = this.yielding.trace.table(table).rows.isEmpty() ? migrated : withoutEdits(table, migrated);
+		return base != null && use(table, base, migrated);
+	}
+
+	/**
+	 * Give a table another merge base, if the merge can follow its definition from there.
+	 * @param migrated the table of the yielding side after the scripts, if it is at hand
+	 */
+	private boolean use(String table, TableContent base, @Nullable TableContent migrated) throws SQLException {
 		List<Alteration> own = alterations(table, this.ours);
 		List<Alteration> their = alterations(table, this.theirs);
-		if (Stream.concat(own.stream(), their.stream()).anyMatch(Alteration::undone)) {
-			return false;
-		}
-		TableContent base = this.yielding.trace.table(table).rows.isEmpty() ? migrated : withoutEdits(table, migrated);
-		TableContent last = this.yielding.commit.equals(this.yielding.side.head()) ? migrated
+		TableContent last = (migrated != null && this.yielding.commit.equals(this.yielding.side.head())) ? migrated
 				: this.timeline.tables(this.yielding.side.head()).read(table);
-		if (base == null || last == null) {
+		if (last == null || Stream.concat(own.stream(), their.stream()).anyMatch(Alteration::undone)) {
 			return false;
 		}
-		if ((last == base || last.isLike(base)) && ((this.yielding.side == this.ours) ? own : their).isEmpty()) {
-			this.unchanged.add(table);
-			if (this.yielding.side == this.theirs) {
-				return true;
+		boolean same = (last == base || last.isLike(base))
+				&& ((this.yielding.side == this.ours) ? own : their).isEmpty();
+		if (same && this.yielding.side == this.theirs) {
+			this.bases.remove(table);
+		}
+		else {
+			// the log lacks what a table has gone through before its first commit
+			SchemaObject other = History.tables(other(this.yielding.side).changes().after()).get(table);
+			if (other == null
+					|| !isAtBase(table) && !(other.sql().equals(base.sql()) && last.sql().equals(base.sql()))) {
+				return false;
 			}
+			this.bases.put(table, new Sides.Base(base, own, their));
 		}
-		// the log lacks what a table has gone through before its first commit
-		SchemaObject other = History.tables(other(this.yielding.side).changes().after()).get(table);
-		if (other == null || !isAtBase(table) && !(other.sql().equals(base.sql()) && last.sql().equals(base.sql()))) {
-			return false;
+		if (same) {
+			this.unchanged.add(table);
 		}
-		this.bases.put(table, new Sides.Base(base, own, their));
+		else {
+			this.unchanged.remove(table);
+		}
+		this.rebased.add(table);
 		return true;
 	}
 
@@ -250,10 +249,10 @@ final class SharedMigrations {
 			.anyMatch((keys) -> keys.size() > 1 || Unknown.among(keys.get(0)) != null)) {
 			return null;
 		}
-		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = byKey(migrated, key);
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = migrated.byKey(key);
 		TableContent other = edits.stream().anyMatch((edit) -> (edit.diverged || edit.to == null) && edit.from != null)
 				? prevailing().content(table) : null;
-		Map<List<@Nullable Object>, Map<String, @Nullable Object>> twins = (other != null) ? byKey(other, key)
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> twins = (other != null) ? other.byKey(key)
 				: Map.of();
 		Set<List<@Nullable Object>> edited = new HashSet<>();
 		if (other != null) {
@@ -287,7 +286,7 @@ final class SharedMigrations {
 			}
 			rows.put(id, former);
 			if (!known) {
-				this.unresolved.add(new Hit(this.yielding.script(table), table, edit.change, true, false));
+				doubts(table).add(new Hit(this.yielding.script(table), table, edit.change, true, false));
 			}
 		}
 		List<List<@Nullable Object>> values = new ArrayList<>();
@@ -295,16 +294,6 @@ final class SharedMigrations {
 			values.add(TableContent.values(migrated.columns(), row));
 		}
 		return new TableContent(migrated.sql(), migrated.columns(), values);
-	}
-
-	private static Map<List<@Nullable Object>, Map<String, @Nullable Object>> byKey(TableContent content,
-			List<String> key) {
-		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = new LinkedHashMap<>();
-		for (List<@Nullable Object> values : content.rows()) {
-			Map<String, @Nullable Object> row = Row.converted(content.sql(), content.columns(), values);
-			rows.put(RowChanges.values(key, TracedRow.cells(row)), row);
-		}
-		return rows;
 	}
 
 }

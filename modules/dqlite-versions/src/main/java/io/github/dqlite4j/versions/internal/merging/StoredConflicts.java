@@ -20,6 +20,7 @@ import io.github.dqlite4j.versions.internal.merging.Decisions.Contested;
 import io.github.dqlite4j.versions.internal.merging.Decisions.Decision;
 import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.OwnTables;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ public record StoredConflicts(Database database) {
 
 	private static final String PREFIX = "dolt_conflicts_";
 
+	private static final String CONTESTED = "vc_contested";
+
 	private static final List<String> SIDES = List.of("base_", "our_", "their_");
 
 	/**
@@ -45,7 +48,8 @@ public record StoredConflicts(Database database) {
 	void keep(String label, List<Conflict> conflicts) throws SQLException {
 		Map<String, Decision> decisions = storedRows();
 		clear();
-		this.database.run("CREATE TABLE vc_contested (id TEXT NOT NULL, row_id TEXT NOT NULL, name TEXT)");
+		new OwnTables(this.database).create(CONTESTED,
+				"CREATE TABLE vc_contested (id TEXT NOT NULL, row_id TEXT NOT NULL, name TEXT)");
 		Map<String, List<Conflict>> tables = conflicts.stream()
 			.collect(Collectors.groupingBy(Conflict::table, LinkedHashMap::new, Collectors.toList()));
 		for (Map.Entry<String, List<Conflict>> table : tables.entrySet()) {
@@ -88,7 +92,8 @@ public record StoredConflicts(Database database) {
 			sides.forEach((row) -> names.forEach((name) -> values.add(row.get(name))));
 			rows.add(values);
 		}
-		this.database.run("CREATE TABLE " + name(table) + " (" + String.join(", ", definitions) + ")");
+		new OwnTables(this.database).create(PREFIX + table,
+				"CREATE TABLE " + name(table) + " (" + String.join(", ", definitions) + ")");
 		this.database.insert(name(table), columns, rows);
 		this.database.insert("vc_conflict", List.of("id", "branch"),
 				rows.stream().map((row) -> row.subList(0, 2)).toList());
@@ -137,7 +142,7 @@ public record StoredConflicts(Database database) {
 				rows.add(row);
 			}
 		}
-		this.database.insert("vc_contested", List.of("id", "row_id", "name"), rows);
+		this.database.insert(CONTESTED, List.of("id", "row_id", "name"), rows);
 	}
 
 	private static String name(String table) {
@@ -154,8 +159,10 @@ public record StoredConflicts(Database database) {
 	}
 
 	private List<String> tables() throws SQLException {
-		return this.database.strings(
-				"SELECT substr(name, 16) FROM sqlite_schema WHERE type = 'table' AND name GLOB 'dolt_conflicts_*'");
+		return new OwnTables(this.database).named(PREFIX + "*")
+			.stream()
+			.map((name) -> name.substring(PREFIX.length()))
+			.toList();
 	}
 
 	/**
@@ -244,7 +251,7 @@ public record StoredConflicts(Database database) {
 			keys.put(table, key(table));
 		}
 		Map<String, Contested> contested = new HashMap<>();
-		if (this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_contested'")) {
+		if (new OwnTables(this.database).has(CONTESTED)) {
 			this.database.forEach((row) -> {
 				Contested first = new Contested(row.getString(1), new ArrayList<>());
 				List<String> columns = contested.computeIfAbsent(row.getString(2), (rowId) -> first).columns();
@@ -261,11 +268,8 @@ public record StoredConflicts(Database database) {
 	 * Discard the conflicts.
 	 */
 	void clear() throws SQLException {
-		List<String> tables = this.database.strings("SELECT name FROM sqlite_schema WHERE type = 'table' "
-				+ "AND (name GLOB 'dolt_conflicts_*' OR name = 'vc_contested')");
-		if (!tables.isEmpty()) {
+		if (new OwnTables(this.database).drop(PREFIX + "*", CONTESTED)) {
 			this.database.run("DELETE FROM dolt_conflicts", "DELETE FROM vc_conflict");
-			this.database.define(tables.stream().map((table) -> "DROP TABLE " + Database.quote(table)).toList());
 		}
 	}
 

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
+import io.github.dqlite4j.versions.internal.storage.RowsDigest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table with all its rows, in some state.
@@ -31,6 +32,24 @@ public record TableContent(String sql, List<String> columns, List<List<@Nullable
 		Map<List<@Nullable Object>, Integer> counts = new HashMap<>();
 		this.rows.forEach((row) -> counts.merge(comparable(row), 1, Integer::sum));
 		return other.rows.stream().allMatch((row) -> counts.merge(comparable(row), -1, Integer::sum) >= 0);
+	}
+
+	String digest() {
+		RowsDigest digest = new RowsDigest();
+		this.rows.forEach(digest::add);
+		return digest.toString();
+	}
+
+	/**
+	 * Return the rows by the values of some columns.
+	 */
+	Map<List<@Nullable Object>, Map<String, @Nullable Object>> byKey(List<String> key) {
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> found = new LinkedHashMap<>();
+		for (List<@Nullable Object> values : this.rows) {
+			Map<String, @Nullable Object> row = Row.converted(this.sql, this.columns, values);
+			found.put(RowChanges.values(key, TracedRow.cells(row)), row);
+		}
+		return found;
 	}
 
 	/**

@@ -49,6 +49,8 @@ final class TableMerge {
 	 */
 	private final Set<String> unknown;
 
+	private final Set<String> decimals;
+
 	private boolean hasScratch;
 
 	/**
@@ -61,6 +63,7 @@ final class TableMerge {
 		this.database = ours.database();
 		this.table = table;
 		this.shape = TableShape.of(this.database, table);
+		this.decimals = this.shape.wideDecimals();
 		this.names = new RenamedColumns(this.database).in(table, this.shape.columns());
 		this.unknown = new TreeSet<>(this.shape.columns());
 		ours.history()
@@ -75,6 +78,7 @@ final class TableMerge {
 		this.database = database;
 		this.table = table;
 		this.shape = TableShape.of(database, table);
+		this.decimals = this.shape.wideDecimals();
 		this.names = Map.of();
 		this.unknown = Set.of();
 	}
@@ -185,7 +189,7 @@ final class TableMerge {
 
 	private RowMerge merge(RowChange change, @Nullable Map<String, @Nullable Object> own,
 			@Nullable ConflictResolver resolver) {
-		RowMerge result = RowMerge.of(change, own, this.shape.columns(), this.unknown);
+		RowMerge result = RowMerge.of(change, own, this.shape.columns(), this.unknown, this.decimals);
 		Decisions.Contested contested = (resolver instanceof Decisions decisions) ? decisions.contested(this.table,
 				Decisions.orEmpty((change.to() != null) ? change.to() : change.from())) : null;
 		return (contested != null) ? result.contesting(contested.columns(), change, own) : result;

@@ -49,7 +49,7 @@ public record AlterationLog(Database database) {
 	private static final int RECENT_COMMITS = 64;
 
 	private boolean exists() throws SQLException {
-		return this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_alteration'");
+		return new OwnTables(this.database).has("vc_alteration");
 	}
 
 	/**
@@ -193,7 +193,7 @@ public record AlterationLog(Database database) {
 
 	private void add(@Nullable String hash, List<Alteration> entries) throws SQLException {
 		if (!entries.isEmpty()) {
-			this.database.run(CREATE);
+			new OwnTables(this.database).create("vc_alteration", CREATE);
 		}
 		for (Alteration entry : entries) {
 			ColumnChange change = entry.original();
@@ -227,10 +227,30 @@ public record AlterationLog(Database database) {
 	 * Return the last migration since the last commit, or {@code null}.
 	 */
 	public @Nullable MigrationRecord lastUncommittedMigration() throws SQLException {
-		List<Alteration> last = exists() ? this.database.query(AlterationLog::read,
-				"SELECT * FROM vc_alteration WHERE hash IS NULL AND tbl_name = ? ORDER BY seq DESC LIMIT 1",
-				MigrationRecord.TABLE) : List.of();
-		return MigrationRecord.among(last).stream().findFirst().orElse(null);
+		return uncommittedMigrations(" DESC LIMIT 1").stream().findFirst().orElse(null);
+	}
+
+	/**
+	 * Return the migrations since the last commit.
+	 */
+	public List<MigrationRecord> uncommittedMigrations() throws SQLException {
+		return uncommittedMigrations("");
+	}
+
+	private List<MigrationRecord> uncommittedMigrations(String order) throws SQLException {
+		return MigrationRecord.among(exists() ? this.database.query(AlterationLog::read,
+				"SELECT * FROM vc_alteration WHERE hash IS NULL AND tbl_name = ? ORDER BY seq" + order,
+				MigrationRecord.TABLE) : List.of());
+	}
+
+	/**
+	 * Replace the record of the last migration since the last commit.
+	 */
+	public void replaceLastMigration(MigrationRecord record) throws SQLException {
+		this.database.update("""
+				UPDATE vc_alteration SET inputs = ?
+				WHERE seq = (SELECT max(seq) FROM vc_alteration WHERE hash IS NULL AND tbl_name = ? AND NOT undone)""",
+				record.content(), MigrationRecord.TABLE);
 	}
 
 	private List<String> uncommitted(Predicate<String> tables) throws SQLException {

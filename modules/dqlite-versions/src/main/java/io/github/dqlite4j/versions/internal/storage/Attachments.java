@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -132,7 +131,7 @@ record Attachments(Database database) {
 	 * Drop the triggers and views of a history. Those for users have the name that the
 	 * table had when they were created.
 	 */
-	private void disconnect(int number) throws SQLException {
+	void disconnect(int number) throws SQLException {
 		List<String> statements = new ArrayList<>(HistoryTable.detach(number));
 		this.database.strings("""
 				SELECT name FROM sqlite_schema WHERE type = 'view' AND (sql GLOB ('* vc_s_' || ?1 || ' *')
@@ -176,8 +175,7 @@ record Attachments(Database database) {
 				return history;
 			}
 		}
-		int number = Objects.requireNonNull(this.database.value(Integer.class,
-				"SELECT coalesce(max(CAST(substr(name, 6) AS INTEGER)), 0) + 1 FROM sqlite_schema WHERE name GLOB 'vc_d_[0-9]*'"));
+		int number = new OwnTables(this.database).nextHistory();
 		// a client of format 1 leaves these behind when it discards a history
 		this.database.run("DROP TABLE IF EXISTS vc_m_" + number, "DELETE FROM vc_origin WHERE history = " + number);
 		Set<String> untyped = new TreeSet<>(shape.columns());

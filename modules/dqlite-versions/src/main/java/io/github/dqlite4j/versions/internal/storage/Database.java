@@ -69,7 +69,18 @@ public final class Database {
 	public void run(String... statements) throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
 			for (String sql : statements) {
-				statement.execute(SqlParser.verbatim(sql));
+				statement.execute(SqlParser.asStored(sql));
+			}
+		}
+	}
+
+	/**
+	 * Run statements as the application would: the driver translates them.
+	 */
+	public void runTranslated(List<String> statements) throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			for (String sql : statements) {
+				statement.execute(sql);
 			}
 		}
 	}
@@ -78,9 +89,7 @@ public final class Database {
 	 * Alter a table as the application would: the driver translates the action.
 	 */
 	public void alter(String table, String action) throws SQLException {
-		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("ALTER TABLE " + quote(table) + " " + action);
-		}
+		runTranslated(List.of("ALTER TABLE " + quote(table) + " " + action));
 	}
 
 	/**
@@ -215,7 +224,7 @@ public final class Database {
 	}
 
 	private PreparedStatement prepare(String sql, @Nullable Object... parameters) throws SQLException {
-		return prepareAsWritten(SqlParser.verbatim(sql), parameters);
+		return prepareAsWritten(SqlParser.asStored(sql), parameters);
 	}
 
 	private PreparedStatement prepareAsWritten(String sql, @Nullable Object... parameters) throws SQLException {
@@ -224,6 +233,24 @@ public final class Database {
 			statement.setObject(i + 1, parameters[i]);
 		}
 		return statement;
+	}
+
+	/**
+	 * Return the stored columns of a table; none for a view.
+	 */
+	public List<String> columns(String table) throws SQLException {
+		return exists("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE", table)
+				? strings("SELECT name FROM pragma_table_info(?) ORDER BY cid", table) : List.of();
+	}
+
+	/**
+	 * Return the bytes that a table takes, without its indexes.
+	 */
+	public long size(String table) throws SQLException {
+		// in databases of the engine, only the number of pages is right
+		Long size = value(Long.class,
+				"SELECT pageno * page_size FROM dbstat, pragma_page_size WHERE name = ? AND aggregate = 1", table);
+		return (size != null) ? size : 0;
 	}
 
 	/**

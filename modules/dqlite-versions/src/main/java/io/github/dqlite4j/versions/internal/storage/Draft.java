@@ -69,6 +69,14 @@ public record Draft(String hash, Author author, Instant date, String message, @N
 	}
 
 	/**
+	 * Return this draft with a further paragraph in its message, unless that is empty.
+	 */
+	public Draft noting(String note) {
+		return note.isEmpty() ? this : new Draft(this.hash, this.author, this.date, this.message + "\n\n" + note,
+				this.merged, this.allowsEmpty);
+	}
+
+	/**
 	 * Return this draft with another date.
 	 * @param instant the date
 	 * @return the draft

@@ -180,8 +180,10 @@ public final class HistoryPruner {
 	}
 
 	private List<Integer> histories() throws SQLException {
-		return this.database.query((row) -> row.getInt(1),
-				"SELECT CAST(substr(name, 6) AS INTEGER) FROM sqlite_schema WHERE type = 'table' AND name GLOB 'vc_h_[0-9]*'");
+		return new OwnTables(this.database).named("vc_h_*")
+			.stream()
+			.map((table) -> Integer.valueOf(table.substring("vc_h_".length())))
+			.toList();
 	}
 
 }

@@ -129,7 +129,7 @@ public record MergedCommits(Database database) {
 	}
 
 	private List<String> rowTables() throws SQLException {
-		return this.database.strings("SELECT name FROM sqlite_schema WHERE type = 'table' AND name GLOB 'vc_m_[0-9]*'");
+		return new OwnTables(this.database).named("vc_m_*");
 	}
 
 	/**

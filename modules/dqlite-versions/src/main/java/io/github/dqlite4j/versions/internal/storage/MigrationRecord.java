@@ -1,11 +1,14 @@
 package io.github.dqlite4j.versions.internal.storage;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,10 +31,19 @@ import org.jspecify.annotations.Nullable;
  * @param commit the hash of the commit that has it; empty before there is one
  * @param steps its statements
  * @param digests the {@link RowsDigest} of each table that was uncommitted at its end.
- * They show whether its commit has later changes too
+ * They show whether its commit has later changes too. Only a database with branches has
+ * them
+ * @param statements its SQL, or none if it can't be run again
+ * @param changes for each table that it or an earlier script of its commit has changed,
+ * the digest of the changed rows, or {@link #MIXED}
  */
 public record MigrationRecord(String name, String checksum, String script, String parent, String commit,
-		List<Step> steps, Map<String, String> digests) {
+		List<Step> steps, Map<String, String> digests, List<String> statements, Map<String, String> changes) {
+
+	/**
+	 * In place of a digest, for a table that has changes of others too.
+	 */
+	public static final String MIXED = "";
 
 	/**
 	 * The table of such entries.
@@ -42,11 +54,60 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 	 * Return the records among some entries, without those that are undone.
 	 */
 	public static List<MigrationRecord> among(List<Alteration> entries) {
-		return entries.stream()
-			.filter((entry) -> entry.isMigration() && !entry.undone())
-			.map(Alteration::original)
-			.map(MigrationRecord::read)
-			.toList();
+		return read(entries.stream().filter((entry) -> !entry.undone()));
+	}
+
+	/**
+	 * Return the undone records among some entries, in the order in which they have run.
+	 */
+	public static List<MigrationRecord> undoneAmong(List<Alteration> entries) {
+		List<MigrationRecord> records = new ArrayList<>(read(entries.stream().filter(Alteration::undone)));
+		Collections.reverse(records);
+		return records;
+	}
+
+	private static List<MigrationRecord> read(Stream<Alteration> entries) {
+		return entries.filter(Alteration::isMigration).map(Alteration::original).map(MigrationRecord::read).toList();
+	}
+
+	/**
+	 * Return the steps of some records.
+	 */
+	public static List<Step> steps(List<MigrationRecord> records) {
+		return records.stream().flatMap((record) -> record.steps.stream()).toList();
+	}
+
+	/**
+	 * Return the tables that data statements write to, under all their names.
+	 */
+	public static Set<String> writtenBy(List<Step> steps) {
+		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		for (Step step : steps) {
+			if (step.access != null && step.access.kind() != DataAccess.Kind.QUERY) {
+				tables.add(step.table);
+				tables.addAll(step.access.sideEffects());
+			}
+			else if (step.is(ColumnChange.Kind.RENAME_TABLE) && tables.contains(step.table)) {
+				tables.add(Objects.requireNonNull(step.change).to());
+			}
+		}
+		return tables;
+	}
+
+	/**
+	 * Return this record with other steps.
+	 */
+	public MigrationRecord withSteps(List<Step> others) {
+		return new MigrationRecord(this.name, this.checksum, this.script, this.parent, this.commit, others,
+				this.digests, this.statements, this.changes);
+	}
+
+	/**
+	 * Return this record with other digests of the changed rows.
+	 */
+	public MigrationRecord withChanges(Map<String, String> others) {
+		return new MigrationRecord(this.name, this.checksum, this.script, this.parent, this.commit, this.steps,
+				this.digests, this.statements, others);
 	}
 
 	/**
@@ -61,12 +122,15 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 	 * @param history the table of the library, with which it is committed or discarded
 	 */
 	public Alteration toEntry(String history) {
-		List<List<String>> pairs = this.digests.entrySet()
-			.stream()
-			.map((each) -> List.of(each.getKey(), each.getValue()))
-			.toList();
-		return new Alteration(TABLE, new ColumnChange(ColumnChange.Kind.RELABEL, this.name, this.checksum, history, "",
-				text(List.of(this.script, this.parent, this.steps, pairs))), false);
+		return new Alteration(TABLE,
+				new ColumnChange(ColumnChange.Kind.RELABEL, this.name, this.checksum, history, "", content()), false);
+	}
+
+	/**
+	 * Earlier releases read only the first four parts.
+	 */
+	String content() {
+		return text(List.of(this.script, this.parent, this.steps, this.digests, this.statements, this.changes));
 	}
 
 	/**
@@ -92,6 +156,9 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 			parts = Stream.of(change.kind(), change.column(), change.from(), change.to(),
 					Stream.ofNullable(change.value()).toList(), change.inputs());
 		}
+		else if (value instanceof Map<?, ?> map) {
+			parts = map.entrySet().stream().map((each) -> List.of(each.getKey(), each.getValue()));
+		}
 		else if (value instanceof List<?> list) {
 			parts = list.stream();
 		}
@@ -103,12 +170,10 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 
 	private static MigrationRecord read(ColumnChange entry) {
 		Node all = Node.parse(SqlTokens.all(entry.inputs()).listIterator(1));
-		Map<String, String> digests = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-		all.list(3, (pair) -> pair).forEach((pair) -> digests.put(pair.text(0), pair.text(1)));
 		return new MigrationRecord(entry.column(), entry.from(), all.text(0), all.text(1),
 				Objects.toString(entry.value(), ""), all.list(2, (step) -> new Step(step.text(0),
 						step.optional(1, MigrationRecord::access), step.optional(2, MigrationRecord::change))),
-				digests);
+				all.map(3), all.texts(4), all.map(5));
 	}
 
 	private static DataAccess access(Node access) {
@@ -134,6 +199,21 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 	 * @param change the alteration
 	 */
 	public record Step(String table, @Nullable DataAccess access, @Nullable ColumnChange change) {
+
+		/**
+		 * Return whether it is an alteration of some kind.
+		 */
+		public boolean is(ColumnChange.Kind kind) {
+			return this.change != null && this.change.kind() == kind;
+		}
+
+		/**
+		 * Return whether it stands for the uncommitted changes of others.
+		 */
+		public boolean isOfOthers() {
+			return this.access == null && this.change == null;
+		}
+
 	}
 
 	private record Node(String value, List<Node> items) {
@@ -156,8 +236,14 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 			return list(index, Node::value);
 		}
 
+		Map<String, String> map(int index) {
+			Map<String, String> map = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+			list(index, (pair) -> pair).forEach((pair) -> map.put(pair.text(0), pair.text(1)));
+			return map;
+		}
+
 		<T> List<T> list(int index, Function<Node, T> item) {
-			return this.items.get(index).items.stream().map(item).toList();
+			return (index < this.items.size()) ? this.items.get(index).items.stream().map(item).toList() : List.of();
 		}
 
 		<T> @Nullable T optional(int index, Function<Node, T> item) {

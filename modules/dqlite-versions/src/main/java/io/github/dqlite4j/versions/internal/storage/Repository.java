@@ -194,9 +194,10 @@ public final class Repository {
 	 * is incomplete, and the views that use these tables fail.
 	 */
 	public void discardBrokenHistory() throws SQLException {
-		if (this.database.exists("""
-				SELECT 1 FROM sqlite_schema WHERE name GLOB 'vc_w_*' AND substr(name, 6) NOT IN
-				(SELECT substr(name, 4, length(name) - 5) FROM sqlite_schema WHERE name GLOB 'vc_*_d')""")) {
+		if (this.database
+			.exists("""
+					SELECT 1 FROM sqlite_schema WHERE name GLOB 'vc_w_*' AND instr(sql, ' FROM vc_d_') AND substr(name, 6) NOT IN
+					(SELECT substr(name, 4, length(name) - 5) FROM sqlite_schema WHERE name GLOB 'vc_*_d')""")) {
 			this.database.atomically(this.schema::detectChanges);
 		}
 	}
@@ -229,12 +230,9 @@ public final class Repository {
 		discardBrokenHistory();
 		for (SchemaObject object : this.schema.live()) {
 			if (object.history() != 0 && object.name().equalsIgnoreCase(table)) {
-				// in databases of the engine, only the number of pages is right
-				Long size = this.database.value(Long.class,
-						"SELECT pageno * page_size FROM dbstat, pragma_page_size WHERE name = ? AND aggregate = 1",
-						object.name());
 				Capacity.of(this.database)
-					.require("The old state of table " + table, (size != null) ? size : 0, this.database.size());
+					.require("The old state of table " + table, this.database.size(object.name()),
+							this.database.size());
 				this.database.atomically(() -> {
 					new Attachments(this.database).detach(object);
 					return true;
@@ -257,13 +255,31 @@ public final class Repository {
 			}
 			Set<String> redefined = this.schema.detectChanges();
 			new ReservedNames(this.database).warn();
-			Optional<Commit> added = commit(tables(staging), redefined, draft);
+			Optional<Commit> added = commit(tables(staging), redefined, Set.of(), draft);
 			unstage();
 			return added;
 		});
 	}
 
-	private Optional<Commit> commit(List<String> chosen, Set<String> redefined, Draft draft) throws SQLException {
+	/**
+	 * Commit some tables, in the open transaction.
+	 * @param rowsLeft those of them whose changed rows stay uncommitted, unless they are
+	 * new or rebuilt
+	 */
+	public void commit(List<String> tables, Set<String> rowsLeft, Draft draft) throws SQLException {
+		this.database.strings(DataUsage.MAINTENANCE);
+		Set<String> redefined = this.schema.detectChanges();
+		new ReservedNames(this.database).warn();
+		commit(tables, redefined, rowsLeft, draft);
+		unstageCommitted();
+	}
+
+	private void unstageCommitted() throws SQLException {
+		this.database.run("DELETE FROM vc_staged WHERE name NOT IN (SELECT table_name FROM dolt_status)");
+	}
+
+	private Optional<Commit> commit(List<String> chosen, Set<String> redefined, Set<String> rowsLeft, Draft draft)
+			throws SQLException {
 		if (chosen.isEmpty() && !draft.allowsEmpty()) {
 			return Optional.empty();
 		}
@@ -280,7 +296,7 @@ public final class Repository {
 			alterations().discardOutdated();
 			alterations().commit(draft.hash(), (table) -> tables.stream().anyMatch(table::equalsIgnoreCase));
 		}
-		this.schema.record(this.log.lastPoint() + 1, tables, redefined);
+		this.schema.record(this.log.lastPoint() + 1, tables, redefined, rowsLeft);
 		return Optional.of(insert(draft));
 	}
 
@@ -302,8 +318,8 @@ public final class Repository {
 		String message = "Changes before \"" + draft.message() + '"';
 		// anybody may have written these rows
 		Draft earlier = Draft.of(new Author("dqlite", ""), message).at(draft.date());
-		boolean committed = commit(tables, redefined, earlier).isPresent();
-		this.database.run("DELETE FROM vc_staged WHERE name NOT IN (SELECT table_name FROM dolt_status)");
+		boolean committed = commit(tables, redefined, Set.of(), earlier).isPresent();
+		unstageCommitted();
 		return committed;
 	}
 

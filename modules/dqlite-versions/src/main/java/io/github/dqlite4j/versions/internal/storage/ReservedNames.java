@@ -28,8 +28,9 @@ record ReservedNames(Database database) {
 	 * The triggers that record the changes of a table have names such as {@code vc_7_d}.
 	 */
 	private static final String CANDIDATES = """
-			SELECT name, tbl_name, sql FROM sqlite_schema WHERE (name GLOB 'vc_*' OR name GLOB 'dolt_*' AND name = tbl_name)
-			AND NOT (type = 'trigger' AND name GLOB 'vc_[0-9]*') AND\s""";
+			SELECT name, sql FROM sqlite_schema WHERE (name GLOB 'vc_*' OR name GLOB 'dolt_*' AND name = tbl_name)
+			AND NOT (type = 'trigger' AND instr(sql, 'INSERT INTO vc_d_'))
+			AND tbl_name NOT IN (SELECT name FROM sqlite_schema WHERE %s) AND\s""".formatted(SystemTables.CONDITION);
 
 	/**
 	 * Return the definitions of such tables by their names.
@@ -57,11 +58,7 @@ record ReservedNames(Database database) {
 
 	private Map<String, String> definitions(String condition) throws SQLException {
 		Map<String, String> definitions = new HashMap<>();
-		this.database.forEach((row) -> {
-			if (!SystemTables.contains(row.getString(2))) {
-				definitions.put(row.getString(1), row.getString(3));
-			}
-		}, CANDIDATES + condition);
+		this.database.forEach((row) -> definitions.put(row.getString(1), row.getString(2)), CANDIDATES + condition);
 		return definitions;
 	}
 

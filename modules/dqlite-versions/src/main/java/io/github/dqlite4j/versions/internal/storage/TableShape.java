@@ -6,7 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 
 /**
  * The columns and unique indexes of a table, which its history depends on. The unique
@@ -109,6 +113,17 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 	String definition(String column) {
 		String type = this.types.getOrDefault(column, "");
 		return Database.quote(column) + " " + this.key.getOrDefault(column, affinity(type).equals("BLOB") ? "" : type);
+	}
+
+	/**
+	 * Return the columns that store decimals as texts.
+	 */
+	public Set<String> wideDecimals() {
+		return this.types.entrySet()
+			.stream()
+			.filter((column) -> SqlType.declared(column.getValue()).isWide())
+			.map(Map.Entry::getKey)
+			.collect(Collectors.toSet());
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -76,6 +77,18 @@ public final class TrackedSchema {
 	void renewViews() throws SQLException {
 		follow(this.history.tables(Long.MAX_VALUE).keySet(), true);
 		this.attachments.recreateSummaries();
+	}
+
+	/**
+	 * Drop the triggers and views of all histories, so that any statement can change the
+	 * tables. The transaction must not be committed afterwards.
+	 */
+	public void stopTracking() throws SQLException {
+		for (int history : this.database.query((row) -> row.getInt(1),
+				"SELECT history FROM vc_live WHERE history <> 0")) {
+			this.attachments.disconnect(history);
+		}
+		this.database.run("DROP VIEW dolt_status", "DROP VIEW dolt_diff");
 	}
 
 	/**
@@ -158,6 +171,15 @@ public final class TrackedSchema {
 	 * @param redefined the names of all tables whose definition has changed
 	 */
 	public void record(long point, Collection<String> tables, Set<String> redefined) throws SQLException {
+		record(point, tables, redefined, Set.of());
+	}
+
+	/**
+	 * Record a new point.
+	 * @param rowsLeft the tables of which only the definition counts if they are attached
+	 */
+	void record(long point, Collection<String> tables, Set<String> redefined, Set<String> rowsLeft)
+			throws SQLException {
 		Map<String, SchemaObject> before = this.history.tables(point);
 		Map<String, SchemaObject> live = redefined.isEmpty() ? before : History.tables(live());
 		Set<Integer> ended = new TreeSet<>();
@@ -187,6 +209,7 @@ public final class TrackedSchema {
 			}
 		}
 		ended.removeAll(continued);
+		rowsLeft.stream().map(live::get).filter(Objects::nonNull).forEach((table) -> continued.remove(table.history()));
 		for (int history : ended) {
 			move("vc_d_", history, point);
 		}

@@ -1,0 +1,285 @@
+package io.github.dqlite4j.versions;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.versions.history.BranchVersions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.github.dqlite4j.versions.TestNode.query;
+import static io.github.dqlite4j.versions.TestNode.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests that reverts and cherry-picks of migrations keep the rows of the application.
+ */
+@org.junit.jupiter.api.Tag("slow")
+class UndoneMigrationTests {
+
+	private static final String START = """
+			CREATE TABLE applied (installed_rank INTEGER PRIMARY KEY, version TEXT, script TEXT, checksum INT);
+			CREATE TABLE t (id INT PRIMARY KEY, name TEXT, price INT);
+			CREATE TABLE u (id INT PRIMARY KEY, t INT);
+			INSERT INTO t VALUES (1, 'pen', 1), (2, 'ink', 0);
+			INSERT INTO u VALUES (1, 1)""";
+
+	private static final String CENTS = "UPDATE t SET price = price * 100";
+
+	private static final String SLUG = "ALTER TABLE t ADD slug TEXT; UPDATE t SET slug = upper(name)";
+
+	private static final String NEW_ROW = "INSERT INTO t VALUES (3, 'cap', 200)";
+
+	private static final String COMMIT = "CALL dolt_commit('-Am', 'work')";
+
+	private static final String REVERT = "CALL dolt_revert('script')";
+
+	private static final Author FLYWAY = new Author("Flyway", "");
+
+	@RegisterExtension
+	static final TestNode node = new TestNode();
+
+	private Connection main;
+
+	@BeforeEach
+	void createTables() throws SQLException {
+		this.main = node.connect("?versions=true&strict=true");
+		run(this.main, START, COMMIT);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "ALTER TABLE u ADD motto TEXT", "ALTER TABLE t ADD motto TEXT", CENTS, SLUG,
+			"CREATE INDEX by_name ON t (name)", "SELECT 1" })
+	void revertKeepsWhatWasUncommittedBeforeTheScript(String script) throws SQLException {
+		run(this.main, NEW_ROW, "UPDATE u SET t = 2", "CREATE TABLE note (id INT PRIMARY KEY)",
+				"INSERT INTO note VALUES (7)");
+		List<String> before = rows();
+		migrate(this.main, script);
+		run(this.main, REVERT);
+		assertThat(rows()).isEqualTo(before);
+		assertThat(query(this.main, "SELECT * FROM note")).containsExactly("7");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "ALTER TABLE t ADD motto TEXT", "ALTER TABLE t RENAME name TO label",
+			"CREATE INDEX by_name ON t (name)", "UPDATE u SET t = 2" })
+	void commitLeavesOutWhatOthersWriteBetweenAndAfterScripts(String script) throws SQLException {
+		script(this.main, 2, script);
+		run(this.main, "INSERT INTO t (id, price) VALUES (3, 3)", "DELETE FROM t WHERE id = 2");
+		script(this.main, 3, "CREATE TABLE v (id INT PRIMARY KEY); INSERT INTO v VALUES (1)");
+		run(this.main, "UPDATE t SET price = 5 WHERE id = 1");
+		commitMigrations(this.main);
+		assertThat(query(this.main, "SELECT id, price FROM t AS OF 'HEAD'")).containsExactlyInAnyOrder("1 1", "2 0");
+		assertThat(query(this.main, "SELECT table_name FROM dolt_status")).containsExactly("t");
+		run(this.main, REVERT);
+		assertThat(rows()).containsExactly("1 pen 5", "3 null 3", "1 1");
+		assertThat(query(this.main, "SELECT * FROM applied")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			ALTER TABLE t ADD slug TEXT; UPDATE t SET slug = name ! SELECT 1
+			ALTER TABLE t ALTER price TYPE BIGINT ! SELECT 1
+			UPDATE t SET price = 7 WHERE id = 9 ! UPDATE t SET price = 7 WHERE id = 1
+			UPDATE t SET price = 7 ! UPDATE t SET price = 8
+			""")
+	void revertNamesRowsThatCouldNotBeKeptOutOfTheCommit(String first, String second) throws SQLException {
+		script(this.main, 2, first);
+		run(this.main, "INSERT INTO t (id, name) VALUES (3, 'cap')");
+		script(this.main, 3, second);
+		commitMigrations(this.main);
+		assertThatThrownBy(() -> run(this.main, REVERT)).isInstanceOf(ConstraintViolationException.class)
+			.hasMessageContainingAll("would also undo changes of t", "'cap'", "--force");
+		run(this.main, "CALL dolt_revert('script', '--force')");
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 1");
+	}
+
+	@Test
+	void largeChangesStayOutOfTheTransactionOfAScript() throws SQLException {
+		run(this.main, "UPDATE t SET name = repeat('x', 2500000)", COMMIT, "UPDATE t SET name = 'short'",
+				"UPDATE u SET t = 2");
+		migrate(this.main, "ALTER TABLE t ADD motto TEXT");
+		assertThat(query(this.main, "SELECT table_name FROM dolt_status")).containsExactly("t");
+		assertThat(query(this.main, "SELECT t FROM u AS OF 'HEAD~1'")).containsExactly("2");
+		run(this.main, REVERT);
+		assertThat(rows()).containsExactly("1 short 1", "2 short 0", "1 2");
+	}
+
+	@Test
+	void secondInstanceCommitsNothing() throws SQLException {
+		migrate(this.main, CENTS);
+		run(this.main, NEW_ROW);
+		this.main.unwrap(BranchVersions.class).commitMigrations(FLYWAY, "Again");
+		assertThat(query(this.main, "SELECT message FROM dolt_log")).doesNotContain("Again");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void revertOfAnEarlierReleaseNamesTheRowsThatItsCommitHasTakenIn(boolean recorded) throws SQLException {
+		run(this.main, NEW_ROW, "ALTER TABLE u ADD motto TEXT", entry(2));
+		if (recorded) {
+			run(this.main,
+					"""
+							INSERT INTO vc_alteration SELECT NULL, NULL, gen, 'vc_migration', 'RELABEL', 'version 2', '7', 'applied', '',
+								'(''V2.sql'',''' || hash || ''',((''t'',(),()),(''u'',(),((''ADD'',''motto'','''',''TEXT'',(''''),'''')))),())', 0
+							FROM vc_head""");
+		}
+		this.main.unwrap(Versions.class).commit(FLYWAY, "Migrations up to V2");
+		assertThatThrownBy(() -> run(this.main, "CALL dolt_revert('HEAD')"))
+			.hasMessageContainingAll("Migrations up to V2", "changes of t", "'cap'", "--force");
+		assertThat(query(this.main, "SELECT id FROM t")).hasSize(3);
+	}
+
+	@Test
+	void migrationWithoutARecordIsRevertedIfItHasOnlyAltered() throws SQLException {
+		run(this.main, "ALTER TABLE t ALTER price TYPE TEXT", "CREATE TABLE v AS SELECT 1 AS a", entry(2));
+		this.main.unwrap(Versions.class).commit(FLYWAY, "Migrations up to V2");
+		run(this.main, "CALL dolt_revert('HEAD')");
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 1");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					UPDATE t SET price = price * 100 ! INSERT INTO t VALUES (3, 'cap', 200)
+					UPDATE t SET price = price * 100 ! UPDATE t SET price = 200 WHERE id = 2
+					UPDATE t SET price = price * 60; ALTER TABLE t RENAME price TO seconds ! INSERT INTO t VALUES (3, 'cap', 200)
+					ALTER TABLE t RENAME price TO seconds; UPDATE t SET seconds = seconds * 60 ! INSERT INTO t VALUES (3, 'cap', 200)
+					ALTER TABLE t RENAME TO s; UPDATE s SET price = price * 100 ! INSERT INTO s VALUES (3, 'cap', 200)
+					ALTER TABLE t ADD cents INT; UPDATE t SET cents = price * 100; ALTER TABLE t DROP price ! INSERT INTO t VALUES (3, 'cap', 200)
+					UPDATE t SET name = 'new', price = price * 100 WHERE name = 'ink' ! UPDATE t SET price = 200 WHERE id = 2
+					CREATE TABLE n (id INT PRIMARY KEY, name TEXT, price INT); INSERT INTO n SELECT id, name, price * 100 FROM t; DROP TABLE t; ALTER TABLE n RENAME TO t ! INSERT INTO t VALUES (3, 'cap', 200)
+					""")
+	void revertIsRefusedIfLaterRowsWouldKeepTheNewUnit(String script, String write) throws SQLException {
+		migrate(this.main, script);
+		run(this.main, write);
+		assertThatThrownBy(() -> run(this.main, REVERT)).isInstanceOf(ConstraintViolationException.class)
+			.hasMessageContainingAll("V2.sql would be undone", "= 200", "with a new one", "--force");
+		assertThat(query(this.main, "SELECT version FROM applied")).containsExactly("2");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					ALTER TABLE t ADD slug TEXT; UPDATE t SET slug = upper(name) ! INSERT INTO t VALUES (3, 'cap', 200, 'own')
+					ALTER TABLE t ADD token UUID; UPDATE t SET token = gen_random_uuid() ! INSERT INTO t (id, name, price) VALUES (3, 'cap', 200)
+					CREATE TABLE label (name TEXT PRIMARY KEY); INSERT INTO label SELECT name FROM t ! INSERT INTO t VALUES (3, 'cap', 200)
+					UPDATE t SET name = 'none' WHERE name IS NULL ! INSERT INTO t VALUES (3, 'cap', 200)
+					DELETE FROM u WHERE t NOT IN (SELECT id FROM t) ! INSERT INTO t VALUES (3, 'cap', 200)
+					ALTER TABLE t ADD slug TEXT; UPDATE t SET slug = name; DELETE FROM u WHERE t NOT IN (SELECT id FROM t) ! INSERT INTO t VALUES (3, 'cap', 200, 'own')
+					""")
+	void revertKeepsLaterRowsThatTheScriptWouldLeaveAlone(String script, String write) throws SQLException {
+		migrate(this.main, script);
+		run(this.main, write, REVERT);
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "3 cap 200", "1 1");
+	}
+
+	@Test
+	void forceRevertsAllTheSame() throws SQLException {
+		migrate(this.main, CENTS);
+		run(this.main, NEW_ROW, "CALL dolt_revert('script', '--force')");
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "3 cap 200", "1 1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "dolt_cherry_pick('f')", "dolt_merge('f')" })
+	void rowFromAfterAScriptWaitsForThatScript(String call) throws SQLException {
+		boolean picks = call.contains("pick");
+		if (!picks) {
+			migrate(this.main, CENTS);
+		}
+		run(this.main, "CALL dolt_branch('f')", picks ? "SELECT 1" : REVERT);
+		Connection branch = node.connect("?branch=f&strict=true");
+		if (picks) {
+			migrate(branch, CENTS);
+		}
+		run(branch, NEW_ROW, COMMIT);
+		assertThatThrownBy(() -> run(this.main, "CALL " + call)).hasMessageContainingAll("main lacks V2.sql", "'cap'",
+				"Run the script on main");
+		script(this.main, 2, CENTS);
+		run(this.main, COMMIT, "CALL " + call);
+		assertThat(rows()).containsExactly("1 pen 100", "2 ink 0", "3 cap 200", "1 1");
+	}
+
+	@Test
+	void deletedRowComesBackWithItsBackfill() throws SQLException {
+		run(this.main, "DELETE FROM t WHERE id = 2", COMMIT, "CALL dolt_tag('mistake')", NEW_ROW);
+		migrate(this.main, SLUG);
+		String hash = query(this.main, "SELECT dolt_hashof('mistake')").get(0);
+		assertThatThrownBy(() -> run(this.main, "CALL dolt_revert('mistake')")).hasMessageContainingAll("V2.sql",
+				"'ink'", "dolt_branch('undo', '" + hash + "')");
+		run(this.main, "CALL dolt_branch('undo', '" + hash + "')");
+		Connection undo = node.connect("?branch=undo&strict=true");
+		run(undo, "CALL dolt_revert('" + hash + "')");
+		script(undo, 2, SLUG);
+		run(undo, COMMIT);
+		run(this.main, "CALL dolt_merge('undo')");
+		assertThat(rows()).containsExactly("1 pen 1 PEN", "2 ink 0 INK", "3 cap 200 CAP", "1 1");
+	}
+
+	@Test
+	void revertCountsTheValuesOfAColumnThatItDrops() throws SQLException {
+		run(this.main, "ALTER TABLE t ADD iban TEXT", COMMIT, "UPDATE t SET iban = name",
+				"INSERT INTO t (id) VALUES (3)", COMMIT);
+		String count = "Discarded with a dropped column: 2 values of t.iban.";
+		try (Statement statement = this.main.createStatement()) {
+			statement.execute("CALL dolt_revert('HEAD~1')");
+			assertThat(statement.getWarnings().getMessage()).isEqualTo(count);
+		}
+		assertThat(query(this.main, "SELECT message FROM dolt_log").get(0)).isEqualTo("Revert \"work\"\n\n" + count);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void mergeAndPreviewCountTheValuesOfADroppedColumn(boolean onMain) throws SQLException {
+		run(this.main, "CALL dolt_branch('f')");
+		Connection branch = node.connect("?branch=f&strict=true");
+		run(onMain ? this.main : branch, "ALTER TABLE t DROP name", COMMIT);
+		run(onMain ? branch : this.main, "UPDATE t SET name = 'nib' WHERE id = 1", NEW_ROW, COMMIT);
+		Versions versions = this.main.unwrap(Versions.class);
+		List<DiscardedValues> expected = List.of(new DiscardedValues("t", "name", 2));
+		assertThat(versions.previewMerge("f").discarded()).isEqualTo(expected);
+		assertThat(query(this.main, "SELECT * FROM dolt_preview_merge_discarded('main', 'f')"))
+			.containsExactly("t name 2");
+		assertThat(versions.merge("f", MergeOptions.DEFAULT.asDryRun()).discarded()).isEqualTo(expected);
+		assertThat(query(this.main, "CALL dolt_merge('f')").get(0)).endsWith("2 values of t.name.");
+	}
+
+	private List<String> rows() throws SQLException {
+		List<String> rows = query(this.main, "SELECT * FROM t ORDER BY id");
+		rows.addAll(query(this.main, "SELECT * FROM u ORDER BY id"));
+		return rows;
+	}
+
+	private static void migrate(Connection connection, String text) throws SQLException {
+		script(connection, 2, text);
+		commitMigrations(connection);
+	}
+
+	/**
+	 * Commit as the starter does.
+	 */
+	private static void commitMigrations(Connection connection) throws SQLException {
+		connection.unwrap(BranchVersions.class).commitMigrations(FLYWAY, "Migrations");
+		run(connection, "CALL dolt_tag('script')");
+	}
+
+	private static void script(Connection connection, int version, String text) throws SQLException {
+		connection.unwrap(HookableConnection.class).migrating(true);
+		run(connection, "BEGIN", text, entry(version), "COMMIT");
+		connection.unwrap(HookableConnection.class).migrating(false);
+	}
+
+	private static String entry(int version) {
+		return "INSERT INTO applied VALUES (%1$d, '%1$d', 'V%1$d.sql', 7)".formatted(version);
+	}
+
+}
