@@ -170,6 +170,11 @@ bool catch_up_is_in_touch(struct raft *r, unsigned i)
 	return answered_at != 0 && r->io->time(r->io) - answered_at < SILENT_MILLISECONDS;
 }
 
+bool catch_up_keeps_majority(const struct raft *r)
+{
+	return configurationVoterCount(&r->configuration) % 2 == 0;
+}
+
 /* A follower may be silent for long while it stores a snapshot. Raft ends that state after a timeout. */
 static raft_index needed_by(struct raft *r, unsigned i)
 {

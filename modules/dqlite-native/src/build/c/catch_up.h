@@ -34,6 +34,9 @@ void catch_up_on_answer(struct raft *r, unsigned i, const struct raft_append_ent
 /* Whether the follower has answered in the last seconds */
 bool catch_up_is_in_touch(struct raft *r, unsigned i);
 
+/* Whether one more voter leaves the majority as it is: two of two, or two of three. */
+bool catch_up_keeps_majority(const struct raft *r);
+
 /* Keeps the files of the entries that followers are waiting for. */
 void catch_up_keep_needed(struct raft *r);
 

@@ -3,7 +3,9 @@ package io.github.dqlite4j.engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
@@ -36,8 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the edits {@code single-votes}, {@code sole-voters}, {@code early-changes},
- * {@code stuck-elections}, {@code replaced-entries}, {@code disk-errors} and
- * {@code conflicting-logs}, with a forced order of messages.
+ * {@code stuck-elections}, {@code replaced-entries}, {@code disk-errors},
+ * {@code slow-voters} and {@code conflicting-logs}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class RaftRuleTests {
@@ -49,6 +51,8 @@ class RaftRuleTests {
 	private static final int REMOVE = 14;
 
 	private static final int TRANSFER = 17;
+
+	private static final int VOTER = 0;
 
 	private static final int SPARE = 2;
 
@@ -141,6 +145,35 @@ class RaftRuleTests {
 		this.c.confirm(3, 4);
 		assertThat(demotion.get(Awaiting.DEADLINE.toSeconds(), TimeUnit.SECONDS)).isTrue();
 		assertThat(members()).extracting(NodeInfo::role).containsOnlyOnce(NodeRole.SPARE);
+	}
+
+	/**
+	 * It confirms later than an election timeout, and a write has come meanwhile. That is
+	 * how it always goes with a slow disk and steady writes.
+	 */
+	@Test
+	void thirdMemberGetsItsVoteAlthoughItStaysBehind() throws Exception {
+		start(200);
+		this.cluster.follow(Entry.membership(1, this.cluster.self(Role.VOTER), member(this.a, Role.VOTER),
+				member(this.b, Role.STANDBY)));
+		this.cluster.elect(this.a);
+		this.a.confirm(3, 3);
+		try (RawClient writer = this.cluster.client().open("app");
+				RawClient operator = this.cluster.client();
+				RawClient other = this.cluster.client()) {
+			Awaiting.until("the entry is committed", () -> RaftView.status(this.cluster.node).applied() == 3);
+			operator.send(ASSIGN, words(this.b.id(), VOTER));
+			Awaiting.until("the promotion has begun",
+					() -> other.request(ASSIGN, words(this.a.id(), VOTER)).startsWith("failure 5 "));
+			FutureTask<String> write = new FutureTask<>(() -> writer.exec("CREATE TABLE t (v)"));
+			new Thread(write).start();
+			this.a.confirm(3, this.a.await((message) -> message.lastIndex() > 3 && message.hasEntries()).lastIndex());
+			assertThat(write.get(Awaiting.DEADLINE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(WatchedNode.DONE);
+			Callable<Boolean> allVote = () -> members().stream().allMatch((member) -> member.role() == NodeRole.VOTER);
+			assertThat(Awaiting.holdsWithin(Duration.ofSeconds(4), allVote)).isFalse();
+			this.b.confirm(3, 3);
+			Awaiting.until("all vote", allVote);
+		}
 	}
 
 	/**
