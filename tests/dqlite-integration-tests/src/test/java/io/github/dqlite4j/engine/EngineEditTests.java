@@ -219,6 +219,7 @@ class EngineEditTests {
 	@ValueSource(strings = { "SELECT ?", "INSERT INTO t (a) VALUES (?)", "UPDATE t SET a = ? WHERE id = 1",
 			"INSERT INTO watched VALUES (?)", "INSERT INTO counted (a) VALUES (?)",
 			"UPDATE t SET a = dqlite_fit(dqlite_add(a, 2, ?, 0), 12, 2, 'exact', 'a') WHERE id = 1" })
+	@Tag("cost")
 	void quickStatementsNeedNoOtherThread(String sql) throws Exception {
 		try (Connection connection = DriverManager.getConnection(url())) {
 			// the trigger copies the row through a temporary table, because the log has a
