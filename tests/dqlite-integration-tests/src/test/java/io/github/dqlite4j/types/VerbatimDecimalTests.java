@@ -46,6 +46,11 @@ class VerbatimDecimalTests {
 			"select case amount when 20 then 'x' end from t order by id", "select id from v where price > 50",
 			"with c (n) as (select amount from t) select count(*) from c where n >= 20",
 			"select id from t where amount = (select max(amount) from t)",
+			"select id from (select id, coalesce(amount, 0) y from t) where y > 9.6 order by id",
+			"select id from (select id, z from (select id, iif(id > 0, amount, null) z from t)) order by z, id",
+			"with c (n) as (select amount from t union all select 5) select count(*) from c where n > 10",
+			"select count(*) from t where (select coalesce(amount, 0) from t o where o.id = t.id) > 10",
+			"create view w as select id, ifnull(amount, 0) y from t; select id from w where y = 20",
 			"select id from t where (amount, id) > (20, 0) order by id",
 			"select id from t where 20 in (select amount from t) order by id",
 			"select id, rank() over (order by amount) from t order by id",
@@ -98,6 +103,16 @@ class VerbatimDecimalTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "where amount = (select max(amount) from t)",
+			"join (select max(amount) m from t) on m = amount", "where amount in (select max(amount) from t)" })
+	void findsTheLargestValueThoughItIsLong(String condition) throws SQLException {
+		try (Connection wide = create("numeric(19,4)", true)) {
+			Sql.execute(wide, "insert into t values (5, 999999999999999.9999)");
+			assertThat(Sql.rows(wide, VERBATIM + "select id from t " + condition)).containsExactly("5");
+		}
+	}
+
 	@Test
 	void triggerKeepsItsMeaningWhenItsColumnIsWidened() throws SQLException {
 		try (Connection narrow = create("numeric", false);
@@ -114,8 +129,22 @@ class VerbatimDecimalTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "select amount from t union all select 5 order by 1", "select * from t order by 2",
 			"select count(distinct amount) from t", "select 1 from t group by amount",
+			"select 1 from t join (select 20 amount) using (amount)", "select 1 from t a natural join t b",
 			"create unique index one_large on t ((1)) where amount > 99" })
 	void warnsWhereItStillSeesTexts(String sql) throws SQLException {
+		assertThat(warningsOf(sql))
+			.anyMatch((message) -> message.startsWith("t.amount: This verbatim statement") && message.contains("CAST"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select max(amount) from t", "select id from t order by amount",
+			"delete from t where amount < 10", "select 1 from (select coalesce(amount, 0) y from t) where y > 1" })
+	void warnsWhereItUsesOnly15Digits(String sql) throws SQLException {
+		assertThat(warningsOf(sql)).anyMatch(
+				(message) -> message.startsWith("t.amount: This verbatim statement") && message.contains("15 digits"));
+	}
+
+	private static List<String> warningsOf(String sql) throws SQLException {
 		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		Level level = logger.getLevel();
@@ -130,8 +159,7 @@ class VerbatimDecimalTests {
 			logger.detachAppender(log);
 			logger.setLevel(level);
 		}
-		assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage)
-			.anyMatch((message) -> message.startsWith("t.amount: This verbatim statement") && message.contains("CAST"));
+		return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
 	}
 
 	private static Connection create(String type, boolean strict) throws SQLException {

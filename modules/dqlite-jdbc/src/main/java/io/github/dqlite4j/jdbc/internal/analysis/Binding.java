@@ -23,7 +23,10 @@ public sealed interface Binding {
 			return this.table.row().fields().get(this.index).name();
 		}
 
-		Facts facts() {
+		/**
+		 * Return what is known of its values.
+		 */
+		public Facts facts() {
 			return this.table.row().fields().get(this.index).facts();
 		}
 

@@ -116,6 +116,10 @@ public enum Difference {
 			"This verbatim statement takes a wide decimal for a text, so 9.5 can be greater than 100, and 1.0 differ from 1.00. "
 					+ "Write CAST(… AS NUMERIC) around the column, or let the driver translate the statement"),
 
+	VERBATIM_DIGITS(
+			"This verbatim statement sorts, compares or calculates with the first 15 digits of a wide decimal, so longer values can be rounded or count as equal. "
+					+ "If the column has such values, let the driver translate the statement"),
+
 	ARRAY_AS_TEXT(
 			"This array is used as a text, which PostgreSQL refuses or does in another way. The statement sees its JSON, such as [\"a\",\"b\"]. "
 					+ "Use ANY, unnest or array_to_string, or declare the column as TEXT"),

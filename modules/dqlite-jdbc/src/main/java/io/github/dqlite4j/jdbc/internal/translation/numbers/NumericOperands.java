@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
+import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -53,13 +56,26 @@ final class NumericOperands {
 
 	private final List<Map.Entry<Place, UnaryOperator<String>>> edits = new ArrayList<>();
 
+	/**
+	 * The wide columns that the statement uses.
+	 */
+	private final List<String> columns;
+
+	/**
+	 * The names of the result columns that may be texts.
+	 */
+	private final Set<String> labels = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
 	NumericOperands(Analysis analysis, String sql) {
 		this.analysis = analysis;
 		this.sql = sql;
+		this.columns = wideColumns(analysis.expressions().stream());
 	}
 
 	Splice rewrite() throws SQLException {
+		findLabels();
 		this.analysis.expressions().stream().filter(this::isOwn).forEach(this::operands);
+		this.analysis.clauses(Query.Source.class).forEach(this::joined);
 		for (Query query : this.analysis.clauses(Query.class)) {
 			if (query.place().sql().equals(this.sql)) {
 				clauses(query);
@@ -79,6 +95,34 @@ final class NumericOperands {
 			text.wrap(edit.getKey(), edit.getValue());
 		}
 		return text;
+	}
+
+	/**
+	 * A query may pass on the result of another, so this goes on while it finds more.
+	 */
+	private void findLabels() {
+		List<String> found = this.analysis.clauses(Query.Select.class)
+			.stream()
+			.flatMap((select) -> select.items().stream())
+			.filter((item) -> item.expression() != null && isText(item.expression()))
+			.flatMap((item) -> Stream.ofNullable(item.name()))
+			.toList();
+		if (this.labels.addAll(found)) {
+			findLabels();
+		}
+	}
+
+	/**
+	 * {@code USING} has no operand that could be changed.
+	 */
+	private void joined(Query.Source source) {
+		for (JoinedTables.Shared shared : this.analysis.of(source).join().shared()) {
+			Facts left = shared.left().get(0).facts();
+			Facts right = shared.right().facts();
+			if (!WideDecimals.areSpelledAlike(left.type(), right.type())) {
+				wideColumnsOf(Stream.of(left, right)).forEach(Difference.VERBATIM_DECIMAL::appliesTo);
+			}
+		}
 	}
 
 	/**
@@ -164,6 +208,7 @@ final class NumericOperands {
 		}
 		else if (meant instanceof Expression.Name && isText(meant)) {
 			edit(term, (text) -> DecimalTexts.nearest(meant.place().text()));
+			warn(Difference.VERBATIM_DIGITS, meant);
 		}
 		else if (meant == term && Query.position(term) < 0) {
 			numbers(List.of(term));
@@ -204,19 +249,24 @@ final class NumericOperands {
 		for (Expression operand : items(operands)) {
 			if (isText(operand)) {
 				edit(operand, DecimalTexts::nearest);
+				warn(Difference.VERBATIM_DIGITS, operand);
 			}
 		}
 	}
 
 	/**
 	 * Compare for equality. The nearest numbers would not do: a key of 20 digits would
-	 * equal its neighbours.
+	 * equal its neighbours. But {@code max} has given such a number.
 	 */
 	private void equal(List<Expression> given) {
 		List<Expression> operands = items(given).stream()
 			.filter((operand) -> this.analysis.of(operand).type().kind() != SqlType.Kind.NULL)
 			.toList();
 		if (operands.size() < 2 || operands.stream().noneMatch(this::isText)) {
+			return;
+		}
+		if (operands.stream().anyMatch(this::mayBeAnExtreme)) {
+			numbers(operands);
 			return;
 		}
 		SqlType first = this.analysis.of(operands.get(0)).type();
@@ -236,6 +286,20 @@ final class NumericOperands {
 				edit(operand, NumericOperands::exact);
 			}
 		}
+	}
+
+	private boolean mayBeAnExtreme(Expression operand) {
+		return (isDerived(operand.bare()) ? this.analysis.expressions().stream() : operand.walk().stream())
+			.anyMatch((expression) -> expression instanceof Expression.Call call && EXTREMES.contains(call.name())
+					&& call.arguments().stream().anyMatch(this::isText));
+	}
+
+	/**
+	 * Return whether an expression is what another query has calculated.
+	 */
+	private boolean isDerived(Expression expression) {
+		return expression instanceof Expression.Subquery
+				|| expression instanceof Expression.Name && this.analysis.of(expression).column() == null;
 	}
 
 	/**
@@ -280,8 +344,12 @@ final class NumericOperands {
 		if (expression instanceof Expression.Unary unary) {
 			return Set.of("+", "COLLATE").contains(unary.operator()) && isText(unary.operand());
 		}
-		return (expression instanceof Expression.Name || expression instanceof Expression.Subquery
-				|| expression instanceof Expression.Literal) && this.analysis.of(expression).type().isWide();
+		SqlType type = this.analysis.of(expression).type();
+		if (!isDerived(expression)) {
+			return (expression instanceof Expression.Name || expression instanceof Expression.Literal) && type.isWide();
+		}
+		return type.isWide() || type.kind() == SqlType.Kind.DECIMAL && !this.columns.isEmpty()
+				|| expression instanceof Expression.Name name && this.labels.contains(name.name());
 	}
 
 	private void edit(Expression expression, UnaryOperator<String> change) {
@@ -306,14 +374,24 @@ final class NumericOperands {
 	}
 
 	private void warn(Expression expression) {
-		Difference.VERBATIM_DECIMAL.appliesTo(expression.walk()
-			.stream()
-			.map(this.analysis::of)
-			.filter((facts) -> facts.type().isWide())
-			.flatMap((facts) -> Stream.ofNullable(facts.column()))
-			.map(Table.Column::fullName)
+		warn(Difference.VERBATIM_DECIMAL, expression);
+	}
+
+	private void warn(Difference difference, Expression expression) {
+		difference.appliesTo(Stream.concat(wideColumns(expression.walk().stream()).stream(), this.columns.stream())
 			.findFirst()
 			.orElse(SqlTokens.withoutValues(expression.place().text())));
+	}
+
+	private List<String> wideColumns(Stream<Expression> expressions) {
+		return wideColumnsOf(expressions.map(this.analysis::of));
+	}
+
+	private static List<String> wideColumnsOf(Stream<Facts> values) {
+		return values.filter((facts) -> facts.type().isWide())
+			.flatMap((facts) -> Stream.ofNullable(facts.column()))
+			.map(Table.Column::fullName)
+			.toList();
 	}
 
 }
