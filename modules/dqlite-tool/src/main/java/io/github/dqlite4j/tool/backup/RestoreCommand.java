@@ -332,7 +332,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (!this.withoutBranches && Files.exists(archive)) {
 			branches.unpack(source, directory, this.unchecked || verified);
 		}
-		else if (!this.withoutBranches && source.hasTable(VersionDatabases.FORMAT_TABLE)) {
+		else if (!this.withoutBranches && source.hasVersions() && source.hasTable(VersionDatabases.FORMAT_TABLE)) {
 			throw new CommandFailure("Nothing was restored: " + source.path() + " has versions, but the file with its"
 					+ " branches and tags, " + archive + ", is missing. To restore only the main branch, use"
 					+ " --without-branches.");

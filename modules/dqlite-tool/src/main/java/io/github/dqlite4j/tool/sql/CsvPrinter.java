@@ -5,12 +5,20 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Prints CSV. NULL is an empty field, and empty text is a pair of quotes.
  */
 final class CsvPrinter implements ResultPrinter {
+
+	private static final Logger logger = LoggerFactory.getLogger(CsvPrinter.class);
+
+	private static final Pattern END_IN_A_TEXT = Pattern.compile("[\\r\\n]\\\\\\.[\\r\\n]");
 
 	@Override
 	public long print(ResultSet rows, SqlSettings settings, PrintWriter out) throws SQLException {
@@ -35,6 +43,10 @@ final class CsvPrinter implements ResultPrinter {
 	 * psql takes a line with only {@code \.} for the end of the data.
 	 */
 	private static String quote(String text) {
+		if (END_IN_A_TEXT.matcher(text).find()) {
+			logger.warn(
+					"A text has a line with only \\. and can't be loaded from CSV by psql before version 18. Use 'dqlite export'");
+		}
 		boolean plain = !text.isEmpty() && !text.equals("\\.")
 				&& text.chars().noneMatch((c) -> c == ',' || c == '"' || c == '\n' || c == '\r');
 		return plain ? text : '"' + text.replace("\"", "\"\"") + '"';

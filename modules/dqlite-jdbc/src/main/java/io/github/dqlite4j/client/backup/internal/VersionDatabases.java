@@ -14,7 +14,8 @@ public record VersionDatabases(DatabaseName main) {
 	/**
 	 * Returns a row if the database of the main branch has versions.
 	 */
-	public static final String HAS_VERSIONS = ObjectQueries.named("dolt_log");
+	public static final String HAS_VERSIONS = ObjectQueries.named("dolt_log")
+			+ " AND sql GLOB 'CREATE VIEW dolt_log AS*vc_head*'";
 
 	/**
 	 * A table that the versions only have since backups include the branches.

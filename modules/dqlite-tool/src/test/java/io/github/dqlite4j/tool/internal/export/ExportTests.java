@@ -129,6 +129,14 @@ class ExportTests {
 		assertThat(rows(this.file)).containsExactly("7");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "dolt_log", "vc_head", "vc_format", "vc_commit", "vc_live", "vc_schema", "dolt_ignore" })
+	void exportsATableWithANameThatVersionsWouldNeed(String name) throws Exception {
+		Sql.execute(this.url, "create table " + name + " (id int)", "insert into " + name + " values (7)");
+		export().ok();
+		assertThat(rows(this.file)).containsExactly("7");
+	}
+
 	@Test
 	void refusesWhatIsNoWholeBackup() throws Exception {
 		export().failed(1, "has no database");
