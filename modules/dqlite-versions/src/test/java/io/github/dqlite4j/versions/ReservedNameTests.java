@@ -90,6 +90,18 @@ class ReservedNameTests {
 		assertThat(query(main, "SELECT * FROM mine")).containsExactly("1");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "vc_head", "dolt_log", "vc_commit", "vc_live", "vc_format" })
+	void firstCommitAsksForATableToBeRenamed(String name) throws SQLException {
+		Connection plain = node.connect("");
+		run(plain, "CREATE TABLE " + name + " (id INT)", "INSERT INTO " + name + " VALUES (1)");
+		assertThatThrownBy(() -> run(node.connect(), COMMIT)).hasMessageContainingAll("'" + name + "'", "Rename");
+		run(plain, "ALTER TABLE " + name + " RENAME TO mine");
+		Connection main = node.connect();
+		run(main, COMMIT);
+		assertThat(query(main, "SELECT * FROM mine AS OF 'HEAD'")).containsExactly("1");
+	}
+
 	private static Connection withConflict(List<String> names) throws SQLException {
 		Connection main = node.connect();
 		for (String name : names) {

@@ -253,6 +253,30 @@ class UndoneMigrationTests {
 		assertThat(query(this.main, "CALL dolt_merge('f')").get(0)).endsWith("2 values of t.name.");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			UPDATE ig SET price = price * 100; ALTER TABLE t ADD x INT ! ig
+			INSERT INTO vc_fund VALUES (2) ! vc_fund
+			ALTER TABLE ig ADD x INT ! ig
+			CREATE TABLE vc_new (id INT) ! vc_new
+			INSERT INTO dolt_ignore VALUES ('ses', 1); CREATE TABLE ses (id INT) ! ses
+			DELETE FROM ig; ALTER TABLE t ADD x INT !
+			UPDATE ig SET price = 5; CREATE TABLE IF NOT EXISTS vc_new (id INT) !
+			CREATE TABLE copy AS SELECT * FROM ig !
+			""")
+	void revertIsRefusedIfTheNextRunWouldSpoilATableWithoutVersions(String script, String table) throws SQLException {
+		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)", "CREATE TABLE ig (id INT PRIMARY KEY, price INT)",
+				"INSERT INTO ig VALUES (1, 1)", "CREATE TABLE vc_fund (id INT)");
+		migrate(this.main, script);
+		if (table != null) {
+			assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContainingAll("V2.sql",
+					table + ", which has no versions", "--force");
+			assertThat(query(this.main, "SELECT version FROM applied")).containsExactly("2");
+		}
+		run(this.main, (table != null) ? "CALL dolt_revert('--force', 'script')" : REVERT);
+		assertThat(query(this.main, "SELECT * FROM applied")).isEmpty();
+	}
+
 	private List<String> rows() throws SQLException {
 		List<String> rows = query(this.main, "SELECT * FROM t ORDER BY id");
 		rows.addAll(query(this.main, "SELECT * FROM u ORDER BY id"));

@@ -249,9 +249,10 @@ public final class Merge {
 			}
 		}
 		if (!conflicting.isEmpty()) {
-			throw new DefinitionConflictException("Nothing was changed: one branch has dropped or renamed "
+			throw new DefinitionConflictException("Nothing was changed: one side has dropped or renamed "
 					+ conflicting.keySet() + " and the other has changed its rows, such as "
-					+ String.join(" and ", conflicting.values()) + ". Drop or keep it on both, commit, and merge again",
+					+ String.join(" and ", conflicting.values())
+					+ ". Drop or keep it on both, commit, and try again. For a revert, drop the table and commit first",
 					conflicting.keySet());
 		}
 	}

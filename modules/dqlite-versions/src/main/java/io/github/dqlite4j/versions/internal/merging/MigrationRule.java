@@ -123,13 +123,15 @@ public final class MigrationRule {
 		String branch = this.request.branch;
 		String inFormat = branch.replace("%", "%%");
 		refuse(present.beforeScripts(ourIgnored), "%s has calculated from rows of %s that are different on " + inFormat,
-				"Run the script on " + branch + ", and then merge again or delete the branch");
+				"Run the script on " + branch + ((this.request.operation == Operation.MERGE)
+						? ", and then merge again or delete the branch" : " instead"));
 		refuse(incoming.beforeScripts(theirIgnored),
 				"%s has run on " + inFormat + " without the incoming changes of %s",
 				waysAround() + "; or make the changes again here");
 		refuse(present.afterUndoneScripts(),
 				"%s would be undone, but not for the rows of %s that " + inFormat + " has written after it",
 				NEW_SCRIPT + " that converts these rows too; or undo these changes first");
+		refuse(present.notUndone(), "%s would be undone, but not for %s, which has no versions", NEW_SCRIPT);
 		refuse(incoming.afterUndoneScripts(),
 				inFormat + " lacks %s, but the incoming changes of %s were made after that script",
 				"Run the script on " + branch + ", and try again");

@@ -5,9 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
@@ -33,6 +38,9 @@ import io.github.dqlite4j.versions.internal.storage.TableShape;
  */
 record MissedChanges(Database database, MigrationRule.Request request, MigrationRule.Timeline timeline,
 		MigratingSide migrating, MigratingSide writing, boolean writingHere) {
+
+	private static final String WITHOUT_VERSIONS = "SELECT name FROM sqlite_schema WHERE type = 'table'"
+			+ " AND name NOT IN (SELECT name FROM vc_live UNION ALL SELECT name FROM vc_virtual)";
 
 	/**
 	 * Return the changes that the side's own scripts have not seen.
@@ -92,6 +100,53 @@ record MissedChanges(Database database, MigrationRule.Request request, Migration
 			trace.follow(record);
 		}
 		return confirmed(trace, undone, MigrationRecord.undoneAmong(this.migrating.log()), scripts.passing());
+	}
+
+	/**
+	 * Return the tables without versions that the undone scripts have created or written
+	 * to. These stay as they are, so the scripts must be able to run again without
+	 * changing them.
+	 */
+	List<Hit> notUndone() throws SQLException {
+		List<MigrationRecord> undone = MigrationRecord.undoneAmong(ownEntries());
+		List<Hit> hits = new ArrayList<>();
+		List<String> unversioned = undone.isEmpty() ? List.of() : this.database.strings(WITHOUT_VERSIONS);
+		for (MigrationRecord script : undone) {
+			Set<String> targets = targets(script);
+			unversioned.stream()
+				.filter(targets::contains)
+				.forEach((table) -> hits.add(new Hit(script.script(), table, null, false, false)));
+		}
+		Rehearsal rehearsal = this.request.rehearsal();
+		List<String> statements = MigratingSide.statements(undone, undone);
+		String before = hits.isEmpty() ? null : this.timeline.parent(undone.get(0).commit());
+		if (rehearsal == null || statements.isEmpty() || before == null) {
+			return hits;
+		}
+		Set<String> tables = hits.stream().map(Hit::table).collect(Collectors.toCollection(TreeSet::new));
+		Database.SqlFunction<Database, List<String>> digests = (state) -> digests(state, tables, Set.of());
+		return digests.apply(this.database).equals(rehearsal.run(before, null, statements, digests)) ? List.of() : hits;
+	}
+
+	/**
+	 * Return the tables that a script writes to, and all names in its definitions.
+	 */
+	private static Set<String> targets(MigrationRecord script) {
+		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		for (MigrationRecord.Step step : script.steps()) {
+			if (step.change() != null || step.access() != null && step.access().kind() != DataAccess.Kind.QUERY) {
+				names.add(step.table());
+			}
+		}
+		for (String statement : script.statements()) {
+			List<SqlToken> tokens = SqlTokens.all(statement);
+			if (tokens.get(0).is("CREATE") || tokens.get(0).is("ALTER")) {
+				tokens.stream()
+					.takeWhile((token) -> !token.is('(') && !token.is("AS") && !token.is("ADD"))
+					.forEach((token) -> names.add(token.name()));
+			}
+		}
+		return names;
 	}
 
 	private List<Alteration> ownEntries() {

@@ -3,9 +3,12 @@ package io.github.dqlite4j.versions.internal.storage;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds, creates and drops the tables that versions only have at times. A table of the
@@ -14,6 +17,8 @@ import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
  * @param database the database of the branch
  */
 public record OwnTables(Database database) {
+
+	private static final Pattern EXISTING = Pattern.compile("((?:vc|dolt)_\\w+) already exists");
 
 	/**
 	 * Return the names that match a pattern of GLOB, in their order.
@@ -37,12 +42,24 @@ public record OwnTables(Database database) {
 	 */
 	public void create(String name, String sql) throws SQLException {
 		if (isTaken(name)) {
-			throw new SQLException(
-					"Nothing was changed: versions need the name '" + name
-							+ "' for this, but the application uses it. Rename that table or view, and try again",
-					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+			throw taken(name, null);
 		}
 		this.database.run(sql);
+	}
+
+	/**
+	 * Return an error of the first definitions, with the remedy if a name was taken.
+	 */
+	static SQLException explained(SQLException error) {
+		Matcher existing = EXISTING.matcher(String.valueOf(error.getMessage()));
+		return existing.find() ? taken(existing.group(1), error) : error;
+	}
+
+	private static SQLException taken(String name, @Nullable SQLException cause) {
+		return new SQLException(
+				"Nothing was changed: versions need the name '" + name
+						+ "' for this, but the application uses it. Rename that table or view, and try again",
+				SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, cause);
 	}
 
 	private boolean isTaken(String name) throws SQLException {

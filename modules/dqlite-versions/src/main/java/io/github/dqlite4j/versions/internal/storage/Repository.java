@@ -85,7 +85,8 @@ public final class Repository {
 			// another client may do the same
 			this.database.run(VersionTables.FIRST);
 			boolean initialized = isInitialized(this.database);
-			if (!initialized && this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_live'")) {
+			if (!initialized
+					&& this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_live' AND type = 'view'")) {
 				this.database.define(VersionTables.UPGRADE);
 				upgrade();
 			}
@@ -97,6 +98,9 @@ public final class Repository {
 					.at(Instant.now().minusSeconds(1)));
 			}
 			end = "COMMIT";
+		}
+		catch (SQLException ex) {
+			throw OwnTables.explained(ex);
 		}
 		finally {
 			if (begun) {

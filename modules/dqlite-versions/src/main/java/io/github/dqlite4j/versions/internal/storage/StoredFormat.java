@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 
 /**
  * The number of the format in which a branch stores its versions. Format 1 has no number.
@@ -49,8 +50,9 @@ public final class StoredFormat {
 	 * @throws SQLException if the format is newer than this module
 	 */
 	public static int of(Database database) throws SQLException {
-		List<String> names = database
-			.strings("SELECT name FROM sqlite_schema WHERE name IN ('vc_live', 'vc_conflict', 'vc_format')");
+		List<String> names = database.strings(
+				"SELECT name FROM sqlite_schema WHERE name IN ('vc_live', 'vc_conflict') OR name = 'vc_format' AND "
+						+ SystemTables.CONDITION);
 		boolean complete = names.containsAll(List.of("vc_live", "vc_conflict"));
 		if (!names.contains("vc_format")) {
 			return complete ? 1 : NONE;
