@@ -6,6 +6,9 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.TestNode;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,6 +98,21 @@ class SqlCommandTests {
 	void csvQuotesWhatPsqlTakesForTheEnd() {
 		assertThat(lines("-m", "csv", "-c", "select '\\.' as \"\\.\" union all select '\\..'"))
 			.containsExactly("\"\\.\"", "\"\\.\"", "\\..");
+	}
+
+	@Test
+	void csvWarnsOfATextThatPsqlCannotLoad() {
+		Logger logger = (Logger) LoggerFactory.getLogger(CsvPrinter.class);
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		try {
+			run("-m", "csv", "-c", "select 'a\n\\.' as a, 'a\n\\.\nb' as b").ok();
+		}
+		finally {
+			logger.detachAppender(log);
+		}
+		assertThat(log.list).singleElement().asString().contains("only \\. and", "dqlite export");
 	}
 
 	@Test
