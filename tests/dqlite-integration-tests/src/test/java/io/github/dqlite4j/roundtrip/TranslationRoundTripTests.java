@@ -26,7 +26,7 @@ class TranslationRoundTripTests extends AbstractRoundTripTests {
 			insert into t (name) values (?)    | true
 			""")
 	void onlyTheFirstExecutionReadsTheTable(String sql, boolean strict) throws Exception {
-		List<Long> verbatim = executions(SqlParser.verbatim(sql), strict);
+		List<Long> verbatim = executions(SqlParser.asStored(sql), strict);
 		List<Long> translated = executions(sql, strict);
 		assertThat(verbatim).containsExactly(1L, 2L, 1L, 1L, 1L);
 		assertThat(translated).containsExactly(2L, 2L, 1L, 1L, 1L);
