@@ -51,6 +51,8 @@ class VerbatimDecimalTests {
 			"with c (n) as (select amount from t union all select 5) select count(*) from c where n > 10",
 			"select count(*) from t where (select coalesce(amount, 0) from t o where o.id = t.id) > 10",
 			"create view w as select id, ifnull(amount, 0) y from t; select id from w where y = 20",
+			"select id from t where amount = trim(' 20 ')", "select id from t where amount = printf('%.1f', 9.5)",
+			"select id from t join (select '100' || '' code) on code = amount",
 			"select id from t where (amount, id) > (20, 0) order by id",
 			"select id from t where 20 in (select amount from t) order by id",
 			"select id, rank() over (order by amount) from t order by id",
@@ -110,6 +112,16 @@ class VerbatimDecimalTests {
 		try (Connection wide = create("numeric(19,4)", true)) {
 			Sql.execute(wide, "insert into t values (5, 999999999999999.9999)");
 			assertThat(Sql.rows(wide, VERBATIM + "select id from t " + condition)).containsExactly("5");
+		}
+	}
+
+	@Test
+	void leavesAStatementWithTheCollationOfDecimalsAlone() throws SQLException {
+		try (Connection wide = create("numeric(19,4)", true)) {
+			Sql.execute(wide, "insert into t values (5, 999999999999999.9998), (6, 999999999999999.9999)");
+			assertThat(Sql.rows(wide,
+					VERBATIM + "select id from t where amount > '999999999999999.9998' collate dqlite_decimal"))
+				.containsExactly("6");
 		}
 	}
 

@@ -282,10 +282,19 @@ final class NumericOperands {
 			if (literal != null) {
 				edit(operand, (text) -> exact(literal));
 			}
-			else if (isText(operand) || operand.bare() instanceof Expression.Parameter) {
+			else if (isText(operand) || maySpellANumber(operand)) {
 				edit(operand, NumericOperands::exact);
 			}
 		}
+	}
+
+	/**
+	 * A column of numbers would convert such an operand, as in {@code a = trim(?)}.
+	 */
+	private boolean maySpellANumber(Expression operand) {
+		Facts facts = this.analysis.of(operand);
+		return operand.bare() instanceof Expression.Parameter || !facts.has(Facts.Trait.VOLATILE)
+				&& Set.of(SqlType.Kind.TEXT, SqlType.Kind.UNKNOWN).contains(facts.type().kind());
 	}
 
 	private boolean mayBeAnExtreme(Expression operand) {

@@ -28,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +43,16 @@ public record VerbatimDecimals(Translator.Catalog catalog) implements Environmen
 	private static final Set<String> COMPARING = Set.of("SELECT", "WHERE", "SET", "RETURNING", "WHEN", "INDEX");
 
 	/**
-	 * Return whether a statement is the application's, and may compare a column.
+	 * Return whether a statement is the application's, and may compare a column. One with
+	 * the collation of decimals is written for their texts.
 	 */
 	public static boolean concern(SqlStatement statement) {
-		return statement.has(SqlStatement.Trait.VERBATIM) && !statement.has(SqlStatement.Trait.AS_STORED)
-				&& SqlTokens.all(statement.sql()).stream().anyMatch((token) -> COMPARING.stream().anyMatch(token::is));
+		if (!statement.has(SqlStatement.Trait.VERBATIM) || statement.has(SqlStatement.Trait.AS_STORED)) {
+			return false;
+		}
+		List<SqlToken> tokens = SqlTokens.all(statement.sql());
+		return tokens.stream().anyMatch((token) -> COMPARING.stream().anyMatch(token::is))
+				&& tokens.stream().noneMatch((token) -> token.is("DQLITE_DECIMAL"));
 	}
 
 	/**
