@@ -17,7 +17,6 @@ import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Staging;
-import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,7 +65,7 @@ record MergeProcedures(VersionedConnection connection, Execution execution) {
 	 * Programs rely on the columns of the results, so the count is a warning.
 	 */
 	private String warnOfDiscarded(MergeResult result) {
-		String discarded = RowText.discarded(result.discarded());
+		String discarded = Merges.describe(result.discarded());
 		if (!discarded.isEmpty()) {
 			logger.warn(discarded);
 			this.execution.warn(discarded);

@@ -43,7 +43,6 @@ import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
-import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -254,7 +253,7 @@ public record BranchChanges(Branches branches, String branch) {
 					+ operation.noun() + " of " + step.merge().source() + " expects", remedy, ex.conflicts());
 		}
 		requireConstraints(repository);
-		repository.add(step.draft().noting(RowText.discarded(outcome.discarded())));
+		repository.add(step.draft().noting(Merges.describe(outcome.discarded())));
 		if (step.merge().operation() == Operation.CHERRY_PICK) {
 			try (States states = new States(this.branches, repository)) {
 				new MergedHistory(repository, states).afterPick(step.to(), difference);

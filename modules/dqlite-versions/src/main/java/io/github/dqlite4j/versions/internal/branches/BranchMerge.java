@@ -20,7 +20,6 @@ import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
-import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +137,7 @@ final class BranchMerge {
 		}
 		List<DiscardedValues> discarded = Merge.apply(this.ours, difference, sides, options.resolver()).discarded();
 		Draft merge = options.squash() ? draft : draft.merging(this.commit);
-		Commit made = this.ours.add(merge.noting((options.message() == null) ? RowText.discarded(discarded) : ""));
+		Commit made = this.ours.add(merge.noting((options.message() == null) ? Merges.describe(discarded) : ""));
 		if (!options.squash()) {
 			new MergedHistory(this.ours, this.states).afterMerge(made.parents().get(1), missing, difference);
 		}

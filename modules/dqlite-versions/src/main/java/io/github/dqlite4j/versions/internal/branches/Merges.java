@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
@@ -13,6 +14,7 @@ import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.ConstraintViolationException;
+import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergePreview;
@@ -41,6 +43,17 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 
 	private References references() {
 		return new References(this.present, this.changes.branch(), this.changes.branches());
+	}
+
+	/**
+	 * Return a sentence that counts discarded values, or an empty text if there are none.
+	 */
+	public static String describe(List<DiscardedValues> values) {
+		return values.isEmpty() ? ""
+				: values.stream()
+					.map((each) -> each.count() + ((each.count() == 1) ? " value of " : " values of ") + each.table()
+							+ "." + each.column())
+					.collect(Collectors.joining(", ", "Discarded with a dropped column: ", "."));
 	}
 
 	/**

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.versions.DiscardedValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,17 +18,6 @@ public final class RowText {
 	private static final int MAX_LENGTH = 40;
 
 	private RowText() {
-	}
-
-	/**
-	 * Return a sentence that counts discarded values, or an empty text if there are none.
-	 */
-	public static String discarded(List<DiscardedValues> values) {
-		return values.isEmpty() ? ""
-				: values.stream()
-					.map((each) -> each.count() + ((each.count() == 1) ? " value of " : " values of ") + each.table()
-							+ "." + each.column())
-					.collect(Collectors.joining(", ", "Discarded with a dropped column: ", "."));
 	}
 
 	/**
