@@ -30,7 +30,7 @@ public final class WatchedExtension implements ConnectionExtension {
 			@Override
 			public Connection open(String name) throws SQLException {
 				return WatchedConnection.watch(databases.open(name),
-						(sql) -> observer.before(sql.replace(SqlParser.VERBATIM, "").strip()));
+						(sql) -> observer.before(sql.replace(SqlParser.asStored(""), "").strip()));
 			}
 
 			@Override
