@@ -15,11 +15,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +53,7 @@ class VerbatimDecimalTests {
 			"with c (n) as (select amount from t union all select 5) select count(*) from c where n > 10",
 			"select count(*) from t where (select coalesce(amount, 0) from t o where o.id = t.id) > 10",
 			"create view w as select id, ifnull(amount, 0) y from t; select id from w where y = 20",
+			"select a.y from (select 'n' || id y from t) a, (select coalesce(amount, 0) y from t) b where a.y > 'n3'",
 			"select id from t where amount = trim(' 20 ')", "select id from t where amount = printf('%.1f', 9.5)",
 			"select id from t join (select '100' || '' code) on code = amount",
 			"select id from t where (amount, id) > (20, 0) order by id",
@@ -142,6 +145,7 @@ class VerbatimDecimalTests {
 	@ValueSource(strings = { "select amount from t union all select 5 order by 1", "select * from t order by 2",
 			"select count(distinct amount) from t", "select 1 from t group by amount",
 			"select 1 from t join (select 20 amount) using (amount)", "select 1 from t a natural join t b",
+			"select 1 from (select 'n' || id y from t), (select iif(id, amount, null) y from t) b where b.y > 9",
 			"create unique index one_large on t ((1)) where amount > 99" })
 	void warnsWhereItStillSeesTexts(String sql) throws SQLException {
 		assertThat(warningsOf(sql))
@@ -156,16 +160,67 @@ class VerbatimDecimalTests {
 				(message) -> message.startsWith("t.amount: This verbatim statement") && message.contains("15 digits"));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			after insert on t when new.amount > 500 begin select 1; end ! insert into t values (5, 60)
+			after insert on t when new.amount = 20 begin select 1; end ! /* verbatim */ insert into t select 5, 60
+			after delete on log begin delete from t where amount < 10; end ! /* verbatim */ delete from log where id = 1
+			after insert on log begin select max(price) from v; end ! insert into log values (1)
+			""")
+	void warnsOfATriggerThatWasStoredAsWrittenUntilItIsCreatedAgain(String trigger, String write) throws SQLException {
+		String create = "create trigger big " + trigger;
+		assertThat(warningsOf(List.of(SqlParser.asStored(create)), write)).singleElement()
+			.asString()
+			.startsWith("t.amount in big: This trigger")
+			.contains("create it again");
+		assertThat(warningsOf(List.of(VERBATIM + create), write)).isEmpty();
+		assertThat(warningsOf(List.of(create), write)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select * from rich", "select * from above", "insert into log select 1" })
+	void warnsOfAViewThatIsReadAsItIsStored(String sql) throws SQLException {
+		String rich = "create view rich as select id from t where amount > 10";
+		String above = "create view above as select * from rich";
+		String trigger = VERBATIM + "create trigger tell after insert on log begin select * from above; end";
+		assertThat(warningsOf(List.of(rich, above, trigger), VERBATIM + sql)).singleElement()
+			.asString()
+			.startsWith("t.amount in rich: Verbatim SQL reads this view");
+		assertThat(warningsOf(List.of(VERBATIM + rich, above, trigger), VERBATIM + sql)).isEmpty();
+		assertThat(warningsOf(List.of(rich, above), sql)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "when new.amount = 20 begin select 1", "when new.amount <> old.amount begin select 1",
+			"when new.amount is null begin select 1", "when new.amount in (1, 2.5) begin select 1",
+			"begin insert into t values (new.id + 10, old.amount)", "begin update t set amount = amount + 1",
+			"begin insert into log select id from t order by amount", "begin select distinct amount from t",
+			"begin select count(*) from t group by amount", "begin select sum(amount) from t",
+			"begin delete from t where amount in (select price from v)" })
+	void saysNothingOfATranslatedTrigger(String trigger) throws SQLException {
+		for (String type : List.of("numeric(19,4)", "numeric", "numeric(30)")) {
+			assertThat(warningsOf(List.of("delete from t", "drop view v", "alter table t alter amount type " + type,
+					"create view v as select amount price from t",
+					"create trigger big after update of id on t " + trigger + "; end"), "select id from t"))
+				.as(type)
+				.isEmpty();
+		}
+	}
+
 	private static List<String> warningsOf(String sql) throws SQLException {
+		return warningsOf(List.of("delete from t"), VERBATIM + sql);
+	}
+
+	private static List<String> warningsOf(List<String> before, String sql) throws SQLException {
 		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		Level level = logger.getLevel();
 		try (Connection wide = create("numeric", true)) {
-			Sql.execute(wide, "delete from t");
+			Sql.execute(wide, before.toArray(String[]::new));
 			log.start();
 			logger.setLevel(Level.DEBUG);
 			logger.addAppender(log);
-			Sql.execute(wide, VERBATIM + sql);
+			Sql.execute(wide, sql);
 		}
 		finally {
 			logger.detachAppender(log);

@@ -6,6 +6,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +60,8 @@ final class Translations {
 	private final KnownTables tables;
 
 	private final Map<String, List<Translated>> cache = new HashMap<>();
+
+	private final TextualDefinitions textual = new TextualDefinitions();
 
 	private final SchemaScope schemas;
 
@@ -284,6 +287,7 @@ final class Translations {
 		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()
 				|| !this.path.equals(this.schemas.names())) {
 			this.cache.clear();
+			this.textual.forget();
 			this.path = this.schemas.names();
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
@@ -302,6 +306,9 @@ final class Translations {
 		SqlStatement answered = this.schemas.withCatalog(statement, deadline);
 		Translation translation = this.schemas.dateStyle()
 			.translate(translator(catalog), answered, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
+		for (Table table : catalog.found) {
+			this.textual.check(table, statement.has(SqlStatement.Trait.VERBATIM), new Reading(this.tables, deadline));
+		}
 		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
@@ -403,6 +410,8 @@ final class Translations {
 
 		private final Deadline deadline;
 
+		private final Set<Table> found = new HashSet<>();
+
 		private boolean used;
 
 		private boolean cacheable = true;
@@ -417,7 +426,11 @@ final class Translations {
 		@Override
 		public @Nullable Table table(@Nullable String schema, String name) throws SQLException {
 			this.used = true;
-			return this.tables.find(schema, name, this.deadline);
+			Table table = this.tables.find(schema, name, this.deadline);
+			if (table != null) {
+				this.found.add(table);
+			}
+			return table;
 		}
 
 		@Override

@@ -54,6 +54,8 @@ public final class Table {
 
 	private final List<TimeTrigger> timeTriggers = new ArrayList<>();
 
+	private final List<String> otherTriggers = new ArrayList<>();
+
 	private final SpellingUses spellingUses;
 
 	private final Map<String, String> collations = new HashMap<>();
@@ -95,7 +97,10 @@ public final class Table {
 			if (trigger != null) {
 				this.timeTriggers.add(trigger);
 			}
-			else if (!sql.startsWith("CREATE TRIGGER") && StatementParser.parse(sql) instanceof Statement.Index index) {
+			else if (sql.startsWith("CREATE TRIGGER")) {
+				this.otherTriggers.add(sql);
+			}
+			else if (StatementParser.parse(sql) instanceof Statement.Index index) {
 				if (index.name().startsWith(SortKeys.PREFIX)) {
 					this.sortIndexes.add(index);
 					continue;
@@ -168,6 +173,13 @@ public final class Table {
 	 */
 	public List<String> checks() {
 		return this.definition.checks().stream().map((check) -> check.place().text()).toList();
+	}
+
+	/**
+	 * Return the definitions of the triggers that are no {@link TimeTrigger}.
+	 */
+	public List<String> otherTriggers() {
+		return this.otherTriggers;
 	}
 
 	/**

@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.translation.stored.DdlTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -110,7 +111,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	public Translation translate(SqlStatement written, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
 		SqlStatement statement = VerbatimDecimals.concern(written)
-				? written.withSql(new VerbatimDecimals(this.catalog).rewrite(written)) : written;
+				? written.withSql(new VerbatimDecimals(this.catalog, Difference::appliesTo).rewrite(written)) : written;
 		if (isStored(statement)) {
 			DdlTranslator definitions = new DdlTranslator(this);
 			return new Translation(statement.withSql(definitions.translate(statement)),

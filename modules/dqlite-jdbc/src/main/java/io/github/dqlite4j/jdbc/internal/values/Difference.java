@@ -120,6 +120,14 @@ public enum Difference {
 			"This verbatim statement sorts, compares or calculates with the first 15 digits of a wide decimal, so longer values can be rounded or count as equal. "
 					+ "If the column has such values, let the driver translate the statement"),
 
+	TEXTS_IN_TRIGGER(
+			"This trigger was stored as it was written, and takes a wide decimal for a text, so 9.5 can be greater than 100, and 1.0 differ from 1.00. "
+					+ "Drop it and create it again"),
+
+	TEXTS_IN_VIEW(
+			"Verbatim SQL reads this view as it is stored, where it takes a wide decimal for a text, so 9.5 can be greater than 100, and 1.0 differ from 1.00. "
+					+ "Let the driver translate the statement, or create the view again with /* verbatim */"),
+
 	ARRAY_AS_TEXT(
 			"This array is used as a text, which PostgreSQL refuses or does in another way. The statement sees its JSON, such as [\"a\",\"b\"]. "
 					+ "Use ANY, unnest or array_to_string, or declare the column as TEXT"),

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -54,6 +56,8 @@ final class NumericOperands {
 
 	private final String sql;
 
+	private final BiConsumer<Difference, String> warnings;
+
 	private final List<Map.Entry<Place, UnaryOperator<String>>> edits = new ArrayList<>();
 
 	/**
@@ -66,14 +70,16 @@ final class NumericOperands {
 	 */
 	private final Set<String> labels = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-	NumericOperands(Analysis analysis, String sql) {
+	NumericOperands(Analysis analysis, String sql, BiConsumer<Difference, String> warnings) {
 		this.analysis = analysis;
 		this.sql = sql;
+		this.warnings = warnings;
 		this.columns = wideColumns(analysis.expressions().stream());
 	}
 
 	Splice rewrite() throws SQLException {
 		findLabels();
+		dropSharedLabels();
 		this.analysis.expressions().stream().filter(this::isOwn).forEach(this::operands);
 		this.analysis.clauses(Query.Source.class).forEach(this::joined);
 		for (Query query : this.analysis.clauses(Query.class)) {
@@ -101,15 +107,33 @@ final class NumericOperands {
 	 * A query may pass on the result of another, so this goes on while it finds more.
 	 */
 	private void findLabels() {
-		List<String> found = this.analysis.clauses(Query.Select.class)
-			.stream()
-			.flatMap((select) -> select.items().stream())
-			.filter((item) -> item.expression() != null && isText(item.expression()))
-			.flatMap((item) -> Stream.ofNullable(item.name()))
-			.toList();
+		List<String> found = labelled(this::isText).toList();
 		if (this.labels.addAll(found)) {
 			findLabels();
 		}
+	}
+
+	/**
+	 * A label does not tell its query. If another one has it for a text, that must not
+	 * become a number.
+	 */
+	private void dropSharedLabels() {
+		List<String> others = labelled((item) -> {
+			SqlType.Kind kind = this.analysis.of(item).type().kind();
+			return !isText(item) && !kind.isNumber() && kind != SqlType.Kind.NULL;
+		}).filter(this.labels::contains).toList();
+		for (String label : others) {
+			this.labels.remove(label);
+			this.warnings.accept(Difference.VERBATIM_DECIMAL, this.columns.isEmpty() ? label : this.columns.get(0));
+		}
+	}
+
+	private Stream<String> labelled(Predicate<Expression> wanted) {
+		return this.analysis.clauses(Query.Select.class)
+			.stream()
+			.flatMap((select) -> select.items().stream())
+			.filter((item) -> item.expression() != null && wanted.test(item.expression()))
+			.flatMap((item) -> Stream.ofNullable(item.name()));
 	}
 
 	/**
@@ -120,7 +144,8 @@ final class NumericOperands {
 			Facts left = shared.left().get(0).facts();
 			Facts right = shared.right().facts();
 			if (!WideDecimals.areSpelledAlike(left.type(), right.type())) {
-				wideColumnsOf(Stream.of(left, right)).forEach(Difference.VERBATIM_DECIMAL::appliesTo);
+				wideColumnsOf(Stream.of(left, right))
+					.forEach((column) -> this.warnings.accept(Difference.VERBATIM_DECIMAL, column));
 			}
 		}
 	}
@@ -387,9 +412,10 @@ final class NumericOperands {
 	}
 
 	private void warn(Difference difference, Expression expression) {
-		difference.appliesTo(Stream.concat(wideColumns(expression.walk().stream()).stream(), this.columns.stream())
-			.findFirst()
-			.orElse(SqlTokens.withoutValues(expression.place().text())));
+		this.warnings.accept(difference,
+				Stream.concat(wideColumns(expression.walk().stream()).stream(), this.columns.stream())
+					.findFirst()
+					.orElse(SqlTokens.withoutValues(expression.place().text())));
 	}
 
 	private List<String> wideColumns(Stream<Expression> expressions) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StoredRows;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -37,14 +39,17 @@ import org.jspecify.annotations.Nullable;
  * Nothing else is translated. What {@link NumericOperands} can't mend gets a warning.
  *
  * @param catalog the tables
+ * @param warnings receives each difference with its column
  */
-public record VerbatimDecimals(Translator.Catalog catalog) implements Environment {
+public record VerbatimDecimals(Translator.Catalog catalog,
+		BiConsumer<Difference, String> warnings) implements Environment {
 
 	private static final Set<String> COMPARING = Set.of("SELECT", "WHERE", "SET", "RETURNING", "WHEN", "INDEX");
 
 	/**
 	 * Return whether a statement is the application's, and may compare a column. One with
-	 * the collation of decimals is written for their texts.
+	 * the collation of decimals, such as a repair of the tool, is written for their
+	 * texts.
 	 */
 	public static boolean concern(SqlStatement statement) {
 		if (!statement.has(SqlStatement.Trait.VERBATIM) || statement.has(SqlStatement.Trait.AS_STORED)) {
@@ -56,10 +61,27 @@ public record VerbatimDecimals(Translator.Catalog catalog) implements Environmen
 	}
 
 	/**
+	 * Return a wide column that a trigger or view takes for a text if it runs as it is
+	 * stored, or {@code null}.
+	 */
+	public static @Nullable String takenForText(String definition, Translator.Catalog catalog) throws SQLException {
+		SqlStatement statement = SqlParser.parse(definition).get(0);
+		List<String> warned = new ArrayList<>();
+		List<String> named = new ArrayList<>();
+		String needed = new VerbatimDecimals(catalog, (difference, column) -> warned.add(column)).rewrite(statement,
+				named);
+		return (warned.isEmpty() && needed.equals(statement.sql())) ? null
+				: Stream.concat(warned.stream(), named.stream()).findFirst().orElse("a column of a view");
+	}
+
+	/**
 	 * Return the text to send.
 	 */
 	public String rewrite(SqlStatement statement) throws SQLException {
-		List<String> columns = new ArrayList<>();
+		return rewrite(statement, new ArrayList<>());
+	}
+
+	private String rewrite(SqlStatement statement, List<String> columns) throws SQLException {
 		try {
 			if (!mayMeetWideColumns(statement, columns)) {
 				return statement.sql();
@@ -76,7 +98,7 @@ public record VerbatimDecimals(Translator.Catalog catalog) implements Environmen
 				throw ex;
 			}
 		}
-		columns.forEach(Difference.VERBATIM_DECIMAL::appliesTo);
+		columns.forEach((column) -> this.warnings.accept(Difference.VERBATIM_DECIMAL, column));
 		return statement.sql();
 	}
 
@@ -113,7 +135,7 @@ public record VerbatimDecimals(Translator.Catalog catalog) implements Environmen
 			if (trigger.when() != null) {
 				analysis.add(trigger.when(), row);
 			}
-			Splice text = new NumericOperands(analysis, sql).rewrite();
+			Splice text = new NumericOperands(analysis, sql, this.warnings).rewrite();
 			for (Place part : trigger.statements()) {
 				String rewritten = rewrite(part.text(), row);
 				if (rewritten == null) {
@@ -130,7 +152,7 @@ public record VerbatimDecimals(Translator.Catalog catalog) implements Environmen
 			return null;
 		}
 		analysis.add(tree, outer);
-		return new NumericOperands(analysis, sql).rewrite().text();
+		return new NumericOperands(analysis, sql, this.warnings).rewrite().text();
 	}
 
 	/**
