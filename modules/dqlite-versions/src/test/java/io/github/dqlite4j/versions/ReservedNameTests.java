@@ -102,6 +102,16 @@ class ReservedNameTests {
 		assertThat(query(main, "SELECT * FROM mine AS OF 'HEAD'")).containsExactly("1");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "vc_head", "vc_commit", "\"dolt_log\"" })
+	void nameOfASystemTableGetsNoAdviceToDropIt(String name) throws SQLException {
+		Connection main = node.connect();
+		run(main, "CREATE TABLE t (id INT PRIMARY KEY)", COMMIT);
+		assertThatThrownBy(() -> run(main, "CREATE TABLE " + name + " (id INT)"))
+			.hasMessageContaining("choose another one")
+			.hasMessageNotContaining("drop");
+	}
+
 	private static Connection withConflict(List<String> names) throws SQLException {
 		Connection main = node.connect();
 		for (String name : names) {

@@ -80,6 +80,7 @@ public final class EngineErrors {
 					json_object\\(\\) labels => cast the keys to text
 					no such collation sequence: dqlite_unicode => unicodeOrder needs the bundled engine of this release on the leader: upgrade all nodes, or remove that option
 					no such collation sequence => texts are sorted by code point, or alphabetically with unicodeOrder=true: remove COLLATE
+					(table|index|view) \\W?(vc|dolt)_\\S+ already exists => versions and events use names that begin with vc_ or dolt_: choose another one
 					(table|index|view) \\S+ already exists|duplicate column name => names are equal in any case, also in double quotes: choose another one, or drop the old one first
 					generated columns cannot be part of the PRIMARY KEY => declare the key as UNIQUE, and its columns as NOT NULL
 					cannot modify \\S+ because it is a view => change its table, or create a trigger with INSTEAD OF
