@@ -42,6 +42,8 @@ class UndoneMigrationTests {
 
 	private static final String REVERT = "CALL dolt_revert('script')";
 
+	private static final String RESET = "CALL dolt_reset('--hard', 'script~1')";
+
 	private static final Author FLYWAY = new Author("Flyway", "");
 
 	@RegisterExtension
@@ -264,17 +266,81 @@ class UndoneMigrationTests {
 			UPDATE ig SET price = 5; CREATE TABLE IF NOT EXISTS vc_new (id INT) !
 			CREATE TABLE copy AS SELECT * FROM ig !
 			""")
-	void revertIsRefusedIfTheNextRunWouldSpoilATableWithoutVersions(String script, String table) throws SQLException {
+	void undoIsRefusedIfTheNextRunWouldSpoilATableWithoutVersions(String script, String table) throws SQLException {
 		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)", "CREATE TABLE ig (id INT PRIMARY KEY, price INT)",
 				"INSERT INTO ig VALUES (1, 1)", "CREATE TABLE vc_fund (id INT)");
 		migrate(this.main, script);
 		if (table != null) {
-			assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContainingAll("V2.sql",
-					table + ", which has no versions", "--force");
-			assertThat(query(this.main, "SELECT version FROM applied")).containsExactly("2");
+			for (String undo : List.of(REVERT, RESET)) {
+				assertThatThrownBy(() -> run(this.main, undo)).hasMessageContainingAll("V2.sql",
+						table + ", which has no versions", "--force");
+				assertThat(query(this.main, "SELECT version FROM applied")).containsExactly("2");
+			}
 		}
-		run(this.main, (table != null) ? "CALL dolt_revert('--force', 'script')" : REVERT);
-		assertThat(query(this.main, "SELECT * FROM applied")).isEmpty();
+		for (String undo : List.of(RESET, REVERT)) {
+			run(this.main, "CALL dolt_reset('--hard', 'script')",
+					(table != null) ? undo.replace("(", "('--force', ") : undo);
+			assertThat(query(this.main, "SELECT * FROM applied")).isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "price * 100, true", "5, false" })
+	void resetSeesScriptsOfSeveralCommitsAndOfNone(String value, boolean refused) throws SQLException {
+		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)", "CREATE TABLE ig (id INT PRIMARY KEY, price INT)",
+				"INSERT INTO ig VALUES (1, 1)", "CALL dolt_tag('start')");
+		migrate(this.main, SLUG);
+		script(this.main, 3, "UPDATE ig SET price = " + value + " WHERE EXISTS (SELECT slug FROM t)");
+		Versions versions = this.main.unwrap(Versions.class);
+		if (refused) {
+			assertThatThrownBy(() -> versions.reset("HEAD")).hasMessageContaining("V3.sql");
+		}
+		run(this.main, COMMIT, NEW_ROW, COMMIT, "CALL dolt_reset('--hard', 'HEAD~1')");
+		if (refused) {
+			assertThatThrownBy(() -> versions.reset("start")).hasMessageContaining("V3.sql");
+		}
+		else {
+			versions.reset("start");
+		}
+		assertThat(query(this.main, "SELECT version FROM applied")).hasSize(refused ? 2 : 0);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			UPDATE t SET price = price * 100 ! UPDATE u SET t = 2 ! INSERT INTO t VALUES (3, 'cap', 200)
+			UPDATE u SET t = 2 ! UPDATE t SET price = 7 WHERE id = 1 ! UPDATE t SET name = 'cap' WHERE id = 2
+			UPDATE t SET price = 7 ! UPDATE t SET price = 8 WHERE id = 1 ! UPDATE t SET name = 'cap' WHERE id = 2
+			ALTER TABLE t ALTER price TYPE TEXT ! SELECT 1 ! INSERT INTO t VALUES (3, 'cap', '200')
+			BEGIN; UPDATE t SET price = 7; COMMIT ! BEGIN; UPDATE u SET t = 2 ! INSERT INTO t VALUES (3, 'cap', 200)
+			""")
+	void revertNamesRowsThatOthersHaveWrittenBetweenTheTransactionsOfAScript(String first, String second, String other)
+			throws SQLException {
+		scriptInSteps(this.main, first, second, node.connect("?versions=true&strict=true"), other);
+		assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContainingAll("would also undo changes of t",
+				"--force");
+		assertThat(query(this.main, "SELECT name FROM t")).contains("cap");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { CENTS, SLUG, "ALTER TABLE t ALTER price TYPE TEXT", "DELETE FROM t WHERE id = 2",
+			"ALTER TABLE u ADD x INT", "CREATE TABLE v AS SELECT * FROM t" })
+	void scriptOutsideATransactionIsRevertedIfOthersHaveKeptOutOfItsRows(String script) throws SQLException {
+		scriptInSteps(this.main, script, "CREATE INDEX by_name ON t (name)", node.connect("?versions=true&strict=true"),
+				"UPDATE u SET t = NULL");
+		run(this.main, REVERT);
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 null");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "SELECT 1", "UPDATE t SET name = 'nib' WHERE id = 2", NEW_ROW })
+	void mergeKeepsWhatOthersHaveWrittenDuringAScriptOfBothSides(String other) throws SQLException {
+		run(this.main, "CALL dolt_branch('f')");
+		Connection branch = node.connect("?branch=f&strict=true");
+		scriptInSteps(branch, CENTS, "SELECT 1", node.connect("?branch=f&strict=true"), other);
+		List<String> expected = query(branch, "SELECT * FROM t ORDER BY id");
+		script(this.main, 2, CENTS + "; SELECT 1");
+		run(this.main, COMMIT, "CALL dolt_merge('f')");
+		assertThat(query(this.main, "SELECT * FROM t ORDER BY id")).isEqualTo(expected);
 	}
 
 	private List<String> rows() throws SQLException {
@@ -300,6 +366,19 @@ class UndoneMigrationTests {
 		connection.unwrap(HookableConnection.class).migrating(true);
 		run(connection, "BEGIN", text, entry(version), "COMMIT");
 		connection.unwrap(HookableConnection.class).migrating(false);
+	}
+
+	/**
+	 * Run and commit a script of two parts, between which another client writes.
+	 */
+	private static void scriptInSteps(Connection connection, String first, String second, Connection other,
+			String write) throws SQLException {
+		connection.unwrap(HookableConnection.class).migrating(true);
+		run(connection, first);
+		run(other, write);
+		run(connection, second, entry(2) + (second.startsWith("BEGIN") ? "; COMMIT" : ""));
+		connection.unwrap(HookableConnection.class).migrating(false);
+		commitMigrations(connection);
 	}
 
 	private static String entry(int version) {

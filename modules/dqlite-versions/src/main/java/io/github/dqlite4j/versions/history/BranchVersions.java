@@ -423,7 +423,7 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public void reset(String ref) throws SQLException {
-		runApart(() -> changes().reset(resolve(ref).hash()));
+		runApart(() -> changes().reset(resolve(ref).hash(), false));
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
+import io.github.dqlite4j.versions.internal.branches.BranchChanges;
 import io.github.dqlite4j.versions.internal.branches.References;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
@@ -106,7 +107,7 @@ final class Procedures {
 				versions().dropNew(Arguments.parse(name, arguments).names());
 				yield status();
 			}
-			case "dolt_reset" -> reset(Arguments.parse(name, arguments, "hard", "soft"));
+			case "dolt_reset" -> reset(Arguments.parse(name, arguments, "hard", "soft", "force"));
 			case "dolt_rm" -> {
 				Arguments given = Arguments.parse(name, arguments, "cached").atMost(1);
 				if (!given.has("cached")) {
@@ -283,7 +284,8 @@ final class Procedures {
 		arguments.exclusive("hard", "soft");
 		List<String> names = arguments.names();
 		if (arguments.has("hard")) {
-			versions().reset(arguments.atMost(1).nameOr(0, "HEAD"));
+			BranchChanges changes = versions().merges().changes();
+			changes.reset(versions().resolve(arguments.atMost(1).nameOr(0, "HEAD")).hash(), arguments.has("force"));
 		}
 		else if (names.isEmpty() || names.equals(List.of("."))) {
 			versions().unstage();

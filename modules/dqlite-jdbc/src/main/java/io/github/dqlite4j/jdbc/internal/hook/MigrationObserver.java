@@ -17,6 +17,12 @@ public interface MigrationObserver {
 	void rolledBack();
 
 	/**
+	 * Note that the statements so far are committed, so that others may have written
+	 * since.
+	 */
+	void committed();
+
+	/**
 	 * Return whether statements are of interest. If not, the driver does not analyze
 	 * them.
 	 */

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
@@ -58,6 +59,11 @@ final class MigrationStatements {
 
 	private boolean running;
 
+	/**
+	 * The number of the transaction that has had the last statement.
+	 */
+	private long transaction;
+
 	MigrationStatements(Runner runner, MigrationObserver observer) {
 		this.runner = runner;
 		this.observer = observer;
@@ -96,8 +102,13 @@ final class MigrationStatements {
 			}
 		}
 		List<DataAccess> accesses = List.copyOf(found);
-		this.observer.before(statement, accesses);
 		boolean nested = this.running;
+		Transaction current = this.runner.executor().transaction();
+		if (!current.isActive() || current.commits() != this.transaction) {
+			this.observer.committed();
+		}
+		this.observer.before(statement, accesses);
+		this.transaction = current.commits();
 		T result;
 		this.running = true;
 		try {

@@ -30,6 +30,7 @@ import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.DefinitionConflictException;
 import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.merging.LastingChanges;
 import io.github.dqlite4j.versions.internal.merging.Merge;
 import io.github.dqlite4j.versions.internal.merging.MergeState;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge;
@@ -40,6 +41,7 @@ import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
@@ -107,14 +109,34 @@ public record BranchChanges(Branches branches, String branch) {
 
 	/**
 	 * Reset the branch to a commit.
+	 * @param forced whether to undo even scripts that have {@link LastingChanges}
 	 */
-	public void reset(String hash) throws SQLException {
+	public void reset(String hash, boolean forced) throws SQLException {
 		change((repository) -> {
+			LastingChanges lasting = new LastingChanges(repository.database(),
+					forced ? List.of() : scriptsAfter(repository, hash));
 			new MergeState(repository.database()).clear();
 			moveTo(repository, hash);
+			try (States states = new States(this.branches, repository)) {
+				lasting.requireRepeatable(new RolledBackRehearsal(repository, this.branch, states, hash), hash);
+			}
 			finishRewrite(repository);
 			return true;
 		});
+	}
+
+	/**
+	 * Return the scripts that the branch has run, and that a commit lacks.
+	 */
+	private List<MigrationRecord> scriptsAfter(Repository repository, String hash) throws SQLException {
+		repository.alterations().discardOutdated();
+		try (States states = new States(this.branches, repository)) {
+			List<Alteration> way = states.alterations(repository.log().head().hash(), hash);
+			List<MigrationRecord> scripts = new ArrayList<>(MigrationRecord.undoneAmong(way));
+			scripts.addAll(repository.alterations().uncommittedMigrations());
+			MigrationRecord.among(way).forEach((other) -> scripts.removeIf(other::isRunOf));
+			return scripts;
+		}
 	}
 
 	/**

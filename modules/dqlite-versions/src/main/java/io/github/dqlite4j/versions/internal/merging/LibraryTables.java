@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,14 @@ final class LibraryTables {
 	}
 
 	boolean contains(String table) throws SQLException {
-		return isHistory(table) || columns(table).stream().anyMatch("lockgranted"::equalsIgnoreCase);
+		return fits(columns(table));
+	}
+
+	/**
+	 * Return whether some columns are those of a history, or of the lock of Liquibase.
+	 */
+	static boolean fits(Collection<String> columns) {
+		return Migration.fits(columns) || columns.stream().anyMatch("lockgranted"::equalsIgnoreCase);
 	}
 
 	boolean isHistory(String table) throws SQLException {

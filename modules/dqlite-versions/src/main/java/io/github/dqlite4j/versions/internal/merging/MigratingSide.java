@@ -90,9 +90,16 @@ record MigratingSide(String head, Difference changes, List<Alteration> log, List
 	static List<String> statements(List<MigrationRecord> scripts, List<MigrationRecord> all) {
 		boolean whole = !scripts.isEmpty() && scripts
 			.equals(all.stream().filter((record) -> record.commit().equals(scripts.get(0).commit())).toList());
-		return (whole && scripts.stream()
-			.noneMatch((script) -> script.statements().isEmpty()
-					&& !script.steps().stream().allMatch(MigrationRecord.Step::isOfOthers)))
+		return whole ? statements(scripts) : List.of();
+	}
+
+	/**
+	 * Return the statements of some scripts, or none unless all can be repeated.
+	 */
+	static List<String> statements(List<MigrationRecord> scripts) {
+		return scripts.stream()
+			.allMatch((script) -> !script.statements().isEmpty()
+					|| script.steps().stream().allMatch(MigrationRecord.Step::isOfOthers))
 							? scripts.stream().flatMap((script) -> script.statements().stream()).toList() : List.of();
 	}
 

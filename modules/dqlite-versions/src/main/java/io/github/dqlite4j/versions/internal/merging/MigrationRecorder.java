@@ -74,6 +74,11 @@ public final class MigrationRecorder implements MigrationObserver {
 
 	private boolean branched;
 
+	/**
+	 * Whether the script has had more than one transaction.
+	 */
+	private boolean interrupted;
+
 	private long lastRank;
 
 	/**
@@ -110,8 +115,14 @@ public final class MigrationRecorder implements MigrationObserver {
 		}
 	}
 
+	@Override
+	public void committed() {
+		this.interrupted = this.parent != null;
+	}
+
 	private void clear() {
 		this.parent = null;
+		this.interrupted = false;
 		this.text = new ScriptText();
 		this.steps.clear();
 		this.repeatable.clear();
@@ -232,12 +243,12 @@ public final class MigrationRecorder implements MigrationObserver {
 					new DataAccess(DataAccess.Kind.INSERT, SEQUENCES, List.of(), List.of(), List.of()), null));
 		}
 		Map<String, String> digests = new TreeMap<>();
-		if (this.branched && this.repository.log().head().hash().equals(before)) {
+		if (this.branched && !this.interrupted && this.repository.log().head().hash().equals(before)) {
 			for (String table : uncommitted) {
 				digests.put(table, digest(table));
 			}
 		}
-		this.changes.end(uncommitted);
+		this.changes.end(uncommitted, this.interrupted);
 		MigrationRecord record = new MigrationRecord(last.name(), last.checksum(), last.label(), before, "", this.steps,
 				digests, counts ? List.of() : this.text.statements(), this.changes.digests());
 		this.repository.alterations().add(List.of(record.toEntry(history)));

@@ -37,7 +37,7 @@ public final class MigrationRule {
 
 	private static final int MAX_SHOWN = 3;
 
-	private static final String NEW_SCRIPT = "Undo the script with a new one";
+	static final String NEW_SCRIPT = "Undo the script with a new one";
 
 	private final Repository repository;
 
@@ -79,7 +79,7 @@ public final class MigrationRule {
 		if (reverted != null) {
 			MigratingSide undoing = new MigratingSide(timeline.source(),
 					timeline.sinceBase(timeline.source(), Set.of()), sides.theirAlterations());
-			refuse(new MixedCommit(reverted, undoing, timeline).hits(),
+			refuse(new MixedCommit(reverted, undoing, timeline).hits(request.rehearsal),
 					"the revert of \"%s\" would also undo changes of %s that the application may have made",
 					NEW_SCRIPT);
 		}
@@ -131,7 +131,7 @@ public final class MigrationRule {
 		refuse(present.afterUndoneScripts(),
 				"%s would be undone, but not for the rows of %s that " + inFormat + " has written after it",
 				NEW_SCRIPT + " that converts these rows too; or undo these changes first");
-		refuse(present.notUndone(), "%s would be undone, but not for %s, which has no versions", NEW_SCRIPT);
+		present.requireRepeatableScripts();
 		refuse(incoming.afterUndoneScripts(),
 				inFormat + " lacks %s, but the incoming changes of %s were made after that script",
 				"Run the script on " + branch + ", and try again");
@@ -152,7 +152,7 @@ public final class MigrationRule {
 	/**
 	 * @param reason a format for the script and the table
 	 */
-	private static void refuse(List<Hit> hits, String reason, String remedy) throws ConstraintViolationException {
+	static void refuse(List<Hit> hits, String reason, String remedy) throws ConstraintViolationException {
 		if (hits.isEmpty()) {
 			return;
 		}

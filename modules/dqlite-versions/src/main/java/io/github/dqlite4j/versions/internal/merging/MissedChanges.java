@@ -3,16 +3,12 @@ package io.github.dqlite4j.versions.internal.merging;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
-import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
@@ -22,7 +18,6 @@ import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
-import io.github.dqlite4j.versions.internal.storage.RowsDigest;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 
 /**
@@ -38,9 +33,6 @@ import io.github.dqlite4j.versions.internal.storage.TableShape;
  */
 record MissedChanges(Database database, MigrationRule.Request request, MigrationRule.Timeline timeline,
 		MigratingSide migrating, MigratingSide writing, boolean writingHere) {
-
-	private static final String WITHOUT_VERSIONS = "SELECT name FROM sqlite_schema WHERE type = 'table'"
-			+ " AND name NOT IN (SELECT name FROM vc_live UNION ALL SELECT name FROM vc_virtual)";
 
 	/**
 	 * Return the changes that the side's own scripts have not seen.
@@ -103,50 +95,14 @@ record MissedChanges(Database database, MigrationRule.Request request, Migration
 	}
 
 	/**
-	 * Return the tables without versions that the undone scripts have created or written
-	 * to. These stay as they are, so the scripts must be able to run again without
-	 * changing them.
+	 * Refuse what {@link LastingChanges} finds for the scripts that the side has undone.
 	 */
-	List<Hit> notUndone() throws SQLException {
+	void requireRepeatableScripts() throws SQLException {
 		List<MigrationRecord> undone = MigrationRecord.undoneAmong(ownEntries());
-		List<Hit> hits = new ArrayList<>();
-		List<String> unversioned = undone.isEmpty() ? List.of() : this.database.strings(WITHOUT_VERSIONS);
-		for (MigrationRecord script : undone) {
-			Set<String> targets = targets(script);
-			unversioned.stream()
-				.filter(targets::contains)
-				.forEach((table) -> hits.add(new Hit(script.script(), table, null, false, false)));
+		if (!undone.isEmpty()) {
+			new LastingChanges(this.database, undone).requireRepeatable(this.request.rehearsal(),
+					this.timeline.parent(undone.get(0).commit()));
 		}
-		Rehearsal rehearsal = this.request.rehearsal();
-		List<String> statements = MigratingSide.statements(undone, undone);
-		String before = hits.isEmpty() ? null : this.timeline.parent(undone.get(0).commit());
-		if (rehearsal == null || statements.isEmpty() || before == null) {
-			return hits;
-		}
-		Set<String> tables = hits.stream().map(Hit::table).collect(Collectors.toCollection(TreeSet::new));
-		Database.SqlFunction<Database, List<String>> digests = (state) -> digests(state, tables, Set.of());
-		return digests.apply(this.database).equals(rehearsal.run(before, null, statements, digests)) ? List.of() : hits;
-	}
-
-	/**
-	 * Return the tables that a script writes to, and all names in its definitions.
-	 */
-	private static Set<String> targets(MigrationRecord script) {
-		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-		for (MigrationRecord.Step step : script.steps()) {
-			if (step.change() != null || step.access() != null && step.access().kind() != DataAccess.Kind.QUERY) {
-				names.add(step.table());
-			}
-		}
-		for (String statement : script.statements()) {
-			List<SqlToken> tokens = SqlTokens.all(statement);
-			if (tokens.get(0).is("CREATE") || tokens.get(0).is("ALTER")) {
-				tokens.stream()
-					.takeWhile((token) -> !token.is('(') && !token.is("AS") && !token.is("ADD"))
-					.forEach((token) -> names.add(token.name()));
-			}
-		}
-		return names;
 	}
 
 	private List<Alteration> ownEntries() {
@@ -230,23 +186,9 @@ record MissedChanges(Database database, MigrationRule.Request request, Migration
 		Set<String> tables = MigrationRecord.writtenBy(MigrationRecord.steps(scripts));
 		MigrationRecord.steps(scripts).forEach((step) -> tables.add(step.table()));
 		tables.removeIf(ignored::contains);
-		Database.SqlFunction<Database, List<String>> digests = (state) -> digests(state, tables, ignored);
-		List<String> run = rehearsal.run(before, this.writing.head(), statements, digests);
+		TableDigests digests = new TableDigests(tables, ignored);
+		Map<String, String> run = rehearsal.run(before, this.writing.head(), statements, digests);
 		return run != null && run.equals(rehearsal.run(after, this.writing.head(), List.of(), digests));
-	}
-
-	private static List<String> digests(Database state, Set<String> tables, Set<String> ignored) throws SQLException {
-		List<String> digests = new ArrayList<>();
-		for (String table : tables) {
-			List<String> columns = state.columns(table)
-				.stream()
-				.filter((column) -> !ignored.contains(UndoneScripts.name(table, column)))
-				.sorted()
-				.map(Database::quote)
-				.toList();
-			digests.add(columns.isEmpty() ? "" : columns + RowsDigest.of(state, table, columns));
-		}
-		return digests;
 	}
 
 }

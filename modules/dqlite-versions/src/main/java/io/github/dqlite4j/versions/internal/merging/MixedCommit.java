@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
@@ -40,7 +41,7 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 	 * Return the changes of each table that has such rows, with deletions of rows first.
 	 * If the scripts have written to the table too, theirs are among them.
 	 */
-	List<Hit> hits() throws SQLException {
+	List<Hit> hits(@Nullable Rehearsal rehearsal) throws SQLException {
 		Difference revert = this.undoing.changes();
 		if (this.commit.parents().size() != 1 || !revert.changesMigrations()) {
 			return List.of();
@@ -56,12 +57,34 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 					.forEach((row) -> hits.add(new Hit(this.commit.message(), rows.table(), row, false, false)));
 			}
 		}
+		if (!hits.isEmpty() && rehearsal != null) {
+			Set<String> repeated = repeated(rehearsal, MigratingSide.statements(records),
+					hits.stream().map(Hit::table).collect(Collectors.toSet()));
+			hits.removeIf((hit) -> repeated.contains(hit.table()));
+		}
 		hits.sort(Comparator.comparing((hit) -> Objects.requireNonNull(hit.change()).from() != null));
 		return hits;
 	}
 
+	/**
+	 * Return the tables for which the scripts alone give the rows of the commit.
+	 */
+	private Set<String> repeated(Rehearsal rehearsal, List<String> statements, Set<String> tables) throws SQLException {
+		String before = this.timeline.parent(this.commit.hash());
+		TableDigests digests = new TableDigests(tables, Set.of());
+		Map<String, String> run = (before == null || statements.isEmpty()) ? null
+				: rehearsal.run(before, null, statements, digests);
+		Map<String, String> committed = (run != null) ? rehearsal.run(this.commit.hash(), null, List.of(), digests)
+				: null;
+		if (run == null || committed == null) {
+			return Set.of();
+		}
+		run.entrySet().retainAll(committed.entrySet());
+		return run.keySet();
+	}
+
 	private static boolean isOfApplication(RowChanges rows) {
-		return !Migration.fits(rows.columns()) && rows.columns().stream().noneMatch("lockgranted"::equalsIgnoreCase)
+		return !LibraryTables.fits(rows.columns())
 				&& !Set.of(MigrationRecorder.SEQUENCES, Alteration.TYPES).contains(rows.table());
 	}
 

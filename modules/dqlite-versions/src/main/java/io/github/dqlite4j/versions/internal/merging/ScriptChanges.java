@@ -78,11 +78,12 @@ final class ScriptChanges {
 	/**
 	 * End a script.
 	 * @param uncommitted the tables that have changes now
+	 * @param interrupted whether others could write between its statements
 	 */
-	void end(Collection<String> uncommitted) throws SQLException {
+	void end(Collection<String> uncommitted, boolean interrupted) throws SQLException {
 		for (String table : uncommitted) {
 			if (!this.untouched.contains(table) && !MigrationRecord.MIXED.equals(this.digests.get(table))) {
-				this.digests.put(table, digest(table));
+				this.digests.put(table, interrupted ? MigrationRecord.MIXED : digest(table));
 			}
 		}
 	}

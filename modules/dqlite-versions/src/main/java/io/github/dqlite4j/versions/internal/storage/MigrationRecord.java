@@ -41,7 +41,7 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 		List<Step> steps, Map<String, String> digests, List<String> statements, Map<String, String> changes) {
 
 	/**
-	 * In place of a digest, for a table that has changes of others too.
+	 * In place of a digest, for a table that may have changes of others too.
 	 */
 	public static final String MIXED = "";
 
