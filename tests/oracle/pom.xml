@@ -98,6 +98,7 @@
 			<id>oracle</id>
 			<properties>
 				<oracle.cases>100000</oracle.cases>
+				<test.tags>!s3</test.tags>
 			</properties>
 			<dependencies>
 				<dependency>
