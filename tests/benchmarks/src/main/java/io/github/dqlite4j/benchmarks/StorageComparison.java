@@ -105,7 +105,7 @@ public final class StorageComparison {
 					new Job("cold read", READ, rows, 1), new Job("cold scan", SCAN, rows - ROWS_IN_USE, 1),
 					new Job("cold update", UPDATE, rows, 1))) {
 				if (job.name().matches(System.getProperty("storage.jobs", ".*"))) {
-					measure(clusters, job);
+					measure(clusters, job, job.seconds((clusters.size() > 1) ? megabytes : 0));
 				}
 			}
 			for (StorageComparison cluster : clusters) {
@@ -136,16 +136,18 @@ public final class StorageComparison {
 		}
 	}
 
-	private static void measure(List<StorageComparison> clusters, Job job) throws Exception {
+	private static void measure(List<StorageComparison> clusters, Job job, int seconds) throws Exception {
 		double[][] rates = new double[clusters.size()][ROUNDS];
 		double[] kilobytes = new double[clusters.size()];
-		for (StorageComparison cluster : clusters) {
-			cluster.run(job, 1);
+		// the first warm-up of one cluster may still wait for the disk while the other
+		// writes
+		for (int i = 0; i < 2 * clusters.size(); i++) {
+			clusters.get(i % clusters.size()).run(job, 1);
 		}
 		for (int round = 0; round < ROUNDS; round++) {
 			for (int i = 0; i < clusters.size(); i++) {
 				long before = kilobytesWritten();
-				rates[i][round] = clusters.get(i).run(job, job.seconds());
+				rates[i][round] = clusters.get(i).run(job, seconds);
 				kilobytes[i] += kilobytesWritten() - before;
 			}
 		}
@@ -155,7 +157,7 @@ public final class StorageComparison {
 			.mapToDouble((i) -> rates[0][i] / rates[peer][i])
 			.sorted()
 			.toArray();
-		OUT.printf(Locale.ROOT, "| %s, %d | %.0f | %.0f |", job.name(), job.clients(), sums[0] / ROUNDS / job.seconds(),
+		OUT.printf(Locale.ROOT, "| %s, %d | %.0f | %.0f |", job.name(), job.clients(), sums[0] / ROUNDS / seconds,
 				kilobytes[0] / sums[0] / 3);
 		OUT.printf(Locale.ROOT, (peer > 0) ? " %.0f | %.2f (%.2f to %.2f) |%n" : " | |%n",
 				kilobytes[peer] / sums[peer] / 3, sums[0] / sums[peer], ratios[0], ratios[ROUNDS - 1]);
@@ -237,9 +239,11 @@ public final class StorageComparison {
 
 		/**
 		 * A short turn would leave the snapshots of the previous release to its pauses.
+		 * With 1 GB, one takes about ten seconds.
+		 * @param megabytes the data of that release
 		 */
-		int seconds() {
-			return this.sql.equals(UPDATE) ? 8 : 2;
+		int seconds(int megabytes) {
+			return !this.sql.equals(UPDATE) ? 2 : (this.rows == ROWS_IN_USE) ? Math.max(8, megabytes / 32) : 8;
 		}
 
 		boolean isCold() {
