@@ -143,8 +143,11 @@ class VerbatimDecimalTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "select amount from t union all select 5 order by 1", "select * from t order by 2",
-			"select count(distinct amount) from t", "select 1 from t group by amount",
-			"select 1 from t join (select 20 amount) using (amount)", "select 1 from t a natural join t b",
+			"select distinct * from t", "select distinct * from (select iif(id, amount, 0) y from t)",
+			"select distinct t.* from t", "select * from v except select * from t",
+			"select cast(amount as text) from t intersect select price from v", "select count(distinct amount) from t",
+			"select 1 from t group by amount", "select 1 from t join (select 20 amount) using (amount)",
+			"select 1 from t a natural join t b",
 			"select 1 from (select 'n' || id y from t), (select iif(id, amount, null) y from t) b where b.y > 9",
 			"create unique index one_large on t ((1)) where amount > 99" })
 	void warnsWhereItStillSeesTexts(String sql) throws SQLException {
@@ -154,7 +157,8 @@ class VerbatimDecimalTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "select max(amount) from t", "select id from t order by amount",
-			"delete from t where amount < 10", "select 1 from (select coalesce(amount, 0) y from t) where y > 1" })
+			"select sum(amount) from t", "select round(amount) from t", "delete from t where amount < 10",
+			"select 1 from (select coalesce(amount, 0) y from t) where y > 1" })
 	void warnsWhereItUsesOnly15Digits(String sql) throws SQLException {
 		assertThat(warningsOf(sql)).anyMatch(
 				(message) -> message.startsWith("t.amount: This verbatim statement") && message.contains("15 digits"));
@@ -205,6 +209,21 @@ class VerbatimDecimalTests {
 				.as(type)
 				.isEmpty();
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', textBlock = """
+			select amount * 2, coalesce(amount, 0), sum(amount) from t ! false
+			select distinct * from t ! false
+			select * from t union select * from t ! false
+			select amount from t union select 20 ! true
+			select * from t union select 1, 20 ! true
+			""")
+	void warnsOfAViewOnlyIfItComparesDifferentSpellings(String query, boolean warns) throws SQLException {
+		assertThat(warningsOf(
+				List.of("drop view v", "alter table t alter amount type numeric(19,4)", "create view w as " + query),
+				VERBATIM + "select * from w"))
+			.hasSize(warns ? 1 : 0);
 	}
 
 	private static List<String> warningsOf(String sql) throws SQLException {

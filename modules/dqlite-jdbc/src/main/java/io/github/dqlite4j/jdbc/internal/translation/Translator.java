@@ -111,7 +111,8 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	public Translation translate(SqlStatement written, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
 		SqlStatement statement = VerbatimDecimals.concern(written)
-				? written.withSql(new VerbatimDecimals(this.catalog, Difference::appliesTo).rewrite(written)) : written;
+				? written.withSql(new VerbatimDecimals(this.catalog, true, Difference::appliesTo).rewrite(written))
+				: written;
 		if (isStored(statement)) {
 			DdlTranslator definitions = new DdlTranslator(this);
 			return new Translation(statement.withSql(definitions.translate(statement)),

@@ -12,11 +12,13 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -42,7 +44,14 @@ final class NumericOperands {
 
 	private static final Set<String> EQUALITIES = Set.of("=", "<>", "IS", "IS NOT");
 
-	private static final Set<String> OF_NUMBERS = Set.of("<", "<=", ">", ">=", "+", "-", "*", "/", "%");
+	private static final Set<String> ORDERS = Set.of("<", "<=", ">", ">=");
+
+	private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%");
+
+	/**
+	 * The functions that make doubles of texts by themselves.
+	 */
+	private static final Set<String> CALCULATIONS = Set.of("SUM", "AVG", "TOTAL", "ROUND", "ABS");
 
 	private static final Set<String> EXTREMES = Set.of("MIN", "MAX");
 
@@ -55,6 +64,11 @@ final class NumericOperands {
 	private final Analysis analysis;
 
 	private final String sql;
+
+	/**
+	 * Whether calculations count, or only comparisons.
+	 */
+	private final boolean calculates;
 
 	private final BiConsumer<Difference, String> warnings;
 
@@ -70,9 +84,10 @@ final class NumericOperands {
 	 */
 	private final Set<String> labels = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-	NumericOperands(Analysis analysis, String sql, BiConsumer<Difference, String> warnings) {
+	NumericOperands(Analysis analysis, String sql, boolean calculates, BiConsumer<Difference, String> warnings) {
 		this.analysis = analysis;
 		this.sql = sql;
+		this.calculates = calculates;
 		this.warnings = warnings;
 		this.columns = wideColumns(analysis.expressions().stream());
 	}
@@ -124,8 +139,12 @@ final class NumericOperands {
 		}).filter(this.labels::contains).toList();
 		for (String label : others) {
 			this.labels.remove(label);
-			this.warnings.accept(Difference.VERBATIM_DECIMAL, this.columns.isEmpty() ? label : this.columns.get(0));
+			warnOfLabel(label);
 		}
+	}
+
+	private void warnOfLabel(String label) {
+		this.warnings.accept(Difference.VERBATIM_DECIMAL, this.columns.isEmpty() ? label : this.columns.get(0));
 	}
 
 	private Stream<String> labelled(Predicate<Expression> wanted) {
@@ -163,7 +182,8 @@ final class NumericOperands {
 				|| expression instanceof Expression.In in && in.query() == null) {
 			equal(operands);
 		}
-		else if (expression instanceof Expression.Binary binary && OF_NUMBERS.contains(binary.operator())
+		else if (expression instanceof Expression.Binary binary
+				&& (ORDERS.contains(binary.operator()) || this.calculates && ARITHMETIC.contains(binary.operator()))
 				|| expression instanceof Expression.Between) {
 			numbers(operands);
 		}
@@ -188,6 +208,9 @@ final class NumericOperands {
 		else if (call.distinct()) {
 			call.arguments().forEach(this::grouped);
 		}
+		if (this.calculates && CALCULATIONS.contains(call.name())) {
+			call.arguments().stream().filter(this::isText).forEach((text) -> warn(Difference.VERBATIM_DIGITS, text));
+		}
 		numbers(call.order());
 		if (call.window() != null) {
 			window(call.window());
@@ -209,10 +232,47 @@ final class NumericOperands {
 						.stream()
 						.flatMap((item) -> Stream.ofNullable(item.expression()))
 						.forEach(this::grouped);
+					(query.comparesRows() ? query.parts() : List.of(part)).forEach((other) -> compared(select, other));
 				}
 				query.order().forEach((term) -> sorted(term, select, query.parts().size() == 1));
 			}
 		}
+	}
+
+	/**
+	 * Warn unless the wide decimals of a part's rows are spelled like those of another.
+	 */
+	private void compared(Query.Select select, Query.Part other) {
+		List<Facts> own = results(select);
+		List<Facts> others = (other instanceof Query.Select second) ? results(second) : List.of();
+		wideColumnsOf(IntStream.range(0, own.size())
+			.filter((i) -> own.size() != others.size() || !others.get(i).type().isWide()
+					|| !WideDecimals.areSpelledAlike(own.get(i).type(), others.get(i).type()))
+			.mapToObj(own::get)).forEach((column) -> this.warnings.accept(Difference.VERBATIM_DECIMAL, column));
+	}
+
+	/**
+	 * Return the result columns. Each star counts as those of all sources, and gets a
+	 * warning for a calculated text.
+	 */
+	private List<Facts> results(Query.Select select) {
+		List<Facts> results = new ArrayList<>();
+		for (Query.Item item : select.items()) {
+			if (item.expression() != null) {
+				results.add(this.analysis.of(item.expression()));
+			}
+			else {
+				for (Query.Source source : select.from().sources()) {
+					for (RowType.Field field : this.analysis.of(source).row().fields()) {
+						results.add(field.facts());
+						if (field.facts().column() == null && this.labels.contains(field.name())) {
+							warnOfLabel(field.name());
+						}
+					}
+				}
+			}
+		}
+		return results;
 	}
 
 	/**

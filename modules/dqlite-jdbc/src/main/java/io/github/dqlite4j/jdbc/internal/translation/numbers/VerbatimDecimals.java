@@ -39,9 +39,10 @@ import org.jspecify.annotations.Nullable;
  * Nothing else is translated. What {@link NumericOperands} can't mend gets a warning.
  *
  * @param catalog the tables
+ * @param calculates whether calculations count, or only comparisons
  * @param warnings receives each difference with its column
  */
-public record VerbatimDecimals(Translator.Catalog catalog,
+public record VerbatimDecimals(Translator.Catalog catalog, boolean calculates,
 		BiConsumer<Difference, String> warnings) implements Environment {
 
 	private static final Set<String> COMPARING = Set.of("SELECT", "WHERE", "SET", "RETURNING", "WHEN", "INDEX");
@@ -61,15 +62,15 @@ public record VerbatimDecimals(Translator.Catalog catalog,
 	}
 
 	/**
-	 * Return a wide column that a trigger or view takes for a text if it runs as it is
+	 * Return a wide column that a trigger or view compares as a text if it runs as it is
 	 * stored, or {@code null}.
 	 */
 	public static @Nullable String takenForText(String definition, Translator.Catalog catalog) throws SQLException {
 		SqlStatement statement = SqlParser.parse(definition).get(0);
 		List<String> warned = new ArrayList<>();
 		List<String> named = new ArrayList<>();
-		String needed = new VerbatimDecimals(catalog, (difference, column) -> warned.add(column)).rewrite(statement,
-				named);
+		String needed = new VerbatimDecimals(catalog, false, (difference, column) -> warned.add(column))
+			.rewrite(statement, named);
 		return (warned.isEmpty() && needed.equals(statement.sql())) ? null
 				: Stream.concat(warned.stream(), named.stream()).findFirst().orElse("a column of a view");
 	}
@@ -135,7 +136,7 @@ public record VerbatimDecimals(Translator.Catalog catalog,
 			if (trigger.when() != null) {
 				analysis.add(trigger.when(), row);
 			}
-			Splice text = new NumericOperands(analysis, sql, this.warnings).rewrite();
+			Splice text = new NumericOperands(analysis, sql, this.calculates, this.warnings).rewrite();
 			for (Place part : trigger.statements()) {
 				String rewritten = rewrite(part.text(), row);
 				if (rewritten == null) {
@@ -152,7 +153,7 @@ public record VerbatimDecimals(Translator.Catalog catalog,
 			return null;
 		}
 		analysis.add(tree, outer);
-		return new NumericOperands(analysis, sql, this.warnings).rewrite().text();
+		return new NumericOperands(analysis, sql, this.calculates, this.warnings).rewrite().text();
 	}
 
 	/**
