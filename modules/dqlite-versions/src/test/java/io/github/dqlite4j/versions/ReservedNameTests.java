@@ -103,7 +103,7 @@ class ReservedNameTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "vc_head", "vc_commit", "\"dolt_log\"" })
+	@CsvSource({ "vc_head", "vc_commit", "\"vc_point\"" })
 	void nameOfASystemTableGetsNoAdviceToDropIt(String name) throws SQLException {
 		Connection main = node.connect();
 		run(main, "CREATE TABLE t (id INT PRIMARY KEY)", COMMIT);

@@ -322,6 +322,23 @@ class UndoneMigrationTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "DELETE FROM t WHERE id > 1, true", "DROP TABLE t, true", "ALTER TABLE t DROP name, true",
+			"UPDATE t SET name = 'x', true", "UPDATE t SET name = 'x', false" })
+	void revertNamesAWriteThatTheScriptHasOverwritten(String script, boolean during) throws SQLException {
+		String write = "UPDATE t SET name = 'paid' WHERE id = 2";
+		if (during) {
+			scriptInSteps(this.main, "UPDATE u SET t = 2", script, node.connect("?versions=true&strict=true"), write);
+		}
+		else {
+			script(this.main, 2, "UPDATE u SET t = 2");
+			run(this.main, write);
+			script(this.main, 3, script);
+			commitMigrations(this.main);
+		}
+		assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContaining("would also undo changes of t");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { CENTS, SLUG, "ALTER TABLE t ALTER price TYPE TEXT", "DELETE FROM t WHERE id = 2",
 			"ALTER TABLE u ADD x INT", "CREATE TABLE v AS SELECT * FROM t" })
 	void scriptOutsideATransactionIsRevertedIfOthersHaveKeptOutOfItsRows(String script) throws SQLException {

@@ -79,7 +79,8 @@ public final class LastingChanges {
 				Set.of());
 		if (rehearsal == null || start == null || statements.isEmpty()
 				|| !digests.apply(this.database).equals(rehearsal.run(start, null, statements, digests))) {
-			MigrationRule.refuse(this.hits, "%s would be undone, but not for %s, which has no versions",
+			MigrationRule.refuse(this.hits,
+					"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
 					MigrationRule.NEW_SCRIPT);
 		}
 	}

@@ -74,11 +74,6 @@ public final class MigrationRecorder implements MigrationObserver {
 
 	private boolean branched;
 
-	/**
-	 * Whether the script has had more than one transaction.
-	 */
-	private boolean interrupted;
-
 	private long lastRank;
 
 	/**
@@ -117,12 +112,13 @@ public final class MigrationRecorder implements MigrationObserver {
 
 	@Override
 	public void committed() {
-		this.interrupted = this.parent != null;
+		if (this.parent != null) {
+			this.changes.interrupt();
+		}
 	}
 
 	private void clear() {
 		this.parent = null;
-		this.interrupted = false;
 		this.text = new ScriptText();
 		this.steps.clear();
 		this.repeatable.clear();
@@ -243,12 +239,12 @@ public final class MigrationRecorder implements MigrationObserver {
 					new DataAccess(DataAccess.Kind.INSERT, SEQUENCES, List.of(), List.of(), List.of()), null));
 		}
 		Map<String, String> digests = new TreeMap<>();
-		if (this.branched && !this.interrupted && this.repository.log().head().hash().equals(before)) {
+		if (this.branched && !this.changes.isInterrupted() && this.repository.log().head().hash().equals(before)) {
 			for (String table : uncommitted) {
 				digests.put(table, digest(table));
 			}
 		}
-		this.changes.end(uncommitted, this.interrupted);
+		this.changes.end(uncommitted);
 		MigrationRecord record = new MigrationRecord(last.name(), last.checksum(), last.label(), before, "", this.steps,
 				digests, counts ? List.of() : this.text.statements(), this.changes.digests());
 		this.repository.alterations().add(List.of(record.toEntry(history)));

@@ -57,9 +57,13 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 					.forEach((row) -> hits.add(new Hit(this.commit.message(), rows.table(), row, false, false)));
 			}
 		}
-		if (!hits.isEmpty() && rehearsal != null) {
-			Set<String> repeated = repeated(rehearsal, MigratingSide.statements(records),
-					hits.stream().map(Hit::table).collect(Collectors.toSet()));
+		Map<String, String> changes = records.isEmpty() ? Map.of() : records.get(records.size() - 1).changes();
+		Set<String> exposed = hits.stream()
+			.map(Hit::table)
+			.filter((table) -> MigrationRecord.EXPOSED.equals(changes.get(table)))
+			.collect(Collectors.toSet());
+		if (!exposed.isEmpty() && rehearsal != null) {
+			Set<String> repeated = repeated(rehearsal, MigratingSide.statements(records), exposed);
 			hits.removeIf((hit) -> repeated.contains(hit.table()));
 		}
 		hits.sort(Comparator.comparing((hit) -> Objects.requireNonNull(hit.change()).from() != null));
@@ -92,7 +96,7 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 		MigrationRecord last = records.get(records.size() - 1);
 		String changes = last.changes().get(table);
 		if (changes != null) {
-			return changes.equals(MigrationRecord.MIXED);
+			return changes.equals(MigrationRecord.MIXED) || changes.equals(MigrationRecord.EXPOSED);
 		}
 		// each further script of a commit notes the tables of the earlier ones
 		MigrationRecord.Step first = MigrationRecord.steps(records)

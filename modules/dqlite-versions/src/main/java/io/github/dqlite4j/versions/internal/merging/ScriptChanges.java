@@ -30,9 +30,13 @@ final class ScriptChanges {
 	private final Map<String, String> digests = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	/**
-	 * The tables that were uncommitted before the script, and that it has not named yet.
+	 * The tables that were uncommitted before the script.
 	 */
-	private final Set<String> untouched = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+	private final Set<String> uncommitted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private final Set<String> named = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private boolean interrupted;
 
 	/**
 	 * Begin a script.
@@ -42,16 +46,24 @@ final class ScriptChanges {
 	ScriptChanges(Database database, Map<String, String> earlier, Collection<String> uncommitted) {
 		this.database = database;
 		this.digests.putAll(earlier);
-		this.untouched.addAll(uncommitted);
+		this.uncommitted.addAll(uncommitted);
+	}
+
+	/**
+	 * Note that a transaction of the script has ended, so that others can write.
+	 */
+	void interrupt() {
+		this.interrupted = true;
+	}
+
+	boolean isInterrupted() {
+		return this.interrupted;
 	}
 
 	/**
 	 * Check the tables that a statement may change.
 	 */
 	void before(SqlStatement statement, List<DataAccess> accesses) throws SQLException {
-		if (this.untouched.isEmpty()) {
-			return;
-		}
 		List<String> names = new ArrayList<>();
 		accesses.forEach((access) -> names.addAll(access.sideEffects()));
 		if (accesses.isEmpty()) {
@@ -59,7 +71,7 @@ final class ScriptChanges {
 		}
 		accesses.forEach((access) -> names.add(access.table()));
 		for (String name : names) {
-			if (this.untouched.remove(name)) {
+			if (this.named.add(name) && (this.interrupted || this.uncommitted.contains(name))) {
 				check(name);
 			}
 		}
@@ -70,22 +82,26 @@ final class ScriptChanges {
 	 */
 	void check(String table) throws SQLException {
 		String expected = this.digests.getOrDefault(table, NO_ROWS);
-		if (!expected.equals(MigrationRecord.MIXED) && !expected.equals(digest(table))) {
+		if (isDigest(expected) && !expected.equals(digest(table))) {
 			this.digests.put(table, MigrationRecord.MIXED);
 		}
 	}
 
 	/**
 	 * End a script.
-	 * @param uncommitted the tables that have changes now
-	 * @param interrupted whether others could write between its statements
+	 * @param changed the tables that have uncommitted changes now
 	 */
-	void end(Collection<String> uncommitted, boolean interrupted) throws SQLException {
-		for (String table : uncommitted) {
-			if (!this.untouched.contains(table) && !MigrationRecord.MIXED.equals(this.digests.get(table))) {
-				this.digests.put(table, interrupted ? MigrationRecord.MIXED : digest(table));
+	void end(Collection<String> changed) throws SQLException {
+		for (String table : changed) {
+			if ((this.named.contains(table) || !this.uncommitted.contains(table))
+					&& isDigest(this.digests.getOrDefault(table, NO_ROWS))) {
+				this.digests.put(table, this.interrupted ? MigrationRecord.EXPOSED : digest(table));
 			}
 		}
+	}
+
+	private static boolean isDigest(String changes) {
+		return !changes.equals(MigrationRecord.MIXED) && !changes.equals(MigrationRecord.EXPOSED);
 	}
 
 	Map<String, String> digests() {

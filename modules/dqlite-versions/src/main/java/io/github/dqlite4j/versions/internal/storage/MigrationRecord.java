@@ -35,15 +35,20 @@ import org.jspecify.annotations.Nullable;
  * them
  * @param statements its SQL, or none if it can't be run again
  * @param changes for each table that it or an earlier script of its commit has changed,
- * the digest of the changed rows, or {@link #MIXED}
+ * the digest of the changed rows, {@link #MIXED} or {@link #EXPOSED}
  */
 public record MigrationRecord(String name, String checksum, String script, String parent, String commit,
 		List<Step> steps, Map<String, String> digests, List<String> statements, Map<String, String> changes) {
 
 	/**
-	 * In place of a digest, for a table that may have changes of others too.
+	 * In place of a digest, for a table that has changes of others too.
 	 */
 	public static final String MIXED = "";
+
+	/**
+	 * In place of a digest, for a table that others could write to during the script.
+	 */
+	public static final String EXPOSED = "?";
 
 	/**
 	 * The table of such entries.
