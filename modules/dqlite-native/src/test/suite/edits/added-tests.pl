@@ -1,5 +1,10 @@
 # Tests of our edits that need an order of events which no client can bring about.
 
+# closed-writers: the other work of a stop is over before the loop closes the writer of a segment.
+change 'test/unit/test_conn.c', qr/^#include "..\/..\/src\/transport.h"\n\K/m, <<'C';
+#define raft_close(raft, callback) (raft_close(raft, callback), usleep(200000))
+C
+
 # private-headers: a checkpoint holds up a reader until it sleeps, and there is a commit during each of its sleeps.
 change 'test/unit/test_vfs_extra.c', qr/\z/, <<'C';
 
