@@ -35,6 +35,12 @@ public final class RaftDirectory {
 	public static final String PAGES = "pages";
 
 	/**
+	 * Follows the name of a database in that of its draft. A snapshot has one for each
+	 * large transaction of which only some parts were applied. No database has such a name.
+	 */
+	public static final String DRAFT = "-wal";
+
+	/**
 	 * With more data, the log seldom reaches back to the older snapshot. So a start could
 	 * do nothing about a damaged page that the running node can't.
 	 */
@@ -194,14 +200,21 @@ public final class RaftDirectory {
 	}
 
 	/**
-	 * Return the names of the databases in a snapshot.
+	 * Return whether a name in a snapshot is that of a {@linkplain #DRAFT draft}.
+	 */
+	public static boolean isDraft(String name) {
+		return name.endsWith(DRAFT);
+	}
+
+	/**
+	 * Return the names of the databases and drafts in a snapshot.
 	 */
 	public static List<String> snapshotDatabases(Path file) throws IOException {
 		return SnapshotReader.databases(file);
 	}
 
 	/**
-	 * Pass on each database of a snapshot.
+	 * Pass on each database and draft of a snapshot.
 	 * @throws FormatException if it is damaged, which may only show at its end
 	 */
 	public static void readSnapshot(Path file, Databases databases) throws IOException {

@@ -44,6 +44,11 @@ final class SegmentReader {
 	private static final int PAGES = 2;
 
 	/**
+	 * The type of a command with a part of a large transaction.
+	 */
+	private static final int PART = 101;
+
+	/**
 	 * Follows the type of the first entry if a batch was written together with the one
 	 * before it. The edit {@code log-progress} of the engine writes this.
 	 */
@@ -230,16 +235,20 @@ final class SegmentReader {
 
 	/**
 	 * Remember the database and the time of an entry. An entry with database pages starts
-	 * with a word for its type, the NUL-terminated name, and a word for the time.
+	 * with a word for its type, the NUL-terminated name, and a word for the time. Of a large
+	 * transaction, only the part that commits creates a database.
 	 */
 	private void rememberDatabase(byte[] head) {
-		if (head.length > WORD && head[0] == FORMAT && head[1] == PAGES) {
+		if (head.length > WORD && head[0] == FORMAT && (head[1] == PAGES || head[1] == PART)) {
 			int end = WORD;
 			while (end < head.length && head[end] != 0) {
 				end++;
 			}
-			this.databases.add(new String(head, WORD, end - WORD, StandardCharsets.UTF_8));
 			int afterName = end - end % WORD + WORD;
+			int commits = afterName + WORD + Integer.BYTES;
+			if (head[1] == PAGES || commits < head.length && head[commits] != 0) {
+				this.databases.add(new String(head, WORD, end - WORD, StandardCharsets.UTF_8));
+			}
 			if (afterName + WORD <= head.length) {
 				this.time = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getLong(afterName);
 			}

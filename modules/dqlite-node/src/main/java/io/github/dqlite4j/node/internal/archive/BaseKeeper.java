@@ -205,7 +205,7 @@ final class BaseKeeper {
 			return;
 		}
 		if (this.isUnnamed.get() || this.checkedBreaks != breaks) {
-			HistoryName.announce(this.history, this.begun, this.spool);
+			HistoryName.announce(this.history, this.begun, this.spool, this.commits.hasNewFormat());
 			this.isUnnamed.set(false);
 		}
 		if (!this.wasWhole && losses() > 0) {
@@ -258,8 +258,12 @@ final class BaseKeeper {
 			this.shipper.rewind(reach);
 		}
 		else {
+			boolean hasDraft = hasDraft(snapshot);
 			Path held = whole(snapshot);
 			try {
+				if (hasDraft) {
+					HistoryName.announceNewestFormat(this.history, this.begun, this.spool);
+				}
 				if (base != null) {
 					recordGap(reach + 1, snapshot.last(), scratch);
 				}
@@ -283,20 +287,28 @@ final class BaseKeeper {
 	}
 
 	/**
-	 * Return a temporary file with a sound snapshot and all its pages, and with its time.
+	 * Verify a snapshot, and return whether it has an unfinished transaction.
 	 */
-	private Path whole(LogFile snapshot) throws IOException {
-		Path held = this.spool.hold(snapshot.path());
-		Path whole = null;
+	private boolean hasDraft(LogFile snapshot) throws IOException {
 		try {
-			RaftDirectory.verifySnapshot(held);
-			whole = RaftDirectory.isPaged(held) ? export(snapshot, held) : held;
-			return whole;
+			return RaftDirectory.snapshotDatabases(snapshot.path()).stream().anyMatch(RaftDirectory::isDraft);
 		}
 		catch (FormatException ex) {
 			this.snapshots.replace().run();
 			throw new IOException("The node's snapshot at entry " + snapshot.last() + " is damaged: " + ex.getMessage(),
 					ex);
+		}
+	}
+
+	/**
+	 * Return a temporary file with a verified snapshot and all its pages, and with its time.
+	 */
+	private Path whole(LogFile snapshot) throws IOException {
+		Path held = this.spool.hold(snapshot.path());
+		Path whole = null;
+		try {
+			whole = RaftDirectory.isPaged(held) ? export(snapshot, held) : held;
+			return whole;
 		}
 		finally {
 			if (!held.equals(whole)) {
@@ -329,7 +341,7 @@ final class BaseKeeper {
 			.convert(this.settings.basePeriod());
 		boolean isLong = tail.logs().stream().mapToLong(Item::size).sum() >= Math.max(LONG_LOG, 2 * base.size());
 		LogFile snapshot = this.log.snapshot().orElse(null);
-		if (snapshot == null || snapshot.last() <= base.last() || !isOld && !isLong) {
+		if (snapshot == null || snapshot.last() <= base.last() || !isOld && !isLong || hasDraft(snapshot)) {
 			return;
 		}
 		Path held = whole(snapshot);

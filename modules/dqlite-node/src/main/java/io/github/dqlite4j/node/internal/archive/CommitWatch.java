@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -39,6 +40,8 @@ final class CommitWatch implements AutoCloseable {
 
 	private volatile boolean leads;
 
+	private volatile boolean hasNewFormat;
+
 	CommitWatch(NodeEndpoint own) {
 		this.own = own;
 	}
@@ -49,7 +52,9 @@ final class CommitWatch implements AutoCloseable {
 			if (this.session == null) {
 				this.session = new NodeSession(this.own, ANSWER_TIMEOUT);
 			}
-			NodeReport report = NodeReport.read(this.session.ask(Request.status(), RowBatch.class));
+			RowBatch status = this.session.ask(Request.status(), RowBatch.class);
+			this.hasNewFormat = logFormat(status.rest()) >= 2;
+			NodeReport report = NodeReport.read(status);
 			this.leads = report.raft() == NodeReport.Raft.LEADER;
 			advance(report.committed());
 		}
@@ -63,6 +68,24 @@ final class CommitWatch implements AutoCloseable {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	private static long logFormat(RowBatch status) throws IOException {
+		List<String> columns = status.columnNames();
+		while (status.next()) {
+			if (status.getLong(columns.indexOf("node")) == 0
+					&& status.getText(columns.indexOf("name")).equals("log_format")) {
+				return status.getLong(columns.indexOf("value"));
+			}
+		}
+		return 1;
+	}
+
+	/**
+	 * Return whether the log may have parts. All members then know format 3 of the archive.
+	 */
+	boolean hasNewFormat() {
+		return this.hasNewFormat;
 	}
 
 	void advance(long index) {

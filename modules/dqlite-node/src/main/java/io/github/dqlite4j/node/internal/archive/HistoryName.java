@@ -14,7 +14,8 @@ import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.log.Spool;
 
 /**
- * The object that announces a history, before its other objects.
+ * The object that announces a history, before its other objects. A second one precedes the
+ * first object of format 3. Earlier releases refuse the whole archive from then on.
  *
  * @param number one more than that of the newest history at the time, so that no clock
  * decides their order
@@ -27,24 +28,31 @@ record HistoryName(long number, String id, long begun) {
 
 	private static final String FORMAT = "1";
 
+	/** Has large transactions. */
+	private static final String NEWEST_FORMAT = "3";
+
 	private static final Pattern NAME = Pattern.compile("(\\d{16})-([0-9a-f]{16})-(\\d{1,18})\\.archive-(\\d+)");
 
 	/**
 	 * Return the histories, oldest first.
 	 */
 	static List<HistoryName> list(ArchiveStore store) throws IOException {
-		List<String> names = new ArrayList<>();
-		store.list(FOLDER, "", (name, size) -> names.add(name));
 		Map<String, HistoryName> histories = new LinkedHashMap<>();
-		for (Matcher name : names.stream().sorted().map(NAME::matcher).filter(Matcher::matches).toList()) {
-			if (!name.group(4).equals(FORMAT)) {
+		for (Matcher name : objects(store)) {
+			if (!List.of(FORMAT, NEWEST_FORMAT).contains(name.group(4))) {
 				throw new IOException("The history " + name.group(2) + " in " + store + " has the format "
-						+ name.group(4) + ", but this release knows only " + FORMAT + ". Use a newer release");
+						+ name.group(4) + ", but this release knows only those up to " + NEWEST_FORMAT + ". Use a newer release");
 			}
 			histories.putIfAbsent(name.group(2),
 					new HistoryName(Long.parseLong(name.group(1)), name.group(2), Long.parseLong(name.group(3))));
 		}
 		return List.copyOf(histories.values());
+	}
+
+	private static List<Matcher> objects(ArchiveStore store) throws IOException {
+		List<String> names = new ArrayList<>();
+		store.list(FOLDER, "", (name, size) -> names.add(name));
+		return names.stream().sorted().map(NAME::matcher).filter(Matcher::matches).toList();
 	}
 
 	/**
@@ -66,30 +74,47 @@ record HistoryName(long number, String id, long begun) {
 	}
 
 	/**
-	 * Announce a history unless that has been done.
+	 * Announce a history unless that has been done, and return its name.
+	 * @param mayBeNewest whether the objects of a history that has lost its name may have
+	 * the newest format
 	 */
-	static void announce(HistoryStore history, long begun, Spool spool) throws IOException {
+	static HistoryName announce(HistoryStore history, long begun, Spool spool, boolean mayBeNewest) throws IOException {
 		List<HistoryName> known = list(history.store());
-		if (known.stream().anyMatch((each) -> each.id.equals(history.id()))) {
-			return;
+		HistoryName found = known.stream().filter((each) -> each.id.equals(history.id())).findAny().orElse(null);
+		if (found != null) {
+			return found;
 		}
 		List<String> others = lost(history.store()).stream().filter((id) -> !id.equals(history.id())).toList();
 		if (known.isEmpty() && others.size() == 1) {
 			// it came before this one, and the next restore must know that
-			new HistoryName(0, others.get(0), 0).put(history.store(), spool);
+			new HistoryName(0, others.get(0), 0).put(history.store(), spool, FORMAT);
 		}
-		if (!known.isEmpty() && history.tail().all().findAny().isEmpty()) {
+		boolean isNew = history.tail().all().findAny().isEmpty();
+		if (!known.isEmpty() && isNew) {
 			Origin.noteEnds(history, known, spool.temporary());
 		}
 		long number = known.stream().mapToLong(HistoryName::number).max().orElse(0) + 1;
-		new HistoryName(number, history.id(), begun).put(history.store(), spool);
+		HistoryName name = new HistoryName(number, history.id(), begun);
+		name.put(history.store(), spool, (mayBeNewest && !isNew) ? NEWEST_FORMAT : FORMAT);
+		return name;
 	}
 
-	private void put(ArchiveStore store, Spool spool) throws IOException {
+	/**
+	 * Announce the newest format, before each object that needs it. The store may have
+	 * been emptied since the last one.
+	 */
+	static void announceNewestFormat(HistoryStore history, long begun, Spool spool) throws IOException {
+		if (objects(history.store()).stream()
+			.noneMatch((name) -> name.group(2).equals(history.id()) && name.group(4).equals(NEWEST_FORMAT))) {
+			announce(history, begun, spool, false).put(history.store(), spool, NEWEST_FORMAT);
+		}
+	}
+
+	private void put(ArchiveStore store, Spool spool, String format) throws IOException {
 		Path file = spool.temporary();
 		try {
 			Files.writeString(file, "The dqlite cluster " + this.id + " has an archive here.\n");
-			store.put(FOLDER + "/" + Item.digits(this.number) + "-" + this.id + "-" + this.begun + ".archive-" + FORMAT,
+			store.put(FOLDER + "/" + Item.digits(this.number) + "-" + this.id + "-" + this.begun + ".archive-" + format,
 					file);
 		}
 		finally {

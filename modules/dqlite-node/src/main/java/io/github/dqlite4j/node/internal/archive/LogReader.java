@@ -46,7 +46,7 @@ final class LogReader {
 		for (long index = log.first(); index <= log.last(); index++) {
 			Entry.Kind kind = Entry.Kind.values()[this.in.readByte()];
 			Entry entry = new Entry(index, this.in.readLong(), kind, this.in.readLong(), this.in.readBoolean(),
-					this.in.readUTF(), this.in.readUTF(), this.in.readInt());
+					this.in.readUTF(), this.in.readUTF(), this.in.readInt(), (kind == Entry.Kind.PART) ? readPart() : null);
 			this.pagesLeft = entry.pages();
 			if (index <= after) {
 				mark = entry.mark();
@@ -59,6 +59,10 @@ final class LogReader {
 			}
 		}
 		return mark;
+	}
+
+	private Entry.Part readPart() throws IOException {
+		return new Entry.Part(Integer.toUnsignedLong(this.in.readInt()), this.in.readBoolean(), this.in.readBoolean());
 	}
 
 	private int readPage(byte[] page) throws IOException {

@@ -119,7 +119,7 @@ final class LogShipper {
 		this.hasFailed = true;
 		if (before < 0) {
 			Origin.sendWaiting(this.history, this.spool);
-			HistoryName.announce(this.history, this.begun, this.spool);
+			HistoryName.announce(this.history, this.begun, this.spool, this.commits.hasNewFormat());
 		}
 		lookIfDue(committed);
 		this.stillLooks = (this.cursor == before && !leads) ? this.stillLooks + 1 : 0;
@@ -272,6 +272,9 @@ final class LogShipper {
 						? entry.noticedAt(this.commits.noticed(entry.index())) : entry, pages);
 				return writer.size() < OBJECT_SIZE;
 			});
+			if (writer.hasParts()) {
+				HistoryName.announceNewestFormat(this.history, this.begun, this.spool);
+			}
 			return writer.item();
 		}
 	}

@@ -33,6 +33,8 @@ final class LogWriter implements Closeable {
 
 	private long mark;
 
+	private boolean hasParts;
+
 	/**
 	 * Begin a log.
 	 * @param after the entry before its first one
@@ -53,6 +55,13 @@ final class LogWriter implements Closeable {
 		this.out.writeUTF(entry.database());
 		this.out.writeUTF(entry.source());
 		this.out.writeInt(entry.pages());
+		Entry.Part part = entry.part();
+		if (part != null) {
+			this.out.writeInt((int) part.size());
+			this.out.writeBoolean(part.isFirst());
+			this.out.writeBoolean(part.isLast());
+			this.hasParts = true;
+		}
 		for (int i = 0; i < entry.pages(); i++) {
 			this.images.write(entry.database(), pages.next(this.page), this.page, this.out);
 		}
@@ -69,6 +78,10 @@ final class LogWriter implements Closeable {
 	 */
 	int size() {
 		return this.out.size();
+	}
+
+	boolean hasParts() {
+		return this.hasParts;
 	}
 
 	Item item() {

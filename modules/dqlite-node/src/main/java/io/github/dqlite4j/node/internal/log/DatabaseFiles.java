@@ -1,27 +1,22 @@
 package io.github.dqlite4j.node.internal.log;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.node.raft.RaftDirectory;
 
 /**
- * The databases of a cluster as SQLite files, to which entries are applied as the engine
- * does. The files have numbers, because the name of a database need not be fit for a
- * file.
+ * The databases of a cluster as SQLite files. The files have numbers, because the name
+ * of a database need not be fit for a file.
  */
-public final class DatabaseFiles implements Closeable {
-
-	/** Where the first page has the number of pages, which is 0 after a deletion. */
-	static final int SIZE_OFFSET = 28;
+public final class DatabaseFiles extends EntryTarget {
 
 	private static final int LOG_HEADER = 32;
 
@@ -29,8 +24,7 @@ public final class DatabaseFiles implements Closeable {
 
 	private static final int MOST_OPEN = 32;
 
-	private final Path directory;
-
+	/** Until they are closed, also the drafts of a snapshot. */
 	private final Map<String, Path> files = new TreeMap<>();
 
 	private final Map<String, RandomAccessFile> open = new HashMap<>();
@@ -41,7 +35,7 @@ public final class DatabaseFiles implements Closeable {
 	 * Begin without databases.
 	 */
 	public DatabaseFiles(Path directory) {
-		this.directory = directory;
+		super(directory);
 	}
 
 	/**
@@ -51,7 +45,7 @@ public final class DatabaseFiles implements Closeable {
 		RaftDirectory.readSnapshot(snapshot, (name, size, logSize, content) -> {
 			for (int number = 1; number <= size / Entry.PAGE_SIZE; number++) {
 				content.readFully(this.page);
-				write(name, number);
+				write(name, number, this.page);
 			}
 			// only old engines put a write-ahead log into a snapshot
 			content.skipNBytes(Math.min(logSize, LOG_HEADER));
@@ -59,60 +53,67 @@ public final class DatabaseFiles implements Closeable {
 				int number = content.readInt();
 				content.skipNBytes(FRAME_HEADER - Integer.BYTES);
 				content.readFully(this.page);
-				write(name, number);
+				write(name, number, this.page);
 			}
-			if (size > 0) {
-				resize(name);
+			if (size > 0 && !RaftDirectory.isDraft(name)) {
+				file(name).seek(0);
+				file(name).readFully(this.page);
+				resize(name, sizeIn(this.page));
 			}
 		});
 	}
 
-	/**
-	 * Apply the next entry.
-	 */
-	public void apply(Entry entry, Entry.Pages pages) throws IOException {
-		if (entry.kind() == Entry.Kind.COPY && !entry.source().equals(entry.database())) {
-			remove(entry.database());
-			Path source = this.files.get(entry.source());
-			if (source != null) {
-				Files.copy(source, path(entry.database()), StandardCopyOption.REPLACE_EXISTING);
-			}
-		}
-		boolean hasHeader = false;
-		for (int i = 0; i < entry.pages(); i++) {
-			int number = pages.next(this.page);
-			write(entry.database(), number);
-			hasHeader |= number == 1;
-		}
-		if (hasHeader) {
-			resize(entry.database());
-		}
-	}
-
-	private void write(String name, int number) throws IOException {
+	@Override
+	void write(String name, int number, byte[] content) throws IOException {
 		RandomAccessFile file = file(name);
 		file.seek((number - 1L) * Entry.PAGE_SIZE);
-		file.write(this.page);
+		file.write(content);
 	}
 
-	private void resize(String name) throws IOException {
-		RandomAccessFile file = file(name);
-		file.seek(SIZE_OFFSET);
-		file.readFully(this.page, 0, Integer.BYTES);
-		long size = Integer.toUnsignedLong(ByteBuffer.wrap(this.page).getInt()) * Entry.PAGE_SIZE;
-		if (size == 0) {
+	@Override
+	void resize(String name, long pages) throws IOException {
+		if (pages == 0) {
 			remove(name);
 		}
-		else if (size != file.length()) {
-			file.setLength(size);
+		else if (pages * Entry.PAGE_SIZE != file(name).length()) {
+			file(name).setLength(pages * Entry.PAGE_SIZE);
 		}
+	}
+
+	@Override
+	void copy(String source, String target) throws IOException {
+		remove(target);
+		Path file = this.files.get(source);
+		if (file != null) {
+			Files.copy(file, path(target), StandardCopyOption.REPLACE_EXISTING);
+		}
+	}
+
+	@Override
+	boolean hasDraft(String name) {
+		return this.files.containsKey(name + RaftDirectory.DRAFT);
+	}
+
+	@Override
+	void commitDraft(String name) throws IOException {
+		Path draft = this.files.get(name + RaftDirectory.DRAFT);
+		if (draft != null) {
+			remove(name);
+			this.files.remove(name + RaftDirectory.DRAFT);
+			this.files.put(name, draft);
+		}
+	}
+
+	@Override
+	void dropDraft(String name) throws IOException {
+		remove(name + RaftDirectory.DRAFT);
 	}
 
 	private RandomAccessFile file(String name) throws IOException {
 		RandomAccessFile file = this.open.get(name);
 		if (file == null) {
 			if (this.open.size() == MOST_OPEN) {
-				close();
+				closeFiles();
 			}
 			file = new RandomAccessFile(path(name).toFile(), "rw");
 			this.open.put(name, file);
@@ -123,7 +124,7 @@ public final class DatabaseFiles implements Closeable {
 	private Path path(String name) throws IOException {
 		Path path = this.files.get(name);
 		if (path == null) {
-			path = Files.createTempFile(this.directory, "database-", ".db");
+			path = createFile();
 			this.files.put(name, path);
 		}
 		return path;
@@ -133,7 +134,7 @@ public final class DatabaseFiles implements Closeable {
 	 * Delete a database if it exists.
 	 */
 	public void remove(String name) throws IOException {
-		close();
+		closeFiles();
 		Path path = this.files.remove(name);
 		if (path != null) {
 			Files.delete(path);
@@ -141,7 +142,7 @@ public final class DatabaseFiles implements Closeable {
 	}
 
 	/**
-	 * Return the file of each database.
+	 * Return the file of each database, once they are closed.
 	 */
 	public Map<String, Path> byName() {
 		return new TreeMap<>(this.files);
@@ -149,6 +150,16 @@ public final class DatabaseFiles implements Closeable {
 
 	@Override
 	public void close() throws IOException {
+		closeFiles();
+		super.close();
+		for (String name : List.copyOf(this.files.keySet())) {
+			if (RaftDirectory.isDraft(name)) {
+				remove(name);
+			}
+		}
+	}
+
+	private void closeFiles() throws IOException {
 		for (RandomAccessFile file : this.open.values()) {
 			file.close();
 		}

@@ -2,6 +2,8 @@ package io.github.dqlite4j.node.internal.log;
 
 import java.io.IOException;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An entry of the log, without the content of its pages.
  *
@@ -14,9 +16,10 @@ import java.io.IOException;
  * @param database the database that it changes, or an empty text
  * @param source the database that it copies, or an empty text
  * @param pages the number of pages that it writes
+ * @param part its place in a large transaction, if its kind is {@link Kind#PART}
  */
 public record Entry(long index, long term, Kind kind, long time, boolean isEstimated, String database, String source,
-		int pages) {
+		int pages, @Nullable Part part) {
 
 	/**
 	 * The size of all pages of the engine.
@@ -24,10 +27,19 @@ public record Entry(long index, long term, Kind kind, long time, boolean isEstim
 	public static final int PAGE_SIZE = 4096;
 
 	/**
-	 * Return whether the entry changes a database.
+	 * Create an entry that is no part.
+	 */
+	public Entry(long index, long term, Kind kind, long time, boolean isEstimated, String database, String source,
+			int pages) {
+		this(index, term, kind, time, isEstimated, database, source, pages, null);
+	}
+
+	/**
+	 * Return whether the entry changes a database. Of a large transaction, only the last
+	 * part does.
 	 */
 	public boolean hasData() {
-		return this.kind != Kind.NOTHING;
+		return (this.part != null) ? this.part.isLast() && this.pages > 0 : this.kind != Kind.NOTHING;
 	}
 
 	/**
@@ -42,7 +54,7 @@ public record Entry(long index, long term, Kind kind, long time, boolean isEstim
 	 * Return this entry with an estimated time.
 	 */
 	public Entry noticedAt(long estimate) {
-		return new Entry(this.index, this.term, this.kind, estimate, true, this.database, this.source, this.pages);
+		return new Entry(this.index, this.term, this.kind, estimate, true, this.database, this.source, this.pages, this.part);
 	}
 
 	/**
@@ -57,8 +69,21 @@ public record Entry(long index, long term, Kind kind, long time, boolean isEstim
 		PAGES,
 
 		/** It replaces a database by a copy of another. */
-		COPY
+		COPY,
 
+		/** It has some pages of a large transaction. Without any, it gives that up. */
+		PART
+
+	}
+
+	/**
+	 * The place of an entry in a large transaction.
+	 *
+	 * @param size the pages of the database after the transaction
+	 * @param isFirst whether it begins the transaction, and gives up any earlier one
+	 * @param isLast whether it commits the transaction
+	 */
+	public record Part(long size, boolean isFirst, boolean isLast) {
 	}
 
 	/**

@@ -182,7 +182,7 @@ public final class Seed {
 		for (long at = 0; at < size; at += BLOCK) {
 			byte[] block = new byte[(int) Math.min(BLOCK, size - at)];
 			in.readFully(block);
-			if (at == 0) {
+			if (at == 0 && !RaftDirectory.isDraft(name)) {
 				Arrays.fill(block, JOURNAL_OFFSET, JOURNAL_OFFSET + 2, (byte) 2);
 			}
 			writeBlock(block);
@@ -198,7 +198,7 @@ public final class Seed {
 	private static long size(Path file) throws IOException {
 		try (InputStream in = Files.newInputStream(file)) {
 			ByteBuffer header = ByteBuffer.wrap(Arrays.copyOf(in.readNBytes(Entry.PAGE_SIZE), Entry.PAGE_SIZE));
-			long size = Integer.toUnsignedLong(header.getInt(DatabaseFiles.SIZE_OFFSET)) * Entry.PAGE_SIZE;
+			long size = Integer.toUnsignedLong(header.getInt(EntryTarget.SIZE_OFFSET)) * Entry.PAGE_SIZE;
 			if (!header.slice(0, SQLITE_MAGIC.length).equals(ByteBuffer.wrap(SQLITE_MAGIC))
 					|| header.getShort(SQLITE_MAGIC.length) != Entry.PAGE_SIZE || size == 0
 					|| size > Files.size(file)) {

@@ -35,6 +35,8 @@ final class SegmentEntries {
 
 	private static final int COPY = 100;
 
+	private static final int PART = 101;
+
 	/** Open, undo and checkpoint, which the engine ignores. */
 	private static final Set<Integer> IGNORED = Set.of(1, 3, 4);
 
@@ -114,7 +116,7 @@ final class SegmentEntries {
 		if (IGNORED.contains(type)) {
 			return nothing(index, term);
 		}
-		if (type != PAGES && type != COPY) {
+		if (type != PAGES && type != COPY && type != PART) {
 			throw new FormatException("the entry " + index + " has the unknown type " + type);
 		}
 		String name = readName();
@@ -124,14 +126,17 @@ final class SegmentEntries {
 					name, 0);
 		}
 		long time = take(WORD).getLong();
-		boolean commits = take(WORD).get(Integer.BYTES) != 0;
+		ByteBuffer flags = take(WORD);
+		long size = Integer.toUnsignedLong(flags.getInt());
+		boolean commits = flags.get() != 0;
+		Entry.Part part = (type == PART) ? new Entry.Part(size, flags.get() != 0, commits) : null;
 		ByteBuffer sizes = take(WORD);
 		int pages = sizes.getInt();
-		if (!commits || sizes.getShort() != Entry.PAGE_SIZE || this.left < (long) pages * Entry.PAGE_SIZE) {
+		if (!commits && part == null || pages != 0 && sizes.getShort() != Entry.PAGE_SIZE || this.left < (long) pages * Entry.PAGE_SIZE) {
 			throw new FormatException("the entry " + index + " is no transaction with pages of 4096 bytes");
 		}
 		this.pageNumbers = take((long) pages * WORD);
-		return new Entry(index, term, Entry.Kind.PAGES, time, false, name, "", pages);
+		return new Entry(index, term, (part != null) ? Entry.Kind.PART : Entry.Kind.PAGES, time, false, name, "", pages, part);
 	}
 
 	private String readName() throws IOException {

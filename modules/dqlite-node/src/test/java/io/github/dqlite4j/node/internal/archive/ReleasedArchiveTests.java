@@ -97,8 +97,8 @@ class ReleasedArchiveTests {
 	void refusesALaterFormat() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
 		Fixtures.unpack("archive-1", "archive", test.root);
-		Files.createFile(test.root.resolve("histories/0000000000000002-0123456789abcdef-1.archive-3"));
-		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST)).withMessageContaining("the format 3");
+		Files.createFile(test.root.resolve("histories/0000000000000002-0123456789abcdef-1.archive-4"));
+		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST)).withMessageContaining("the format 4");
 	}
 
 	@ParameterizedTest

@@ -119,7 +119,7 @@ final class TestArchive {
 					times.add(entry.time());
 					writer.write(new Entry(entry.index(), entry.term(), entry.kind(),
 							entry.hasData() ? clock.applyAsLong(entry.time()) : 0, false, entry.database(),
-							entry.source(), entry.pages()), pages);
+							entry.source(), entry.pages(), entry.part()), pages);
 					return true;
 				});
 			}

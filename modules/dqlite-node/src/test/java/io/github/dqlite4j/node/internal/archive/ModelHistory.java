@@ -1,0 +1,202 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.log.Spool;
+import org.jspecify.annotations.Nullable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Writes a history without an engine, and keeps in memory what the engine would have
+ * after each entry. Each entry is a log of its own, a second after the one before.
+ */
+final class ModelHistory {
+
+	private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+	private static final int PAGE = Entry.PAGE_SIZE;
+
+	final CountingStore store = new CountingStore();
+
+	final HistoryStore history = new HistoryStore(this.store, "0123456789abcdef");
+
+	final Archive archive = new Archive(this.store);
+
+	final Spool spool;
+
+	final Random random = new Random(79);
+
+	/** The databases and drafts. */
+	final Map<String, byte[]> state = new TreeMap<>();
+
+	private final List<Map<String, byte[]>> states = new ArrayList<>(List.of(Map.of()));
+
+	private final Path directory;
+
+	ModelHistory(Path directory) throws IOException {
+		this.directory = directory;
+		this.spool = new Spool(directory, this.history.id(), Long.MAX_VALUE, 0);
+		HistoryName.announce(this.history, Micros.of(START), this.spool, false);
+		base();
+	}
+
+	static Instant time(long entry) {
+		return START.plusSeconds(entry);
+	}
+
+	int last() {
+		return this.states.size() - 1;
+	}
+
+	/**
+	 * Commit the first page and some others.
+	 */
+	int commit(String name, int size, int... others) throws IOException {
+		int[] numbers = IntStream.concat(IntStream.of(1), IntStream.of(others)).toArray();
+		List<byte[]> pages = write(name, size, numbers);
+		this.state.values().removeIf((content) -> content.length == 0);
+		return log(Entry.Kind.PAGES, name, "", null, numbers, pages);
+	}
+
+	int copy(String source, String target) throws IOException {
+		byte[] content = this.state.get(source);
+		this.state.compute(target, (name, old) -> content);
+		return log(Entry.Kind.COPY, target, source, null, new int[0], List.of());
+	}
+
+	int part(String name, int size, boolean isFirst, boolean isLast, int... numbers) throws IOException {
+		String draft = name + "-wal";
+		if (isFirst) {
+			this.state.put(draft, this.state.getOrDefault(name, new byte[0]));
+		}
+		List<byte[]> pages = write(draft, size, numbers);
+		if (numbers.length == 0) {
+			this.state.remove(draft);
+		}
+		else if (isLast) {
+			this.state.put(name, this.state.remove(draft));
+		}
+		return log(Entry.Kind.PART, name, "", new Entry.Part(size, isFirst, isLast), numbers, pages);
+	}
+
+	private List<byte[]> write(String name, int size, int[] numbers) {
+		byte[] content = Arrays.copyOf(this.state.getOrDefault(name, new byte[0]), size * PAGE);
+		List<byte[]> pages = new ArrayList<>();
+		for (int number : numbers) {
+			byte[] page = new byte[PAGE];
+			this.random.nextBytes(page);
+			pages.add(ByteBuffer.wrap(page).putInt(28, size).array());
+			if (number <= size) {
+				System.arraycopy(page, 0, content, (number - 1) * PAGE, PAGE);
+			}
+		}
+		this.state.put(name, content);
+		return pages;
+	}
+
+	private int log(Entry.Kind kind, String name, String source, Entry.@Nullable Part part, int[] numbers,
+			List<byte[]> pages) throws IOException {
+		Path file = this.directory.resolve("log");
+		int index = last() + 1;
+		Iterator<Integer> places = IntStream.range(0, numbers.length).iterator();
+		LogWriter writer = new LogWriter(Files.newOutputStream(file), last(), 0);
+		try (writer) {
+			writer.write(new Entry(index, 1, kind, Micros.of(time(index)), false, name, source, numbers.length, part),
+					(page) -> {
+						int place = places.next();
+						System.arraycopy(pages.get(place), 0, page, 0, PAGE);
+						return numbers[place];
+					});
+		}
+		this.history.put(writer.item(), file);
+		this.states.add(Map.copyOf(this.state));
+		return index;
+	}
+
+	/**
+	 * Store a whole base after the last entry.
+	 */
+	Item base() throws IOException {
+		Path file = this.directory.resolve("base");
+		try (OutputStream out = Files.newOutputStream(file)) {
+			out.write(words(1, this.state.size()));
+			for (Map.Entry<String, byte[]> each : this.state.entrySet()) {
+				byte[] name = each.getKey().getBytes(StandardCharsets.UTF_8);
+				out.write(Arrays.copyOf(name, name.length / 8 * 8 + 8));
+				out.write(words(each.getValue().length, 0));
+				out.write(each.getValue());
+			}
+		}
+		return this.history.put(Item.of(Item.Kind.BASE, 0, last(), Micros.of(time(last()))), file);
+	}
+
+	private static byte[] words(long first, long second) {
+		return ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN).putLong(first).putLong(second).array();
+	}
+
+	/**
+	 * Assert that a restore leaves the databases after an entry, and no other file.
+	 */
+	Replayed assertRestores(Moment moment, int entry) throws IOException {
+		Path files = Files.createTempDirectory(this.directory, "files");
+		Replayed replayed = this.archive.replay(null, moment, files, Archive.Progress.NONE);
+		Map<String, byte[]> expected = new TreeMap<>(this.states.get(entry));
+		expected.keySet().removeIf((name) -> name.endsWith("-wal"));
+		assertThat(replayed.databases().keySet()).as("entry %d", entry).isEqualTo(expected.keySet());
+		for (Map.Entry<String, Path> each : replayed.databases().entrySet()) {
+			assertThat(Arrays.mismatch(Files.readAllBytes(each.getValue()), expected.get(each.getKey())))
+				.as("the first wrong byte of %s at entry %d", each.getKey(), entry)
+				.isEqualTo(-1);
+			Files.delete(each.getValue());
+		}
+		assertThat(files).isEmptyDirectory();
+		return replayed;
+	}
+
+	/**
+	 * Add an entry of any kind. Databases shrink, grow, vanish and replace each other.
+	 */
+	void addRandomEntry() throws IOException {
+		List<String> names = List.of("a", "b", "c");
+		String name = names.get(this.random.nextInt(names.size()));
+		byte[] draft = this.state.get(name + "-wal");
+		int size = 1 + this.random.nextInt(8);
+		int choice = this.random.nextInt(10);
+		if (draft != null && choice < 8) {
+			part(name, draft.length / PAGE, false, choice < 4, 1, 1 + this.random.nextInt(9));
+		}
+		else if (draft != null) {
+			part(name, (choice == 8) ? size : 0, choice == 8, false, (choice == 8) ? new int[] { size } : new int[0]);
+		}
+		else if (choice < 2) {
+			part(name, size, true, false, 1 + this.random.nextInt(9));
+		}
+		else if (choice < 5) {
+			copy(names.get(this.random.nextInt(names.size())), name);
+		}
+		else if (choice < 6) {
+			commit(name, 0);
+		}
+		else {
+			commit(name, size, 1 + this.random.nextInt(size));
+		}
+	}
+
+}
