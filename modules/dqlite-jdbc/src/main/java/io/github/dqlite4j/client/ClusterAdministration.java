@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.internal.ReaderId;
@@ -147,7 +148,15 @@ public final class ClusterAdministration {
 	 * @throws EngineException if the leader rejects the request
 	 */
 	public void add(long id, NodeAddress address) throws IOException, EngineException {
-		change(Request.add(id, address.toString()));
+		add(id, address, LogFormat.BUNDLED);
+	}
+
+	/**
+	 * Like {@link #add(long, NodeAddress)}, for a node whose engine is known.
+	 * @param logFormat the newest format of the log that the node can read
+	 */
+	public void add(long id, NodeAddress address, long logFormat) throws IOException, EngineException {
+		change(Request.add(id, address.toString(), logFormat));
 	}
 
 	/**

@@ -128,11 +128,14 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	/**
 	 * Add a node to the cluster as a spare. Only accepted by the leader. Answered by
 	 * {@link Response.Empty}.
+	 * @param logFormat the newest format of the log that the node can read. Engines that
+	 * have only the first format ignore it
 	 */
-	public static Request add(long node, String address) {
+	public static Request add(long node, String address, long logFormat) {
 		return new Request(12, (writer) -> {
 			writer.putLong(node);
 			writer.putText(address);
+			writer.putLong(logFormat);
 		});
 	}
 

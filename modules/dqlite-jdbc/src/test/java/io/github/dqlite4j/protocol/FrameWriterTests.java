@@ -98,15 +98,15 @@ class FrameWriterTests {
 	@Test
 	void messageAtTheLimitIsSent() throws IOException {
 		FrameWriter writer = new FrameWriter(64);
-		writer.append(Request.add(0, "x".repeat(55)));
-		writer.append(Request.add(0, "x".repeat(55)));
+		writer.append(Request.prepare("x".repeat(55)));
+		writer.append(Request.prepare("x".repeat(55)));
 		assertThat(WireBytes.flushed(writer).toArray()).hasSize(2 * 72);
 	}
 
 	@Test
 	void messageAboveTheLimitIsRejected() {
 		FrameWriter writer = new FrameWriter(64);
-		assertThatIllegalArgumentException().isThrownBy(() -> writer.append(Request.add(0, "x".repeat(56))))
+		assertThatIllegalArgumentException().isThrownBy(() -> writer.append(Request.prepare("x".repeat(56))))
 			.withMessage("the message is larger than the limit of 64 bytes: "
 					+ "send the data in smaller parts or raise maxMessageSize");
 		assertThat(writer.size()).isZero();

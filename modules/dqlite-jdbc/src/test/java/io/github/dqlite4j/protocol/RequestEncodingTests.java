@@ -118,11 +118,12 @@ class RequestEncodingTests {
 
 	@Test
 	void add() throws IOException {
-		assertThat(WireBytes.written(Request.add(-1, "10.0.0.1:9001"))).isEqualTo(WireBytes.of("""
-				03000000 0c 00 0000
+		assertThat(WireBytes.written(Request.add(-1, "10.0.0.1:9001", 2))).isEqualTo(WireBytes.of("""
+				04000000 0c 00 0000
 				ffffffffffffffff
 				31302e302e302e31     # 10.0.0.1
 				3a39303031 000000    # :9001
+				0200000000000000     # the log format
 				"""));
 	}
 

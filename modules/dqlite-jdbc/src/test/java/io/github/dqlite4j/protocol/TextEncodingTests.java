@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class TextEncodingTests {
 
 	private static WireBytes text(String text) throws IOException {
-		byte[] message = WireBytes.written(Request.add(0, text)).toArray();
+		byte[] message = WireBytes.written(Request.prepare(text)).toArray();
 		return WireBytes.of(Arrays.copyOfRange(message, 16, message.length));
 	}
 
@@ -41,7 +41,7 @@ class TextEncodingTests {
 		}
 		byte[] expected = all.toString().getBytes(StandardCharsets.UTF_8);
 		FrameWriter writer = new FrameWriter(16 * 1024 * 1024);
-		writer.append(Request.add(0, all.toString()));
+		writer.append(Request.prepare(all.toString()));
 		byte[] message = WireBytes.flushed(writer).toArray();
 		assertThat(Arrays.copyOfRange(message, 16, 16 + expected.length)).isEqualTo(expected);
 		assertThat(message).hasSize(16 + Words.padded(expected.length + 1));

@@ -34,6 +34,7 @@ import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.internal.restore.FirstData;
 import io.github.dqlite4j.node.internal.restore.SuccessorCheck;
 import io.github.dqlite4j.node.membership.ClusterJoin;
+import io.github.dqlite4j.node.membership.FormatSwitch;
 import io.github.dqlite4j.node.membership.Formation;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.node.membership.LeaderTakeover;
@@ -328,7 +329,8 @@ final class NodeStartup {
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
 		NodeAgent agent = new NodeAgent(identity, own,
 				() -> NodeMemory.problem(new NodeClient(own, ANSWER_TIMEOUT), this.directory.path()), membership,
-				takeover, roles, this.settings.time(NodeKey.ROLES_INTERVAL));
+				takeover, roles, new FormatSwitch(identity.id(), own, transport),
+				this.settings.time(NodeKey.ROLES_INTERVAL));
 		boolean serves = false;
 		try {
 			agent.start();

@@ -25,10 +25,12 @@ import java.util.stream.Stream;
 import com.sun.jna.Platform;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.DqliteNodeMain;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.archive.Archive;
@@ -120,7 +122,24 @@ class UpgradeCheck {
 	}
 
 	@Test
-	void startsWithTheEngineOfThePreviousVersion() throws Exception {
+	void refusesThePreviousVersionInANewCluster() throws Exception {
+		try (DqliteNode founder = DqliteNode.builder(this.directory.resolve("founder")).diskReserve(0).start()) {
+			NodeProcess release = NodeProcess.launch(
+					new NodeProcess.Program(List.of(), PREVIOUS_VERSION, List.of(DqliteNodeMain.class.getName())),
+					this.directory.resolve("release"), List.of("--join", founder.address(), "--join-timeout", "5s"));
+			this.instances.add(release);
+			NodeProcess engine = NodeProcess.launch(this.directory.resolve("engine"), "--join", founder.address(),
+					"--library", previousEngine().toString());
+			this.instances.add(engine);
+			this.instances.forEach(NodeProcess::awaitEnd);
+			assertThat(release.log()).contains("could not join", "format");
+			assertThat(engine.log()).contains("is too old for its cluster, which has switched to log format 2");
+			assertThat(new ClusterAdministration(List.of(NodeAddress.parse(founder.address())), Duration.ofSeconds(30))
+				.members()).hasSize(1);
+		}
+	}
+
+	private Path previousEngine() throws IOException {
 		Path library = this.directory.resolve("libdqlite.so.0");
 		try (Stream<Path> files = Files.list(Path.of(System.getProperty("dqlite.test.previous")));
 				FileSystem jar = FileSystems
@@ -129,6 +148,12 @@ class UpgradeCheck {
 						.orElseThrow())) {
 			Files.copy(jar.getPath("io/github/dqlite4j/native", Platform.RESOURCE_PREFIX, "libdqlite.so.0"), library);
 		}
+		return library;
+	}
+
+	@Test
+	void startsWithTheEngineOfThePreviousVersion() throws Exception {
+		Path library = previousEngine();
 		NodeProcess node = NodeProcess.launch(this.directory.resolve("node"), "--address", FreePort.address(),
 				"--library", library.toString());
 		this.instances.add(node);
@@ -217,11 +242,15 @@ class UpgradeCheck {
 		}
 		for (NodeProcess instance : order) {
 			awaitProgress(20);
+			if (instance != order.get(0)) {
+				assertThat(logFormat(cluster, order.get(0).address())).as("while a member is old").isOne();
+			}
 			upgrade(instance);
 			if (instance == order.get(0) && !BEFORE_FOURTH_RELEASE) {
 				assertReplayBetweenVersions(cluster, instance.address(), order.get(2).address());
 			}
 		}
+		Awaiting.until("the cluster has switched", () -> logFormat(cluster, leader) == LogFormat.BUNDLED);
 		awaitProgress(20);
 		endWriters();
 		Map<String, Integer> rows = rows(leader);
@@ -236,6 +265,10 @@ class UpgradeCheck {
 				.isEqualTo(Collections.nCopies(BEFORE_FIFTH_RELEASE ? 1 : 3, "2"));
 		}
 		return rows;
+	}
+
+	private static long logFormat(ClusterAdministration cluster, String node) throws Exception {
+		return cluster.status(NodeAddress.parse(node)).orElseThrow().format().current();
 	}
 
 	/**

@@ -20,6 +20,8 @@ public final class EarlierEngineProxy implements AutoCloseable {
 
 	private static final int TYPE = 4;
 
+	private static final byte LEADER = 0;
+
 	private static final byte CONNECTIONS = 101;
 
 	private static final byte STATUS = 103;
@@ -36,11 +38,7 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public EarlierEngineProxy(String node) throws IOException {
-		this(node, (head, body) -> {
-			if (head[TYPE] >= CONNECTIONS && head[TYPE] <= STATUS) {
-				head[TYPE] = UNKNOWN;
-			}
-		});
+		this(node, (head, body) -> hideStatus(head));
 	}
 
 	private EarlierEngineProxy(String node, BiConsumer<byte[], ByteBuffer> edit) throws IOException {
@@ -61,6 +59,26 @@ public final class EarlierEngineProxy implements AutoCloseable {
 				body.putLong(last, Math.min(body.getLong(last), 2000));
 			}
 		});
+	}
+
+	/**
+	 * Start a proxy for a node that does not tell the identity of its cluster either.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public static EarlierEngineProxy withoutIdentity(String node) throws IOException {
+		return new EarlierEngineProxy(node, (head, body) -> {
+			hideStatus(head);
+			if (head[TYPE] == LEADER) {
+				body.putLong(0, 0);
+			}
+		});
+	}
+
+	private static void hideStatus(byte[] head) {
+		if (head[TYPE] >= CONNECTIONS && head[TYPE] <= STATUS) {
+			head[TYPE] = UNKNOWN;
+		}
 	}
 
 	/**

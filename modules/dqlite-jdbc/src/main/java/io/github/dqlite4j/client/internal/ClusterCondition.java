@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param members the state of each member, by address
  * @param warning why the cluster can't lose another voter, or {@code null} if it can or
  * was never meant to
+ * @param upgrade for which members a switch of the {@link LogFormat} waits, or
+ * {@code null}
  */
-public record ClusterCondition(Map<String, MemberState> members, @Nullable String warning) {
+public record ClusterCondition(Map<String, MemberState> members, @Nullable String warning, @Nullable String upgrade) {
 
 	/**
 	 * The members have not been checked.
 	 */
-	public static final ClusterCondition UNKNOWN = new ClusterCondition(Map.of(), null);
+	public static final ClusterCondition UNKNOWN = new ClusterCondition(Map.of(), null, null);
 
 }

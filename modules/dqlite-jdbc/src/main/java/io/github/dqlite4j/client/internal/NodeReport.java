@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param committed the index of the last entry that it knows to be committed
  * @param applied the index of the last entry that it has applied
  * @param data the size of its data, or {@code null} if its engine does not tell
+ * @param format the format of its log
  */
 public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed, long applied,
-		@Nullable DataUsage data) {
+		@Nullable DataUsage data, LogFormat format) {
 
 	private static final String FREE_BYTES = "free_bytes:";
 
@@ -30,7 +31,7 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 	 * Create the report of a node that does not tell how far it has come.
 	 */
 	public NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag) {
-		this(raft, stalled, locks, lag, 0, 0, null);
+		this(raft, stalled, locks, lag, 0, 0, null, LogFormat.FIRST);
 	}
 
 	/**
@@ -54,7 +55,8 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 		LockUse locks = new LockUse(value(own, "lock_waits"), micros(own, "lock_wait_us"), value(own, "lock_timeouts"),
 				value(own, "lock_holds"), micros(own, "lock_hold_us"));
 		return new NodeReport(Raft.ofCode(value(own, "raft_state")), Duration.ofMillis(value(own, "stalled_ms")), locks,
-				Map.copyOf(lag), value(own, "commit_index"), value(own, "applied_index"), data(own));
+				Map.copyOf(lag), value(own, "commit_index"), value(own, "applied_index"), data(own),
+				new LogFormat(own.getOrDefault("log_format", 1L), own.getOrDefault("newest_log_format", 1L)));
 	}
 
 	private static @Nullable DataUsage data(Map<String, Long> values) throws ProtocolException {

@@ -183,7 +183,8 @@ public final class Handover {
 			return;
 		}
 		this.self.setWeight(MemberState.LEAVING);
-		List<MemberState> states = MemberState.ask(this.identity.id(), members, this.transport);
+		List<MemberState> states = MemberState.ask(this.identity.id(), members, this.transport,
+				this.self.logFormat().current());
 		List<MemberState> others = states.stream().filter((member) -> member.id() != this.identity.id()).toList();
 		boolean votes = states.stream()
 			.anyMatch((member) -> member.id() == this.identity.id() && member.is(NodeRole.VOTER));
@@ -357,7 +358,7 @@ public final class Handover {
 			if (deadline.isOver()) {
 				throw new IOException("no other node took over leadership in time");
 			}
-			if (transfer.isOver() && MemberState.ask(this.identity.id(), List.of(candidate), this.transport)
+			if (transfer.isOver() && MemberState.ask(this.identity.id(), List.of(candidate), this.transport, 1)
 				.stream()
 				.noneMatch(MemberState::isAvailable)) {
 				return leader;

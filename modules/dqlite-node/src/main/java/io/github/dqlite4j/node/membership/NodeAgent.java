@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The background thread of a running node. Keeps the list of members up to date, assigns
- * roles while the node is the leader, and warns if the databases become too large for the
- * memory.
+ * roles and switches the format of the log while the node is the leader, and warns if the
+ * databases become too large for the memory.
  * <p>
  * The thread asks the node for the members several times per second, and so reacts
  * immediately to new and removed ones. It checks less often whether members still answer,
@@ -62,6 +62,8 @@ public final class NodeAgent implements AutoCloseable {
 	private final LeaderTakeover takeover;
 
 	private final RoleKeeper keeper;
+
+	private final FormatSwitch format;
 
 	private final Duration interval;
 
@@ -100,13 +102,14 @@ public final class NodeAgent implements AutoCloseable {
 	private boolean warnedOfMemory;
 
 	public NodeAgent(NodeIdentity identity, NodeEndpoint endpoint, MemoryCheck memory, Membership membership,
-			LeaderTakeover takeover, RoleKeeper keeper, Duration interval) {
+			LeaderTakeover takeover, RoleKeeper keeper, FormatSwitch format, Duration interval) {
 		this.identity = identity;
 		this.memory = memory;
 		this.endpoint = endpoint;
 		this.membership = membership;
 		this.takeover = takeover;
 		this.keeper = keeper;
+		this.format = format;
 		this.interval = interval;
 		this.task = new BackgroundTask("dqlite-node-" + NodeAddress.parse(identity.address()).port());
 		this.thread = this.task.thread(this::run);
@@ -204,11 +207,13 @@ public final class NodeAgent implements AutoCloseable {
 			.map((member) -> member.id() + " at " + member.address())
 			.collect(Collectors.toSet());
 		if (!due && present.equals(this.settled)) {
+			this.format.advance(members);
 			return true;
 		}
 		warnOfPair(members);
 		boolean done = this.keeper.adjust(members);
 		if (done) {
+			this.format.advance(members);
 			this.settled = present;
 			this.checkedAt = System.nanoTime();
 		}

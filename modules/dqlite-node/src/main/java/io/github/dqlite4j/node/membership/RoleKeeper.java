@@ -12,13 +12,15 @@ import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Assigns roles to the members of the cluster while this node is the leader. It only
  * sends changes to this node, so that decisions based on outdated information are
- * rejected.
+ * rejected. A member whose engine is too old for the log gets no role, and is removed.
  */
 public final class RoleKeeper {
 
@@ -62,8 +64,15 @@ public final class RoleKeeper {
 	 * progress
 	 */
 	boolean adjust(List<NodeInfo> members) throws IOException {
-		Optional<RoleChange> change = this.policy.next(this.leader,
-				MemberState.ask(this.leader, members, this.transport));
+		long logFormat = this.commands.logFormat().current();
+		List<MemberState> states = MemberState.ask(this.leader, members, this.transport, logFormat);
+		for (MemberState member : states) {
+			if (member.isTooOld() && member.id() != this.leader) {
+				remove(member, logFormat);
+				return false;
+			}
+		}
+		Optional<RoleChange> change = this.policy.next(this.leader, states);
 		if (change.isEmpty()) {
 			return true;
 		}
@@ -76,6 +85,13 @@ public final class RoleKeeper {
 			}
 		}
 		return true;
+	}
+
+	private void remove(MemberState member, long logFormat) throws IOException {
+		this.commands.ask(Request.remove(member.id()), Response.Empty.class);
+		logger.warn("The dqlite node at {} was removed from the cluster, because its engine only reads up to log"
+				+ " format {}, and the cluster has switched to format {}. Upgrade it, and let it join with an empty"
+				+ " data directory", member.info().address(), member.newestFormat(), logFormat);
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.protocol.Request;
@@ -57,6 +58,16 @@ public final class NodeClient {
 	 */
 	public Response.Metadata describe() throws IOException {
 		return ask(Request.describe(), Response.Metadata.class);
+	}
+
+	/**
+	 * Return the format of the log.
+	 * @throws IOException if there is no definite answer in time
+	 */
+	public LogFormat logFormat() throws IOException {
+		try (NodeSession session = new NodeSession(this.node, this.timeout)) {
+			return session.logFormat();
+		}
 	}
 
 	/**

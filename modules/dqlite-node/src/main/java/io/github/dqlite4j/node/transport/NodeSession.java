@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.LogFormat;
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -108,6 +110,22 @@ public final class NodeSession implements Closeable {
 		}
 	}
 
+	/**
+	 * Ask for the format of the log. The oldest engines never answer.
+	 * @throws IOException if there is no definite answer in time
+	 */
+	public LogFormat logFormat() throws IOException {
+		try {
+			return NodeReport.read(ask(Request.status(), RowBatch.class)).format();
+		}
+		catch (RefusedException ex) {
+			if (ex.code == RefusedException.UNKNOWN_REQUEST) {
+				return LogFormat.FIRST;
+			}
+			throw ex;
+		}
+	}
+
 	private <T extends Response> T expect(Class<T> type, Request request, Response response) throws IOException {
 		if (type.isInstance(response)) {
 			return type.cast(response);
@@ -139,6 +157,8 @@ public final class NodeSession implements Closeable {
 		private static final int ERROR = 1;
 
 		private static final int BUSY = 5;
+
+		private static final int UNKNOWN_REQUEST = 1005;
 
 		private final long code;
 

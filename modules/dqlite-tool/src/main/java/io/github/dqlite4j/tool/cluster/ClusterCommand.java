@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.EngineException;
@@ -52,6 +53,7 @@ public final class ClusterCommand implements Callable<Integer> {
 		long committed = led.map(NodeReport::committed).orElse(0L);
 		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+		Map<NodeInfo, @Nullable LogFormat> formats = new LinkedHashMap<>();
 		List<String> warnings = new ArrayList<>();
 		for (NodeInfo member : members) {
 			Response response = ask(cluster, member);
@@ -60,6 +62,7 @@ public final class ClusterCommand implements Callable<Integer> {
 			MemberState state = (response.answers() || member.address().equals(leader))
 					? MemberState.of(MemberState.dueRole(member.role(), members), report, committed) : MemberState.GONE;
 			states.put(member, state);
+			formats.put(member, LogFormat.of(state, report));
 			if (report != null && isDamaged(report.data())) {
 				warnings.add("The node " + member.address() + " has lost a page. Its log names the way back.");
 			}
@@ -76,6 +79,7 @@ public final class ClusterCommand implements Callable<Integer> {
 		}
 		this.output.rows(rows);
 		Optional.ofNullable(MemberState.warning(states, false)).ifPresent(warnings::add);
+		Optional.ofNullable(LogFormat.waiting(formats)).ifPresent(warnings::add);
 		warnings.forEach((warning) -> this.output.err().println("Warning: " + warning));
 		this.output.err().flush();
 		return ExitStatus.OK;

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
@@ -178,18 +179,20 @@ final class MemberProbe implements AutoCloseable {
 		this.committedBefore = committedNow;
 		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		Map<String, MemberState> byAddress = new LinkedHashMap<>();
+		Map<NodeInfo, @Nullable LogFormat> formats = new LinkedHashMap<>();
 		for (NodeInfo member : members) {
 			NodeReport report = reports.get(member.id());
 			MemberState state = (report == null && missing.contains(member.id())) ? MemberState.GONE
 					: MemberState.of(MemberState.dueRole(member.role(), members), report, committed);
 			states.put(member, state);
 			byAddress.put(member.address(), state);
+			formats.put(member, LogFormat.of(state, report));
 		}
 		if (members.stream().filter((member) -> member.role() == NodeRole.VOTER).count() >= 3) {
 			this.hadThreeVoters = true;
 		}
 		return new ClusterCondition(Collections.unmodifiableMap(byAddress),
-				MemberState.warning(states, this.hadThreeVoters));
+				MemberState.warning(states, this.hadThreeVoters), LogFormat.waiting(formats));
 	}
 
 	private void logChange(ClusterCondition condition) {

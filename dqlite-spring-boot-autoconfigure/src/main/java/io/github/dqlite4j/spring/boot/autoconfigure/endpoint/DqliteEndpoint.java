@@ -102,11 +102,12 @@ public class DqliteEndpoint {
 				.toList();
 			return new ClusterDescriptor(database, state.leader().toString(), versions.sqlite(), versions.driver(),
 					Build.commit(), engine, nodes, null, connections, connectionsProblem, condition.warning(), backups,
-					certificate, perInstance);
+					certificate, perInstance, condition.upgrade());
 		}
 		catch (IOException | EngineException ex) {
 			return new ClusterDescriptor(database, null, null, Versions.ofDriver().driver(), Build.commit(), engine,
-					List.of(), ex.getMessage(), null, null, condition.warning(), backups, certificate, perInstance);
+					List.of(), ex.getMessage(), null, null, condition.warning(), backups, certificate, perInstance,
+					condition.upgrade());
 		}
 	}
 
@@ -128,13 +129,14 @@ public class DqliteEndpoint {
 	 * @param backup the scheduled backups, if this instance has them
 	 * @param certificate the first certificate to expire, if any is known
 	 * @param perInstance what assumes a single instance, if there are several
+	 * @param upgrade for which members the switch to a newer log format waits, if it does
 	 */
 	public record ClusterDescriptor(String database, @Nullable String leader, @Nullable String sqliteVersion,
 			String driverVersion, String buildCommit, @Nullable String engineVersion, List<NodeDescriptor> nodes,
 			@Nullable String problem, @Nullable List<ConnectionDescriptor> connections,
 			@Nullable String connectionsProblem, @Nullable String warning, @Nullable BackupDescriptor backup,
-			@Nullable CertificateDescriptor certificate,
-			List<PerInstanceItem> perInstance) implements OperationResponseBody {
+			@Nullable CertificateDescriptor certificate, List<PerInstanceItem> perInstance,
+			@Nullable String upgrade) implements OperationResponseBody {
 
 	}
 

@@ -122,6 +122,10 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 			condition.members().forEach((address, state) -> states.put(address, state.toString()));
 			builder.withDetail("members", states);
 		}
+		String upgrade = condition.upgrade();
+		if (upgrade != null) {
+			builder.withDetail("upgrade", upgrade);
+		}
 		String warning = condition.warning();
 		if (warning != null) {
 			builder.status(WARNING).withDetail("problem", warning);

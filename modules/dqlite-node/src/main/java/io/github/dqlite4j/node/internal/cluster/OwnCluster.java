@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile.Content;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
 import io.github.dqlite4j.node.transport.NodeSession;
@@ -84,8 +85,8 @@ public final class OwnCluster {
 		}
 		try (NodeSession session = new NodeSession(own, ANSWER_TIMEOUT)) {
 			if (session.ask(Request.leader(), Response.Leader.class).id() == id) {
-				ClusterIdentity agreed = (known != null) ? insert(session, "REPLACE", known.identity())
-						: insert(session, "IGNORE", ClusterIdentity.random(null));
+				ClusterIdentity agreed = (known != null) ? insert(session, known.identity(), true)
+						: insert(session, ClusterIdentity.random(null), false);
 				store(agreed);
 				this.engine.accept(agreed);
 			}
@@ -96,13 +97,23 @@ public final class OwnCluster {
 		}
 	}
 
-	private static ClusterIdentity insert(NodeSession session, String onConflict, ClusterIdentity proposed)
+	/**
+	 * Insert the identity.
+	 * @param isNew whether the cluster has just been founded or recovered. A node that is
+	 * still alone then also switches to its newest log format, which saves a commit
+	 */
+	private static ClusterIdentity insert(NodeSession session, ClusterIdentity proposed, boolean isNew)
 			throws IOException {
 		session.ask(Request.openClusterDatabase(), Response.Empty.class);
 		session.ask(Request.execute("BEGIN IMMEDIATE", Parameters.NONE), Response.Result.class);
 		session.ask(Request.execute(TABLE, Parameters.NONE), Response.Result.class);
-		session.ask(Request.execute("INSERT OR " + onConflict + " INTO identity VALUES (1, ?, ?)",
+		session.ask(Request.execute("INSERT OR " + (isNew ? "REPLACE" : "IGNORE") + " INTO identity VALUES (1, ?, ?)",
 				Parameters.of(proposed.value(), proposed.predecessor())), Response.Result.class);
+		LogFormat format = session.logFormat();
+		if (isNew && format.newest() > format.current()
+				&& session.ask(Request.members(), Response.Members.class).nodes().size() == 1) {
+			setLogFormat(session, format.newest());
+		}
 		session.ask(Request.execute("COMMIT", Parameters.NONE), Response.Result.class);
 		RowBatch row = session.ask(Request.query("SELECT value, predecessor FROM identity", Parameters.NONE),
 				RowBatch.class);
@@ -110,6 +121,14 @@ public final class OwnCluster {
 			throw new IOException("the committed row is missing");
 		}
 		return new ClusterIdentity(row.getLong(0), row.getLong(1));
+	}
+
+	/**
+	 * Set the format of the log, which is on once the transaction has committed.
+	 * @param session a session in a transaction on the database of the cluster
+	 */
+	public static void setLogFormat(NodeSession session, long format) throws IOException {
+		session.ask(Request.execute("PRAGMA user_version = " + format, Parameters.NONE), Response.Result.class);
 	}
 
 	private void store(ClusterIdentity identity) {
