@@ -10,8 +10,10 @@
 #include "../server.h"
 #include "../utils.h"
 #include "file_state.h"
+#include "generations.h"
 #include "responses.h"
 #include "statement_text.h"
+#include "temporary_files.h"
 #include "temporary_tables.h"
 
 struct dqlite_node *node_of(const struct gateway *g)
@@ -49,7 +51,6 @@ void client_opened(struct gateway *g)
 	g->client.in_transaction = false;
 	g->client.aborted_by = 0;
 	g->client.temporary_megabytes = 0;
-	g->client.temporary_bytes = 0;
 	g->client.has_locks = false;
 	g->client.backlog.is_known = false;
 	reader_opened(g);
@@ -74,6 +75,7 @@ bool client_statement_begins(struct exec *exec)
 		client->locked_at = client->active_at;
 	}
 	client->last_failure = 0;
+	generation_follow(exec->leader->conn);
 	const bool runs = exec->work_cb != NULL;
 	return !is_gone(exec->leader) && (client->aborted_by == 0 || !runs || text_begins_with(sql, "ROLLBACK"));
 }
@@ -178,7 +180,8 @@ void client_end(struct gateway *g, int code, const char *format, ...)
 
 int client_refuses_commit(const struct exec *exec)
 {
-	if (is_gone(exec->leader)) {
+	/* Only the entries of another leader can replace the generation under a writer. */
+	if (is_gone(exec->leader) || generation_is_old(((const struct gateway *)exec->data)->client.file)) {
 		return RAFT_NOTLEADER;
 	}
 	return took_too_much_memory(exec->data, exec->failure) ? RAFT_ERROR : RAFT_OK;
@@ -217,21 +220,26 @@ bool client_knows_failure(const struct gateway *g, int status)
 	       reader_was_refused(g, status) || status == RAFT_BUSY;
 }
 
-static void report_memory(struct gateway *g, struct handle *req)
+void client_warn_of_stop(struct gateway *g, const char *why)
 {
-	const int64_t megabytes = g->client.run.memory.exceeded_limit >> 20;
-	char client[CLIENT_TEXT_SIZE];
+	char client[CLIENT_NAME_SIZE * 2];
 	char statement[CLIENT_STATEMENT_SIZE];
 	client_describe(g, client, sizeof client);
 	client_statement(g, statement);
-	notices_add(&g->config->notices, NOTICE_WARNING,
-		    "A statement of %s was stopped, because statements took more than %" PRId64 " MB (statement-memory): %s", client,
-		    megabytes, statement);
+	notices_add(&g->config->notices, NOTICE_WARNING, "A statement of %s was stopped, because %s: %s", client, why, statement);
+}
+
+static void report_memory(struct gateway *g, struct handle *req)
+{
+	const struct statement_run *run = &g->client.run;
+	const int64_t megabytes = run->memory.exceeded_limit >> 20;
 	char text[CLIENT_TEXT_SIZE];
+	snprintf(text, sizeof text, "statements took more than %" PRId64 " MB (statement-memory)", megabytes);
+	client_warn_of_stop(g, text);
 	snprintf(text, sizeof text,
-		 "the statement was stopped, because it and those beside it took more than %" PRId64 " MB of memory."
+		 "the statement was stopped, because it and those beside it took more than %" PRId64 " MB of memory%s%s."
 		 " Let it sort or change less at a time, or %s%s",
-		 megabytes,
+		 megabytes, run->first_error[0] != '\0' ? " while it was undone after this error: " : "", run->first_error,
 		 g->config->limits.statement_memory_per_byte != 0 ? "raise the node's statement-memory, whose default follows its memory"
 								  : "raise the node's statement-memory",
 		 is_reader(g) ? ". Readers get at most half of it, and give way to the application" : "");
@@ -255,7 +263,7 @@ bool client_reports_failure(struct gateway *g, struct handle *req, int status)
 		write_lock_describe(g->leader->db, text, sizeof text);
 		failure(req, SQLITE_BUSY, text);
 	} else {
-		return temporary_tables_report(g, req, status);
+		return temporary_file_report(g, req, status) || temporary_tables_report(g, req, status);
 	}
 	return true;
 }

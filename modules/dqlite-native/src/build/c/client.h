@@ -20,6 +20,7 @@ struct dqlite_node;
 struct exec;
 struct gateway;
 struct handle;
+struct large_commit;
 struct leader;
 struct streamed_dump;
 struct vfsMainFile;
@@ -41,13 +42,13 @@ struct client {
 	uint64_t connected_at;
 	struct vfsMainFile *file; /* while it has a database */
 	struct streamed_dump *dump; /* while it is sent one, or NULL */
+	struct large_commit *large_commit; /* while its parts are sent, or NULL */
 
 	char statement[CLIENT_STATEMENT_SIZE]; /* the beginning of the current or last one */
 	struct statement_run run;
 	struct schema_mark mark;
 	struct write_pause write_pause;
 	int64_t temporary_megabytes; /* the limit that its temporary tables have been given, or 0 */
-	uint64_t temporary_bytes;    /* what they took after the last statement */
 	uint64_t active_at; /* when a statement began, or a response was sent or taken */
 	uint64_t waiting_since_ns; /* for the write lock, or 0 */
 
@@ -59,7 +60,7 @@ struct client {
 	uint64_t locked_at;
 	struct {
 		bool is_known;
-		uint64_t at_start;   /* the size of the write-ahead log when its read began */
+		uint64_t at_start;   /* the changes of its database when its read began */
 		uint64_t at_warning; /* or 0 */
 	} backlog;
 
@@ -95,7 +96,7 @@ void client_describe(const struct gateway *g, char *text, size_t size);
 /* Writes the statement without its values. */
 void client_statement(const struct gateway *g, char text[CLIENT_STATEMENT_SIZE]);
 
-/* Whether it waits for the write lock, or for the end of a pause of reads. */
+/* Whether it waits for the write lock. */
 bool client_is_waiting(const struct gateway *g);
 
 /* Whether it holds, reserves or awaits the write lock of its database. */
@@ -124,6 +125,9 @@ bool client_refuses(struct gateway *g, struct handle *req);
 
 /* Whether a failed statement is to be reported by client_reports_failure. */
 bool client_knows_failure(const struct gateway *g, int status);
+
+/* Logs that its statement has taken too much room. `why` continues "because". */
+void client_warn_of_stop(struct gateway *g, const char *why);
 
 /* Answers a statement that has failed because of a limit, a lock, its mark or the end of its connection, or returns false. */
 bool client_reports_failure(struct gateway *g, struct handle *req, int status);

@@ -23,6 +23,11 @@ static _Thread_local struct {
 	uint32_t requested; /* the last page that was read ahead */
 } scan;
 
+void cold_reads_note(void)
+{
+	last_cold_read = uv_hrtime();
+}
+
 bool cold_reads_are_recent(void)
 {
 	const uint64_t last = last_cold_read;
@@ -50,12 +55,12 @@ int cold_reads_read(const struct page_table *table, uint32_t number, void *conte
 	follow_scan(table, number);
 	int error = page_table_read(table, number, content, READ_IF_QUICK);
 	if (error == EAGAIN) {
-		last_cold_read = uv_hrtime();
+		cold_reads_note();
 		if (statement_run_breaks_off()) {
 			return SQLITE_INTERRUPT;
 		}
 		error = page_table_read(table, number, content, READ_AFTER_ALL);
-		last_cold_read = uv_hrtime();
+		cold_reads_note();
 	}
 	return error == 0 ? SQLITE_OK : SQLITE_IOERR_DATA;
 }

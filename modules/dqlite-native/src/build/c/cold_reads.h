@@ -13,6 +13,9 @@
 /* Returns a code of SQLite, which is SQLITE_IOERR_DATA for a damaged page. */
 int cold_reads_read(const struct page_table *table, uint32_t number, void *content);
 
+/* Counts other work with the disk, as on a temporary file, as a cold read. */
+void cold_reads_note(void);
+
 bool cold_reads_are_recent(void);
 
 #endif

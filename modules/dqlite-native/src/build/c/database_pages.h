@@ -14,4 +14,7 @@ struct page_table database_pages_copy(sqlite3_vfs *vfs, const char *name);
 
 bool database_pages_are_in_wal(sqlite3_vfs *vfs, const char *name);
 
+/* What PRAGMA user_version gives, or 0 if the database does not exist */
+uint32_t database_pages_user_version(sqlite3_vfs *vfs, const char *name);
+
 #endif

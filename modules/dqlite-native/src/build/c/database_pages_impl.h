@@ -36,6 +36,7 @@ static void database_pages_add_wal(struct vfsDatabase *d, struct page_table *tab
 static void database_pages_checkpoint(struct vfsDatabase *d)
 {
 	database_pages_add_wal(d, &d->table);
+	d->merged_pages += d->wal.n_frames;
 	database_pages_publish_size(d);
 }
 
@@ -117,6 +118,14 @@ bool database_pages_are_in_wal(sqlite3_vfs *vfs, const char *name)
 {
 	const struct vfsDatabase *d = vfsDatabaseLookup(vfs->pAppData, name);
 	return d != NULL && d->wal.n_frames > 0;
+}
+
+uint32_t database_pages_user_version(sqlite3_vfs *vfs, const char *name)
+{
+	enum { USER_VERSION_OFFSET = 60 };
+	const struct vfsDatabase *d = vfsDatabaseLookup(vfs->pAppData, name);
+	const uint8_t *page = d != NULL ? newest_first_page(d) : NULL;
+	return page != NULL ? ByteGetBe32(page + USER_VERSION_OFFSET) : 0;
 }
 
 #endif

@@ -13,14 +13,14 @@ bool file_awaits_own_entry(sqlite3 *conn);
 /* Says whether the next statement of the connection must not write. */
 void file_set_reading(sqlite3 *conn, bool reading);
 
-/* The file of a connection can be examined while another thread runs a statement on the connection. */
+/* The thread of Raft can examine the file of a connection while another thread runs a statement on the connection. */
 struct vfsMainFile;
 
 struct file_state {
 	bool has_read_lock;
 	bool is_committing;
-	uint64_t database_size;
-	uint64_t log_size; /* of the write-ahead log, which can't be merged while anybody reads */
+	uint64_t database_size; /* with its write-ahead log */
+	uint64_t changes;       /* the bytes of all commits to the database since the start */
 };
 
 struct vfsMainFile *file_of(sqlite3 *conn);

@@ -25,19 +25,14 @@ void file_set_reading(sqlite3 *conn, bool reading)
 
 struct file_state file_state_of(struct vfsMainFile *file)
 {
-	struct vfsDatabase *database = file->database;
+	const struct vfsDatabase *newest = file->database->is_old ? vfsDatabaseLookup(file->vfs, file->database->name) : file->database;
 	const uint64_t page_size = file->vfs->config->page_size;
-	struct file_state state = {
+	return (struct file_state){
 		.has_read_lock = __atomic_load_n(&file->sharedMask, __ATOMIC_RELAXED) != 0,
 		.is_committing = __atomic_load_n(&file->state, __ATOMIC_RELAXED) == POLLED,
+		.database_size = ((uint64_t)newest->n_pages + newest->wal.n_frames) * page_size,
+		.changes = (newest->merged_pages + newest->wal.n_frames) * page_size,
 	};
-	mtx_lock(&database->mtx);
-	state.database_size = database->n_pages * page_size;
-	mtx_unlock(&database->mtx);
-	mtx_lock(&database->wal.mtx);
-	state.log_size = database->wal.n_frames * page_size;
-	mtx_unlock(&database->wal.mtx);
-	return state;
 }
 
 /* Whether a statement that must not write asks for the write lock. Without a shared lock, it only recovers the index. */

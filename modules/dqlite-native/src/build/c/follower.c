@@ -1,11 +1,15 @@
 #include "follower.h"
 
 #include "../lib/byte.h"
+#include "generations.h"
 
 int follower_open(struct db *db, sqlite3 **conn)
 {
 	int rv = db->follower != NULL ? SQLITE_OK : db__open(db, &db->follower);
 	*conn = db->follower;
+	if (rv == SQLITE_OK) {
+		generation_follow(*conn);
+	}
 	return rv;
 }
 

@@ -9,10 +9,13 @@
 #include "../utils.h"
 #include "data_quota.h"
 #include "file_state.h"
+#include "large_commit.h"
+#include "log_format.h"
 #include "page_counts.h"
 #include "page_file.h"
 #include "responses.h"
 #include "statement_text.h"
+#include "temporary_files.h"
 
 /* The bits of the answer to an introduction */
 enum { FEATURE_SHARED_COMMIT = 1, FEATURE_FUNCTIONS_AND_MARKS = 2, FEATURE_RESERVATIONS = 4, FEATURE_RECEIPTS = 8 };
@@ -35,7 +38,7 @@ static const char *state_of(const struct gateway *g, struct file_state file)
 	if (client_is_waiting(g)) {
 		return "waiting for lock";
 	}
-	if (file.is_committing || (g->leader->exec != NULL && g->leader->exec->commit.state == COMMIT_WAITS)) {
+	if (file.is_committing || g->client.large_commit != NULL || (g->leader->exec != NULL && g->leader->exec->commit.state == COMMIT_WAITS)) {
 		return "committing";
 	}
 	return client_is_sending(g) ? "sending" : "running";
@@ -109,17 +112,6 @@ int handle_end_connection(struct gateway *g, struct handle *req)
 	return 0;
 }
 
-static uint64_t write_ahead_bytes(struct registry *registry)
-{
-	uint64_t bytes = 0;
-	queue *item;
-	QUEUE_FOREACH(item, &registry->dbs)
-	{
-		bytes += QUEUE_DATA(item, struct db, queue)->read_pause.log_size;
-	}
-	return bytes;
-}
-
 static void add_value(struct table *table, const char *name, uint64_t node, uint64_t value)
 {
 	table_add(table, (struct value[]){ TABLE_TEXT(name), TABLE_NUMBER(node), TABLE_NUMBER(value) });
@@ -161,6 +153,21 @@ static void add_sizes(struct table *table, struct dqlite_node *node)
 	}
 }
 
+static void add_large_work(struct table *table, struct dqlite_node *node)
+{
+	struct commit_progress all = { 0 };
+	queue *item;
+	QUEUE_FOREACH(item, &node->registry.dbs)
+	{
+		const struct commit_progress one = large_commit_progress(large_commit_of(QUEUE_DATA(item, struct db, queue)));
+		all = (struct commit_progress){ all.sent + one.sent, all.total + one.total };
+	}
+	add_value(table, "parts_bytes", 0, all.sent);
+	add_value(table, "parts_total_bytes", 0, all.total);
+	add_value(table, "draft_bytes", 0, drafts_size(node->config.drafts));
+	add_value(table, "temporary_bytes", 0, temporary_room_of(&node->vfs)->on_disk);
+}
+
 int handle_status(struct gateway *g, struct handle *req)
 {
 	static const char *const columns[] = { "name", "node", "value" };
@@ -173,7 +180,9 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "commit_index", 0, raft->commit_index);
 	add_value(&table, "applied_index", 0, raft_last_applied(raft));
 	add_value(&table, "stalled_ms", 0, node_watch_stalled(node_of(g)));
-	add_value(&table, "write_ahead_bytes", 0, write_ahead_bytes(g->registry));
+	add_value(&table, "write_ahead_bytes", 0, page_counts_update(&node_of(g)->vfs).wal + g->config->workspace.old_generations);
+	add_value(&table, "log_format", 0, log_format_of(node_of(g)));
+	add_value(&table, "newest_log_format", 0, NEWEST_LOG_FORMAT);
 	add_value(&table, "lock_waits", 0, locks->waits);
 	add_value(&table, "lock_wait_us", 0, locks->wait_ns / 1000);
 	add_value(&table, "lock_timeouts", 0, locks->timeouts);
@@ -181,6 +190,7 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "lock_hold_us", 0, locks->hold_ns / 1000);
 	add_value(&table, "abandonments", 0, locks->abandonments);
 	add_sizes(&table, node_of(g));
+	add_large_work(&table, node_of(g));
 	if (raft_state(raft) == RAFT_LEADER) {
 		add_lags(&table, raft);
 	}

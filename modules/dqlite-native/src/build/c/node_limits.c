@@ -21,6 +21,7 @@ int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value)
 		{ "disk-reserve", &limits->disk_reserve },
 		{ "idle-transaction-timeout", &limits->idle_transaction_timeout },
 		{ "reader-backlog", &limits->reader_backlog },
+		{ "reader-backlog-is-default", &limits->reader_backlog_is_default },
 		{ "keepalive", &limits->keepalive },
 		{ "lost-writer-timeout", &limits->lost_writer_timeout },
 		{ "shared-commit", &limits->shared_commit },

@@ -14,11 +14,12 @@ struct node_limits {
 	uint64_t statement_memory;
 	uint64_t statement_memory_per_byte; /* what statement_memory grows by for each byte of the database; 0 if it was set */
 	uint64_t transaction_size;
-	uint64_t transaction_size_is_default; /* whether a small workspace lowers it */
+	uint64_t transaction_size_is_default; /* whether a small workspace lowers it, and parts lift it */
 	uint64_t log_size;
 	uint64_t disk_reserve;
 	uint64_t idle_transaction_timeout;
 	uint64_t reader_backlog;
+	uint64_t reader_backlog_is_default; /* whether the room on the disk raises it */
 	uint64_t keepalive;
 	uint64_t lost_writer_timeout;
 	uint64_t processors; /* that slow queries share; 0 counts as 1 */
@@ -36,6 +37,7 @@ enum {
 	FAILURE_ENDED_BY_OPERATOR = 9 | 103 << 8,
 	FAILURE_CANCELLED = 9 | 104 << 8,
 	FAILURE_LOST_WRITER = 9 | 110 << 8,
+	FAILURE_LARGE_COMMIT = 9 | 111 << 8,
 
 	/* The statement was not applied, and its transaction may be rolled back. */
 	FAILURE_STATEMENT_MEMORY = 13 | 101 << 8,

@@ -8,10 +8,13 @@
 #include "catch_up.h"
 #include "file_state.h"
 #include "freed_pages.h"
+#include "generations.h"
 #include "hang_up.h"
+#include "large_commit.h"
 #include "page_cache.h"
 #include "page_counts.h"
 #include "streamed_dump.h"
+#include "temporary_files.h"
 
 enum {
 	INTERVAL_MILLISECONDS = 100,
@@ -79,31 +82,45 @@ static bool end_if_lost(struct conn *c, uint64_t now)
 	return true;
 }
 
-/* A reader is only ended if the log goes on growing after the warning. One large commit alone does not end it. */
+static void end_read(struct gateway *g, const char *why)
+{
+	warn(g, "open read", why);
+	client_end(g, FAILURE_OLD_READER, "the read %s. Close results and end transactions sooner", why);
+}
+
+/*
+ * A read keeps the old pages of what is changed later, on the disk. It is only ended if that goes on after the warning, so one large
+ * commit alone does not end it. Each generation that is read also keeps some memory, so the oldest reads end if there are many.
+ */
 static void watch_reader(struct gateway *g, struct file_state file)
 {
 	struct client *client = &g->client;
-	const uint64_t limit = g->config->limits.reader_backlog;
+	const struct node_limits *limits = &g->config->limits;
+	const uint64_t on_disk = limits->reader_backlog_is_default != 0 ? g->config->disk_room.for_data : 0;
+	const uint64_t limit = on_disk > limits->reader_backlog ? on_disk : limits->reader_backlog;
 	if (!file.has_read_lock || limit == 0) {
 		return;
 	}
-	if (!client->backlog.is_known || file.log_size < client->backlog.at_start) {
+	if (!client->backlog.is_known) {
 		client->backlog.is_known = true;
-		client->backlog.at_start = file.log_size;
+		client->backlog.at_start = file.changes;
 		client->backlog.at_warning = 0;
 	}
-	const uint64_t backlog = file.log_size - client->backlog.at_start;
+	const uint64_t backlog = file.changes - client->backlog.at_start;
 	char why[160];
-	if (client->backlog.at_warning == 0 && backlog > limit / 2) {
+	if (on_disk != 0 && generations_after(client->file) > 2 * limits->reader_backlog) {
+		snprintf(why, sizeof why, "was ended, because it was the oldest of several long reads that kept more than %" PRIu64
+			 " MB of memory (reader-backlog)", limits->reader_backlog >> 19);
+		end_read(g, why);
+	} else if (client->backlog.at_warning == 0 && backlog > limit / 2) {
 		client->backlog.at_warning = backlog;
-		snprintf(why, sizeof why, "keeps %" PRIu64 " MB of later changes in memory, and will be ended if they grow by %" PRIu64
+		snprintf(why, sizeof why, "keeps the old pages of %" PRIu64 " MB of later changes, and will be ended if they grow by %" PRIu64
 			 " MB (reader-backlog)", backlog >> 20, limit >> 21);
 		warn(g, "open read", why);
 	} else if (client->backlog.at_warning != 0 && backlog > client->backlog.at_warning + limit / 2) {
-		snprintf(why, sizeof why, "was ended, because it kept %" PRIu64 " MB of later changes in memory"
+		snprintf(why, sizeof why, "was ended, because it kept the old pages of %" PRIu64 " MB of later changes"
 			 " (reader-backlog is %" PRIu64 " MB)", backlog >> 20, limit >> 20);
-		warn(g, "open read", why);
-		client_end(g, FAILURE_OLD_READER, "the read %s. Close results and end transactions sooner", why);
+		end_read(g, why);
 	}
 }
 
@@ -123,6 +140,9 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 	} else if (end_if_lost(c, now)) {
 		return;
 	} else if (g->leader->db->active_leader == g->leader || reservation_is_held(g->leader)) {
+		if (g->leader->db->active_leader == g->leader) {
+			large_commit_tell_progress(g);
+		}
 		watch_writer(g, now);
 	} else {
 		watch_reader(g, file);
@@ -152,12 +172,34 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 		pulse_on_part(raft, node->config.snapshots.receiving_from);
 	}
 	catch_up_keep_needed(raft);
-	snapshot_pace_watch(raft, page_counts_update(&node->vfs).data);
+	drafts_watch(node);
+	snapshot_pace_watch(raft, page_counts_update(&node->vfs).data + drafts_size(node->config.drafts));
 	snapshot_retry_watch(node);
 	if (!is_stalled(node)) {
 		watch->applied_index = raft_last_applied(raft);
 		watch->progress_at = now;
 	}
+}
+
+/* Idle connections would keep their generations. */
+static void free_old_generations(struct dqlite_node *node)
+{
+	queue *item;
+	QUEUE_FOREACH(item, &node->conns)
+	{
+		const struct leader *leader = QUEUE_DATA(item, struct conn, queue)->gateway.leader;
+		if (leader != NULL && leader->exec == NULL) {
+			generation_follow(leader->conn);
+		}
+	}
+	QUEUE_FOREACH(item, &node->registry.dbs)
+	{
+		sqlite3 *follower = QUEUE_DATA(item, struct db, queue)->follower;
+		if (follower != NULL) {
+			generation_follow(follower);
+		}
+	}
+	node->config.workspace.old_generations = generations_measure(&node->vfs);
 }
 
 static void look(uv_timer_t *timer)
@@ -167,6 +209,7 @@ static void look(uv_timer_t *timer)
 		return;
 	}
 	const uint64_t now = uv_now(&node->loop);
+	free_old_generations(node);
 	uint64_t largest_database = 0;
 	queue *item;
 	QUEUE_FOREACH(item, &node->conns)
@@ -178,18 +221,13 @@ static void look(uv_timer_t *timer)
 		streamed_dump_watch(c);
 		if (!c->closed && c->gateway.leader != NULL) {
 			const struct file_state file = file_state_of(c->gateway.client.file);
-			const uint64_t size = file.database_size + file.log_size;
-			largest_database = size > largest_database ? size : largest_database;
-			read_pause_note(c->gateway.leader->db, file.log_size,
-					file.has_read_lock ? now - c->gateway.client.locked_at + 1 : 0);
+			largest_database = file.database_size > largest_database ? file.database_size : largest_database;
 			watch_client(c, file, now);
 		}
 	}
 	QUEUE_FOREACH(item, &node->registry.dbs)
 	{
-		struct db *db = QUEUE_DATA(item, struct db, queue);
-		shared_commit_proceed_soon(&db->commit);
-		read_pause_decide(db, now);
+		shared_commit_proceed_soon(&QUEUE_DATA(item, struct db, queue)->commit);
 	}
 	disk_room_watch(node);
 	member_memory_update(&node->raft);
@@ -207,6 +245,8 @@ void node_watch_start(struct dqlite_node *node)
 	member_memory_start(&node->raft, node->config.limits.workspace, !disk_room_is_memory(node->config.raft_dir));
 	page_cache_fit(node->config.limits.workspace);
 	freed_pages_fit(node->config.limits.workspace);
+	temporary_room_of(&node->vfs)->directory = node->config.raft_dir;
+	disk_room_watch(node);
 	workspace_divide(node);
 	uv_timer_init(&node->loop, &node->watch.timer);
 	uv_timer_start(&node->watch.timer, look, INTERVAL_MILLISECONDS, INTERVAL_MILLISECONDS);

@@ -23,6 +23,7 @@ struct page_image *paged_fsm_image(struct dqlite_node *node)
 			page_image_add(image, name, table);
 		}
 	}
+	drafts_add_to(node->config.drafts, image);
 	return image;
 }
 
@@ -85,8 +86,11 @@ static int restore(struct raft_fsm *fsm, struct raft_buffer *content)
 	const bool checks = image->was_whole && content->len <= page_file_meters(image->file).cache_limit;
 	node->config.has_partial_snapshot = true;
 	int rv = RAFT_OK;
+	drafts_clear(&node->config.drafts);
 	for (size_t i = 0; rv == RAFT_OK && i < image->count; i++) {
-		rv = restore_database(&node->registry, &image->databases[i], checks);
+		if (!drafts_restore(&node->config.drafts, &image->databases[i])) {
+			rv = restore_database(&node->registry, &image->databases[i], checks);
+		}
 	}
 	rv = rv == RAFT_OK ? deleted_databases_remove(&node->registry, image) : rv;
 	if (rv == RAFT_OK) {

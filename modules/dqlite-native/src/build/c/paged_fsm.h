@@ -8,7 +8,7 @@ struct page_image;
 
 void paged_fsm_init(struct dqlite_node *node);
 
-/* Returns what the databases have committed. */
+/* Returns what the databases have committed, and the drafts. */
 struct page_image *paged_fsm_image(struct dqlite_node *node);
 
 #endif

@@ -17,12 +17,12 @@ static unsigned pending_log_length(struct vfsWal *wal)
 struct new_commit pending_examine(struct vfsMainFile *file)
 {
 	struct vfsWal *wal = &file->database->wal;
-	if (!has_write_lock(file) || wal->n_tx == 0 || vfsFrameGetDatabaseSize(wal->tx[wal->n_tx - 1]) == 0) {
+	if (!has_write_lock(file) || wal->n_tx == 0 || (vfsFrameGetDatabaseSize(wal->tx[wal->n_tx - 1]) == 0 && wal->spill.committed == 0)) {
 		return (struct new_commit){ 0 };
 	}
 	const struct index_header header = wal_index_header(file->mappedShmRegions.ptr[0]);
 	return (struct new_commit){
-		.pages = wal->n_tx,
+		.pages = wal->n_tx + wal->spill.committed,
 		.log_length = pending_log_length(wal),
 		.deletes_database = wal_index_is_void(&header),
 	};

@@ -64,7 +64,8 @@ static struct cursor receipts_in(const struct raft_buffer *entry)
 	const char *database;
 	uint32_t pages;
 	uint16_t page_size;
-	const bool has_pages = skip(&cursor, WORD) && ((const uint8_t *)entry->base)[1] == COMMAND_FRAMES &&
+	const uint8_t type = skip(&cursor, WORD) ? ((const uint8_t *)entry->base)[1] : 0;
+	const bool has_pages = (type == COMMAND_FRAMES || type == COMMAND_PART) &&
 			       text__decode(&cursor, &database) == 0 && skip(&cursor, 2 * WORD) &&
 			       uint32__decode(&cursor, &pages) == 0 && uint16__decode(&cursor, &page_size) == 0 &&
 			       skip(&cursor, sizeof(uint16_t) + pages * ((uint64_t)WORD + page_size));

@@ -1,6 +1,8 @@
 #include "statement_run.h"
 
 #include <stdatomic.h>
+#include <stdio.h>
+#include <string.h>
 #include <uv.h>
 
 #include "../gateway.h"
@@ -63,6 +65,27 @@ static int progress(void *unused)
 	return 0;
 }
 
+/*
+ * SQLite undoes a failed statement within a transaction in memory. If that passes the limit, only its log has the first error, as
+ * "statement aborts at 7: TEXT; [SQL]".
+ */
+static void note_error(void *unused, int code, const char *line)
+{
+	(void)unused;
+	(void)code;
+	const char *text = strstr(line, ": ");
+	if (current != NULL && current->client.run.memory.exceeded_limit == 0 && text != NULL && sqlite3_strglob("statement aborts *", line) == 0) {
+		const char *end = strstr(text, "; [");
+		struct statement_run *run = &current->client.run;
+		snprintf(run->first_error, sizeof run->first_error, "%.*s", (int)(end != NULL ? (size_t)(end - text) : strlen(text)) - 2, text + 2);
+	}
+}
+
+__attribute__((constructor)) static void note_errors(void)
+{
+	sqlite3_config(SQLITE_CONFIG_LOG, note_error, NULL);
+}
+
 void statement_run_watch(sqlite3 *conn)
 {
 	sqlite3_progress_handler(conn, STEPS, progress, NULL);
@@ -73,6 +96,7 @@ void statement_run_enter(struct gateway *g, enum run_place place)
 	struct statement_run *run = &g->client.run;
 	run->place = place;
 	run->broken_off = false;
+	run->new_cache = NULL;
 	run->processors = g->config->limits.processors > 0 ? (unsigned)g->config->limits.processors : 1;
 	run->start = uv_hrtime();
 	run->turn_start = run->start;
@@ -116,6 +140,31 @@ bool statement_run_is_on_loop(void)
 	return current != NULL && current->client.run.place != ON_THREAD;
 }
 
+bool statement_run_is_of_reader(void)
+{
+	return current != NULL && is_reader(current);
+}
+
+/* Compiling makes the cache of the temporary tables, which outlasts the statement. */
+void statement_run_note_cache(const sqlite3_pcache *cache)
+{
+	if (current != NULL) {
+		current->client.run.new_cache = current->client.run.memory.compiles ? NULL : cache;
+	}
+}
+
+bool statement_run_has_made(const sqlite3_pcache *cache)
+{
+	return current != NULL && current->client.run.new_cache == cache;
+}
+
+void statement_run_note_file_error(int error)
+{
+	if (current != NULL) {
+		current->client.run.file_error = error;
+	}
+}
+
 bool statement_run_breaks_off(void)
 {
 	if (current == NULL || current->client.run.place != QUERY_ON_LOOP) {
@@ -129,4 +178,6 @@ void statement_run_reset(struct statement_run *run)
 {
 	memory_account_settle(&run->memory);
 	run->nanoseconds = 0;
+	run->file_error = 0;
+	run->first_error[0] = '\0';
 }

@@ -19,10 +19,13 @@ struct statement_run {
 	struct memory_account memory;
 	uint64_t nanoseconds; /* of the parts that have ended */
 	bool holds_write_lock;
+	char first_error[160]; /* of its program, or empty */
+	int file_error; /* the errno with which a temporary file has failed, or 0 */
 
 	/* The current part */
 	enum run_place place;
 	bool broken_off; /* on the loop, because it was slow, needed the disk, or had to be compiled again */
+	const sqlite3_pcache *new_cache; /* the last that its program has made */
 	bool slow;
 	unsigned processors;
 	uint64_t start;
@@ -43,6 +46,16 @@ bool statement_run_refuses_compilation(void);
 
 /* Whether this thread is that of Raft, in a quick statement */
 bool statement_run_is_on_loop(void);
+
+/* Whether this thread runs a statement with a reader's token */
+bool statement_run_is_of_reader(void);
+
+/* For SQLite's page caches: notes a new one, and tells whether the running program of this thread has just made it. */
+void statement_run_note_cache(const sqlite3_pcache *cache);
+bool statement_run_has_made(const sqlite3_pcache *cache);
+
+/* Notes the failure of a temporary file, if this thread runs a statement. */
+void statement_run_note_file_error(int error);
 
 /* Before a wait: breaks off the query of this thread if it is on the loop, and returns whether it has. */
 bool statement_run_breaks_off(void);

@@ -6,6 +6,7 @@
 #include "../gateway.h"
 #include "../leader.h"
 #include "responses.h"
+#include "temporary_files.h"
 
 enum { MEGABYTE = 1 << 20, PAGE = 4096 };
 
@@ -15,15 +16,10 @@ void temporary_tables_limit(struct gateway *g)
 	/* The setting would make SQLite open a database for them, which most connections never need. */
 	if (sqlite3_db_filename(conn, "temp") == NULL) {
 		g->client.temporary_megabytes = 0;
-		g->client.temporary_bytes = 0;
 		return;
 	}
-	/* Their pages are nowhere but in the cache. */
-	sqlite3_int64 cached = 0;
-	sqlite3_int64 unused;
-	sqlite3_db_status64(conn, SQLITE_DBSTATUS_CACHE_USED, &cached, &unused, 0);
-	g->client.temporary_bytes = (uint64_t)cached;
-	const int64_t megabytes = (atomic_load(&g->config->memory_budget.limits[MEMORY_OF_WRITER]) + MEGABYTE - 1) / MEGABYTE;
+	const uint64_t limit = temporary_room_of(g->leader->db->vfs)->file_limit;
+	const int64_t megabytes = (int64_t)(limit / MEGABYTE + (limit > 0 && limit < MEGABYTE));
 	if (megabytes != g->client.temporary_megabytes) {
 		char pragma[64];
 		snprintf(pragma, sizeof pragma, "PRAGMA temp.max_page_count = %" PRId64, megabytes * (MEGABYTE / PAGE));
@@ -40,7 +36,7 @@ bool temporary_tables_report(struct gateway *g, struct handle *req, int status)
 	}
 	char text[CLIENT_TEXT_SIZE];
 	snprintf(text, sizeof text,
-		 "database or disk is full. The temporary tables of a connection may take %" PRId64 " MB of memory."
+		 "database or disk is full. The temporary tables of a connection may take %" PRId64 " MB."
 		 " Delete their rows or drop them, or raise the node's statement-memory",
 		 g->client.temporary_megabytes);
 	failure(req, SQLITE_FULL, text);

@@ -1,7 +1,10 @@
 #ifndef DQLITE4J_TEMPORARY_TABLES_H
 #define DQLITE4J_TEMPORARY_TABLES_H
 
-/* Temporary tables are in memory, and outlast the statements that fill them. Those of a connection may take statement-memory. */
+/*
+ * Temporary tables outlast the statements that fill them. SQLite itself keeps them within the limit of their file (temporary_files.h).
+ * It could not take back rows that it has committed in its cache, and finds no room for later.
+ */
 
 #include <stdbool.h>
 

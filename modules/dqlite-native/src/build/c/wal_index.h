@@ -27,9 +27,22 @@ struct index_headers {
 bool wal_index_map(int fd, int first, size_t size, void **regions);
 void wal_index_unmap(int first, size_t size, void **regions);
 
+/* Maps another index in the place of the first `count` regions, which were mapped in parts of `size`. */
+bool wal_index_remap(int fd, int count, size_t size, void **regions);
+
+/* Frees the memory of the regions that only have later frames than this one. */
+void wal_index_free_after(int fd, uint32_t frame);
+
 /* Read and write the header of a connection, at the start of its first region. */
 struct index_header wal_index_header(const void *region);
 void wal_index_set_header(void *region, const struct index_header *header);
+
+/* The header for an empty log. It differs from all others, so a connection that gets it drops its cached pages. */
+struct index_header wal_index_empty_header(void);
+
+/* As of the last commit: the length of the log, and the pages of the database */
+uint32_t wal_index_frames(const struct index_header *header);
+uint32_t wal_index_database_size(const struct index_header *header);
 
 bool wal_index_is_same(const struct index_header *a, const struct index_header *b);
 bool wal_index_is_void(const struct index_header *header);

@@ -3,8 +3,10 @@
 #include "../conn.h"
 #include "../server.h"
 #include "client_buffers.h"
+#include "log_format.h"
 #include "page_counts.h"
 #include "streamed_dump.h"
+#include "temporary_files.h"
 
 enum {
 	MEGABYTE = 1 << 20,
@@ -13,11 +15,20 @@ enum {
 	LEAST_SPARE_PART = 8,
 	/* How often a commit holds each of its pages: in the entry, and in the WAL or the buffer for the disk */
 	COPIES_IN_COMMIT = 2,
+	PART_FOR_TEMPORARY_FILES = 8,
+	/* for those files, and for one entry, however large the workspace is */
+	AMPLE = 256 * MEGABYTE,
 };
 
 static uint64_t smaller(uint64_t a, uint64_t b)
 {
 	return a < b ? a : b;
+}
+
+/* 0 stands for no limit. */
+static uint64_t within(uint64_t bytes, uint64_t limit)
+{
+	return limit != 0 ? smaller(bytes, limit) : bytes;
 }
 
 static uint64_t whole_megabytes(uint64_t bytes)
@@ -53,17 +64,16 @@ static uint64_t workspace_in_transit(struct dqlite_node *node)
 	return bytes;
 }
 
-static uint64_t in_temporary_tables(struct dqlite_node *node)
+/* On tmpfs, the part of a file that is "on the disk" is memory too. Returns the memory that the files take. */
+static uint64_t limit_temporary_files(struct dqlite_node *node, uint64_t most, uint64_t spare)
 {
-	uint64_t bytes = 0;
-	queue *item;
-	QUEUE_FOREACH(item, &node->conns)
-	{
-		const struct gateway *g = &QUEUE_DATA(item, struct conn, queue)->gateway;
-		/* Less is the ordinary cache of a connection, which has its own share of the budget. */
-		bytes += g->leader != NULL && g->client.temporary_bytes >= MEGABYTE ? g->client.temporary_bytes : 0;
-	}
-	return bytes;
+	const uint64_t workspace = node->config.limits.workspace;
+	const bool follows_memory = !node->raft.member_memory.is_on_disk && workspace != 0 && node->config.limits.statement_memory_per_byte != 0;
+	struct temporary_room *room = temporary_room_of(&node->vfs);
+	room->file_limit = follows_memory ? smaller(most, whole_megabytes(spare / 3 * 2)) : most;
+	room->memory_limit = within(within(AMPLE, workspace / PART_FOR_TEMPORARY_FILES), most);
+	room->disk_limit = within(node->config.disk_room.for_temporary_files, follows_memory ? room->file_limit : 0);
+	return room->in_memory + (node->raft.member_memory.is_on_disk ? 0 : room->on_disk);
 }
 
 uint64_t workspace_spare(struct dqlite_node *node)
@@ -78,9 +88,10 @@ void workspace_divide(struct dqlite_node *node)
 	struct config *config = &node->config;
 	const struct node_limits *limits = &config->limits;
 	const struct page_counts pages = page_counts_update(&node->vfs);
-	const uint64_t taken = taken_by_pages(node, limits->workspace, pages.data) + workspace_in_transit(node) + in_temporary_tables(node);
-
 	const uint64_t most = limits->statement_memory + limits->statement_memory_per_byte * config->workspace.largest_database;
+	const uint64_t lasting = taken_by_pages(node, limits->workspace, pages.data) + workspace_in_transit(node) + config->workspace.old_generations;
+	const uint64_t taken = lasting + limit_temporary_files(node, most, spare_of(limits->workspace, lasting));
+
 	uint64_t writes = most;
 	uint64_t queries = most;
 	uint64_t readers = most / 2;
@@ -95,12 +106,14 @@ void workspace_divide(struct dqlite_node *node)
 	atomic_store(&config->memory_budget.limits[MEMORY_OF_QUERY], (int64_t)queries);
 	atomic_store(&config->memory_budget.limits[MEMORY_OF_READER], (int64_t)readers);
 
-	/* Every member must apply the transaction. */
+	/* Every member must apply the transaction. Its sorts, and the copy of VACUUM, are gone by then. */
 	const uint64_t smallest = member_memory_smallest(&node->raft);
 	uint64_t spare = spare_of(smallest, taken_by_pages(node, smallest, pages.data));
 	if (limits->workspace != 0) {
-		spare = smaller(spare, spare_of(limits->workspace, taken));
+		spare = smaller(spare, spare_of(limits->workspace, lasting));
 	}
-	atomic_store(&config->workspace.transaction_limit,
-		     limits->transaction_size_is_default != 0 ? whole_megabytes(spare / COPIES_IN_COMMIT) : 0);
+	const uint64_t by_memory = whole_megabytes(spare / COPIES_IN_COMMIT);
+	config->workspace.transaction_limit = limits->transaction_size_is_default != 0 ? by_memory : 0;
+	const bool has_parts = log_format_of(node) >= LOG_WITH_PARTS && (smallest == 0 || !member_memory_holds_data(&node->raft));
+	config->workspace.largest_entry = has_parts ? whole_megabytes(within(within(AMPLE, limits->log_size), by_memory)) : 0;
 }

@@ -4,9 +4,9 @@
 /*
  * Divides the part of a node's memory budget that is not for its log and connections.
  *
- * The cache and the tables of pages may take 40 %. What they leave is spare, and limits statements and transactions. With 120 MB and 48 MB
- * of data or more, 72 MB are spare. That is enough for a transaction of 36 MB, whose commit holds each page twice. With up to 40 MB of data,
- * one transaction can change every page.
+ * The cache and the tables of pages may take 40 %. What they leave is spare, for statements, the beginnings of temporary files, old
+ * generations and transactions. With 120 MB and 48 MB of data or more, 72 MB are spare. That is enough for an entry of 36 MB, whose
+ * commit holds each page twice. It is the limit of a transaction where there are no parts: before all members know them, and on tmpfs.
  *
  * Only the thread of Raft calls these functions, and not while a leader steps down and fails its requests.
  */
@@ -19,10 +19,12 @@ struct dqlite_node;
 /* In bytes, as of the last call of workspace_divide */
 struct workspace {
 	uint64_t largest_database;              /* of those that are open */
-	atomic_uint_fast64_t transaction_limit; /* 0 unless it follows the memory */
+	uint64_t old_generations;
+	atomic_uint_fast64_t transaction_limit; /* without parts; 0 unless it follows the memory */
+	atomic_uint_fast64_t largest_entry;     /* a larger transaction is sent in parts; 0 if there are none */
 };
 
-/* Sets the limits of statements and transactions by what is spare now. */
+/* Sets the limits of statements, temporary files and transactions by what is spare now. */
 void workspace_divide(struct dqlite_node *node);
 
 /* The bytes for the cache and the tables of pages. Any thread may ask. */

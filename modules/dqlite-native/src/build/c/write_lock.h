@@ -11,6 +11,7 @@ struct leader;
 
 /* Of the current holder. Times are those of uv_hrtime, and 0 if nobody has waited. */
 struct write_lock {
+	uint64_t progress_reports; /* of its holder, in the log (large_commit.h) */
 	uint64_t held_since_ns;
 	uint64_t last_wanted_ns;
 };

@@ -10,6 +10,7 @@ sub without_node {
 }
 
 without_node 'client.c', 'node_of', 'static struct dqlite_node node; queue_init(&node.conns); return &node;';
+without_node 'generations_impl.h', 'generation_merge_wal', 'return;';
 without_node 'lease_wait.c', 'lease_wait_admit', 'run(c); return;';
 without_node 'older_follower.c', 'older_follower_warn', 'return;';
 without_node 'snapshot_pace.c', 'snapshot_pace_limit', 'return UINT64_MAX;';
@@ -17,6 +18,8 @@ without_node 'snapshot_store.c', 'snapshot_store_free', 'raft_free(content); ret
 without_node 'streamed_dump.c', 'streamed_dump_begin', 'return false;';
 without_node 'statement_threads.c', 'statement_threads_run', 'return uv_queue_work(loop, work, run, done);';
 without_node 'transaction_size.c', 'transaction_size_in_pages', 'return (unsigned)(LARGEST / vfs->page_size);';
+without_node 'transaction_size.c', 'transaction_size_in_memory', 'return INT_MAX;';
+without_node 'log_format.c', 'log_format_of', 'return FIRST_LOG_FORMAT;';
 without_node 'write_lock.c', 'write_lock_describe', 'snprintf(text, size, "%s", sqlite3_errstr(SQLITE_BUSY)); return;';
 change 'src/gateway.c', qr/\t\t\.protocol = DQLITE_PROTOCOL_VERSION,\n\K/, ".client.lock_wait = UINT64_MAX,\n";
 

@@ -73,11 +73,12 @@ public enum NodeKey {
 			"Path of libdqlite. Default: the bundled library, or else the one of the system."),
 
 	STATEMENT_MEMORY("statement-memory", sizeLimit("The statement memory"), null,
-			"Memory that the running statements may take together, 0 for no limit. Default: 512MB plus twice the size"
-					+ " of the database, or less if memory is small."),
+			"Memory that the running statements may take together, and the size of each temporary file, 0 for no limit."
+					+ " Default: 512MB plus twice the size of the database, with less in memory if that is small."),
 
 	TRANSACTION_SIZE("transaction-size", sizeLimit("The transaction size"), "1GB",
-			"Size of the pages that one transaction may change, 0 for the most that is possible (2000MB)."),
+			"Size of the pages that one transaction may change, 0 for the most that is possible. The default only"
+					+ " holds while a transaction must fit in memory, as during an upgrade."),
 
 	LOG_SIZE("log-size", sizeLimit("The log size"), "256MB",
 			"Size of the log at which the node takes a snapshot and drops older entries, 0 for no limit."),
@@ -87,7 +88,8 @@ public enum NodeKey {
 					+ " limit."),
 
 	READER_BACKLOG("reader-backlog", sizeLimit("The reader backlog"), "256MB",
-			"Size of later changes that an open read may keep in memory before it is ended, 0 for no limit."),
+			"Size of later changes after which an open read is ended, 0 for no limit. The default rises to a third of"
+					+ " the disk."),
 
 	KEEPALIVE("keepalive", timeLimit("The keepalive time"), "30s",
 			"Time after which the connection to a client's machine that does not respond is closed, 0 for no limit."),

@@ -39,7 +39,7 @@ final class NodeLauncher {
 	private static final long STATEMENT_MEMORY = 512L * 1024 * 1024;
 
 	/**
-	 * Creating an index sorts its entries and writes them, both in memory.
+	 * The sort for an index can be larger than the rows of its table.
 	 */
 	private static final long STATEMENT_MEMORY_PER_BYTE = 2;
 
@@ -134,6 +134,7 @@ final class NodeLauncher {
 		}
 		setSize(node, NodeKey.LOG_SIZE, memory.logSize());
 		setSize(node, NodeKey.READER_BACKLOG, memory.readerBacklog());
+		node.setLimitIfKnown("reader-backlog-is-default", this.settings.isFixed(NodeKey.READER_BACKLOG) ? 0 : 1);
 		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {
 			node.setLimit(time.key(), this.settings.time(time).toMillis());
 		}

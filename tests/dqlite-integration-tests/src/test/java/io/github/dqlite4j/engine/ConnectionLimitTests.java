@@ -106,7 +106,7 @@ class ConnectionLimitTests {
 	void requestsBehindOneThatLostItsTransactionDoNotCommitAlone() throws Exception {
 		try (RawClient client = this.node.client("batch")) {
 			client.exec("BEGIN; INSERT INTO t VALUES (2, 0)");
-			client.sendExec(WITHOUT_END + "INSERT INTO t (v) SELECT zeroblob(1000) FROM n ORDER BY -i");
+			client.sendExec(WITHOUT_END + "INSERT INTO t (v) SELECT group_concat(hex(zeroblob(1000))) FROM n");
 			client.sendExec("INSERT INTO t VALUES (3, 0)");
 			client.sendExec("COMMIT");
 			for (int i = 0; i < 3; i++) {
@@ -184,7 +184,7 @@ class ConnectionLimitTests {
 			assertThat(reader.query("SELECT * FROM t")).startsWith("failure 26121 ").contains("reader-backlog is 4 MB");
 		}
 		this.node.awaitLog("was ended, because it kept");
-		assertThat(process.log()).containsPattern("old reader.* keeps \\d+ MB of later changes");
+		assertThat(process.log()).containsPattern("old reader.* keeps the old pages of \\d+ MB of later changes");
 	}
 
 	@Test
@@ -200,8 +200,7 @@ class ConnectionLimitTests {
 	}
 
 	/**
-	 * read-pauses: two readers take turns, so that one of them reads at every commit. One
-	 * only ends without relief if the other has to wait.
+	 * generations: two readers take turns, so that one of them reads at every commit.
 	 */
 	@Test
 	void readsThatAlwaysOverlapLetTheLogShrink() throws Exception {
@@ -218,13 +217,8 @@ class ConnectionLimitTests {
 				assertThat(writer.exec("UPDATE t SET v = randomblob(50000)")).isEqualTo(DONE);
 				RawClient next = readers.get(i % 2);
 				next.exec("BEGIN");
-				next.sendQuery("SELECT id FROM t");
-				String name = (next == first) ? "first" : "second";
-				Awaiting.until("it reads or waits", () -> this.node.connection(name)
-					.filter((reader) -> reader.lock().equals("read") || reader.state().equals("waiting for lock"))
-					.isPresent());
+				assertThat(next.query("SELECT id FROM t")).isEqualTo(ROWS);
 				assertThat(readers.get(1 - i % 2).exec("COMMIT")).isEqualTo(DONE);
-				assertThat(next.receive()).isEqualTo(ROWS);
 			}
 		}
 	}

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static io.github.dqlite4j.engine.Orders.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests for the edit {@code memory-budget}.
@@ -44,31 +43,35 @@ class MemoryLimitTests {
 	private static final String SORT = "SELECT a.note || b.note FROM orders a, orders b WHERE a.id <= %d"
 			+ " ORDER BY a.id * b.id";
 
+	/**
+	 * Keeps so many megabytes in memory while its result is open.
+	 */
+	private static final String HOLD = "/* verbatim */ SELECT a.note FROM orders a, orders b"
+			+ " WHERE length((SELECT randomblob(%d000000))) > a.id";
+
 	@RegisterExtension
 	final Nodes nodes = new Nodes();
 
 	@Test
 	void statementsFollowTheBudgetUnlessTheirLimitIsSet() throws Exception {
-		String sort = "SELECT count(DISTINCT a.note || b.note) FROM orders a, orders b WHERE a.id <= 70";
+		String query = "SELECT length(randomblob(24000000))";
 		try (Connection connection = withOrders(this.nodes.launch("--memory", "32MB"))) {
-			assertRefused("more than 16 MB", () -> Sql.number(connection, sort));
+			assertRefused("more than 16 MB", () -> Sql.number(connection, query));
 		}
 		try (Connection connection = withOrders(this.nodes.launch("--memory", "32MB", "--statement-memory", "64MB"))) {
-			assertThat(Sql.number(connection, sort)).isEqualTo(70 * Orders.BATCH);
+			assertThat(Sql.number(connection, query)).isEqualTo(24_000_000);
 		}
 	}
 
 	@Test
-	void temporaryTablesLeaveLessForOtherConnections() throws Exception {
+	void temporaryTablesOfAllConnectionsShareAnEighthOfTheWorkspace() throws Exception {
 		String nineMegabytes = "CREATE TEMP TABLE report AS SELECT zeroblob(4500) AS v FROM orders";
 		NodeProcess node = this.nodes.launch("--memory", "32MB");
 		try (Connection first = withOrders(node); Connection second = connect(node); Connection third = connect(node)) {
 			Sql.execute(first, nineMegabytes);
-			Sql.execute(second, nineMegabytes + " LIMIT 1500");
-			Awaiting.until("statements get less than 9 MB",
-					() -> catchThrowable(() -> Sql.number(third, Orders.RUNAWAY)).getMessage()
-						.matches(".*more than [1-8] MB.*"));
-			assertRefused("statement-memory", () -> Sql.execute(third, nineMegabytes));
+			Sql.execute(second, nineMegabytes);
+			Sql.execute(third, nineMegabytes);
+			assertThat(WatchedNode.status(node, "temporary_bytes")).isBetween(21L << 20, 26L << 20);
 		}
 	}
 
@@ -161,9 +164,9 @@ class MemoryLimitTests {
 			Orders.create(owner);
 			Orders.add(owner, 1);
 			assertRefused("more than 50 MB", () -> Sql.rows(reader, SORT.formatted(200)));
-			ResultSet report = reader.createStatement().executeQuery(SORT.formatted(110));
+			ResultSet report = reader.createStatement().executeQuery(HOLD.formatted(44));
 			assertThat(report.next()).isTrue();
-			try (ResultSet own = owner.createStatement().executeQuery(SORT.formatted(220))) {
+			try (ResultSet own = owner.createStatement().executeQuery(HOLD.formatted(88))) {
 				assertThat(own.next()).isTrue();
 				Awaiting.until("the reader is ended",
 						() -> node.administration()

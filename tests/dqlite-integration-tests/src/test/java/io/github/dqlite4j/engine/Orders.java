@@ -22,7 +22,10 @@ final class Orders {
 			+ ") INSERT INTO orders (customer, note) SELECT i % 7, 'Deliver to the back door of number ' || i"
 			+ " || ', Station Road, and ring twice between nine and five' FROM n";
 
-	static final String RUNAWAY = "SELECT count(DISTINCT a.note || b.note || b.id) FROM orders a, orders b";
+	/**
+	 * Builds a text, which can't go to the disk as a sort would.
+	 */
+	static final String RUNAWAY = "SELECT length(group_concat(a.note || b.note)) FROM orders a, orders b";
 
 	private Orders() {
 	}

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -83,6 +84,19 @@ final class PagedNodes implements AutoCloseable {
 	NodeProcess leader() throws IOException {
 		String address = administration().leader().toString();
 		return this.all.stream().filter((node) -> node.address().equals(address)).findFirst().orElseThrow();
+	}
+
+	void lead(NodeProcess node) {
+		Awaiting.until(node + " leads", () -> {
+			if (leader() != node) {
+				for (NodeInfo member : administration().members()) {
+					if (member.address().equals(node.address())) {
+						administration().transferLeadership(member.id());
+					}
+				}
+			}
+			return leader() == node;
+		});
 	}
 
 	NodeProcess follower() throws IOException {

@@ -81,8 +81,7 @@ class SmallContainerTests {
 			String leader = administration().leader().toString();
 			NodeProcess follower = this.nodes.get(this.nodes.get(0).address().equals(leader) ? 1 : 0);
 			follower.kill();
-			inThirds(connection, rows, "UPDATE orders SET note = upper(note) WHERE true");
-			inThirds(connection, rows, "UPDATE orders SET note = lower(note) WHERE true");
+			Sql.execute(connection, "UPDATE orders SET note = upper(note)");
 			restart(List.of(follower));
 			Path backup = this.directory.resolve("backup.db");
 			new DatabaseBackup(cluster(), BackupListener.NONE).run(backup);
@@ -93,9 +92,8 @@ class SmallContainerTests {
 			this.nodes.forEach(NodeProcess::kill);
 			restart(this.nodes);
 			assertThat(Orders.count(connection)).isEqualTo(rows);
-			assertRefused("several transactions",
-					() -> Sql.execute(connection, "UPDATE orders SET note = upper(note)"));
-			inThirds(connection, rows, "DELETE FROM orders WHERE id % 4 > 0");
+			assertThat(Sql.number(connection, "SELECT count(*) FROM orders WHERE note LIKE 'DELIVER%'")).isEqualTo(rows);
+			Sql.execute(connection, "DELETE FROM orders WHERE id % 4 > 0");
 			Orders.add(connection, 20);
 			Sql.execute(connection, "VACUUM");
 			assertThat(Orders.count(connection)).isEqualTo(rows / 4 + 20 * Orders.BATCH);
@@ -137,9 +135,8 @@ class SmallContainerTests {
 		try (Connection connection = connect()) {
 			assertThat(Orders.count(connection)).isEqualTo(1000 * Orders.BATCH);
 			Orders.add(connection, 1);
-			assertRefused("several transactions", () -> Sql.execute(connection, "DELETE FROM orders WHERE id > 1"));
-			Sql.execute(connection, "DELETE FROM orders WHERE id < 50000");
-			Orders.add(connection, 1);
+			Sql.execute(connection, "DELETE FROM orders WHERE id > 1");
+			assertThat(Orders.count(connection)).isEqualTo(1);
 		}
 	}
 
@@ -174,12 +171,6 @@ class SmallContainerTests {
 	private static void addSheets(Connection connection, int pages) throws SQLException {
 		Sql.execute(connection, "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " + pages
 				+ ") INSERT INTO sheet SELECT randomblob(4000) FROM n");
-	}
-
-	private static void inThirds(Connection connection, long rows, String change) throws SQLException {
-		for (int i = 0; i < 3; i++) {
-			Sql.execute(connection, change + " AND id > " + rows * i / 3 + " AND id <= " + rows * (i + 1) / 3);
-		}
 	}
 
 	private void startCluster() throws Exception {

@@ -76,8 +76,12 @@ final class WatchedNode {
 	 * Return a value of the node's status.
 	 */
 	long status(String name) throws IOException, EngineException {
+		return status(this.node, name);
+	}
+
+	static long status(NodeProcess node, String name) throws IOException, EngineException {
 		Deadline deadline = Deadline.within(Awaiting.DEADLINE);
-		try (NodeConnection connection = new NodeConnector(1 << 20, null, null).connect(address(), deadline)) {
+		try (NodeConnection connection = new NodeConnector(1 << 20, null, null).connect(NodeAddress.parse(node.address()), deadline)) {
 			RowBatch rows = connection.exchange(Request.status(), RowBatch.class, deadline);
 			while (rows.next()) {
 				if (rows.getText(0).equals(name)) {

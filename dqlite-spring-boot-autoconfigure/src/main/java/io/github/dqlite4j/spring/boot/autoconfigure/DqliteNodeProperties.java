@@ -132,15 +132,17 @@ public class DqliteNodeProperties {
 	private @Nullable Integer maxConnections;
 
 	/**
-	 * Memory that the running statements may take together. A statement that needs more
-	 * fails. When not set, 512MB plus twice the size of the database, or less if memory
-	 * is small. Zero lifts the limit.
+	 * Memory that the running statements may take together, and the size of each of their
+	 * temporary files. A statement that needs more fails. When not set, 512MB plus twice
+	 * the size of the database, with less in memory if that is small. Zero lifts the
+	 * limit.
 	 */
 	private @Nullable DataSize statementMemory;
 
 	/**
-	 * Size of the pages that one transaction may change. The default is less if memory is
-	 * small. Zero means the most that is possible, 2000MB.
+	 * Size of the pages that one transaction may change. The default only holds while a
+	 * transaction must fit in memory, as during an upgrade, and is less if memory is
+	 * small. Zero means the most that is possible.
 	 */
 	private DataSize transactionSize = DataSize.ofGigabytes(1);
 
@@ -157,8 +159,8 @@ public class DqliteNodeProperties {
 	private Duration idleTransactionTimeout = Duration.ofSeconds(30);
 
 	/**
-	 * Size of later changes that an open read may keep in memory before it is ended. The
-	 * default is less if memory is small. Zero lifts the limit.
+	 * Size of later changes after which an open read is ended. The default rises to a
+	 * third of the disk. Zero lifts the limit.
 	 */
 	private DataSize readerBacklog = DataSize.ofMegabytes(256);
 

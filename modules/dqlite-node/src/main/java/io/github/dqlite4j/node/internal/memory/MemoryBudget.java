@@ -34,7 +34,8 @@ public record MemoryBudget(long bytes) {
 	}
 
 	/**
-	 * Return the default of {@code reader-backlog}.
+	 * Return the default of {@code reader-backlog} without the disk. With it, later reads
+	 * may keep twice as much memory before the oldest is ended.
 	 * @return bytes
 	 */
 	public long readerBacklog() {
