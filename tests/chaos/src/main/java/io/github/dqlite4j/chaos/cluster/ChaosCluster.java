@@ -49,12 +49,9 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private static final Duration LATENCY = Duration.ofMillis(30);
 
+	/** A transaction above the log's size is committed in parts. */
 	private static final List<String> SMALL_LIMITS = List.of("--idle-transaction-timeout", "3s", "--reader-backlog",
-			"8MB");
-
-	/** For nodes without a memory limit, from which smaller sizes would follow. */
-	private static final List<String> SMALL_SIZES = List.of("--statement-memory", "128MB", "--transaction-size", "80MB",
-			"--log-size", "32MB");
+			"8MB", "--statement-memory", "128MB", "--transaction-size", "80MB", "--log-size", "8MB");
 
 	/** Far above {@link #PATIENCE}, so that no check has to measure a short time. */
 	private static final List<String> LATE_LIMITS = List.of("--idle-transaction-timeout", "10m", "--keepalive", "10m");
@@ -230,7 +227,6 @@ public final class ChaosCluster implements AutoCloseable {
 						String.join(",", this.databases), "--voters", Integer.toString(this.size | 1)));
 		if (this.topology == Topology.SMALL_LIMITS || this.topology == Topology.SOAK) {
 			options.addAll(SMALL_LIMITS);
-			options.addAll((this.setup.megabytes() == 0) ? SMALL_SIZES : List.of());
 		}
 		if (this.topology == Topology.WRITE_CACHES) {
 			options.addAll(LATE_LIMITS);

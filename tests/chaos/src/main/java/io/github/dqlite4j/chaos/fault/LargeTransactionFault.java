@@ -18,17 +18,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Inserts, updates, indexes and deletes many megabytes, each in one transaction.
- * Sometimes a node is killed meanwhile. Each must be applied whole or not at all, and
- * succeed in the end. A transaction above the limit of the nodes must be refused.
+ * Sometimes one node or all are killed during one of these. Each must be applied whole or
+ * not at all, and succeed in the end. A transaction above the limit that the nodes were
+ * given must be refused.
  */
 final class LargeTransactionFault implements Fault {
 
 	private static final Logger logger = LoggerFactory.getLogger(LargeTransactionFault.class);
 
 	private static final int MOST_ROWS = 40_000;
-
-	/** A transaction of 8 MB must succeed in a container of 512 MB. */
-	private static final int ROWS_PER_MEGABYTE_OF_MEMORY = 16;
 
 	private static final int TOO_MANY_ROWS = 100_000;
 
@@ -46,37 +44,40 @@ final class LargeTransactionFault implements Fault {
 	@Override
 	public void run(ChaosCluster cluster, Random random) throws IOException {
 		String database = cluster.databases().get(0);
-		int memory = cluster.setup().megabytes();
-		int most = (memory > 0) ? Math.min(MOST_ROWS, memory * ROWS_PER_MEGABYTE_OF_MEMORY) : MOST_ROWS;
-		int rows = random.nextInt(most / 4, most);
-		int tooMany = Math.max(TOO_MANY_ROWS, memory * 1024 / 4);
+		int rows = random.nextInt(MOST_ROWS / 4, MOST_ROWS);
 		Member leader = cluster.leader();
 		cluster.repeat(database, (connection) -> execute(connection, "DROP TABLE IF EXISTS freight",
 				"CREATE TABLE freight (id INTEGER PRIMARY KEY, content TEXT NOT NULL)"));
-		CompletableFuture<Void> restart = CompletableFuture.completedFuture(null);
-		boolean kills = this.mayKill && random.nextBoolean();
-		if (kills) {
-			Member victim = Victim.choose(cluster, random);
-			restart = CompletableFuture.runAsync(() -> {
-				victim.kill();
-				victim.start();
-			}, CompletableFuture.delayedExecutor(random.nextInt(LONGEST_MILLIS), TimeUnit.MILLISECONDS));
+		List<Runnable> changes = List.of(() -> change(cluster, insert(rows), "0|0", rows + "|0"),
+				() -> change(cluster, "UPDATE freight SET content = " + Cargo.content("id * 10 + 1"), rows + "|0",
+						rows + "|" + rows),
+				() -> change(cluster, "CREATE INDEX IF NOT EXISTS freight_content ON freight (substr(content, 500))",
+						rows + "|" + rows, rows + "|" + rows),
+				() -> change(cluster, "VACUUM", rows + "|" + rows, rows + "|" + rows),
+				() -> change(cluster, "DELETE FROM freight WHERE id > 0", rows + "|" + rows, "0|0"));
+		int killedIn = (this.mayKill && random.nextInt(4) > 0) ? random.nextInt(changes.size()) : -1;
+		for (int i = 0; i < changes.size(); i++) {
+			CompletableFuture<Void> restart = (i == killedIn) ? killSoon(cluster, random)
+					: CompletableFuture.completedFuture(null);
+			try {
+				changes.get(i).run();
+			}
+			finally {
+				restart.join();
+			}
 		}
-		try {
-			change(cluster, insert(rows), "0|0", rows + "|0");
-			change(cluster, "UPDATE freight SET content = " + Cargo.content("id * 10 + 1"), rows + "|0",
-					rows + "|" + rows);
-			change(cluster, "CREATE INDEX IF NOT EXISTS freight_content ON freight (substr(content, 500))",
-					rows + "|" + rows, rows + "|" + rows);
-			change(cluster, "DELETE FROM freight WHERE id > 0", rows + "|" + rows, "0|0");
-		}
-		finally {
-			restart.join();
-		}
-		cluster.repeat(database, (connection) -> exceedLimit(connection, tooMany));
+		cluster.repeat(database, LargeTransactionFault::exceedLimit);
 		cluster.repeat(database, (connection) -> execute(connection, "DROP TABLE IF EXISTS freight", "VACUUM"));
-		logger.info("{} rows, {}, {}", rows, kills ? "with a kill" : "without a kill",
+		logger.info("{} rows, {}, {}", rows, (killedIn >= 0) ? "with a kill in step " + (killedIn + 1) : "without a kill",
 				(cluster.leader() == leader) ? "same leader" : "another leader");
+	}
+
+	private static CompletableFuture<Void> killSoon(ChaosCluster cluster, Random random) throws IOException {
+		List<Member> victims = (random.nextInt(4) == 0) ? cluster.members() : List.of(Victim.choose(cluster, random));
+		return CompletableFuture.runAsync(() -> {
+			victims.forEach(Member::kill);
+			victims.forEach(Member::start);
+		}, CompletableFuture.delayedExecutor(random.nextInt(LONGEST_MILLIS), TimeUnit.MILLISECONDS));
 	}
 
 	private static String insert(int rows) {
@@ -112,9 +113,9 @@ final class LargeTransactionFault implements Fault {
 		return true;
 	}
 
-	private static boolean exceedLimit(Connection connection, int rows) throws SQLException {
+	private static boolean exceedLimit(Connection connection) throws SQLException {
 		try {
-			Sql.execute(connection, insert(rows));
+			Sql.execute(connection, insert(TOO_MANY_ROWS));
 		}
 		catch (SQLException ex) {
 			if (!"53100".equals(ex.getSQLState())) {
@@ -122,7 +123,7 @@ final class LargeTransactionFault implements Fault {
 			}
 			return requireState(connection, Anomaly.FAILED_BUT_APPLIED, "after a refusal", List.of("0|0"));
 		}
-		throw new ViolationException(Anomaly.NOT_ENDED, "a transaction of " + rows + " KB was not refused");
+		throw new ViolationException(Anomaly.NOT_ENDED, "a transaction of " + TOO_MANY_ROWS + " KB was not refused");
 	}
 
 	private static boolean execute(Connection connection, String... statements) throws SQLException {
