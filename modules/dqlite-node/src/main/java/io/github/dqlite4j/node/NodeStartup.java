@@ -366,7 +366,7 @@ final class NodeStartup {
 				this.settings.number(NodeKey.ARCHIVE_SPOOL), this.settings.number(NodeKey.DISK_RESERVE));
 		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
 				() -> !hasJoin() && membership.members().size() > 1,
-				new SnapshotSource(node::exportSnapshot, node::replaceSnapshot));
+				new SnapshotSource(node::exportSnapshot, node::replaceSnapshot), node::holdParts);
 		archiver.start();
 		return archiver;
 	}

@@ -5,7 +5,7 @@ import com.sun.jna.Pointer;
 
 /**
  * The functions for the page file in {@code snapshot_store.h} and {@code data_rescue.h},
- * with their C names. Other builds of the engine and those of earlier releases lack them.
+ * and for large transactions, with their C names. Other builds of the engine and those of earlier releases lack them.
  */
 interface EnginePages extends Library {
 
@@ -14,5 +14,7 @@ interface EnginePages extends Library {
 	void dqlite_node_end_exports(Pointer node);
 
 	int dqlite_node_check_pages(Pointer node);
+
+	void dqlite_node_hold_parts(Pointer node, int holds);
 
 }

@@ -351,6 +351,17 @@ public final class NativeNode implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Tell a leader whether to hold back the parts of large transactions. Any thread may
+	 * call this. It does nothing with an engine that has no such transactions.
+	 */
+	public void holdParts(boolean holds) {
+		EnginePages pages = this.engine.pages();
+		if (pages != null) {
+			unlessClosed((faults) -> pages.dqlite_node_hold_parts(this.node, holds ? 1 : 0));
+		}
+	}
+
 	private void destroy() {
 		EnginePages pages = this.engine.pages();
 		if (pages != null) {

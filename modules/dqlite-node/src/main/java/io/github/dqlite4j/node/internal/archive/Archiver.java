@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
@@ -32,7 +33,7 @@ import org.slf4j.event.Level;
 /**
  * Archives the commits of a running node. One thread follows the engine and fills the
  * spool, one uploads the log, and one the bases. Others prune, merge, and look for other
- * clusters. The engine waits for none of them.
+ * clusters. Only a large transaction waits for them, and only while uploads succeed.
  */
 public final class Archiver {
 
@@ -70,6 +71,8 @@ public final class Archiver {
 
 	private final SnapshotSource snapshots;
 
+	private final PartsBrake brake;
+
 	private final CommitWatch commits;
 
 	private final Chore watching;
@@ -92,9 +95,11 @@ public final class Archiver {
 	 * @param cluster tells the identity of the cluster, once it has one
 	 * @param lacksJoin tells whether the node has other members, and no addresses to join
 	 * @param snapshots gives the engine's snapshots
+	 * @param holdParts tells the engine whether to hold back large transactions
 	 */
 	public Archiver(ArchiveSettings settings, Path directory, NodeEndpoint own,
-			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, SnapshotSource snapshots) {
+			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, SnapshotSource snapshots, Consumer<Boolean> holdParts) {
+		this.brake = new PartsBrake(holdParts);
 		this.snapshots = snapshots;
 		this.lacksJoin = lacksJoin;
 		this.settings = settings;
@@ -167,13 +172,24 @@ public final class Archiver {
 		finally {
 			// an engine that does not answer may still hand over segments
 			if (current != null) {
-				current.updateSpool(this.commits.committed());
+				updateSpoolAndBrake(current);
 			}
 		}
 		this.commits.forget(archived());
 		noteLag(current, this.settings.interval().multipliedBy(BEHIND_INTERVALS));
 		warnIfSlow(current);
 		return true;
+	}
+
+	private void updateSpoolAndBrake(Work current) throws IOException {
+		boolean isFilling = false;
+		try {
+			current.updateSpool(this.commits.committed());
+			isFilling = current.spool.isFilling();
+		}
+		finally {
+			this.brake.set(isFilling && this.commits.hasNewFormat() && this.commits.leads() && current.shipper.makesProgress());
+		}
 	}
 
 	/**
@@ -277,6 +293,7 @@ public final class Archiver {
 	}
 
 	private void stop(Runnable stopEngine, boolean hasFault) {
+		this.brake.end();
 		try (this.commits) {
 			this.watching.stop(THREAD_TIMEOUT);
 			watch();

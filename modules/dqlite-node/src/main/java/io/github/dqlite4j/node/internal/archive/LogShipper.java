@@ -15,6 +15,7 @@ import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.LocalLog;
 import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.raft.FormatException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,9 @@ final class LogShipper {
 	private static final int STILL_LOOKS = 2;
 
 	private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+
+	/** A store that takes no object in this time counts as stuck. */
+	private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
 
 	private static final long WRITE_PAUSE_NANOS = 10_000_000;
 
@@ -65,6 +69,9 @@ final class LogShipper {
 	private volatile boolean uploads;
 
 	private volatile boolean hasRun;
+
+	/** Until when the running or failed round counts as progress, or else {@code null}. */
+	private volatile @Nullable Deadline progress;
 
 	/** The mark of the entry at the cursor, or 0 if no object ends there. */
 	private long mark;
@@ -109,14 +116,27 @@ final class LogShipper {
 			this.followerRound = this.settings.afterIntervals(FOLLOWER_INTERVALS);
 			return false;
 		}
-		boolean isFilling = leads && !this.hasFailed && this.spool.bytes() > this.settings.spoolLimit() / 2;
+		boolean isFilling = leads && !this.hasFailed && this.spool.isFilling();
 		if (!isLast && !isFilling && !(leads ? this.leaderRound : this.followerRound).isOver()) {
 			return false;
 		}
 		this.leaderRound = leads ? this.settings.afterIntervals(1) : NOW;
 		this.followerRound = this.settings.afterIntervals(FOLLOWER_INTERVALS);
-		long before = this.cursor;
+		this.progress = this.hasFailed ? NOW : Deadline.within(PROGRESS_TIMEOUT);
 		this.hasFailed = true;
+		try {
+			runRound(committed, leads, isLast);
+			this.hasFailed = false;
+		}
+		finally {
+			this.progress = this.hasFailed ? NOW : null;
+		}
+		this.hasRun = true;
+		return true;
+	}
+
+	private void runRound(long committed, boolean leads, boolean isLast) throws IOException {
+		long before = this.cursor;
 		if (before < 0) {
 			Origin.sendWaiting(this.history, this.spool);
 			HistoryName.announce(this.history, this.begun, this.spool, this.commits.hasNewFormat());
@@ -127,9 +147,6 @@ final class LogShipper {
 		if (this.uploads) {
 			ship(committed);
 		}
-		this.hasFailed = false;
-		this.hasRun = true;
-		return true;
 	}
 
 	/**
@@ -208,6 +225,7 @@ final class LogShipper {
 			long snapshot = this.log.snapshotIndex();
 			if (uploadNext(committed, snapshot)) {
 				written = Deadline.within(WRITE_TIMEOUT);
+				this.progress = Deadline.within(PROGRESS_TIMEOUT);
 			}
 			else if (this.cursor < snapshot) {
 				this.breaks.incrementAndGet();
@@ -306,6 +324,15 @@ final class LogShipper {
 	 */
 	long breaks() {
 		return this.breaks.get();
+	}
+
+	/**
+	 * Return {@code false} from a failure, or a long silence of the store, until the next
+	 * success.
+	 */
+	boolean makesProgress() {
+		Deadline until = this.progress;
+		return until == null || !until.isOver();
 	}
 
 	/**

@@ -39,6 +39,12 @@ public final class Spool {
 
 	private static final String INCOMING = "incoming";
 
+	/**
+	 * A large spool counts as filling at this size. Other commits wait behind what it has,
+	 * and followers keep it for some seconds longer.
+	 */
+	private static final long FILLING = 64L << 20;
+
 	private final Path dataDirectory;
 
 	private final @Nullable Object dataDirectoryKey;
@@ -60,6 +66,8 @@ public final class Spool {
 
 	/** The entry up to which the closed segments have been dealt with. */
 	private long listed;
+
+	private volatile boolean isFilling;
 
 	/**
 	 * Open the spool of a history, and remove those of others.
@@ -148,9 +156,21 @@ public final class Spool {
 		if (!failures.isEmpty()) {
 			throw failures.get(0);
 		}
-		if (hasRoom && committed > Math.max(done, this.listed) && keepClosed(done, committed)) {
-			this.listed = committed;
+		boolean fits = true;
+		if (hasRoom && committed > Math.max(done, this.listed)) {
+			fits = keepClosed(done, committed);
+			this.listed = fits ? committed : this.listed;
 		}
+		long bytes = bytes();
+		this.isFilling = !fits || bytes > Math.min(FILLING, this.limit / 2) || bytes > 0 && !hasRoomFor(bytes);
+	}
+
+	/**
+	 * Return whether the last update has found that the spool should be drained: it has 64
+	 * MB, or half of what its limit or the disk allows, or the next segment does not fit.
+	 */
+	public boolean isFilling() {
+		return this.isFilling;
 	}
 
 	/**
