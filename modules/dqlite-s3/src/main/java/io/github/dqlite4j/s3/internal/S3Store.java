@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.SdkServiceClientConfiguration;
@@ -43,6 +45,10 @@ final class S3Store implements ArchiveStore {
 	static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	static final int PART_SIZE = 8 * 1024 * 1024;
+
+	private static final Logger logger = LoggerFactory.getLogger(S3Store.class);
+
+	private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
 	private static final int MOST_PARTS = 10_000;
 
@@ -107,7 +113,12 @@ final class S3Store implements ArchiveStore {
 			.uploadId();
 		try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
 			List<CompletedPart> parts = new ArrayList<>();
+			long logged = System.nanoTime();
 			for (long left = size; left > 0; left -= partSize) {
+				if (System.nanoTime() - logged > LOG_INTERVAL.toNanos()) {
+					logged = System.nanoTime();
+					logger.info("Uploading to {}: {} of {} MB", this, (size - left) >> 20, size >> 20);
+				}
 				byte[] content = new byte[Math.toIntExact(Math.min(left, partSize))];
 				in.readFully(content);
 				int number = parts.size() + 1;

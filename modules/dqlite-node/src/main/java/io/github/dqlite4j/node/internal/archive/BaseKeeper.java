@@ -2,8 +2,10 @@ package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,9 @@ final class BaseKeeper {
 
 	/** A log of this size, and of twice that of its base, gets a new base early. */
 	private static final long LONG_LOG = 64L << 20;
+
+	/** The log tells when the work on a base of this size begins. */
+	private static final long LARGE = 64L << 20;
 
 	/** The clock of a file system is up to one tick behind that of the entries. */
 	private static final long TICK_MICROS = 10_000;
@@ -96,6 +101,9 @@ final class BaseKeeper {
 
 	/** Until when a follower leaves a hole to the leader. */
 	private @Nullable Deadline patience;
+
+	/** The base that needs a whole one as its successor. Finding that out is costly. */
+	private @Nullable Item lastOfLineage;
 
 	BaseKeeper(HistoryStore history, ArchiveSettings settings, CommitWatch commits, LogShipper shipper, LocalLog log,
 			Spool spool, long begun, SnapshotSource snapshots) {
@@ -219,7 +227,7 @@ final class BaseKeeper {
 			// the commits are safe, so a failure from here on need not be tried again
 			// soon
 			this.nextAttempt = this.settings.afterIntervals(WAIT_INTERVALS);
-			renewIfDue(tail, base);
+			renewIfDue(tail, base, scratch);
 		}
 		this.auditedCursor = cursor;
 		// a short log is cheap to list, so the uploader soon notices a lost object
@@ -267,7 +275,7 @@ final class BaseKeeper {
 				if (base != null) {
 					recordGap(reach + 1, snapshot.last(), scratch);
 				}
-				putBase(snapshot.last(), held);
+				putBase(0, snapshot.last(), timeOf(held), held);
 			}
 			finally {
 				this.spool.discard(held);
@@ -318,7 +326,11 @@ final class BaseKeeper {
 	}
 
 	private Path export(LogFile snapshot, Path held) throws IOException {
-		this.spool.requireRoomFor(RaftDirectory.snapshotContentSize(held));
+		long size = RaftDirectory.snapshotContentSize(held);
+		this.spool.requireRoomFor(size);
+		if (size >= LARGE) {
+			logger.info("Writing {} MB of data as a base for the archive {}", size >> 20, this.history.store());
+		}
 		Path target = this.spool.temporary();
 		try {
 			this.snapshots.export().write(snapshot.path(), target);
@@ -330,35 +342,82 @@ final class BaseKeeper {
 		}
 	}
 
-	private void putBase(long index, Path snapshot) throws IOException {
-		long time = Math.max(0, Micros.of(Files.getLastModifiedTime(snapshot).toInstant())) + TICK_MICROS;
-		this.history.put(Item.of(Item.Kind.BASE, 0, index, time), snapshot);
-		logger.info("The archive {} has a new base at entry {}", this.history.store(), index);
+	private static long timeOf(Path snapshot) throws IOException {
+		return Math.max(0, Micros.of(Files.getLastModifiedTime(snapshot).toInstant())) + TICK_MICROS;
 	}
 
-	private void renewIfDue(Catalog tail, Item base) throws IOException {
+	private void putBase(long first, long last, long time, Path content) throws IOException {
+		long size = Files.size(content);
+		if (size >= LARGE) {
+			logger.info("Uploading a base of {} MB to the archive {}", size >> 20, this.history.store());
+		}
+		Item base = this.history.put(Item.of(Item.Kind.BASE, first, last, time), content);
+		logger.info("The archive {} has a new base at entry {}{}", this.history.store(), last,
+				base.isIncrement() ? ", with the changes since entry " + (first - 1) : "");
+	}
+
+	private void renewIfDue(Catalog tail, Item base, Path scratch) throws IOException {
+		List<Item> lineage = tail.lineage(base);
 		boolean isOld = Math.abs(Micros.now() - base.latest()) >= TimeUnit.MICROSECONDS
 			.convert(this.settings.basePeriod());
-		boolean isLong = tail.logs().stream().mapToLong(Item::size).sum() >= Math.max(LONG_LOG, 2 * base.size());
+		boolean isLong = tail.logs().stream().mapToLong(Item::size).sum() >= Math.max(LONG_LOG,
+				2 * lineage.stream().mapToLong(Item::size).sum());
 		LogFile snapshot = this.log.snapshot().orElse(null);
-		if (snapshot == null || snapshot.last() <= base.last() || !isOld && !isLong || hasDraft(snapshot)) {
+		if (snapshot == null || snapshot.last() <= base.last() || !isOld && !isLong) {
 			return;
 		}
+		long time;
+		long size;
+		try {
+			if (hasDraft(snapshot)) {
+				return;
+			}
+			time = timeOf(snapshot.path());
+			size = RaftDirectory.snapshotContentSize(snapshot.path());
+		}
+		catch (NoSuchFileException ex) {
+			// a busy engine has replaced it
+			return;
+		}
+		if (!this.commits.hasNewFormat() || !IncrementWriter.canFollow(lineage) || base.equals(this.lastOfLineage)) {
+			renewWhole(snapshot);
+			return;
+		}
+		if (!awaitArchived(snapshot.last())) {
+			return;
+		}
+		if (new IncrementWriter(this.history, this.spool).write(lineage, snapshot.last(), size, scratch)) {
+			HistoryName.announceNewestFormat(this.history, this.begun, this.spool);
+			putBase(base.last() + 1, snapshot.last(), time, scratch);
+		}
+		else {
+			this.lastOfLineage = base;
+			this.spool.discard(scratch);
+			renewIfDue(tail, base, scratch);
+		}
+	}
+
+	private void renewWhole(LogFile snapshot) throws IOException {
 		Path held = whole(snapshot);
 		try {
-			// a base beyond the uploaded log would look like a lost object
-			Deadline deadline = this.settings.afterIntervals(WAIT_INTERVALS);
-			while (this.shipper.cursor() < snapshot.last() && !deadline.isOver()
-					&& !Thread.currentThread().isInterrupted()) {
-				LockSupport.parkNanos(WAIT_PAUSE_NANOS);
-			}
-			if (archived() >= snapshot.last()) {
-				putBase(snapshot.last(), held);
+			if (awaitArchived(snapshot.last())) {
+				putBase(0, snapshot.last(), timeOf(held), held);
 			}
 		}
 		finally {
 			this.spool.discard(held);
 		}
+	}
+
+	/**
+	 * A base beyond the uploaded log would look like a lost object.
+	 */
+	private boolean awaitArchived(long entry) {
+		Deadline deadline = this.settings.afterIntervals(WAIT_INTERVALS);
+		while (this.shipper.cursor() < entry && !deadline.isOver() && !Thread.currentThread().isInterrupted()) {
+			LockSupport.parkNanos(WAIT_PAUSE_NANOS);
+		}
+		return archived() >= entry;
 	}
 
 }

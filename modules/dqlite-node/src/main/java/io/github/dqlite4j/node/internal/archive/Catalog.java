@@ -29,7 +29,7 @@ record Catalog(List<Item> bases, List<Item> gaps, List<Item> logs) {
 	}
 
 	Catalog withBase(Item base) {
-		return new Catalog(List.of(base), this.gaps, this.logs);
+		return new Catalog(Stream.concat(Stream.of(base), this.bases.stream()).toList(), this.gaps, this.logs);
 	}
 
 	Catalog without(Item item) {
@@ -76,10 +76,48 @@ record Catalog(List<Item> bases, List<Item> gaps, List<Item> logs) {
 	}
 
 	/**
-	 * Return the newest base that does not go beyond an entry.
+	 * Return a whole base and the increments that lead from it to a given base, or none if
+	 * one of them is missing. All bases at an entry have the same data, so any will do.
+	 */
+	List<Item> lineage(Item base) {
+		if (!base.isIncrement()) {
+			return List.of(base);
+		}
+		return this.bases.stream()
+			.filter((earlier) -> earlier.last() == base.first() - 1 && earlier.last() < base.last())
+			.map(this::lineage)
+			.filter((lineage) -> !lineage.isEmpty())
+			.min(Comparator.comparingInt(List::size))
+			.map((lineage) -> Stream.concat(lineage.stream(), Stream.of(base)).toList())
+			.orElse(List.of());
+	}
+
+	/**
+	 * Return the bases that lack none on which they build.
+	 */
+	List<Item> usableBases() {
+		return this.bases.stream().filter((base) -> !lineage(base).isEmpty()).toList();
+	}
+
+	/**
+	 * Return the newest whole base before which a usable base, and all later ones, need
+	 * nothing. Two members may have built on different bases at once.
+	 */
+	Item foundation(Item base) {
+		Item whole = lineage(base).get(0);
+		List<Item> usable = usableBases();
+		for (int i = usable.size() - 1; i >= 0 && usable.get(i).last() >= whole.last(); i--) {
+			Item other = lineage(usable.get(i)).get(0);
+			whole = (other.last() < whole.last()) ? other : whole;
+		}
+		return whole;
+	}
+
+	/**
+	 * Return the newest usable base that does not go beyond an entry.
 	 */
 	Optional<Item> baseFor(long entry) {
-		return this.bases.stream().filter((base) -> base.last() <= entry).reduce((older, newer) -> newer);
+		return usableBases().stream().filter((base) -> base.last() <= entry).reduce((older, newer) -> newer);
 	}
 
 	boolean isRecordedGap(long entry) {
@@ -92,7 +130,7 @@ record Catalog(List<Item> bases, List<Item> gaps, List<Item> logs) {
 	List<History.Span> spans() {
 		List<History.Span> spans = new ArrayList<>();
 		long reached = -1;
-		for (Item base : this.bases) {
+		for (Item base : usableBases()) {
 			if (base.last() <= reached) {
 				continue;
 			}

@@ -16,6 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,7 @@ final class Downloads implements Closeable {
 
 	private final Path directory;
 
-	private final Deque<Future<Path>> begun = new ArrayDeque<>();
+	private final Deque<Download> begun = new ArrayDeque<>();
 
 	private final ExecutorService threads = Executors.newFixedThreadPool(AHEAD,
 			(task) -> Archiver.daemon("download", task));
@@ -53,19 +55,27 @@ final class Downloads implements Closeable {
 	 * @throws HistoryStore.BadItemException if that item is missing or damaged
 	 */
 	Path next() throws IOException {
+		return next((bytes) -> {
+		});
+	}
+
+	/**
+	 * The same, and tell each second of a long download how many bytes it has.
+	 */
+	Path next(LongConsumer progress) throws IOException {
 		if (this.current != null) {
 			Files.deleteIfExists(this.current);
 		}
 		while (this.begun.size() < AHEAD && this.items.hasNext()) {
 			Item item = this.items.next();
 			Path file = this.directory.resolve(UUID.randomUUID().toString());
-			this.begun.add(this.threads.submit(() -> {
+			this.begun.add(new Download(file, this.threads.submit(() -> {
 				this.history.get(item, file);
 				return file;
-			}));
+			})));
 		}
 		try {
-			this.current = this.begun.remove().get();
+			this.current = this.begun.remove().await(progress);
 			return this.current;
 		}
 		catch (ExecutionException ex) {
@@ -92,6 +102,21 @@ final class Downloads implements Closeable {
 			}
 		}
 		Files.delete(this.directory);
+	}
+
+	private record Download(Path file, Future<Path> result) {
+
+		Path await(LongConsumer progress) throws ExecutionException, InterruptedException {
+			while (true) {
+				try {
+					return this.result.get(1, TimeUnit.SECONDS);
+				}
+				catch (TimeoutException ex) {
+					progress.accept(this.file.toFile().length());
+				}
+			}
+		}
+
 	}
 
 }

@@ -28,7 +28,7 @@ record HistoryName(long number, String id, long begun) {
 
 	private static final String FORMAT = "1";
 
-	/** Has large transactions. */
+	/** Has large transactions and incremental bases. */
 	private static final String NEWEST_FORMAT = "3";
 
 	private static final Pattern NAME = Pattern.compile("(\\d{16})-([0-9a-f]{16})-(\\d{1,18})\\.archive-(\\d+)");

@@ -40,12 +40,12 @@ record HistoryStore(ArchiveStore store, String id) {
 	}
 
 	/**
-	 * List the bases, and the log after the newest.
+	 * List the bases, and the log after the newest usable one.
 	 */
 	Catalog tail() throws IOException {
 		List<Item> bases = list(Item.Kind.BASE, 0);
-		return new Catalog(bases, List.of(),
-				list(Item.Kind.LOG, bases.isEmpty() ? 0 : bases.get(bases.size() - 1).last()));
+		long newest = new Catalog(bases, List.of(), List.of()).baseFor(Long.MAX_VALUE).map(Item::last).orElse(0L);
+		return new Catalog(bases, List.of(), list(Item.Kind.LOG, newest));
 	}
 
 	/**

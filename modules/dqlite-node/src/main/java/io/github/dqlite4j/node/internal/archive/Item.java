@@ -20,7 +20,7 @@ import io.github.dqlite4j.node.internal.log.Entry;
  * enough to plan a restore.
  *
  * @param kind what it holds
- * @param first its first entry
+ * @param first its first entry; 0 for a whole base
  * @param last its last entry
  * @param earliest the lowest time of its entries, or 0 if none has data
  * @param latest the highest time; for a base, both are when the snapshot was written
@@ -86,13 +86,21 @@ record Item(Kind kind, long first, long last, long earliest, long latest, long m
 				&& this.last - this.first > other.last - other.first;
 	}
 
+	/**
+	 * Return whether this is a base with only the changes since the one before its first
+	 * entry.
+	 */
+	boolean isIncrement() {
+		return this.kind == Kind.BASE && this.first > 0;
+	}
+
 	boolean hasData() {
 		return this.latest > 0;
 	}
 
 	enum Kind {
 
-		/** All databases after its last entry. */
+		/** All databases after its last entry, or their changes up to it. */
 		BASE,
 
 		/** Consecutive entries. */

@@ -41,10 +41,14 @@ final class LogWriter implements Closeable {
 	 * @param markBefore the mark of that entry, or 0 if it is unknown
 	 */
 	LogWriter(OutputStream file, long after, long markBefore) throws IOException {
-		this.out = new DataOutputStream(new BufferedOutputStream(new QuickGzip(file), BUFFER));
+		this.out = compressing(file);
 		this.first = after + 1;
 		this.last = after;
 		this.out.writeLong(markBefore);
+	}
+
+	static DataOutputStream compressing(OutputStream file) throws IOException {
+		return new DataOutputStream(new BufferedOutputStream(new QuickGzip(file), BUFFER));
 	}
 
 	void write(Entry entry, Entry.Pages pages) throws IOException {

@@ -80,7 +80,7 @@ final class Pruner {
 	}
 
 	/**
-	 * Queue what is older than the oldest base that is needed, if that base is sound.
+	 * Queue what is older than the oldest whole base that is needed, if that is sound.
 	 * Bases come first, so that none is ever left without its log.
 	 */
 	private void findExpired() throws IOException {
@@ -93,14 +93,14 @@ final class Pruner {
 		long retention = TimeUnit.MICROSECONDS.convert(this.settings.retention());
 		List<Item> bases = this.history.list(Item.Kind.BASE, 0);
 		long oldest = bases.isEmpty() ? 0 : bases.get(0).last();
-		if (bases.stream().noneMatch((base) -> base.last() > oldest && base.latest() <= now - retention)) {
+		if (bases.stream().noneMatch((base) -> !base.isIncrement() && base.last() > oldest && base.latest() <= now - retention)) {
 			return;
 		}
 		Catalog catalog = this.history.catalog();
 		// a pause that this process has lived through is no jump of a clock
 		long waited = (catalog.end() > reached) ? 0
 				: TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - this.cursorSince);
-		Item kept = catalog.oldestNeeded(now, retention, waited).orElse(null);
+		Item kept = catalog.oldestNeeded(now, retention, waited).map(catalog::foundation).orElse(null);
 		if (kept == null || kept.last() <= oldest) {
 			return;
 		}

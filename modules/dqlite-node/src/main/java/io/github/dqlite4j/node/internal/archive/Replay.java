@@ -13,7 +13,9 @@ import java.util.Set;
 
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.log.Increment;
 import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +64,7 @@ final class Replay {
 
 	Replayed run(List<String> earlierWarnings) throws IOException {
 		try {
-			if (this.catalog.bases().isEmpty()) {
+			if (this.catalog.usableBases().isEmpty()) {
 				rebuildBase();
 			}
 			return replayWithSoundObjects(earlierWarnings);
@@ -226,7 +228,7 @@ final class Replay {
 		if (base == null || target == 0 || this.catalog.reach(base.last()) < target) {
 			throw unreachable(target);
 		}
-		List<Item> route = new ArrayList<>(List.of(base));
+		List<Item> route = new ArrayList<>(this.catalog.lineage(base));
 		for (Item log : this.catalog.chain(base.last())) {
 			if (route.get(route.size() - 1).last() < target) {
 				route.add(log);
@@ -275,23 +277,45 @@ final class Replay {
 		List<Item> stored = route.subList((this.rebuiltBase != null) ? 1 : 0, route.size());
 		try (Downloads downloads = new Downloads(this.history, stored, this.directory)) {
 			Item before = route.get(0);
-			files.load((this.rebuiltBase != null) ? this.rebuiltBase : downloads.next());
+			load(before, downloads, files, total);
 			long done = before.size();
-			for (Item log : route.subList(1, route.size())) {
-				this.progress.report(done, total);
-				long mark = LogReader.read(log, downloads.next(), before.last(), (entry, pages) -> {
-					files.apply(entry, pages);
-					this.reached = entry.hasData() ? entry.time() : this.reached;
-					return entry.index() < target;
-				});
-				if (before.contradicts(mark)) {
-					throw this.history.bad(log, DIVERGED);
+			for (Item item : route.subList(1, route.size())) {
+				long earlier = done;
+				this.progress.report(earlier, total);
+				Path file = downloads.next((bytes) -> this.progress.report(earlier + bytes, total));
+				if (item.isIncrement()) {
+					Increment.apply(file, files);
 				}
-				before = log;
-				done += log.size();
+				else {
+					applyLog(item, file, before, target, files);
+				}
+				before = item;
+				done += item.size();
 			}
 		}
 		this.progress.report(total, total);
+	}
+
+	/**
+	 * Fetching a whole base and unpacking it each count as half of its bytes.
+	 */
+	private void load(Item base, Downloads downloads, DatabaseFiles files, long total) throws IOException {
+		Path file = (this.rebuiltBase != null) ? this.rebuiltBase
+				: downloads.next((bytes) -> this.progress.report(bytes / 2, total));
+		double content = Math.max(1, RaftDirectory.snapshotContentSize(file));
+		files.load(file,
+				(bytes) -> this.progress.report((long) (base.size() * (1 + Math.min(1, bytes / content)) / 2), total));
+	}
+
+	private void applyLog(Item log, Path file, Item before, long target, DatabaseFiles files) throws IOException {
+		long mark = LogReader.read(log, file, before.last(), (entry, pages) -> {
+			files.apply(entry, pages);
+			this.reached = entry.hasData() ? entry.time() : this.reached;
+			return entry.index() < target;
+		});
+		if (before.contradicts(mark)) {
+			throw this.history.bad(log, DIVERGED);
+		}
 	}
 
 	private UnreachableMomentException unreachable(long target) {

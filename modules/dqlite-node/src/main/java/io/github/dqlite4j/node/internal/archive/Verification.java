@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.node.internal.log.Increment;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 
@@ -59,7 +60,7 @@ final class Verification {
 			Item before = Item.of(Item.Kind.LOG, 0, 0, 0);
 			for (Item item : items) {
 				try {
-					decode(item, downloads.next(), before);
+					decode(item, downloads.next((bytes) -> this.progress.report(this.done + bytes, this.total)), before);
 				}
 				catch (HistoryStore.BadItemException ex) {
 					if (!isMerged(ex) && !isPruned(item)) {
@@ -74,7 +75,10 @@ final class Verification {
 	}
 
 	private void decode(Item item, Path file, Item before) throws IOException {
-		if (item.kind() == Item.Kind.BASE) {
+		if (item.isIncrement()) {
+			Increment.verify(file);
+		}
+		else if (item.kind() == Item.Kind.BASE) {
 			RaftDirectory.verifySnapshot(file);
 		}
 		else if (item.kind() == Item.Kind.LOG) {
@@ -109,11 +113,18 @@ final class Verification {
 		if (HistoryName.list(this.history.store()).stream().noneMatch((name) -> name.id().equals(this.history.id()))) {
 			this.faults.add("The object in the folder 'histories' that names " + this.history.id() + " is missing.");
 		}
-		if (this.catalog.bases().isEmpty() && !needsNoBase()) {
+		List<Item> usable = this.catalog.usableBases();
+		if (usable.isEmpty() && !needsNoBase()) {
 			this.faults.add("The history " + this.history.id() + " has no base.");
 		}
-		long reached = -1;
 		for (Item base : this.catalog.bases()) {
+			// pruning deletes the oldest first, and may not have got to this one
+			if (!usable.contains(base) && !usable.isEmpty() && base.last() > usable.get(0).last()) {
+				this.faults.add("The object " + base.name(this.history.id()) + " builds on a base that is missing.");
+			}
+		}
+		long reached = -1;
+		for (Item base : usable) {
 			if (base.last() > reached && !isPruned(base)) {
 				reached = this.catalog.reach(base.last());
 				if (reached < this.catalog.end() || reached == 0) {
@@ -147,7 +158,7 @@ final class Verification {
 		if (!this.catalog.isRecordedGap(reached + 1)) {
 			this.faults.add("The object with entry " + (reached + 1) + " is missing." + last);
 		}
-		else if (this.catalog.bases().stream().noneMatch((base) -> base.last() > reached)) {
+		else if (this.catalog.usableBases().stream().noneMatch((base) -> base.last() > reached)) {
 			this.faults.add("No base follows the gap at entry " + (reached + 1) + "." + last);
 		}
 	}

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 import io.github.dqlite4j.node.raft.RaftDirectory;
 
@@ -23,6 +25,8 @@ public final class DatabaseFiles extends EntryTarget {
 	private static final int FRAME_HEADER = 24;
 
 	private static final int MOST_OPEN = 32;
+
+	private static final int PAGES_PER_REPORT = 1024;
 
 	/** Until they are closed, also the drafts of a snapshot. */
 	private final Map<String, Path> files = new TreeMap<>();
@@ -40,12 +44,17 @@ public final class DatabaseFiles extends EntryTarget {
 
 	/**
 	 * Write the databases of a snapshot.
+	 * @param progress hears now and then how many of their bytes are written
 	 */
-	public void load(Path snapshot) throws IOException {
+	public void load(Path snapshot, LongConsumer progress) throws IOException {
+		AtomicLong pages = new AtomicLong();
 		RaftDirectory.readSnapshot(snapshot, (name, size, logSize, content) -> {
 			for (int number = 1; number <= size / Entry.PAGE_SIZE; number++) {
 				content.readFully(this.page);
 				write(name, number, this.page);
+				if (pages.incrementAndGet() % PAGES_PER_REPORT == 0) {
+					progress.accept(pages.get() * Entry.PAGE_SIZE);
+				}
 			}
 			// only old engines put a write-ahead log into a snapshot
 			content.skipNBytes(Math.min(logSize, LOG_HEADER));
@@ -56,11 +65,43 @@ public final class DatabaseFiles extends EntryTarget {
 				write(name, number, this.page);
 			}
 			if (size > 0 && !RaftDirectory.isDraft(name)) {
-				file(name).seek(0);
-				file(name).readFully(this.page);
+				read(name, 1, this.page);
 				resize(name, sizeIn(this.page));
 			}
 		});
+	}
+
+	/**
+	 * Give the databases their origins and sizes in an increment, which has no drafts.
+	 * Two databases may have swapped their content, so all copies are made first.
+	 */
+	void derive(List<Increment.Change> changes) throws IOException {
+		close();
+		List<Increment.Change> replaced = changes.stream()
+			.filter((change) -> !change.origin().equals(change.name()))
+			.toList();
+		for (Increment.Change change : replaced) {
+			copy(change.origin(), change.name() + RaftDirectory.DRAFT);
+		}
+		for (Increment.Change change : replaced) {
+			remove(change.name());
+			commitDraft(change.name());
+		}
+		for (Increment.Change change : changes) {
+			if (this.files.containsKey(change.name())
+					&& file(change.name()).length() > change.kept() * Entry.PAGE_SIZE) {
+				resize(change.name(), change.kept());
+			}
+			if (change.size() >= 0) {
+				resize(change.name(), change.size());
+			}
+		}
+	}
+
+	void read(String name, int number, byte[] content) throws IOException {
+		RandomAccessFile file = file(name);
+		file.seek((number - 1L) * Entry.PAGE_SIZE);
+		file.readFully(content);
 	}
 
 	@Override

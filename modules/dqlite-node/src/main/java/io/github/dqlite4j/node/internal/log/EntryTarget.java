@@ -125,8 +125,19 @@ public abstract class EntryTarget implements Closeable {
 		}
 	}
 
+	long unfinishedBytes() throws IOException {
+		long bytes = 0;
+		for (Path file : this.parts.values()) {
+			bytes += Files.size(file);
+		}
+		return bytes;
+	}
+
+	/**
+	 * In a spool, the next start removes files of such names.
+	 */
 	Path createFile() throws IOException {
-		return Files.createTempFile(this.directory, "database-", ".db");
+		return Files.createTempFile(this.directory, Spool.TEMPORARY, ".db");
 	}
 
 	abstract void write(String name, int number, byte[] content) throws IOException;

@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 import io.github.dqlite4j.node.directory.AtomicFile;
 import io.github.dqlite4j.node.raft.Checksum;
@@ -53,11 +54,19 @@ public final class Seed {
 	/** Where a database says in two bytes that it has a write-ahead log. */
 	private static final int JOURNAL_OFFSET = 18;
 
+	private static final LongConsumer SILENT = (bytes) -> {
+	};
+
 	private final OutputStream out;
 
 	private final XxHash checksum = new XxHash();
 
-	private Seed(OutputStream out) {
+	private final LongConsumer progress;
+
+	private long written;
+
+	private Seed(OutputStream out, LongConsumer progress) {
+		this.progress = progress;
 		this.out = out;
 	}
 
@@ -70,10 +79,18 @@ public final class Seed {
 	 */
 	public static void write(Path dataDirectory, long nodeId, String address, Map<String, Path> databases)
 			throws IOException {
+		write(dataDirectory, nodeId, address, databases, SILENT);
+	}
+
+	/**
+	 * The same, and tell how many bytes of the databases are written.
+	 */
+	public static void write(Path dataDirectory, long nodeId, String address, Map<String, Path> databases,
+			LongConsumer progress) throws IOException {
 		String name = "snapshot-" + TERM + "-" + INDEX + "-0";
 		Path temporary = Files.createTempFile(dataDirectory, "tmp-", "");
 		try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-			new Seed(Channels.newOutputStream(channel)).writeSnapshot(databases);
+			new Seed(Channels.newOutputStream(channel), progress).writeSnapshot(databases);
 			channel.force(true);
 			AtomicFile.write(dataDirectory.resolve(name + ".meta"), members(nodeId, address));
 			Files.move(temporary, dataDirectory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -98,7 +115,7 @@ public final class Seed {
 	 */
 	public static void writeSnapshot(Path file, Map<String, Path> databases) throws IOException {
 		try (OutputStream out = Files.newOutputStream(file)) {
-			new Seed(out).writeSnapshot(databases);
+			new Seed(out, SILENT).writeSnapshot(databases);
 		}
 	}
 
@@ -131,7 +148,7 @@ public final class Seed {
 		try (FileChannel channel = FileChannel.open(target,
 				Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
 				PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(snapshot)))) {
-			Seed seed = new Seed(Channels.newOutputStream(channel));
+			Seed seed = new Seed(Channels.newOutputStream(channel), SILENT);
 			seed.begin(RaftDirectory.snapshotContentSize(snapshot), RaftDirectory.snapshotDatabases(snapshot).size());
 			RaftDirectory.readSnapshot(snapshot,
 					(name, size, logSize, content) -> seed.writeDatabase(name, size, content));
@@ -186,6 +203,8 @@ public final class Seed {
 				Arrays.fill(block, JOURNAL_OFFSET, JOURNAL_OFFSET + 2, (byte) 2);
 			}
 			writeBlock(block);
+			this.written += block.length;
+			this.progress.accept(this.written);
 		}
 	}
 

@@ -35,7 +35,7 @@ public final class Spool {
 	 */
 	public static final String NAME = "archive-spool";
 
-	private static final String TEMPORARY = "tmp-";
+	static final String TEMPORARY = "tmp-";
 
 	private static final String INCOMING = "incoming";
 
@@ -340,7 +340,10 @@ public final class Spool {
 		}
 	}
 
-	private boolean hasRoomFor(long bytes) throws IOException {
+	/**
+	 * Return whether that check would pass.
+	 */
+	public boolean hasRoomFor(long bytes) throws IOException {
 		// the cheap call returns 0 for an error too, which must not empty the spool
 		long free = this.dataDirectory.toFile().getUsableSpace();
 		return ((free > 0) ? free : Files.getFileStore(this.dataDirectory).getUsableSpace()) - bytes >= this.leaveFree;

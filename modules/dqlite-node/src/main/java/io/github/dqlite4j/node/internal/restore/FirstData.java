@@ -134,7 +134,7 @@ public final class FirstData {
 			Path work = Files.createDirectory(this.directory.path().resolve(WORK));
 			Replayed replayed = (moment != null) ? replay(moment, work) : null;
 			Seed.write(this.directory.path(), founder.id(), founder.address(),
-					(replayed != null) ? replayed.databases() : unpack(work));
+					(replayed != null) ? replayed.databases() : unpack(work), (bytes) -> logProgress("Writing the restored data to {}: {} bytes", this.directory.path(), bytes));
 			if (this.store != null && !this.isReadOnly) {
 				recordOrigin(this.store, replayed, work);
 			}
@@ -220,18 +220,20 @@ public final class FirstData {
 
 	private Replayed replay(Moment moment, Path work) throws IOException {
 		Replayed replayed = new Archive(Objects.requireNonNull(this.store)).replay(this.source.history(), moment, work,
-				(done, total) -> {
-					if (this.silence.isOver()) {
-						this.silence = Deadline.within(LOG_INTERVAL);
-						logger.info("Restoring from {}: {} of {} bytes", this.store, done, total);
-					}
-				});
+				(done, total) -> logProgress("Restoring from {}: {} of {} bytes", this.store, done, total));
 		replayed.warnings().forEach((warning) -> logger.warn("{}", warning));
 		logger.warn(
 				"The new dqlite cluster starts from the archive {}, with the databases {} as they were at {} (entry {} of the history {})",
 				this.store, replayed.databases().keySet().stream().filter((name) -> !name.startsWith(".")).toList(),
 				replayed.reached(), replayed.entry(), replayed.history());
 		return replayed;
+	}
+
+	private void logProgress(String format, @Nullable Object... values) {
+		if (this.silence.isOver()) {
+			this.silence = Deadline.within(LOG_INTERVAL);
+			logger.info(format, values);
+		}
 	}
 
 	private Map<String, Path> unpack(Path work) throws IOException {

@@ -1,0 +1,129 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.github.dqlite4j.node.internal.log.ChangedPages;
+import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.raft.FormatException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Writes an incremental base from the archived logs since an earlier base. They say
+ * exactly which pages have changed, and any member can read them.
+ */
+final class IncrementWriter {
+
+	private static final Logger logger = LoggerFactory.getLogger(IncrementWriter.class);
+
+	private static final int MOST_INCREMENTS = 7;
+
+	/** A smaller base is not worth an increment. */
+	private static final long SMALLEST_WHOLE = 4 << 20;
+
+	private final HistoryStore history;
+
+	private final Spool spool;
+
+	IncrementWriter(HistoryStore history, Spool spool) {
+		this.history = history;
+		this.spool = spool;
+	}
+
+	/**
+	 * Tell from their names whether a whole base and its increments may get another.
+	 */
+	static boolean canFollow(List<Item> lineage) {
+		return lineage.size() <= MOST_INCREMENTS && lineage.get(0).size() >= SMALLEST_WHOLE;
+	}
+
+	/**
+	 * Write the changes up to an archived entry, unless a whole base is better.
+	 * @param lineage a whole base, and the increments on which the new one builds
+	 * @param target an entry at which no large transaction is unfinished
+	 * @param dataSize the bytes of all databases at that entry
+	 * @return whether the file is an increment to store
+	 */
+	boolean write(List<Item> lineage, long target, long dataSize, Path file) throws IOException {
+		Item whole = lineage.get(0);
+		// the logs since the whole base are kept for as long as it is needed
+		List<Item> logs = Catalog.widest(this.history.list(Item.Kind.LOG, whole.last() + 1));
+		if (logs.stream().mapToLong(Item::size).sum() > whole.size()) {
+			return false;
+		}
+		try (ChangedPages changes = new ChangedPages(this.spool)) {
+			if (!collect(lineage.get(lineage.size() - 1), logs, target, dataSize / 2, changes, file)) {
+				return false;
+			}
+			try (OutputStream stored = Files.newOutputStream(file); DataOutputStream out = LogWriter.compressing(stored)) {
+				changes.writeTo(out);
+			}
+		}
+		catch (HistoryStore.BadItemException | FormatException ex) {
+			logger.atLevel((ex instanceof FormatException) ? Level.DEBUG : Level.WARN)
+				.log("{} The archive {} gets a whole base.", ex.getMessage(), this.history.store());
+			return false;
+		}
+		return lineage.stream().skip(1).mapToLong(Item::size).sum() + Files.size(file) <= whole.size() / 2;
+	}
+
+	/**
+	 * Return whether the logs reach the target, with changes that are few enough.
+	 * @throws FormatException if the earlier base has a draft that the logs continue
+	 */
+	private boolean collect(Item earlier, List<Item> logs, long target, long mostBytes, ChangedPages changes,
+			Path scratch) throws IOException {
+		AtomicLong reached = new AtomicLong(earlier.last());
+		Item before = earlier;
+		for (Item listed : logs) {
+			if (listed.last() <= before.last()) {
+				continue;
+			}
+			if (reached.get() == target || reached.get() < before.last() || listed.first() > before.last() + 1) {
+				break;
+			}
+			Item log = fetch(listed, scratch);
+			long mark = LogReader.read(log, scratch, before.last(), (entry, pages) -> {
+				changes.apply(entry, pages);
+				long bytes = changes.bytes();
+				if (bytes > mostBytes || !this.spool.hasRoomFor(bytes)) {
+					return false;
+				}
+				reached.set(entry.index());
+				return entry.index() < target;
+			});
+			if (before.contradicts(mark)) {
+				throw this.history.bad(log, Replay.DIVERGED);
+			}
+			before = log;
+		}
+		return reached.get() == target;
+	}
+
+	/**
+	 * Fetch a log, or the one into which it has been merged, and return that.
+	 */
+	private Item fetch(Item log, Path file) throws IOException {
+		if (Thread.currentThread().isInterrupted()) {
+			throw new InterruptedIOException("Writing a base was interrupted");
+		}
+		try {
+			this.history.get(log, file);
+			return log;
+		}
+		catch (HistoryStore.BadItemException ex) {
+			Item merged = this.history.mergedInto(ex).orElseThrow(() -> ex);
+			this.history.get(merged, file);
+			return merged;
+		}
+	}
+
+}
