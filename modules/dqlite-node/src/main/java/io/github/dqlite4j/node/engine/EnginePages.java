@@ -5,7 +5,8 @@ import com.sun.jna.Pointer;
 
 /**
  * The functions for the page file in {@code snapshot_store.h} and {@code data_rescue.h},
- * and for large transactions, with their C names. Other builds of the engine and those of earlier releases lack them.
+ * and for large transactions, with their C names. Other builds of the engine and those of
+ * earlier releases lack them.
  */
 interface EnginePages extends Library {
 

@@ -36,7 +36,8 @@ public final class RaftDirectory {
 
 	/**
 	 * Follows the name of a database in that of its draft. A snapshot has one for each
-	 * large transaction of which only some parts were applied. No database has such a name.
+	 * large transaction of which only some parts were applied. No database has such a
+	 * name.
 	 */
 	public static final String DRAFT = "-wal";
 

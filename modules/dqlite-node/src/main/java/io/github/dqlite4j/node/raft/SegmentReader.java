@@ -235,8 +235,8 @@ final class SegmentReader {
 
 	/**
 	 * Remember the database and the time of an entry. An entry with database pages starts
-	 * with a word for its type, the NUL-terminated name, and a word for the time. Of a large
-	 * transaction, only the part that commits creates a database.
+	 * with a word for its type, the NUL-terminated name, and a word for the time. Of a
+	 * large transaction, only the part that commits creates a database.
 	 */
 	private void rememberDatabase(byte[] head) {
 		if (head.length > WORD && head[0] == FORMAT && (head[1] == PAGES || head[1] == PART)) {

@@ -98,7 +98,8 @@ public final class Archiver {
 	 * @param holdParts tells the engine whether to hold back large transactions
 	 */
 	public Archiver(ArchiveSettings settings, Path directory, NodeEndpoint own,
-			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, SnapshotSource snapshots, Consumer<Boolean> holdParts) {
+			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, SnapshotSource snapshots,
+			Consumer<Boolean> holdParts) {
 		this.brake = new PartsBrake(holdParts);
 		this.snapshots = snapshots;
 		this.lacksJoin = lacksJoin;
@@ -188,7 +189,8 @@ public final class Archiver {
 			isFilling = current.spool.isFilling();
 		}
 		finally {
-			this.brake.set(isFilling && this.commits.hasNewFormat() && this.commits.leads() && current.shipper.makesProgress());
+			this.brake.set(isFilling && this.commits.hasNewFormat() && this.commits.leads()
+					&& current.shipper.makesProgress());
 		}
 	}
 

@@ -309,7 +309,8 @@ final class BaseKeeper {
 	}
 
 	/**
-	 * Return a temporary file with a verified snapshot and all its pages, and with its time.
+	 * Return a temporary file with a verified snapshot and all its pages, and with its
+	 * time.
 	 */
 	private Path whole(LogFile snapshot) throws IOException {
 		Path held = this.spool.hold(snapshot.path());

@@ -76,8 +76,9 @@ record Catalog(List<Item> bases, List<Item> gaps, List<Item> logs) {
 	}
 
 	/**
-	 * Return a whole base and the increments that lead from it to a given base, or none if
-	 * one of them is missing. All bases at an entry have the same data, so any will do.
+	 * Return a whole base and the increments that lead from it to a given base, or none
+	 * if one of them is missing. All bases at an entry have the same data, so any will
+	 * do.
 	 */
 	List<Item> lineage(Item base) {
 		if (!base.isIncrement()) {

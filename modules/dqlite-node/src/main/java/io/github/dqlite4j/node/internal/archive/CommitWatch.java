@@ -82,7 +82,8 @@ final class CommitWatch implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether the log may have parts. All members then know format 3 of the archive.
+	 * Return whether the log may have parts. All members then know format 3 of the
+	 * archive.
 	 */
 	boolean hasNewFormat() {
 		return this.hasNewFormat;

@@ -14,8 +14,8 @@ import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.log.Spool;
 
 /**
- * The object that announces a history, before its other objects. A second one precedes the
- * first object of format 3. Earlier releases refuse the whole archive from then on.
+ * The object that announces a history, before its other objects. A second one precedes
+ * the first object of format 3. Earlier releases refuse the whole archive from then on.
  *
  * @param number one more than that of the newest history at the time, so that no clock
  * decides their order
@@ -41,7 +41,8 @@ record HistoryName(long number, String id, long begun) {
 		for (Matcher name : objects(store)) {
 			if (!List.of(FORMAT, NEWEST_FORMAT).contains(name.group(4))) {
 				throw new IOException("The history " + name.group(2) + " in " + store + " has the format "
-						+ name.group(4) + ", but this release knows only those up to " + NEWEST_FORMAT + ". Use a newer release");
+						+ name.group(4) + ", but this release knows only those up to " + NEWEST_FORMAT
+						+ ". Use a newer release");
 			}
 			histories.putIfAbsent(name.group(2),
 					new HistoryName(Long.parseLong(name.group(1)), name.group(2), Long.parseLong(name.group(3))));

@@ -63,7 +63,8 @@ final class IncrementWriter {
 			if (!collect(lineage.get(lineage.size() - 1), logs, target, dataSize / 2, changes, file)) {
 				return false;
 			}
-			try (OutputStream stored = Files.newOutputStream(file); DataOutputStream out = LogWriter.compressing(stored)) {
+			try (OutputStream stored = Files.newOutputStream(file);
+					DataOutputStream out = LogWriter.compressing(stored)) {
 				changes.writeTo(out);
 			}
 		}

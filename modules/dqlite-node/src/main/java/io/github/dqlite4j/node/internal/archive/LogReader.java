@@ -46,7 +46,8 @@ final class LogReader {
 		for (long index = log.first(); index <= log.last(); index++) {
 			Entry.Kind kind = Entry.Kind.values()[this.in.readByte()];
 			Entry entry = new Entry(index, this.in.readLong(), kind, this.in.readLong(), this.in.readBoolean(),
-					this.in.readUTF(), this.in.readUTF(), this.in.readInt(), (kind == Entry.Kind.PART) ? readPart() : null);
+					this.in.readUTF(), this.in.readUTF(), this.in.readInt(),
+					(kind == Entry.Kind.PART) ? readPart() : null);
 			this.pagesLeft = entry.pages();
 			if (index <= after) {
 				mark = entry.mark();

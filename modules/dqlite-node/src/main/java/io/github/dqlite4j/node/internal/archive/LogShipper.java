@@ -70,7 +70,9 @@ final class LogShipper {
 
 	private volatile boolean hasRun;
 
-	/** Until when the running or failed round counts as progress, or else {@code null}. */
+	/**
+	 * Until when the running or failed round counts as progress, or else {@code null}.
+	 */
 	private volatile @Nullable Deadline progress;
 
 	/** The mark of the entry at the cursor, or 0 if no object ends there. */

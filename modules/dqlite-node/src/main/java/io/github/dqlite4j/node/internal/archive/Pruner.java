@@ -93,7 +93,8 @@ final class Pruner {
 		long retention = TimeUnit.MICROSECONDS.convert(this.settings.retention());
 		List<Item> bases = this.history.list(Item.Kind.BASE, 0);
 		long oldest = bases.isEmpty() ? 0 : bases.get(0).last();
-		if (bases.stream().noneMatch((base) -> !base.isIncrement() && base.last() > oldest && base.latest() <= now - retention)) {
+		if (bases.stream()
+			.noneMatch((base) -> !base.isIncrement() && base.last() > oldest && base.latest() <= now - retention)) {
 			return;
 		}
 		Catalog catalog = this.history.catalog();

@@ -60,7 +60,8 @@ final class Verification {
 			Item before = Item.of(Item.Kind.LOG, 0, 0, 0);
 			for (Item item : items) {
 				try {
-					decode(item, downloads.next((bytes) -> this.progress.report(this.done + bytes, this.total)), before);
+					decode(item, downloads.next((bytes) -> this.progress.report(this.done + bytes, this.total)),
+							before);
 				}
 				catch (HistoryStore.BadItemException ex) {
 					if (!isMerged(ex) && !isPruned(item)) {

@@ -15,8 +15,8 @@ import java.util.function.LongConsumer;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 
 /**
- * The databases of a cluster as SQLite files. The files have numbers, because the name
- * of a database need not be fit for a file.
+ * The databases of a cluster as SQLite files. The files have numbers, because the name of
+ * a database need not be fit for a file.
  */
 public final class DatabaseFiles extends EntryTarget {
 

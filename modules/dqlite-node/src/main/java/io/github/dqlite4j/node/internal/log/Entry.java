@@ -54,7 +54,8 @@ public record Entry(long index, long term, Kind kind, long time, boolean isEstim
 	 * Return this entry with an estimated time.
 	 */
 	public Entry noticedAt(long estimate) {
-		return new Entry(this.index, this.term, this.kind, estimate, true, this.database, this.source, this.pages, this.part);
+		return new Entry(this.index, this.term, this.kind, estimate, true, this.database, this.source, this.pages,
+				this.part);
 	}
 
 	/**

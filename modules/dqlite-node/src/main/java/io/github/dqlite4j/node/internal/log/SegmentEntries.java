@@ -132,11 +132,13 @@ final class SegmentEntries {
 		Entry.Part part = (type == PART) ? new Entry.Part(size, flags.get() != 0, commits) : null;
 		ByteBuffer sizes = take(WORD);
 		int pages = sizes.getInt();
-		if (!commits && part == null || pages != 0 && sizes.getShort() != Entry.PAGE_SIZE || this.left < (long) pages * Entry.PAGE_SIZE) {
+		if (!commits && part == null || pages != 0 && sizes.getShort() != Entry.PAGE_SIZE
+				|| this.left < (long) pages * Entry.PAGE_SIZE) {
 			throw new FormatException("the entry " + index + " is no transaction with pages of 4096 bytes");
 		}
 		this.pageNumbers = take((long) pages * WORD);
-		return new Entry(index, term, (part != null) ? Entry.Kind.PART : Entry.Kind.PAGES, time, false, name, "", pages, part);
+		return new Entry(index, term, (part != null) ? Entry.Kind.PART : Entry.Kind.PAGES, time, false, name, "", pages,
+				part);
 	}
 
 	private String readName() throws IOException {

@@ -40,8 +40,8 @@ public final class Spool {
 	private static final String INCOMING = "incoming";
 
 	/**
-	 * A large spool counts as filling at this size. Other commits wait behind what it has,
-	 * and followers keep it for some seconds longer.
+	 * A large spool counts as filling at this size. Other commits wait behind what it
+	 * has, and followers keep it for some seconds longer.
 	 */
 	private static final long FILLING = 64L << 20;
 
@@ -166,8 +166,9 @@ public final class Spool {
 	}
 
 	/**
-	 * Return whether the last update has found that the spool should be drained: it has 64
-	 * MB, or half of what its limit or the disk allows, or the next segment does not fit.
+	 * Return whether the last update has found that the spool should be drained: it has
+	 * 64 MB, or half of what its limit or the disk allows, or the next segment does not
+	 * fit.
 	 */
 	public boolean isFilling() {
 		return this.isFilling;

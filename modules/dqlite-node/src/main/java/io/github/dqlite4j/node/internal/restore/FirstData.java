@@ -134,7 +134,8 @@ public final class FirstData {
 			Path work = Files.createDirectory(this.directory.path().resolve(WORK));
 			Replayed replayed = (moment != null) ? replay(moment, work) : null;
 			Seed.write(this.directory.path(), founder.id(), founder.address(),
-					(replayed != null) ? replayed.databases() : unpack(work), (bytes) -> logProgress("Writing the restored data to {}: {} bytes", this.directory.path(), bytes));
+					(replayed != null) ? replayed.databases() : unpack(work),
+					(bytes) -> logProgress("Writing the restored data to {}: {} bytes", this.directory.path(), bytes));
 			if (this.store != null && !this.isReadOnly) {
 				recordOrigin(this.store, replayed, work);
 			}
@@ -219,8 +220,9 @@ public final class FirstData {
 	}
 
 	private Replayed replay(Moment moment, Path work) throws IOException {
-		Replayed replayed = new Archive(Objects.requireNonNull(this.store)).replay(this.source.history(), moment, work,
-				(done, total) -> logProgress("Restoring from {}: {} of {} bytes", this.store, done, total));
+		ArchiveStore store = Objects.requireNonNull(this.store);
+		Replayed replayed = new Archive(store).replay(this.source.history(), moment, work,
+				(done, total) -> logProgress("Restoring from {}: {} of {} bytes", store, done, total));
 		replayed.warnings().forEach((warning) -> logger.warn("{}", warning));
 		logger.warn(
 				"The new dqlite cluster starts from the archive {}, with the databases {} as they were at {} (entry {} of the history {})",
@@ -229,7 +231,7 @@ public final class FirstData {
 		return replayed;
 	}
 
-	private void logProgress(String format, @Nullable Object... values) {
+	private void logProgress(String format, Object... values) {
 		if (this.silence.isOver()) {
 			this.silence = Deadline.within(LOG_INTERVAL);
 			logger.info(format, values);

@@ -121,7 +121,7 @@ public final class SuccessorCheck {
 				"To go on with those commits, move the content of the data directory away on all nodes, and start"
 						+ " them with restore set to latest. To go on without them, set archive to another URL on all"
 						+ " nodes, or remove " + names
-						+ " from the archive: the object in 'histories', and then the folder.");
+						+ " from the archive: its objects in 'histories', and then the folder.");
 	}
 
 	/**
