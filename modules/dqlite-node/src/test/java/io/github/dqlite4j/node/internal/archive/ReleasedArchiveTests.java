@@ -85,6 +85,26 @@ class ReleasedArchiveTests {
 		}
 	}
 
+	/**
+	 * The entries 5 to 10 are the parts of a transaction, and the base at 5 has its
+	 * draft. The last base is an increment with a copy.
+	 */
+	@Test
+	void restoresFormat3() throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack("archive-3", "archive", test.root);
+		assertThat(test.verify()).isEmpty();
+		String count = "SELECT count(*) FROM t";
+		assertThat(test.replay(Moment.entry(9)).databases()).containsOnlyKeys("app");
+		assertThat(test.rows(Moment.entry(9), count)).containsExactly("0");
+		try (DqliteNode node = test.seeded(test.replay(Moment.LATEST)).start()) {
+			assertThat(Sql.number(url(node, "app"), count)).isEqualTo(5);
+			assertThat(Sql.number(url(node, "copy"), count)).isEqualTo(7);
+		}
+		test.history().delete(test.history().catalog().baseFor(10).orElseThrow());
+		assertThat(test.rows(Moment.entry(10), count)).containsExactly("5");
+	}
+
 	@Test
 	void restoreThatEndsAtABaseReportsItsLastCommit() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
