@@ -39,6 +39,12 @@ public final class Spool {
 
 	private static final String INCOMING = "incoming";
 
+	/**
+	 * A large spool counts as filling at this size. Later commits are uploaded behind
+	 * what it has, so more would soon raise the alarm of a lagging archive.
+	 */
+	private static final long FILLING = 128L << 20;
+
 	private final Path dataDirectory;
 
 	private final @Nullable Object dataDirectoryKey;
@@ -156,12 +162,13 @@ public final class Spool {
 			this.listed = fits ? committed : this.listed;
 		}
 		long bytes = bytes();
-		this.isFilling = !fits || bytes > this.limit / 2 || bytes > 0 && !hasRoomFor(bytes);
+		this.isFilling = !fits || bytes > Math.min(FILLING, this.limit / 2) || bytes > 0 && !hasRoomFor(bytes);
 	}
 
 	/**
 	 * Return whether the last update has found that the spool should be drained: it has
-	 * half of what its limit or the disk allows, or the next segment does not fit.
+	 * 128 MB, or half of what its limit or the disk allows, or the next segment does not
+	 * fit.
 	 */
 	public boolean isFilling() {
 		return this.isFilling;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.internal.log.Entry;
@@ -20,6 +21,7 @@ import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
@@ -84,8 +86,11 @@ class LargeDataArchiveTests {
 			new Thread(large).start();
 			Awaiting.until("the spool fills", () -> node.archiveStatus().spoolBytes() > 20 << 20);
 			Sql.execute(url(node, "other"), CREATE);
-			assertThat(Awaiting.holdsWithin(Duration.ofSeconds(1), () -> Sql.number(url(node, "app"), COUNT) > 0))
-				.isFalse();
+			Awaiting.until("the log stands still", () -> {
+				long before = lastEntry(node);
+				return !Awaiting.holdsWithin(Duration.ofSeconds(1), () -> lastEntry(node) != before);
+			});
+			assertThat(Sql.number(url(node, "app"), COUNT)).isZero();
 			this.test.store.hangs = (name) -> false;
 			large.get();
 			assertThat(this.test.archive.histories().get(0).spans()).hasSize(1);
@@ -126,6 +131,12 @@ class LargeDataArchiveTests {
 		assertThat(whole).doesNotExist();
 		assertThat(this.test.verify()).isEmpty();
 		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly(Long.toString(rows));
+	}
+
+	private static long lastEntry(DqliteNode node) throws IOException {
+		try (NodeSession session = new NodeSession(TcpAddress.resolve(node.address()), Awaiting.DEADLINE)) {
+			return NodeReport.read(session.ask(Request.status(), RowBatch.class)).committed();
+		}
 	}
 
 	private Item commitUntilIncrementAfter(DqliteNode node, long entry) {
