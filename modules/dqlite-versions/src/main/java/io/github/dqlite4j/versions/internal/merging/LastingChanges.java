@@ -3,7 +3,9 @@ package io.github.dqlite4j.versions.internal.merging;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -31,6 +33,11 @@ public final class LastingChanges {
 	private final List<Hit> hits = new ArrayList<>();
 
 	/**
+	 * The tables that the next run would convert again, whichever rows they have then.
+	 */
+	private final List<Hit> converted = new ArrayList<>();
+
+	/**
 	 * Find the tables without versions that some scripts have created or written to.
 	 * @param undone the scripts, in the order in which they have run
 	 */
@@ -38,10 +45,24 @@ public final class LastingChanges {
 		this.database = database;
 		this.undone = undone;
 		List<String> unversioned = undone.isEmpty() ? List.of() : database.strings(WITHOUT_VERSIONS);
+		Map<String, List<Hit>> writers = new TreeMap<>();
 		for (MigrationRecord script : undone) {
-			unversioned.stream()
-				.filter(targets(script)::contains)
-				.forEach((table) -> this.hits.add(new Hit(script.script(), table, null, false, false)));
+			Set<String> targets = targets(script);
+			Set<String> written = MigrationRecord.writtenBy(script.steps());
+			for (String table : unversioned) {
+				Hit hit = new Hit(script.script(), table, null, false, false);
+				if (targets.contains(table)) {
+					this.hits.add(hit);
+				}
+				if (targets.contains(table) || written.contains(table)) {
+					writers.computeIfAbsent(table, (name) -> new ArrayList<>()).add(hit);
+				}
+			}
+		}
+		for (Map.Entry<String, List<Hit>> table : writers.entrySet()) {
+			if (new InPlaceConversion(database, table.getKey(), undone).exists()) {
+				this.converted.addAll(table.getValue());
+			}
 		}
 	}
 
@@ -71,6 +92,7 @@ public final class LastingChanges {
 	 * @param start the commit from which they would run, if its state can be read
 	 */
 	public void requireRepeatable(@Nullable Rehearsal rehearsal, @Nullable String start) throws SQLException {
+		refuse(this.converted);
 		if (this.hits.isEmpty()) {
 			return;
 		}
@@ -79,10 +101,14 @@ public final class LastingChanges {
 				Set.of());
 		if (rehearsal == null || start == null || statements.isEmpty()
 				|| !digests.apply(this.database).equals(rehearsal.run(start, null, statements, digests))) {
-			MigrationRule.refuse(this.hits,
-					"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
-					MigrationRule.NEW_SCRIPT);
+			refuse(this.hits);
 		}
+	}
+
+	private static void refuse(List<Hit> hits) throws SQLException {
+		MigrationRule.refuse(hits,
+				"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
+				MigrationRule.NEW_SCRIPT);
 	}
 
 }
