@@ -38,6 +38,8 @@ class UndoneMigrationTests {
 
 	private static final String NEW_ROW = "INSERT INTO t VALUES (3, 'cap', 200)";
 
+	private static final String PAID = "UPDATE t SET name = 'paid' WHERE id = 2";
+
 	private static final String COMMIT = "CALL dolt_commit('-Am', 'work')";
 
 	private static final String REVERT = "CALL dolt_revert('script')";
@@ -285,6 +287,41 @@ class UndoneMigrationTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			UPDATE ig SET price = price * 100 ! true
+			UPDATE ig SET price = s.p FROM (SELECT id, price * 100 AS p FROM ig) s WHERE s.id = ig.id ! true
+			UPDATE ig SET price = 3 WHERE price = 2; UPDATE ig SET price = 2 WHERE price = 1 ! true
+			DO $$ BEGIN UPDATE ig SET price = price * 100; END $$ ! true
+			ALTER TABLE ig ALTER price TYPE INT USING price * 100 ! true
+			ALTER TABLE ig ADD c INT; UPDATE ig SET c = price * 100; ALTER TABLE ig DROP price; ALTER TABLE ig RENAME c TO price ! true
+			CREATE TEMP TABLE c AS SELECT id, price * 100 AS p FROM ig; DELETE FROM ig; INSERT INTO ig (id, price) SELECT * FROM c; DROP TABLE c ! true
+			INSERT INTO ig SELECT id, name, price * 100 FROM ig WHERE true ON CONFLICT (id) DO UPDATE SET price = excluded.price ! true
+			UPDATE u SET t = 2 ! true
+			UPDATE ig SET price = 5 WHERE price IS NULL; DELETE FROM ig WHERE price < 0 ! false
+			UPDATE ig SET price = length(name) ! false
+			ALTER TABLE ig ALTER price TYPE BIGINT ! false
+			INSERT INTO ig VALUES (1, 'a', 5) ON CONFLICT (id) DO UPDATE SET price = excluded.price ! false
+			INSERT INTO ig SELECT * FROM t WHERE NOT EXISTS (SELECT 1 FROM ig WHERE ig.id = t.id) ! false
+			""")
+	void undoOfAConversionIsRefusedThoughTheTableWithoutVersionsIsEmpty(String script, boolean refused)
+			throws SQLException {
+		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
+				"CREATE TABLE ig (id INT PRIMARY KEY, name TEXT, price INT)",
+				script.startsWith("UPDATE u") ? "CREATE TRIGGER cents AFTER UPDATE ON u BEGIN UPDATE ig SET price = price * 100; END" : "SELECT 1", "CALL dolt_commit('-Am', 'work', '--skip-empty')");
+		migrate(this.main, script);
+		for (String undo : List.of(RESET, REVERT)) {
+			if (refused) {
+				assertThatThrownBy(() -> run(this.main, undo)).hasMessageContainingAll("V2.sql",
+						"ig, which has no versions", "--force");
+			}
+			else {
+				run(this.main, "CALL dolt_reset('--hard', 'script')", undo);
+			}
+			assertThat(query(this.main, "SELECT version FROM applied")).hasSize(refused ? 1 : 0);
+		}
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "price * 100, true", "5, false" })
 	void resetSeesScriptsOfSeveralCommitsAndOfNone(String value, boolean refused) throws SQLException {
 		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)", "CREATE TABLE ig (id INT PRIMARY KEY, price INT)",
@@ -336,6 +373,97 @@ class UndoneMigrationTests {
 			commitMigrations(this.main);
 		}
 		assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContaining("would also undo changes of t");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			UPDATE t SET price = 7 ! UPDATE t SET name = 'x'
+			UPDATE t SET price = 7 RETURNING id ! DELETE FROM t WHERE id = 2
+			ALTER TABLE t ADD x INT ! ALTER TABLE t DROP name
+			CREATE INDEX by_name ON t (name) ! TRUNCATE t
+			BEGIN; UPDATE t SET price = 7; COMMIT ! BEGIN; UPDATE t SET name = 'x'
+			UPDATE t SET price = 7 ! DO $$ BEGIN UPDATE t SET name = 'x'; END $$
+			UPDATE t SET name = gen_random_uuid() ! UPDATE t SET name = 'x'
+			""")
+	void revertTellsWhetherAWriteWasOverwrittenBetweenTwoStatements(String first, String second) throws SQLException {
+		Connection other = node.connect("?versions=true&strict=true");
+		scriptInSteps(this.main, first, second, other, "UPDATE u SET t = NULL");
+		run(this.main, REVERT, "CALL dolt_tag('-d', 'script')");
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 null");
+		scriptInSteps(this.main, first, second, other, PAID);
+		assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContainingAll("would also undo changes of t",
+				"--force");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void revertTellsWhetherALaterScriptHasOverwrittenAWrite(boolean written) throws SQLException {
+		scriptOutsideATransaction(CENTS);
+		run(this.main, written ? PAID : "SELECT 1");
+		script(this.main, 3, "UPDATE t SET name = 'x'");
+		commitMigrations(this.main);
+		assertRevert(written);
+	}
+
+	@Test
+	void revertIsRefusedIfAScriptHasOnlyDeletedARowOfOthers() throws SQLException {
+		scriptInSteps(this.main, "DELETE FROM t WHERE id > 2", "DELETE FROM t WHERE id > 2",
+				node.connect("?versions=true&strict=true"), NEW_ROW);
+		assertRevert(true);
+	}
+
+	@Test
+	void renamedTableKeepsTheMarkOfAnOverwrittenWrite() throws SQLException {
+		scriptInSteps(this.main, CENTS, "UPDATE t SET name = 'x'; ALTER TABLE t RENAME TO s",
+				node.connect("?versions=true&strict=true"), PAID);
+		assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContaining("would also undo changes of");
+	}
+
+	/**
+	 * As with very many changed rows, nothing is known of the table after such a commit.
+	 */
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			UPDATE t SET name = 'x' ! true
+			ALTER TABLE t DROP name ! true
+			INSERT INTO t VALUES (3, 'cap', 200) ON CONFLICT DO NOTHING ! true
+			INSERT INTO t VALUES (3, 'cap', 200); CREATE INDEX by_name ON t (name) ! false
+			ALTER TABLE t ADD slug TEXT; UPDATE t SET slug = name; ALTER TABLE t ALTER slug SET NOT NULL ! false
+			""")
+	void revertIsRefusedIfNobodyKnowsWhatAStatementHasOverwritten(String second, boolean refused) throws SQLException {
+		this.main.unwrap(HookableConnection.class).migrating(true);
+		this.main.setAutoCommit(false);
+		run(this.main, CENTS);
+		this.main.commit();
+		run(this.main, second, entry(2));
+		this.main.setAutoCommit(true);
+		this.main.unwrap(HookableConnection.class).migrating(false);
+		commitMigrations(this.main);
+		assertRevert(refused);
+	}
+
+	@Test
+	void scriptOutsideATransactionDoesNotRereadVeryManyRows() throws SQLException {
+		scriptOutsideATransaction(
+				"INSERT INTO t (id) SELECT n FROM generate_series(3, 21000) n", "DELETE FROM t WHERE id > 2");
+		commitMigrations(this.main);
+		assertRevert(true);
+	}
+
+	private void assertRevert(boolean refused) throws SQLException {
+		if (refused) {
+			assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContainingAll("would also undo changes of t",
+					"overwritten", "--force");
+		}
+		run(this.main, refused ? "CALL dolt_revert('script', '--force')" : REVERT);
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 1");
+	}
+
+	private void scriptOutsideATransaction(String... statements) throws SQLException {
+		this.main.unwrap(HookableConnection.class).migrating(true);
+		run(this.main, statements);
+		run(this.main, entry(2));
+		this.main.unwrap(HookableConnection.class).migrating(false);
 	}
 
 	@ParameterizedTest

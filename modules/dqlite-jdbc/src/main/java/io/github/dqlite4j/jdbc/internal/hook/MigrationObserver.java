@@ -29,15 +29,27 @@ public interface MigrationObserver {
 	boolean isRecording() throws SQLException;
 
 	/**
-	 * Note a statement that is about to run.
+	 * Run a statement, and note it if it succeeds.
 	 * @param accesses what it will read and write; none for most DDL
+	 * @param nested whether it is a part of another one, such as {@code DO}
+	 * @param action runs it
 	 */
-	void before(SqlStatement statement, List<DataAccess> accesses) throws SQLException;
+	<T> T observe(SqlStatement statement, List<DataAccess> accesses, boolean nested, Action<T> action)
+			throws SQLException;
 
 	/**
-	 * Note that a statement has succeeded.
-	 * @param nested whether it is a part of another one, such as {@code DO}
+	 * Runs an observed statement.
+	 *
+	 * @param <T> the type of its result
 	 */
-	void after(SqlStatement statement, List<DataAccess> accesses, boolean nested) throws SQLException;
+	@FunctionalInterface
+	interface Action<T> {
+
+		/**
+		 * Run the statement.
+		 */
+		T run() throws SQLException;
+
+	}
 
 }

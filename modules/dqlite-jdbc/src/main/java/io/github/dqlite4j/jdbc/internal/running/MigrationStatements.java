@@ -74,7 +74,7 @@ final class MigrationStatements {
 	}
 
 	/**
-	 * Run a statement between the calls of the observer.
+	 * Let the observer run a statement.
 	 * @param executions the arguments of each execution
 	 */
 	<T> T run(SqlStatement statement, List<@Nullable Object[]> executions, Deadline deadline, Action<T> action)
@@ -107,21 +107,19 @@ final class MigrationStatements {
 		if (!current.isActive() || current.commits() != this.transaction) {
 			this.observer.committed();
 		}
-		this.observer.before(statement, accesses);
-		this.transaction = current.commits();
-		T result;
-		this.running = true;
-		try {
-			result = action.run();
-		}
-		finally {
-			this.running = nested;
-		}
-		if (!kind.readsTables() && !kind.countsRows()) {
-			this.effects.clear();
-		}
-		this.observer.after(statement, accesses, nested);
-		return result;
+		return this.observer.observe(statement, accesses, nested, () -> {
+			this.transaction = current.commits();
+			this.running = true;
+			try {
+				return action.run();
+			}
+			finally {
+				this.running = nested;
+				if (!kind.readsTables() && !kind.countsRows()) {
+					this.effects.clear();
+				}
+			}
+		});
 	}
 
 	private @Nullable String translate(String condition, String from, @Nullable Object[] arguments, Deadline deadline)

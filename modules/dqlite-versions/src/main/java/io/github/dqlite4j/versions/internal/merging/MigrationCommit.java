@@ -55,7 +55,7 @@ public record MigrationCommit(Repository repository) {
 	private void commit(List<MigrationRecord> records, Draft draft) throws SQLException {
 		MigrationRecord last = records.get(records.size() - 1);
 		Set<String> written = MigrationRecord.writtenBy(MigrationRecord.steps(records));
-		ScriptChanges changes = new ScriptChanges(this.repository.database(), last.changes(), List.of());
+		ScriptChanges changes = new ScriptChanges(this.repository.database(), last, List.of());
 		LibraryTables library = new LibraryTables(this.repository);
 		List<String> tables = new ArrayList<>();
 		Set<String> rowsLeft = new HashSet<>();
@@ -66,7 +66,7 @@ public record MigrationCommit(Repository repository) {
 			}
 			else if (last.changes().containsKey(table)) {
 				tables.add(table);
-				changes.check(table);
+				changes.check(List.of(table));
 				if (!written.contains(table)) {
 					rowsLeft.add(table);
 				}

@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
@@ -77,6 +78,12 @@ public final class MigrationRecorder implements MigrationObserver {
 	private long lastRank;
 
 	/**
+	 * Whether a script has had several transactions. After one such change set, Liquibase
+	 * commits in all further ones too.
+	 */
+	private boolean commitsInScripts;
+
+	/**
 	 * Create a recorder.
 	 * @param hasBranches tells whether there is a branch besides the main one
 	 */
@@ -85,7 +92,7 @@ public final class MigrationRecorder implements MigrationObserver {
 		this.repository = new Repository(database);
 		this.hasBranches = hasBranches;
 		this.library = new LibraryTables(this.repository);
-		this.changes = new ScriptChanges(database, Map.of(), List.of());
+		this.changes = new ScriptChanges(database, null, List.of());
 	}
 
 	/**
@@ -114,6 +121,7 @@ public final class MigrationRecorder implements MigrationObserver {
 	public void committed() {
 		if (this.parent != null) {
 			this.changes.interrupt();
+			this.commitsInScripts = true;
 		}
 	}
 
@@ -124,16 +132,41 @@ public final class MigrationRecorder implements MigrationObserver {
 		this.repeatable.clear();
 	}
 
+	/**
+	 * A write outside a transaction gets one of its own, so that nobody writes between it
+	 * and the looks at its tables.
+	 */
 	@Override
-	public void before(SqlStatement statement, List<DataAccess> accesses) throws SQLException {
+	public <T> T observe(SqlStatement statement, List<DataAccess> accesses, boolean nested, Action<T> action)
+			throws SQLException {
+		Database.Work<T> recorded = () -> {
+			T result = action.run();
+			record(statement, accesses, nested);
+			return result;
+		};
 		String table = accesses.isEmpty() ? "" : accesses.get(0).table();
 		if (this.library.isHistory(table)) {
 			this.lastRank = this.library.last(table).rank();
 		}
-		else if (statement.kind().writes() && !this.library.contains(table)) {
-			begin();
-			this.changes.before(statement, accesses);
+		if (!statement.kind().writes() || this.library.contains(table)) {
+			return recorded.run();
 		}
+		begin();
+		Database.Work<T> checked = () -> {
+			this.changes.before(statement, accesses);
+			T result = recorded.run();
+			if (!nested && (this.commitsInScripts || this.database.isAutoCommit())) {
+				this.changes.after();
+			}
+			return result;
+		};
+		if (!this.database.commitsEachStatement()) {
+			return checked.run();
+		}
+		committed();
+		// such as VACUUM, which can't run in a transaction
+		boolean leavesRows = accesses.isEmpty() && statement.kind() != StatementKind.DEFINITION;
+		return leavesRows ? recorded.run() : this.database.atomically(checked);
 	}
 
 	private String begin() throws SQLException {
@@ -165,7 +198,7 @@ public final class MigrationRecorder implements MigrationObserver {
 				this.steps.add(0, new Step(table, null, null));
 			}
 		}
-		this.changes = new ScriptChanges(this.database, (earlier != null) ? earlier.changes() : Map.of(), uncommitted);
+		this.changes = new ScriptChanges(this.database, earlier, uncommitted);
 		return this.repository.log().head().hash();
 	}
 
@@ -185,8 +218,7 @@ public final class MigrationRecorder implements MigrationObserver {
 		return tables;
 	}
 
-	@Override
-	public void after(SqlStatement statement, List<DataAccess> accesses, boolean nested) throws SQLException {
+	private void record(SqlStatement statement, List<DataAccess> accesses, boolean nested) throws SQLException {
 		boolean ofScript = accesses.isEmpty() && statement.kind().writes();
 		for (DataAccess access : accesses) {
 			boolean query = access.kind() == DataAccess.Kind.QUERY;
@@ -214,6 +246,7 @@ public final class MigrationRecorder implements MigrationObserver {
 		if (this.parent != null) {
 			this.steps.add(new Step(table, null, change));
 			this.repeatable.clear();
+			this.changes.altered(table, change);
 		}
 	}
 

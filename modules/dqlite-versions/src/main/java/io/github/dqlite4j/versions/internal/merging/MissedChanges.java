@@ -3,7 +3,6 @@ package io.github.dqlite4j.versions.internal.merging;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -180,15 +179,14 @@ record MissedChanges(Database database, MigrationRule.Request request, Migration
 		Rehearsal rehearsal = this.request.rehearsal();
 		String after = scripts.get(0).commit();
 		String before = this.timeline.parent(after);
-		if (rehearsal == null || statements.isEmpty() || before == null) {
+		if (rehearsal == null || before == null) {
 			return false;
 		}
 		Set<String> tables = MigrationRecord.writtenBy(MigrationRecord.steps(scripts));
 		MigrationRecord.steps(scripts).forEach((step) -> tables.add(step.table()));
 		tables.removeIf(ignored::contains);
-		TableDigests digests = new TableDigests(tables, ignored);
-		Map<String, String> run = rehearsal.run(before, this.writing.head(), statements, digests);
-		return run != null && run.equals(rehearsal.run(after, this.writing.head(), List.of(), digests));
+		Set<String> repeated = new TableDigests(tables, ignored).repeatedBy(rehearsal, statements, before, after, this.writing.head());
+		return repeated != null && repeated.containsAll(tables);
 	}
 
 }

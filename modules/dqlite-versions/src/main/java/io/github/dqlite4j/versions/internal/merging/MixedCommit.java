@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.RowChange;
@@ -67,7 +68,26 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 			hits.removeIf((hit) -> repeated.contains(hit.table()));
 		}
 		hits.sort(Comparator.comparing((hit) -> Objects.requireNonNull(hit.change()).from() != null));
+		for (String table : writtenTables(records)) {
+			if (MigrationRecord.MIXED.equals(changes.get(table))
+					&& hits.stream().noneMatch((hit) -> hit.table().equalsIgnoreCase(table))) {
+				// no row differs if the scripts have only deleted a new row of others
+				hits.add(new Hit(this.commit.message(), table, null, false, false));
+			}
+		}
 		return hits;
+	}
+
+	/**
+	 * Return the tables from before the scripts that these have written to or dropped.
+	 */
+	private Set<String> writtenTables(List<MigrationRecord> records) {
+		List<MigrationRecord.Step> steps = MigrationRecord.steps(records);
+		Set<String> tables = MigrationRecord.writtenBy(steps);
+		steps.stream().filter((step) -> step.is(ColumnChange.Kind.DROP_TABLE)).forEach((step) -> tables.add(step.table()));
+		Map<String, SchemaObject> before = History.tables(this.undoing.changes().after());
+		tables.removeIf((table) -> !before.containsKey(table));
+		return tables;
 	}
 
 	/**
@@ -75,16 +95,9 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 	 */
 	private Set<String> repeated(Rehearsal rehearsal, List<String> statements, Set<String> tables) throws SQLException {
 		String before = this.timeline.parent(this.commit.hash());
-		TableDigests digests = new TableDigests(tables, Set.of());
-		Map<String, String> run = (before == null || statements.isEmpty()) ? null
-				: rehearsal.run(before, null, statements, digests);
-		Map<String, String> committed = (run != null) ? rehearsal.run(this.commit.hash(), null, List.of(), digests)
-				: null;
-		if (run == null || committed == null) {
-			return Set.of();
-		}
-		run.entrySet().retainAll(committed.entrySet());
-		return run.keySet();
+		Set<String> repeated = (before != null)
+				? new TableDigests(tables, Set.of()).repeatedBy(rehearsal, statements, before, this.commit.hash(), null) : null;
+		return (repeated != null) ? repeated : Set.of();
 	}
 
 	private static boolean isOfApplication(RowChanges rows) {
@@ -96,7 +109,7 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 		MigrationRecord last = records.get(records.size() - 1);
 		String changes = last.changes().get(table);
 		if (changes != null) {
-			return changes.equals(MigrationRecord.MIXED) || changes.equals(MigrationRecord.EXPOSED);
+			return !MigrationRecord.isDigest(changes);
 		}
 		// each further script of a commit notes the tables of the earlier ones
 		MigrationRecord.Step first = MigrationRecord.steps(records)

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.RowsDigest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a digest of each of some tables, by which the results of a {@link Rehearsal} are
@@ -32,6 +33,24 @@ record TableDigests(Set<String> tables,
 			digests.put(table, columns.isEmpty() ? "" : columns + RowsDigest.of(state, table, columns));
 		}
 		return digests;
+	}
+
+	/**
+	 * Return the tables in which statements give the rows of a commit once more.
+	 * @param before the commit from which they run
+	 * @param after the commit that has their first run
+	 * @param merged the commit whose changes are added to both, if any
+	 * @return {@code null} if there are no statements, or a step has failed
+	 */
+	@Nullable Set<String> repeatedBy(Rehearsal rehearsal, List<String> statements, String before, String after,
+			@Nullable String merged) throws SQLException {
+		Map<String, String> run = statements.isEmpty() ? null : rehearsal.run(before, merged, statements, this);
+		Map<String, String> committed = (run != null) ? rehearsal.run(after, merged, List.of(), this) : null;
+		if (run == null || committed == null) {
+			return null;
+		}
+		run.entrySet().retainAll(committed.entrySet());
+		return run.keySet();
 	}
 
 }

@@ -286,9 +286,16 @@ public final class Database {
 	}
 
 	/**
+	 * Return whether the connection is in auto-commit mode, even after a {@code BEGIN}.
+	 */
+	public boolean isAutoCommit() throws SQLException {
+		return this.connection.getAutoCommit();
+	}
+
+	/**
 	 * Return whether there is no transaction, and a statement would not open one.
 	 */
-	boolean commitsEachStatement() throws SQLException {
+	public boolean commitsEachStatement() throws SQLException {
 		return this.connection.getAutoCommit() && transaction() == TransactionState.NONE;
 	}
 

@@ -41,12 +41,14 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 		List<Step> steps, Map<String, String> digests, List<String> statements, Map<String, String> changes) {
 
 	/**
-	 * In place of a digest, for a table that has changes of others too.
+	 * In place of a digest, for a table that has changes of others too, or in which a
+	 * script may have overwritten some.
 	 */
 	public static final String MIXED = "";
 
 	/**
 	 * In place of a digest, for a table that others could write to during the script.
+	 * No statement has overwritten what they may have written.
 	 */
 	public static final String EXPOSED = "?";
 
@@ -54,6 +56,14 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 	 * The table of such entries.
 	 */
 	static final String TABLE = "vc_migration";
+
+	/**
+	 * Return whether a value of {@link #changes} is a digest, so that the scripts alone
+	 * have changed the table.
+	 */
+	public static boolean isDigest(String changes) {
+		return !changes.equals(MIXED) && !changes.equals(EXPOSED);
+	}
 
 	/**
 	 * Return the records among some entries, without those that are undone.
