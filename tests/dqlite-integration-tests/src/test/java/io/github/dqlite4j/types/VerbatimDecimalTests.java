@@ -165,12 +165,17 @@ class VerbatimDecimalTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
-			after insert on t when new.amount > 500 begin select 1; end ! insert into t values (5, 60)
-			after insert on t when new.amount = 20 begin select 1; end ! /* verbatim */ insert into t select 5, 60
-			after delete on log begin delete from t where amount < 10; end ! /* verbatim */ delete from log where id = 1
-			after insert on log begin select max(price) from v; end ! insert into log values (1)
-			""")
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					after insert on t when new.amount > 500 begin select 1; end ! insert into t values (5, 60)
+					after insert on t when new.amount = 20 begin select 1; end ! /* verbatim */ insert into t select 5, 60
+					after delete on log begin delete from t where amount < 10; end ! /* verbatim */ delete from log where id = 1
+					after insert on t when new.amount > 500 begin select 1; end ! /* verbatim */ insert into t values (5, 60)
+					after insert on t when new.amount > 500 begin select 1; end ! /* verbatim */ replace into main."t" values (5, 60)
+					after delete on t when old.amount > 500 begin select 1; end ! /* verbatim */ delete from t
+					after insert on t when CAST(+(new.amount) AS NUMERIC) > 5 begin delete from t where amount < 10; end ! insert into t values (5, 60)
+					after insert on log begin select max(price) from v; end ! insert into log values (1)
+					""")
 	void warnsOfATriggerThatWasStoredAsWrittenUntilItIsCreatedAgain(String trigger, String write) throws SQLException {
 		String create = "create trigger big " + trigger;
 		assertThat(warningsOf(List.of(SqlParser.asStored(create)), write)).singleElement()
@@ -195,12 +200,28 @@ class VerbatimDecimalTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "create trigger tell after insert on t when new.amount > 5 begin select * from rich; end",
+			"create trigger tell after insert on t when (select amount from t natural join rich) = 5 begin select 1; end",
+			"create view w as select id from t where amount > 5 and id in (select id from rich)" })
+	void warnsOfAViewThatAMendedDefinitionReads(String definition) throws SQLException {
+		assertThat(warningsOf(List.of("create view rich as select id from t where amount > 10", VERBATIM + definition),
+				VERBATIM + (definition.contains("view") ? "select * from w" : "insert into t select 5, 60")))
+			.singleElement()
+			.asString()
+			.startsWith("t.amount in rich: Verbatim SQL reads this view");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "when new.amount = 20 begin select 1", "when new.amount <> old.amount begin select 1",
 			"when new.amount is null begin select 1", "when new.amount in (1, 2.5) begin select 1",
 			"begin insert into t values (new.id + 10, old.amount)", "begin update t set amount = amount + 1",
 			"begin insert into log select id from t order by amount", "begin select distinct amount from t",
 			"begin select count(*) from t group by amount", "begin select sum(amount) from t",
-			"begin delete from t where amount in (select price from v)" })
+			"begin delete from t where amount in (select price from v)",
+			"when new.amount > 5 and new.amount <> old.amount begin delete from t where amount = 20 or amount = new.amount + 1",
+			"when new.amount between 1 and 9 begin update t set amount = (select max(amount) from t) where amount in (1, 2.5)",
+			"when new.amount > 5 begin select case amount when 1 then 2 end, nullif(amount, 3), min(amount) from t group by amount order by amount",
+			"when new.amount > 5 begin select amount from t union select 5; delete from t where coalesce(amount, 0) = new.id" })
 	void saysNothingOfATranslatedTrigger(String trigger) throws SQLException {
 		for (String type : List.of("numeric(19,4)", "numeric", "numeric(30)")) {
 			assertThat(warningsOf(List.of("delete from t", "drop view v", "alter table t alter amount type " + type,

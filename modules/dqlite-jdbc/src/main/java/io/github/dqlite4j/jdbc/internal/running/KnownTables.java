@@ -72,6 +72,8 @@ final class KnownTables {
 
 	private final Set<String> multiRowTargets = new HashSet<>();
 
+	private final Set<String> checkedDefinitions = new HashSet<>();
+
 	private long version = NONE;
 
 	private @Nullable Boolean rollsBack;
@@ -105,6 +107,7 @@ final class KnownTables {
 		this.tables.clear();
 		this.labels.clear();
 		this.multiRowTargets.clear();
+		this.checkedDefinitions.clear();
 		this.rollsBack = null;
 		this.version = NONE;
 		this.generation++;
@@ -161,6 +164,17 @@ final class KnownTables {
 	 */
 	Set<String> multiRowTargets() {
 		return this.multiRowTargets;
+	}
+
+	/**
+	 * Return the triggers and views that {@link TextualDefinitions} has checked under
+	 * this version of the schema, on any connection that shares its tables. The caller
+	 * adds to them.
+	 */
+	Set<String> checkedDefinitions() {
+		Shared others = this.shared.get().tables();
+		return (others != null && mayShare() && others.version == this.version) ? others.checkedDefinitions
+				: this.checkedDefinitions;
 	}
 
 	@Nullable Table find(@Nullable String schema, String name, Deadline deadline) throws SQLException {
@@ -245,7 +259,8 @@ final class KnownTables {
 			Shared others = this.shared.get().tables();
 			if (others == null || others.version != this.version || others.changesInJvm != this.changesInJvm
 					|| others.tables.size() > MAX_TABLES) {
-				others = new Shared(this.version, this.changesInJvm, new ConcurrentHashMap<>());
+				others = new Shared(this.version, this.changesInJvm, new ConcurrentHashMap<>(),
+						ConcurrentHashMap.newKeySet());
 				this.shared.get().setTables(others);
 			}
 			others.tables.put(key, found);
@@ -298,7 +313,8 @@ final class KnownTables {
 		return found;
 	}
 
-	record Shared(long version, long changesInJvm, Map<String, Map<String, Table>> tables) {
+	record Shared(long version, long changesInJvm, Map<String, Map<String, Table>> tables,
+			Set<String> checkedDefinitions) {
 	}
 
 }

@@ -29,6 +29,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Target;
 import io.github.dqlite4j.jdbc.internal.translation.Target.Strictness;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -60,8 +61,6 @@ final class Translations {
 	private final KnownTables tables;
 
 	private final Map<String, List<Translated>> cache = new HashMap<>();
-
-	private final TextualDefinitions textual = new TextualDefinitions();
 
 	private final SchemaScope schemas;
 
@@ -287,7 +286,6 @@ final class Translations {
 		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()
 				|| !this.path.equals(this.schemas.names())) {
 			this.cache.clear();
-			this.textual.forget();
 			this.path = this.schemas.names();
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
@@ -306,9 +304,7 @@ final class Translations {
 		SqlStatement answered = this.schemas.withCatalog(statement, deadline);
 		Translation translation = this.schemas.dateStyle()
 			.translate(translator(catalog), answered, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
-		for (Table table : catalog.found) {
-			this.textual.check(table, statement.has(SqlStatement.Trait.VERBATIM), new Reading(this.tables, deadline));
-		}
+		warnOfDefinitions(statement, catalog.found, deadline);
 		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
@@ -320,6 +316,22 @@ final class Translations {
 					Stream.concat(Stream.of(translated), earlier.stream()).limit(MAX_VARIANTS).toList());
 		}
 		return translated;
+	}
+
+	private void warnOfDefinitions(SqlStatement statement, Set<Table> used, Deadline deadline) throws SQLException {
+		Reading catalog = new Reading(this.tables, deadline);
+		try {
+			Table target = used.isEmpty() ? TextualDefinitions.target(statement, catalog) : null;
+			for (Table table : (target != null) ? Set.of(target) : used) {
+				new TextualDefinitions(this.tables.checkedDefinitions(), catalog).check(table,
+						statement.has(SqlStatement.Trait.VERBATIM));
+			}
+		}
+		catch (SQLException ex) {
+			if (!VerbatimDecimals.isNotUnderstood(ex)) {
+				throw ex;
+			}
+		}
 	}
 
 	/**

@@ -72,6 +72,16 @@ public final class DecimalTexts {
 	}
 
 	/**
+	 * Return the number of a value if that has all its digits, or else its text without
+	 * trailing zeros.
+	 */
+	public static String exact(String value) {
+		return ("iif(typeof(%1$s) <> 'text' OR (%1$s) GLOB '*[^-+.0-9eE]*', (%1$s), iif(length(trim(replace((%1$s), '.', ''), '-0')) > 15"
+				+ " AND CAST((%1$s) AS INTEGER) || '' <> %2$s AND (%1$s) NOT LIKE '%%e%%', %2$s, CAST((%1$s) AS NUMERIC)))")
+			.formatted(value, trimmed(value));
+	}
+
+	/**
 	 * Return the sort key of a text.
 	 */
 	public static String key(String text) {

@@ -42,6 +42,11 @@ public final class StoredCalculations {
 		.map((stored) -> new Shape(stored, "%s"))
 		.toList();
 
+	private static final List<Shape> MASKED = Stream
+		.concat(Stream.of(new Shape(DecimalTexts.exact("#"), "")), OF_WIDE_DECIMALS.stream())
+		.map((shape) -> new Shape(shape.words, "iif(length(%s), NULL, NULL)"))
+		.toList();
+
 	private StoredCalculations() {
 	}
 
@@ -57,6 +62,14 @@ public final class StoredCalculations {
 	 */
 	public static String withoutDecimalTexts(String sql) {
 		return replace(sql, OF_WIDE_DECIMALS);
+	}
+
+	/**
+	 * Return SQL in which each conversion of {@link DecimalTexts} is a NULL that still
+	 * contains its operand. An analysis then finds only the decimals that lack one.
+	 */
+	public static String withMaskedDecimalTexts(String sql) {
+		return replace(sql, MASKED);
 	}
 
 	/**

@@ -368,7 +368,7 @@ final class NumericOperands {
 				edit(operand, (text) -> exact(literal));
 			}
 			else if (isText(operand) || maySpellANumber(operand)) {
-				edit(operand, NumericOperands::exact);
+				edit(operand, DecimalTexts::exact);
 			}
 		}
 	}
@@ -394,16 +394,6 @@ final class NumericOperands {
 	private boolean isDerived(Expression expression) {
 		return expression instanceof Expression.Subquery
 				|| expression instanceof Expression.Name && this.analysis.of(expression).column() == null;
-	}
-
-	/**
-	 * Return the number of a value if that has all its digits, or else its text without
-	 * trailing zeros.
-	 */
-	private static String exact(String value) {
-		return ("iif(typeof(%1$s) <> 'text' OR (%1$s) GLOB '*[^-+.0-9eE]*', (%1$s), iif(length(trim(replace((%1$s), '.', ''), '-0')) > 15"
-				+ " AND CAST((%1$s) AS INTEGER) || '' <> %2$s AND (%1$s) NOT LIKE '%%e%%', %2$s, CAST((%1$s) AS NUMERIC)))")
-			.formatted(value, DecimalTexts.trimmed(value));
 	}
 
 	private static String exact(BigDecimal literal) {

@@ -94,13 +94,19 @@ public record VerbatimDecimals(Translator.Catalog catalog, boolean calculates,
 			}
 		}
 		catch (SQLException ex) {
-			// SQLite accepts more than the parser
-			if (ex.getErrorCode() != 0 || !String.valueOf(ex.getSQLState()).matches("(0A|42|54).*")) {
+			if (!isNotUnderstood(ex)) {
 				throw ex;
 			}
 		}
 		columns.forEach((column) -> this.warnings.accept(Difference.VERBATIM_DECIMAL, column));
 		return statement.sql();
+	}
+
+	/**
+	 * Return whether a failure only means that SQLite accepts more than the parser.
+	 */
+	public static boolean isNotUnderstood(SQLException failure) {
+		return failure.getErrorCode() == 0 && String.valueOf(failure.getSQLState()).matches("(0A|42|54).*");
 	}
 
 	/**
