@@ -147,9 +147,23 @@ public interface Versions {
 	 * Reset all tables to a commit, and discard uncommitted changes. Tables that were
 	 * never committed are kept.
 	 * @param ref a reference to the commit
-	 * @throws SQLException if it fails, in which case nothing is changed
+	 * @throws ConstraintViolationException if it would undo a migration whose next run
+	 * may change a table without versions a second time; see {@link #resetForced}
+	 * @throws SQLException if it fails for another reason, in which case nothing is
+	 * changed
 	 */
 	void reset(String ref) throws SQLException;
+
+	/**
+	 * Like {@link #reset}, but also undo migrations that have changed tables without
+	 * versions. These tables stay as they are, so remove such a script before the next
+	 * start.
+	 * @param ref a reference to the commit
+	 * @throws SQLException if it fails, in which case nothing is changed
+	 */
+	default void resetForced(String ref) throws SQLException {
+		throw unsupported("resetForced");
+	}
 
 	/**
 	 * Undo the changes of a commit with a new commit.

@@ -66,6 +66,8 @@ class CallTests {
 			CALL dolt_merge('f', '--abort') | no use for the argument 'f'
 			CALL dolt_reset('--hard', 'HEAD', 't') | no use for the argument 't'
 			CALL dolt_reset('--hard', '--soft') | exclude each other
+			CALL dolt_reset('--force') | needs --hard
+			CALL dolt_reset('--soft', '--force', 'HEAD~1') | needs --hard
 			SELECT dolt_hashof(b) FROM t | one value for the whole statement
 			SELECT dolt_hashof('HEAD^2') | has 1 parent
 			SELECT * FROM t AS OF 'v1' || 'x' | There is no commit 'v1x'

@@ -3,7 +3,6 @@ package io.github.dqlite4j.versions.history;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +31,7 @@ import io.github.dqlite4j.versions.internal.branches.EarlierTables;
 import io.github.dqlite4j.versions.internal.branches.Merges;
 import io.github.dqlite4j.versions.internal.branches.References;
 import io.github.dqlite4j.versions.internal.branches.Review;
+import io.github.dqlite4j.versions.internal.branches.WorkingTables;
 import io.github.dqlite4j.versions.internal.merging.MergeState;
 import io.github.dqlite4j.versions.internal.merging.MigrationCommit;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge;
@@ -117,6 +117,13 @@ public final class BranchVersions implements Versions {
 	public BranchList branchList() throws SQLException {
 		Branches all = changeableBranches();
 		return new BranchList(present(), this.branch, all);
+	}
+
+	/**
+	 * Return what stages, restores and drops the tables with uncommitted changes.
+	 */
+	public WorkingTables workingTables() {
+		return new WorkingTables(this.branches, this::present, this::changes);
 	}
 
 	private <T> T apart(Database.Work<T> work) throws SQLException {
@@ -207,24 +214,6 @@ public final class BranchVersions implements Versions {
 	}
 
 	/**
-	 * Stage a table for the next commit.
-	 * @param table the name of the table
-	 * @throws SQLException if it fails
-	 */
-	public void add(String table) throws SQLException {
-		present().add(table);
-	}
-
-	/**
-	 * Stage tables for the next commit.
-	 * @param staging the tables
-	 * @throws SQLException if it fails
-	 */
-	public void add(Staging staging) throws SQLException {
-		present().add(staging);
-	}
-
-	/**
 	 * Stage tables for the next commit.
 	 * @param staging the tables
 	 * @throws SQLException if it fails
@@ -232,7 +221,7 @@ public final class BranchVersions implements Versions {
 	 */
 	@Deprecated
 	public void add(io.github.dqlite4j.versions.history.Staging staging) throws SQLException {
-		add(staging.current());
+		present().add(staging.current());
 	}
 
 	/**
@@ -247,79 +236,6 @@ public final class BranchVersions implements Versions {
 	public Optional<Commit> commit(io.github.dqlite4j.versions.history.Staging staging,
 			io.github.dqlite4j.versions.history.Draft draft) throws SQLException {
 		return commit(staging.current(), draft.current());
-	}
-
-	/**
-	 * Unstage all tables.
-	 * @throws SQLException if it fails
-	 */
-	public void unstage() throws SQLException {
-		present().unstage();
-	}
-
-	/**
-	 * Unstage a table.
-	 * @param table the name of the table
-	 * @throws SQLException if it fails
-	 */
-	public void unstage(String table) throws SQLException {
-		if (present().unstage(table) == 0) {
-			throw new SQLException(
-					"Table '" + table + "' is not staged. To reset all tables to a commit, use the option --hard",
-					"55000");
-		}
-	}
-
-	/**
-	 * Discard the uncommitted changes of some tables, unless a branch has the name of the
-	 * first one.
-	 * @param tables the names of the tables
-	 * @return {@code false} if these are not tables of the last commit, or there is such
-	 * a branch
-	 * @throws SQLException if it fails
-	 */
-	public boolean restore(List<String> tables) throws SQLException {
-		if (this.branches.names().contains(tables.get(0))) {
-			return false;
-		}
-		for (String table : tables) {
-			if (!isCommitted(table)) {
-				return false;
-			}
-		}
-		changes().restore(tables);
-		return true;
-	}
-
-	/**
-	 * Discard the uncommitted changes of some tables.
-	 * @throws SQLException if the last commit lacks one of them
-	 */
-	public void restoreTables(List<String> tables) throws SQLException {
-		for (String table : tables) {
-			if (!isCommitted(table)) {
-				throw new SQLException("Nothing was changed: the last commit has no table '" + table + "'", "55000");
-			}
-		}
-		changes().restore(tables);
-	}
-
-	private boolean isCommitted(String table) throws SQLException {
-		return present().database()
-			.exists("SELECT 1 FROM vc_schema WHERE gone IS NULL AND tbl_name = ? COLLATE NOCASE", table);
-	}
-
-	/**
-	 * Drop tables and views that were never committed.
-	 * @param names their names, or an empty collection for all
-	 * @throws SQLException if it fails
-	 */
-	public void dropNew(Collection<String> names) throws SQLException {
-		Repository present = present();
-		present.database().atomically(() -> {
-			present.dropNew(names);
-			return true;
-		});
 	}
 
 	/**
@@ -424,6 +340,11 @@ public final class BranchVersions implements Versions {
 	@Override
 	public void reset(String ref) throws SQLException {
 		runApart(() -> changes().reset(resolve(ref).hash(), false));
+	}
+
+	@Override
+	public void resetForced(String ref) throws SQLException {
+		runApart(() -> changes().reset(resolve(ref).hash(), true));
 	}
 
 	@Override

@@ -17,8 +17,8 @@ import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
-import io.github.dqlite4j.versions.internal.branches.BranchChanges;
 import io.github.dqlite4j.versions.internal.branches.References;
+import io.github.dqlite4j.versions.internal.branches.WorkingTables;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.Draft;
@@ -65,6 +65,10 @@ final class Procedures {
 		return this.connection.versions();
 	}
 
+	private WorkingTables tables() {
+		return versions().workingTables();
+	}
+
 	/**
 	 * Call a procedure or function, and return the first column of its result.
 	 */
@@ -104,7 +108,7 @@ final class Procedures {
 				this.merges.apply(name.equals("dolt_revert") ? Operation.REVERT : Operation.CHERRY_PICK,
 						Arguments.parse(name, arguments, "author=", "ours", "theirs", "abort", "continue", "force"));
 			case "dolt_clean" -> {
-				versions().dropNew(Arguments.parse(name, arguments).names());
+				tables().dropNew(Arguments.parse(name, arguments).names());
 				yield status();
 			}
 			case "dolt_reset" -> reset(Arguments.parse(name, arguments, "hard", "soft", "force"));
@@ -170,11 +174,11 @@ final class Procedures {
 
 	private Map<String, @Nullable Object> add(Arguments arguments) throws SQLException {
 		if (arguments.has("A", "all") || arguments.names().contains(".")) {
-			versions().add(Staging.ALL);
+			tables().addAll();
 		}
 		else {
 			arguments.name(0, "a table, or the option -A");
-			allOrNone(arguments.names(), versions()::add);
+			allOrNone(arguments.names(), tables()::add);
 		}
 		return status();
 	}
@@ -269,14 +273,16 @@ final class Procedures {
 			tables = List.copyOf(versions().present().schema().committedTables(Set.of()));
 		}
 		else if (!fromHead && !arguments.has("--") && names.size() == 1) {
-			return versions().restore(names);
+			if (!tables().isTable(names.get(0))) {
+				return false;
+			}
 		}
 		else if (!fromHead && !arguments.has("--")
 				&& versions().branchList().branches().names().contains(names.get(0))) {
 			throw new SQLException("Nothing was changed: dolt_checkout can't take tables from the branch '"
 					+ names.get(0) + "'. Use dolt_cherry_pick, or INSERT … SELECT with AS OF", SqlState.NOT_SUPPORTED);
 		}
-		versions().restoreTables(tables);
+		tables().restore(tables);
 		return true;
 	}
 
@@ -284,17 +290,27 @@ final class Procedures {
 		arguments.exclusive("hard", "soft");
 		List<String> names = arguments.names();
 		if (arguments.has("hard")) {
-			BranchChanges changes = versions().merges().changes();
-			changes.reset(versions().resolve(arguments.atMost(1).nameOr(0, "HEAD")).hash(), arguments.has("force"));
+			String ref = arguments.atMost(1).nameOr(0, "HEAD");
+			if (arguments.has("force")) {
+				versions().resetForced(ref);
+			}
+			else {
+				versions().reset(ref);
+			}
+		}
+		else if (arguments.has("force")) {
+			throw new SQLException(
+					"Nothing was changed: the option --force of dolt_reset needs --hard. Add that, or remove --force",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		else if (names.isEmpty() || names.equals(List.of("."))) {
-			versions().unstage();
+			tables().unstageAll();
 		}
 		else if (arguments.has("soft") && names.size() == 1 && !isStaged(names.get(0))) {
 			versions().resetSoft(names.get(0));
 		}
 		else {
-			allOrNone(names, versions()::unstage);
+			allOrNone(names, tables()::unstage);
 		}
 		return status();
 	}

@@ -108,7 +108,8 @@ public final class LastingChanges {
 	private static void refuse(List<Hit> hits) throws SQLException {
 		MigrationRule.refuse(hits,
 				"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
-				MigrationRule.NEW_SCRIPT);
+				MigrationRule.NEW_SCRIPT
+						+ "; or delete it and use --force, which for a reset is Versions.resetForced in Java");
 	}
 
 }
