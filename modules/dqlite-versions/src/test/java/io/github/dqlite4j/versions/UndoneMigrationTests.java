@@ -287,27 +287,45 @@ class UndoneMigrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
-			UPDATE ig SET price = price * 100 ! true
-			UPDATE ig SET price = s.p FROM (SELECT id, price * 100 AS p FROM ig) s WHERE s.id = ig.id ! true
-			UPDATE ig SET price = 3 WHERE price = 2; UPDATE ig SET price = 2 WHERE price = 1 ! true
-			DO $$ BEGIN UPDATE ig SET price = price * 100; END $$ ! true
-			ALTER TABLE ig ALTER price TYPE INT USING price * 100 ! true
-			ALTER TABLE ig ADD c INT; UPDATE ig SET c = price * 100; ALTER TABLE ig DROP price; ALTER TABLE ig RENAME c TO price ! true
-			CREATE TEMP TABLE c AS SELECT id, price * 100 AS p FROM ig; DELETE FROM ig; INSERT INTO ig (id, price) SELECT * FROM c; DROP TABLE c ! true
-			INSERT INTO ig SELECT id, name, price * 100 FROM ig WHERE true ON CONFLICT (id) DO UPDATE SET price = excluded.price ! true
-			UPDATE u SET t = 2 ! true
-			UPDATE ig SET price = 5 WHERE price IS NULL; DELETE FROM ig WHERE price < 0 ! false
-			UPDATE ig SET price = length(name) ! false
-			ALTER TABLE ig ALTER price TYPE BIGINT ! false
-			INSERT INTO ig VALUES (1, 'a', 5) ON CONFLICT (id) DO UPDATE SET price = excluded.price ! false
-			INSERT INTO ig SELECT * FROM t WHERE NOT EXISTS (SELECT 1 FROM ig WHERE ig.id = t.id) ! false
-			""")
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					UPDATE ig SET price = price * 100 ! true
+					UPDATE ig SET price = s.p FROM (SELECT id, price * 100 AS p FROM ig) s WHERE s.id = ig.id ! true
+					UPDATE ig SET price = 3 WHERE price = 2; UPDATE ig SET price = 2 WHERE price = 1 ! true
+					DO $$ BEGIN UPDATE ig SET price = price * 100; END $$ ! true
+					ALTER TABLE ig ALTER price TYPE INT USING price * 100 ! true
+					ALTER TABLE ig ADD c INT; UPDATE ig SET c = price * 100; ALTER TABLE ig DROP price; ALTER TABLE ig RENAME c TO price ! true
+					CREATE TEMP TABLE c AS SELECT id, price * 100 AS p FROM ig; DELETE FROM ig; INSERT INTO ig (id, price) SELECT * FROM c; DROP TABLE c ! true
+					INSERT INTO ig SELECT id, name, price * 100 FROM ig WHERE true ON CONFLICT (id) DO UPDATE SET price = excluded.price ! true
+					UPDATE ig SET price = t.price FROM t WHERE t.id = ig.price ! true
+					UPDATE ig SET price = 5 WHERE price IS NULL; DELETE FROM ig WHERE price < 0 ! false
+					UPDATE ig SET price = length(name) ! false
+					ALTER TABLE ig ALTER price TYPE BIGINT ! false
+					INSERT INTO ig VALUES (1, 'a', 5) ON CONFLICT (id) DO UPDATE SET price = excluded.price ! false
+					INSERT INTO ig SELECT * FROM t WHERE NOT EXISTS (SELECT 1 FROM ig WHERE ig.id = t.id) ! false
+					""")
 	void undoOfAConversionIsRefusedThoughTheTableWithoutVersionsIsEmpty(String script, boolean refused)
 			throws SQLException {
 		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
-				"CREATE TABLE ig (id INT PRIMARY KEY, name TEXT, price INT)",
-				script.startsWith("UPDATE u") ? "CREATE TRIGGER cents AFTER UPDATE ON u BEGIN UPDATE ig SET price = price * 100; END" : "SELECT 1", "CALL dolt_commit('-Am', 'work', '--skip-empty')");
+				"CREATE TABLE ig (id INT PRIMARY KEY, name TEXT, price INT)");
+		assertUndo(script, refused);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			UPDATE ig SET price = price * 100 ! UPDATE u SET t = 2 ! true
+			DELETE FROM ig WHERE price = new.t ! UPDATE u SET t = 2 ! false
+			SELECT 1 ! UPDATE ig SET price = cents ! true
+			""")
+	void undoSeesAConversionByATriggerOrAGeneratedColumn(String trigger, String script, boolean refused)
+			throws SQLException {
+		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
+				"CREATE TABLE ig (id INT PRIMARY KEY, price INT, cents INT GENERATED ALWAYS AS (price * 100) STORED)",
+				"CREATE TRIGGER follow AFTER UPDATE ON u BEGIN " + trigger + "; END", COMMIT);
+		assertUndo(script, refused);
+	}
+
+	private void assertUndo(String script, boolean refused) throws SQLException {
 		migrate(this.main, script);
 		for (String undo : List.of(RESET, REVERT)) {
 			if (refused) {
@@ -334,12 +352,16 @@ class UndoneMigrationTests {
 		}
 		run(this.main, COMMIT, NEW_ROW, COMMIT, "CALL dolt_reset('--hard', 'HEAD~1')");
 		if (refused) {
-			assertThatThrownBy(() -> versions.reset("start")).hasMessageContaining("V3.sql");
+			assertThatThrownBy(() -> versions.reset("start")).isInstanceOf(ConstraintViolationException.class)
+				.hasMessageContainingAll("V3.sql", "resetForced");
+			assertThat(query(this.main, "SELECT version FROM applied")).hasSize(2);
+			versions.resetForced("start");
 		}
 		else {
 			versions.reset("start");
 		}
-		assertThat(query(this.main, "SELECT version FROM applied")).hasSize(refused ? 2 : 0);
+		assertThat(query(this.main, "SELECT version FROM applied")).isEmpty();
+		assertThat(query(this.main, "SELECT price FROM ig")).containsExactly(refused ? "100" : "5");
 	}
 
 	@ParameterizedTest
@@ -376,15 +398,18 @@ class UndoneMigrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
-			UPDATE t SET price = 7 ! UPDATE t SET name = 'x'
-			UPDATE t SET price = 7 RETURNING id ! DELETE FROM t WHERE id = 2
-			ALTER TABLE t ADD x INT ! ALTER TABLE t DROP name
-			CREATE INDEX by_name ON t (name) ! TRUNCATE t
-			BEGIN; UPDATE t SET price = 7; COMMIT ! BEGIN; UPDATE t SET name = 'x'
-			UPDATE t SET price = 7 ! DO $$ BEGIN UPDATE t SET name = 'x'; END $$
-			UPDATE t SET name = gen_random_uuid() ! UPDATE t SET name = 'x'
-			""")
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					UPDATE t SET price = 7 ! UPDATE t SET name = 'x'
+					UPDATE t SET price = 7 RETURNING id ! DELETE FROM t WHERE id = 2
+					ALTER TABLE t ADD x INT ! ALTER TABLE t DROP name
+					CREATE INDEX by_name ON t (name) ! TRUNCATE t
+					BEGIN; UPDATE t SET price = 7; COMMIT ! BEGIN; UPDATE t SET name = 'x'
+					UPDATE t SET price = 7 ! DO $$ BEGIN UPDATE t SET name = 'x'; END $$
+					DO $$ BEGIN UPDATE t SET price = 7; END $$ ! WITH d AS (UPDATE t SET name = 'x' RETURNING id) SELECT * FROM d
+					WITH d AS (UPDATE t SET price = 7 RETURNING id) SELECT * FROM d ! UPDATE t SET name = 'x'
+					UPDATE t SET name = gen_random_uuid() ! UPDATE t SET name = 'x'
+					""")
 	void revertTellsWhetherAWriteWasOverwrittenBetweenTwoStatements(String first, String second) throws SQLException {
 		Connection other = node.connect("?versions=true&strict=true");
 		scriptInSteps(this.main, first, second, other, "UPDATE u SET t = NULL");
@@ -444,10 +469,23 @@ class UndoneMigrationTests {
 
 	@Test
 	void scriptOutsideATransactionDoesNotRereadVeryManyRows() throws SQLException {
-		scriptOutsideATransaction(
-				"INSERT INTO t (id) SELECT n FROM generate_series(3, 21000) n", "DELETE FROM t WHERE id > 2");
+		scriptOutsideATransaction("INSERT INTO t (id) SELECT n FROM generate_series(3, 21000) n",
+				"DELETE FROM t WHERE id > 2");
 		commitMigrations(this.main);
 		assertRevert(true);
+	}
+
+	@Test
+	void statementsOutsideATransactionStillSucceedAndFailOneByOne() throws SQLException {
+		this.main.unwrap(HookableConnection.class).migrating(true);
+		run(this.main, "CREATE TABLE line (id SERIAL PRIMARY KEY, t INT REFERENCES t DEFERRABLE INITIALLY DEFERRED)",
+				"CREATE INDEX CONCURRENTLY by_t ON line (t)", "CREATE SEQUENCE numbers", "ANALYZE", "VACUUM");
+		assertThat(query(this.main, "INSERT INTO line (t) VALUES (1), (2) RETURNING id")).containsExactly("1", "2");
+		assertThatThrownBy(() -> run(this.main, "INSERT INTO line (t) VALUES (9)")).hasMessageContaining("FOREIGN KEY");
+		assertThatThrownBy(() -> run(this.main, "INSERT INTO line VALUES (1, 1)")).hasMessageContaining("UNIQUE");
+		run(this.main, "INSERT INTO line VALUES (7, 1)", "ALTER TABLE t ALTER price TYPE TEXT");
+		assertThat(query(node.connect("?versions=true"), "SELECT id FROM line ORDER BY id")).containsExactly("1", "2",
+				"7");
 	}
 
 	private void assertRevert(boolean refused) throws SQLException {

@@ -99,6 +99,30 @@ class MigrationCommitTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "Flyway", "Liquibase" })
+	void scriptsAfterOneOutsideATransactionAreRevertedIfNobodyElseHasWritten(String library, @TempDir Path directory)
+			throws Exception {
+		try (DqliteNode node = DqliteNode.builder(directory.resolve("node")).diskReserve(0).start()) {
+			String url = "jdbc:dqlite://" + node.address() + "/app?strict=true&versions=true";
+			Path scripts = Files.createDirectory(directory.resolve("scripts"));
+			migrate(library, url, scripts, 1,
+					"CREATE TABLE team (id INT PRIMARY KEY, motto TEXT); INSERT INTO team VALUES (1, 'old')");
+			String random = "UPDATE team SET motto = gen_random_uuid();\n";
+			if (library.equals("Flyway")) {
+				Files.writeString(scripts.resolve("V2__script.sql"), random + random);
+				Files.writeString(scripts.resolve("V2__script.sql.conf"), "executeInTransaction=false");
+			}
+			else {
+				Files.writeString(scripts.resolve("log.sql"), "--changeset shop:2 runInTransaction:false\n" + random
+						+ random + "--changeset shop:3\n" + random, StandardOpenOption.APPEND);
+			}
+			migrate(library, url, scripts, 4, "UPDATE team SET motto = 'new'");
+			Sql.execute(url, "CALL dolt_revert('HEAD')");
+			assertThat(Sql.rows(url, "SELECT motto FROM team")).containsExactly("old");
+		}
+	}
+
 	/**
 	 * Add a script, and migrate as the starter does.
 	 */

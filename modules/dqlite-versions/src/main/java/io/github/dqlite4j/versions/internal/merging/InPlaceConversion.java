@@ -28,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class InPlaceConversion {
 
+	/**
+	 * The words after which a trigger names a table that gets values.
+	 */
+	private static final Set<String> BEFORE_TARGET = Set.of("UPDATE", "INTO", "REPLACE", "IGNORE", "ABORT", "FAIL",
+			"ROLLBACK");
+
 	private final String table;
 
 	private final List<MigrationRecord> scripts;
@@ -39,9 +45,16 @@ final class InPlaceConversion {
 
 	private final Set<String> key = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
+	/**
+	 * Whether triggers only read the table or delete from it, although it is among the
+	 * side effects of a statement.
+	 */
+	private final boolean spared;
+
 	InPlaceConversion(Database database, String table, List<MigrationRecord> scripts) throws SQLException {
 		this.table = table;
 		this.scripts = scripts;
+		this.spared = isSparedByTriggers(database, table);
 		boolean wholeRows = false;
 		for (Step step : MigrationRecord.steps(scripts)) {
 			DataAccess access = step.access();
@@ -60,6 +73,22 @@ final class InPlaceConversion {
 		if (wholeRows) {
 			database.columns(table).stream().filter((column) -> !this.key.contains(column)).forEach(this.replaced::add);
 		}
+		if (!this.replaced.isEmpty()) {
+			// generated columns follow them
+			this.replaced.addAll(database.strings("SELECT name FROM pragma_table_xinfo(?) WHERE hidden > 1", table));
+		}
+	}
+
+	private static boolean isSparedByTriggers(Database database, String table) throws SQLException {
+		List<SqlToken> before = new ArrayList<>();
+		for (String trigger : database
+			.strings("SELECT sql FROM sqlite_schema WHERE type = 'trigger' AND name NOT GLOB 'vc_[0-9]*'")) {
+			List<SqlToken> tokens = SqlTokens.all(trigger);
+			IntStream.range(1, tokens.size())
+				.filter((i) -> tokens.get(i).name().equalsIgnoreCase(table))
+				.forEach((i) -> before.add(tokens.get(i - 1)));
+		}
+		return !before.isEmpty() && before.stream().noneMatch((token) -> BEFORE_TARGET.stream().anyMatch(token::is));
 	}
 
 	boolean exists() throws SQLException {
@@ -76,10 +105,14 @@ final class InPlaceConversion {
 			ColumnChange change = step.change();
 			if (access != null && (access.kind() != DataAccess.Kind.DELETE || !access.sideEffects().isEmpty())) {
 				if (sources(access).stream()
-					.anyMatch((read) -> isTable(read.table()) ? read.columns().stream().anyMatch(this.replaced::contains)
-							: copies.contains(read.table()))) {
+					.anyMatch(
+							(read) -> isTable(read.table()) ? read.columns().stream().anyMatch(this.replaced::contains)
+									: copies.contains(read.table()))) {
 					copies.add(access.table());
-					copies.addAll(access.sideEffects());
+					access.sideEffects()
+						.stream()
+						.filter((other) -> !this.spared || !isTable(other))
+						.forEach(copies::add);
 				}
 			}
 			else if (change != null && change.kind() == ColumnChange.Kind.RENAME_TABLE) {
@@ -107,7 +140,10 @@ final class InPlaceConversion {
 			// lasting key
 			if (access.kind() != DataAccess.Kind.UPDATE || this.key.isEmpty()
 					|| access.assigned().stream().anyMatch(this.key::contains)) {
-				IntStream.range(0, reads.size()).filter((i) -> isTable(reads.get(i).table())).max().ifPresent(reads::remove);
+				IntStream.range(0, reads.size())
+					.filter((i) -> isTable(reads.get(i).table()))
+					.max()
+					.ifPresent(reads::remove);
 			}
 		}
 		return reads;
@@ -115,7 +151,9 @@ final class InPlaceConversion {
 
 	/**
 	 * Return whether a SET uses a replaced value, or its WHERE one that another statement
-	 * assigns, as in {@code SET level = 3 WHERE level = 2; SET level = 2 WHERE level = 1}.
+	 * assigns, as in
+	 * {@code SET level = 3 WHERE level = 2; SET level = 2 WHERE level = 1}. The WHERE of
+	 * a join chooses the values, and so counts like the SET.
 	 */
 	private boolean assignsFromReplaced() throws SQLException {
 		List<Update> updates = new ArrayList<>();
@@ -123,10 +161,11 @@ final class InPlaceConversion {
 			for (String sql : script.statements()) {
 				Statement tree = StatementParser.read(sql).tree();
 				if (tree instanceof Statement.Change change && isTable(change.target().name())) {
-					updates.add(new Update(change.assignments(), change.where()));
+					updates.add(new Update(change.assignments(), change.where(), change.joins()));
 				}
 				else if (tree instanceof Statement.Insert insert && isTable(insert.target().name())) {
-					insert.upserts().forEach((upsert) -> updates.add(new Update(upsert.assignments(), upsert.where())));
+					insert.upserts()
+						.forEach((upsert) -> updates.add(new Update(upsert.assignments(), upsert.where(), false)));
 				}
 			}
 		}
@@ -138,7 +177,8 @@ final class InPlaceConversion {
 				.flatMap((other) -> other.assignments.stream())
 				.forEach((assignment) -> ofOthers.addAll(assignment.columns()));
 			if (update.assignments.stream().anyMatch((each) -> usesAny(each.value().place().text(), this.replaced))
-					|| update.where != null && usesAny(update.where.place().text(), ofOthers)) {
+					|| update.where != null
+							&& usesAny(update.where.place().text(), update.joins ? this.replaced : ofOthers)) {
 				return true;
 			}
 		}
@@ -160,14 +200,14 @@ final class InPlaceConversion {
 	}
 
 	private boolean writes(DataAccess access) {
-		return isTable(access.table()) || access.sideEffects().stream().anyMatch(this::isTable);
+		return isTable(access.table()) || !this.spared && access.sideEffects().stream().anyMatch(this::isTable);
 	}
 
 	private boolean isTable(String name) {
 		return name.equalsIgnoreCase(this.table);
 	}
 
-	private record Update(List<Statement.Assignment> assignments, @Nullable Expression where) {
+	private record Update(List<Statement.Assignment> assignments, @Nullable Expression where, boolean joins) {
 	}
 
 }

@@ -13,7 +13,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
@@ -46,6 +45,8 @@ public final class MigrationRecorder implements MigrationObserver {
 	 * The driver's table of sequences, whose rows differ from run to run of the same DDL.
 	 */
 	static final String SEQUENCES = "dqlite_sequence";
+
+	private static final Set<String> DEFINING = Set.of("CREATE", "ALTER", "DROP", "RENAME");
 
 	private final Database database;
 
@@ -155,7 +156,7 @@ public final class MigrationRecorder implements MigrationObserver {
 		Database.Work<T> checked = () -> {
 			this.changes.before(statement, accesses);
 			T result = recorded.run();
-			if (!nested && (this.commitsInScripts || this.database.isAutoCommit())) {
+			if (this.commitsInScripts || this.database.isAutoCommit()) {
 				this.changes.after();
 			}
 			return result;
@@ -164,9 +165,10 @@ public final class MigrationRecorder implements MigrationObserver {
 			return checked.run();
 		}
 		committed();
-		// such as VACUUM, which can't run in a transaction
-		boolean leavesRows = accesses.isEmpty() && statement.kind() != StatementKind.DEFINITION;
-		return leavesRows ? recorded.run() : this.database.atomically(checked);
+		// VACUUM can't run in a transaction, and the statements of DO are seen one by one
+		boolean mayChangeTables = !accesses.isEmpty()
+				|| statement.words().stream().limit(1).anyMatch(DEFINING::contains);
+		return mayChangeTables ? this.database.atomically(checked) : recorded.run();
 	}
 
 	private String begin() throws SQLException {

@@ -81,7 +81,8 @@ public final class MigrationRule {
 					timeline.sinceBase(timeline.source(), Set.of()), sides.theirAlterations());
 			refuse(new MixedCommit(reverted, undoing, timeline).hits(request.rehearsal),
 					"the revert of \"%s\" would also undo changes of %s that the application may have made",
-					"They are mixed with the script's own, or it may have overwritten them, so a row that is named can be of either. " + NEW_SCRIPT);
+					"They are mixed with the script's own, or it may have overwritten them, so a row that is named can be of either. "
+							+ NEW_SCRIPT);
 		}
 		if (Stream.concat(sides.ourAlterations().stream(), sides.theirAlterations().stream())
 			.noneMatch(Alteration::isMigration)) {

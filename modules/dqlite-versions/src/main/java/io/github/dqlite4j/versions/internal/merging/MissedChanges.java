@@ -185,7 +185,8 @@ record MissedChanges(Database database, MigrationRule.Request request, Migration
 		Set<String> tables = MigrationRecord.writtenBy(MigrationRecord.steps(scripts));
 		MigrationRecord.steps(scripts).forEach((step) -> tables.add(step.table()));
 		tables.removeIf(ignored::contains);
-		Set<String> repeated = new TableDigests(tables, ignored).repeatedBy(rehearsal, statements, before, after, this.writing.head());
+		Set<String> repeated = new TableDigests(tables, ignored).repeatedBy(rehearsal, statements, before, after,
+				this.writing.head());
 		return repeated != null && repeated.containsAll(tables);
 	}
 

@@ -84,7 +84,9 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 	private Set<String> writtenTables(List<MigrationRecord> records) {
 		List<MigrationRecord.Step> steps = MigrationRecord.steps(records);
 		Set<String> tables = MigrationRecord.writtenBy(steps);
-		steps.stream().filter((step) -> step.is(ColumnChange.Kind.DROP_TABLE)).forEach((step) -> tables.add(step.table()));
+		steps.stream()
+			.filter((step) -> step.is(ColumnChange.Kind.DROP_TABLE))
+			.forEach((step) -> tables.add(step.table()));
 		Map<String, SchemaObject> before = History.tables(this.undoing.changes().after());
 		tables.removeIf((table) -> !before.containsKey(table));
 		return tables;
@@ -96,7 +98,8 @@ record MixedCommit(Commit commit, MigratingSide undoing, MigrationRule.Timeline 
 	private Set<String> repeated(Rehearsal rehearsal, List<String> statements, Set<String> tables) throws SQLException {
 		String before = this.timeline.parent(this.commit.hash());
 		Set<String> repeated = (before != null)
-				? new TableDigests(tables, Set.of()).repeatedBy(rehearsal, statements, before, this.commit.hash(), null) : null;
+				? new TableDigests(tables, Set.of()).repeatedBy(rehearsal, statements, before, this.commit.hash(), null)
+				: null;
 		return (repeated != null) ? repeated : Set.of();
 	}
 

@@ -70,8 +70,8 @@ final class ScriptChanges {
 	private final Set<String> exposed = names();
 
 	/**
-	 * The columns that this script and the one before have added. A revert discards
-	 * their values anyway.
+	 * The columns that this script and the one before have added. A revert discards their
+	 * values anyway.
 	 */
 	private final Set<String> added = names();
 
@@ -146,7 +146,8 @@ final class ScriptChanges {
 			case QUERY -> false;
 			case DELETE -> true;
 			case UPDATE -> !access.assigned().stream().allMatch((column) -> isAdded(access.table(), column));
-			case INSERT, COPY -> access.reads().stream().anyMatch((read) -> read.table().equalsIgnoreCase(access.table()));
+			case INSERT, COPY ->
+				access.reads().stream().anyMatch((read) -> read.table().equalsIgnoreCase(access.table()));
 		};
 	}
 

@@ -47,8 +47,8 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 	public static final String MIXED = "";
 
 	/**
-	 * In place of a digest, for a table that others could write to during the script.
-	 * No statement has overwritten what they may have written.
+	 * In place of a digest, for a table that others could write to during the script. No
+	 * statement has overwritten what they may have written.
 	 */
 	public static final String EXPOSED = "?";
 
