@@ -24,7 +24,7 @@
 		<failover.args/>
 		<jmh.args/>
 		<streaming.rows>5000000</streaming.rows>
-		<large.megabytes>50 50:25MB 500</large.megabytes>
+		<dqlite.tool.jar>${maven.multiModuleProjectDirectory}/modules/dqlite-tool/target/dqlite-tool-${project.version}.jar</dqlite.tool.jar>
 		<storage.megabytes>100 1024 10240</storage.megabytes>
 	</properties>
 
@@ -162,6 +162,7 @@
 				<configuration>
 					<systemPropertyVariables>
 						<benchmarks.go>${go.directory}/peer</benchmarks.go>
+						<benchmarks.tool>${dqlite.tool.jar}</benchmarks.tool>
 					</systemPropertyVariables>
 				</configuration>
 			</plugin>
@@ -531,8 +532,29 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Plarge: time and memory of large transactions -->
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Plarge: time and memory of operations on a whole large database -->
 			<id>large</id>
+			<dependencies>
+				<!-- only so that its jar is built first -->
+				<dependency>
+					<groupId>io.github.dqlite4j</groupId>
+					<artifactId>dqlite-tool</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>runtime</scope>
+				</dependency>
+			</dependencies>
 			<build>
 				<plugins>
 					<plugin>
@@ -540,14 +562,14 @@
 						<artifactId>exec-maven-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>run-large-transaction-check</id>
+								<id>run-large-database-check</id>
 								<phase>verify</phase>
 								<goals>
 									<goal>exec</goal>
 								</goals>
 								<configuration>
 									<executable>java</executable>
-									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.LargeTransactionCheck ${large.megabytes}</commandlineArgs>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.LargeDatabaseCheck --tool ${dqlite.tool.jar} --postgresql ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

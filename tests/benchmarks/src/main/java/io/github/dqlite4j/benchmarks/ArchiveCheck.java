@@ -196,7 +196,7 @@ public final class ArchiveCheck {
 			Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
 			awaitArchived(node);
 			for (int i = 0; i < megabytes; i++) {
-				Sql.execute(connection, LargeTransactionCheck.MEGABYTE_OF_ROWS);
+				Sql.execute(connection, Database.MEGABYTE_OF_ROWS);
 			}
 			awaitArchived(node);
 		}

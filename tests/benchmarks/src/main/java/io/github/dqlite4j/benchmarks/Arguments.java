@@ -103,7 +103,7 @@ final class Arguments {
 		return settings;
 	}
 
-	private String last(String option, String fallback) {
+	String last(String option, String fallback) {
 		List<String> given = this.values.getOrDefault(option, List.of(fallback));
 		return given.get(given.size() - 1);
 	}

@@ -113,9 +113,16 @@ final class ChildProcess implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		close(Duration.ofSeconds(10));
+	}
+
+	/**
+	 * Stop the process, and kill it if it has not ended in time.
+	 */
+	void close(Duration timeout) {
 		this.process.destroy();
 		try {
-			this.process.onExit().orTimeout(10, TimeUnit.SECONDS).join();
+			this.process.onExit().orTimeout(timeout.toSeconds(), TimeUnit.SECONDS).join();
 		}
 		catch (CompletionException ex) {
 			this.process.destroyForcibly();

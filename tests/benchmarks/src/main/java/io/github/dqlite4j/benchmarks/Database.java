@@ -26,6 +26,10 @@ final class Database implements AutoCloseable {
 
 	static final String INSERT = "INSERT INTO sale (id, item, name, price) VALUES (?, ?, ?, ?)";
 
+	static final String MEGABYTE_OF_ROWS = """
+			WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1000)
+			INSERT INTO t (v) SELECT hex(randomblob(490)) FROM n""";
+
 	static final String SALE_NAME = "what was sold, in short";
 
 	static final double SALE_PRICE = 0.5;

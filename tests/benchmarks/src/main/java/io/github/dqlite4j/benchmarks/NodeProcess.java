@@ -152,6 +152,10 @@ final class NodeProcess implements AutoCloseable {
 		this.process.kill();
 	}
 
+	boolean isAlive() {
+		return ProcessHandle.of(this.process.pid()).isPresent();
+	}
+
 	String address() {
 		return this.address;
 	}

@@ -50,7 +50,7 @@ public final class StorageComparison {
 	 * A command that runs its arguments in 512 MB. Without it, the system's cache has no
 	 * limit.
 	 */
-	private static final String CONTAINER = System.getenv().getOrDefault("STORAGE_CONTAINER", "");
+	static final String CONTAINER = System.getenv().getOrDefault("STORAGE_CONTAINER", "");
 
 	private static final String READ = "SELECT v FROM t WHERE id = ?";
 

@@ -119,7 +119,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 		Connection connection = Servers.connect(servers.url(Route.DIRECT, 0));
 		Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
 		for (int i = 0; i < LARGE_MEGABYTES; i++) {
-			Sql.execute(connection, LargeTransactionCheck.MEGABYTE_OF_ROWS);
+			Sql.execute(connection, Database.MEGABYTE_OF_ROWS);
 		}
 		return new Trial((duration) -> {
 			long start = System.nanoTime();
