@@ -76,12 +76,12 @@ spec:
             - name: dqlite
               containerPort: 9001
           # A node does not listen while it loads its data, waits to found the cluster, or waits for a leader to replace
-          # its damaged files. It gets an hour, in which the other probes do not run, and then starts again.
+          # its damaged files. It gets a day, in which the other probes do not run. A join that waits in vain fails sooner.
           startupProbe:
             tcpSocket:
               port: dqlite
             periodSeconds: 5
-            failureThreshold: 720
+            failureThreshold: 17280
           # the node keeps this file fresh while it works, has the data, and the cluster has a leader; its log says why not
           readinessProbe:
             exec:

@@ -28,13 +28,13 @@ import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.archive.SnapshotSource;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
+import io.github.dqlite4j.node.internal.cluster.RestoreNotice;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.internal.restore.FirstData;
 import io.github.dqlite4j.node.internal.restore.SuccessorCheck;
 import io.github.dqlite4j.node.membership.ClusterJoin;
-import io.github.dqlite4j.node.membership.FormatSwitch;
 import io.github.dqlite4j.node.membership.Formation;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.node.membership.LeaderTakeover;
@@ -278,7 +278,7 @@ final class NodeStartup {
 			new ClusterFile(this.directory.path()).begin(founds);
 			this.directory.writeIdentity(identity);
 			if (founds) {
-				this.restored = data.found(identity, hasJoin());
+				this.restored = found(data, identity, address);
 			}
 			else {
 				data.logUnused();
@@ -290,6 +290,27 @@ final class NodeStartup {
 			return new AddressChange(this.engine, this.directory).apply(stored, address, !isConfigured);
 		}
 		return stored;
+	}
+
+	/**
+	 * Give the founder its data, and tell the others to wait for that.
+	 */
+	private boolean found(FirstData data, NodeIdentity founder, AdvertisedAddress address) throws NodeStartException {
+		RestoreNotice notice = null;
+		try {
+			notice = data.isConfigured() ? new RestoreNotice(address.bind()) : null;
+		}
+		catch (IOException ex) {
+			logger.warn("The other nodes can't be told to wait for the restore: {}", ex.getMessage());
+		}
+		try {
+			return data.found(founder, hasJoin());
+		}
+		finally {
+			if (notice != null) {
+				notice.close();
+			}
+		}
 	}
 
 	private boolean isArchiveReadOnly() {
@@ -329,8 +350,7 @@ final class NodeStartup {
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
 		NodeAgent agent = new NodeAgent(identity, own,
 				() -> NodeMemory.problem(new NodeClient(own, ANSWER_TIMEOUT), this.directory.path()), membership,
-				takeover, roles, new FormatSwitch(identity.id(), own, transport),
-				this.settings.time(NodeKey.ROLES_INTERVAL));
+				takeover, roles, transport, this.settings.time(NodeKey.ROLES_INTERVAL));
 		boolean serves = false;
 		try {
 			agent.start();

@@ -1,13 +1,18 @@
 package io.github.dqlite4j.node;
 
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -18,6 +23,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.internal.ReaderId;
 import io.github.dqlite4j.client.internal.ReaderTable;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -31,6 +37,8 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.node.internal.archive.JoinNotice;
 import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
@@ -105,6 +113,46 @@ class RestoreAtStartTests {
 				Sql.execute(connection, "create table if not exists t (n integer)", "insert into t values (1)");
 				assertThat(Sql.number(connection, "select count(*) from t")).isEqualTo(run);
 			}
+		}
+	}
+
+	@Test
+	void joinerWaitsForARestoreBeyondItsTimeout() throws Exception {
+		String address = FreePort.address();
+		CompletableFuture<DqliteNode> joiner = new CompletableFuture<>();
+		ArchiveStore archive = ArchiveStore.open(archive("archive"), Map.of());
+		Thread joining = new Thread(() -> {
+			try {
+				joiner.complete(DqliteNode.builder(this.directory.resolve("joiner"))
+					.join(List.of(address))
+					.joinTimeout(Duration.ofSeconds(1))
+					.start());
+			}
+			catch (IOException ex) {
+				joiner.completeExceptionally(ex);
+			}
+		});
+		ArchiveStore slow = (ArchiveStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { ArchiveStore.class }, (proxy, method, arguments) -> {
+					if (Files.exists(this.directory.resolve("new/restoring"))
+							&& joining.getState() == Thread.State.NEW) {
+						joining.start();
+						joining.join(4000);
+					}
+					try {
+						return method.invoke(archive, arguments);
+					}
+					catch (InvocationTargetException ex) {
+						throw ex.getCause();
+					}
+				});
+		try (DqliteNode founder = builder("new", "latest").setting(NodeKey.ARCHIVE, "")
+			.archiveStore(slow)
+			.address(address)
+			.start(); DqliteNode joined = joiner.get()) {
+			assertThat(WireProbe.leaderAt(joined.address())).isEqualTo(founder.address());
+			assertThat(new NodeClient(TcpAddress.resolve(address), Awaiting.DEADLINE).logFormat().current())
+				.isEqualTo(LogFormat.BUNDLED);
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.membership;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,10 @@ import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
+import io.github.dqlite4j.node.internal.cluster.RestoreNotice;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
+import io.github.dqlite4j.node.transport.Parallel;
 import io.github.dqlite4j.node.transport.Parallel.Answer;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -62,6 +65,9 @@ public final class ClusterJoin {
 
 	private final Transport transport;
 
+	/** The peers that have not answered in the last attempt. */
+	private final List<NodeAddress> silent = new ArrayList<>();
+
 	private boolean added;
 
 	/** What to do if the join fails, once a cluster has been seen. */
@@ -89,12 +95,14 @@ public final class ClusterJoin {
 
 	/**
 	 * Join the cluster. Repeats attempts until one succeeds or the deadline is reached.
-	 * @param deadline when to give up
-	 * @param timeout the configured timeout, for the message
+	 * @param first when to give up, unless a founder is restoring the data
+	 * @param timeout the configured timeout, which starts again after a restore
 	 * @return the members of the cluster
 	 * @throws NodeStartException if the node can't join, or not in time
 	 */
-	public List<NodeInfo> run(Deadline deadline, Duration timeout) throws NodeStartException {
+	public List<NodeInfo> run(Deadline first, Duration timeout) throws NodeStartException {
+		Deadline deadline = first;
+		long start = System.nanoTime();
 		Exception failure = null;
 		long loggedAt = System.nanoTime();
 		while (failure == null || !deadline.isOver() && !Thread.currentThread().isInterrupted()) {
@@ -115,10 +123,15 @@ public final class ClusterJoin {
 				// an attempt that was cut short by the deadline has a less useful message
 				failure = (failure == null || !deadline.isOver()) ? ex : failure;
 			}
+			NodeAddress founder = restoringPeer();
+			if (founder != null) {
+				// its engine must still load the data, which may take as long again
+				deadline = Deadline.within(timeout.plusNanos(System.nanoTime() - start));
+			}
 			if (System.nanoTime() - loggedAt >= LOG_INTERVAL.toNanos()) {
 				loggedAt = System.nanoTime();
 				logger.info("The dqlite node at {} is waiting for a cluster to join: {}", this.address,
-						failure.getMessage());
+						(founder != null) ? founder + " is restoring the data" : failure.getMessage());
 			}
 			LockSupport.parkNanos(PAUSE.toNanos());
 		}
@@ -137,15 +150,29 @@ public final class ClusterJoin {
 				failure);
 	}
 
+	private @Nullable NodeAddress restoringPeer() {
+		return Parallel.ask(this.silent, RestoreNotice::isAt, ANSWER_TIMEOUT)
+			.entrySet()
+			.stream()
+			.filter((answer) -> Boolean.TRUE.equals(answer.getValue().value()))
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(null);
+	}
+
 	/**
 	 * Make sure that the configured nodes belong to the same cluster.
 	 */
 	private void requireOneCluster() throws NodeStartException {
 		NodeAddress first = null;
+		this.silent.clear();
 		List<NodeInfo> members = List.of();
 		for (Map.Entry<NodeAddress, Answer<List<NodeInfo>>> entry : Formation.ask(this.peers, this.transport)
 			.entrySet()) {
 			List<NodeInfo> named = entry.getValue().value();
+			if (named == null) {
+				this.silent.add(entry.getKey());
+			}
 			if (named == null || named.isEmpty()) {
 				continue;
 			}

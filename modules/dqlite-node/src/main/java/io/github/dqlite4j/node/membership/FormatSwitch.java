@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * switch is being committed, or by the tool, is a spare without data, and
  * {@link RoleKeeper} removes it.
  */
-public final class FormatSwitch {
+final class FormatSwitch {
 
 	private static final Logger logger = LoggerFactory.getLogger(FormatSwitch.class);
 
@@ -51,7 +51,7 @@ public final class FormatSwitch {
 	 * @param own where it listens
 	 * @param transport how the members are reached
 	 */
-	public FormatSwitch(long id, NodeEndpoint own, Transport transport) {
+	FormatSwitch(long id, NodeEndpoint own, Transport transport) {
 		this.id = id;
 		this.own = own;
 		this.transport = transport;

@@ -293,11 +293,16 @@ public final class Handover {
 
 	/**
 	 * Promote a member without a vote. This happens before this node gives up its vote,
-	 * so that the cluster never has fewer voters than before.
+	 * so that the cluster never has fewer voters than before. One that lacks the data may
+	 * need minutes, so half of the time is kept for handing over leadership.
 	 */
-	private Optional<NodeInfo> promoteReplacement(Response.Leader leader, List<MemberState> others, Deadline deadline)
+	private Optional<NodeInfo> promoteReplacement(Response.Leader leader, List<MemberState> others, Deadline whole)
 			throws IOException {
+		Deadline deadline = Deadline.within(Duration.ofMillis(whole.remainingMillis() / 2));
 		for (MemberState candidate : RolePolicy.replacements(NodeRole.VOTER, others).toList()) {
+			if (deadline.isOver()) {
+				break;
+			}
 			try {
 				command(leader, deadline, (commands) -> commands.assign(candidate.id(), NodeRole.VOTER));
 				return Optional.of(candidate.info());

@@ -19,6 +19,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
 import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
@@ -102,14 +103,14 @@ public final class NodeAgent implements AutoCloseable {
 	private boolean warnedOfMemory;
 
 	public NodeAgent(NodeIdentity identity, NodeEndpoint endpoint, MemoryCheck memory, Membership membership,
-			LeaderTakeover takeover, RoleKeeper keeper, FormatSwitch format, Duration interval) {
+			LeaderTakeover takeover, RoleKeeper keeper, Transport transport, Duration interval) {
 		this.identity = identity;
 		this.memory = memory;
 		this.endpoint = endpoint;
 		this.membership = membership;
 		this.takeover = takeover;
 		this.keeper = keeper;
-		this.format = format;
+		this.format = new FormatSwitch(identity.id(), endpoint, transport);
 		this.interval = interval;
 		this.task = new BackgroundTask("dqlite-node-" + NodeAddress.parse(identity.address()).port());
 		this.thread = this.task.thread(this::run);

@@ -1,11 +1,16 @@
 package io.github.dqlite4j.node.membership;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
+import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.membership.RolePolicy.RoleChange;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
@@ -14,6 +19,7 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +31,15 @@ import org.slf4j.LoggerFactory;
 public final class RoleKeeper {
 
 	private static final Logger logger = LoggerFactory.getLogger(RoleKeeper.class);
+
+	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final Duration QUICK = Duration.ofMillis(200);
+
+	/**
+	 * The engine gives up a promotion if the member needs longer for what it lacks.
+	 */
+	private static final Duration CATCH_UP_ROUND = Duration.ofSeconds(5);
 
 	private final long leader;
 
@@ -80,11 +95,60 @@ public final class RoleKeeper {
 		List<NodeInfo> candidates = new ArrayList<>(change.get().candidates());
 		candidates.sort(Comparator.comparing((candidate) -> role == NodeRole.VOTER && candidate.id() == this.tooSlow));
 		for (NodeInfo candidate : candidates) {
-			if (assign(candidate, role)) {
+			if (role == NodeRole.VOTER && makeRoom(states, candidate) || assign(candidate, role)) {
 				return false;
 			}
 		}
 		return true;
+	}
+
+	/**
+	 * Demote a dead voter first if its replacement has the data, but stays behind the
+	 * writers. The engine accepts such a member as a third voter. As a fourth, which
+	 * every commit would have to wait for, its promotion would never end, and would block
+	 * all other changes.
+	 * @return whether a voter was demoted
+	 */
+	private boolean makeRoom(List<MemberState> states, NodeInfo candidate) throws IOException {
+		List<MemberState> voters = states.stream().filter((member) -> member.is(NodeRole.VOTER)).toList();
+		Optional<MemberState> dead = voters.stream()
+			.filter((voter) -> !voter.online() && voter.id() != this.leader)
+			.findFirst();
+		if (voters.size() % 2 == 0 || dead.isEmpty() || candidate.role() != NodeRole.STANDBY) {
+			return false;
+		}
+		NodeClient member = new NodeClient(this.transport.endpointOf(NodeAddress.parse(candidate.address())),
+				ANSWER_TIMEOUT);
+		long committed = status(this.commands).map(NodeReport::committed).orElse(0L);
+		return !applies(member, committed, QUICK) && applies(member, committed, CATCH_UP_ROUND)
+				&& assign(dead.get().info(), NodeRole.SPARE);
+	}
+
+	/**
+	 * Wait until a member has applied the log up to an index.
+	 * @return whether it has done so in time
+	 */
+	private static boolean applies(NodeClient member, long index, Duration timeout) {
+		Deadline deadline = Deadline.within(timeout);
+		Optional<NodeReport> report = status(member);
+		while (report.isPresent() && report.get().applied() < index) {
+			if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
+				return false;
+			}
+			LockSupport.parkNanos(QUICK.toNanos() / 2);
+			report = status(member);
+		}
+		return report.isPresent();
+	}
+
+	private static Optional<NodeReport> status(NodeClient node) {
+		try {
+			return Optional.of(NodeReport.read(node.ask(Request.status(), RowBatch.class)));
+		}
+		catch (IOException ex) {
+			logger.debug("A member does not tell how far it has come: {}", ex.getMessage());
+			return Optional.empty();
+		}
 	}
 
 	private void remove(MemberState member, long logFormat) throws IOException {

@@ -212,17 +212,23 @@ final class ChildProcess {
 
 	/**
 	 * Wait until the node has started or failed to start.
-	 * @param timeout how long to wait
+	 * @param timeout how long to wait while the process uses no processor time. A restore
+	 * may take any time, and the node has its own limits for what it waits for
 	 * @return its answer; empty if the process ended without one or did not answer in
 	 * time
 	 */
 	Optional<Message> awaitAnswer(Duration timeout) throws InterruptedException {
-		try {
-			return Optional.of(this.answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			logger.debug("The dqlite node process {} has not answered", pid(), ex);
-			return Optional.empty();
+		while (true) {
+			Optional<Duration> used = this.process.info().totalCpuDuration();
+			try {
+				return Optional.of(this.answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+			}
+			catch (ExecutionException | TimeoutException ex) {
+				if (ex instanceof ExecutionException || used.equals(this.process.info().totalCpuDuration())) {
+					logger.debug("The dqlite node process {} has not answered", pid(), ex);
+					return Optional.empty();
+				}
+			}
 		}
 	}
 

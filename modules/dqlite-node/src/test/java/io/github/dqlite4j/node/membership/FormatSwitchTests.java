@@ -64,6 +64,7 @@ class FormatSwitchTests {
 
 	@Test
 	void waitsForASpareThatIsSilentOrOld() throws Exception {
+		restartWithoutRoles();
 		try (DqliteNode other = builder("other").start();
 				EarlierEngineProxy old = EarlierEngineProxy.withoutIdentity(other.address())) {
 			this.cluster.add(2, NodeAddress.parse(FreePort.address()));
@@ -72,8 +73,7 @@ class FormatSwitchTests {
 			this.cluster.add(3, NodeAddress.parse(old.address()));
 			this.cluster.remove(2);
 			assertThat(formatAfterAnAttempt()).isOne();
-			this.leader.close();
-			this.leader = builder("leader").start();
+			restartWithoutRoles();
 			this.cluster.remove(3);
 			Awaiting.until("the cluster has switched", () -> this.client.logFormat().current() == LogFormat.BUNDLED);
 		}
@@ -92,6 +92,11 @@ class FormatSwitchTests {
 			assertThat(this.client.members()).extracting(NodeInfo::role)
 				.containsExactly(NodeRole.VOTER, NodeRole.SPARE, NodeRole.SPARE);
 		}
+	}
+
+	private void restartWithoutRoles() throws IOException {
+		this.leader.close();
+		this.leader = builder("leader").voters(1).standbys(0).start();
 	}
 
 	private long formatAfterAnAttempt() throws IOException {
