@@ -34,6 +34,10 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 		super(configuration, jdbcConnectionFactory, statementInterceptor);
 	}
 
+	LockRetries lockRetries() {
+		return new LockRetries(this.configuration.getLockRetryCount());
+	}
+
 	/**
 	 * Return the first connection for Flyway's own work, and share it for callbacks.
 	 * Flyway requests another connection for callbacks, which may run while the first one
@@ -42,7 +46,7 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 	@Override
 	protected DqliteConnection doGetConnection(Connection connection) {
 		if (connection == this.rawMainJdbcConnection) {
-			MigrationConnection transactions = new MigrationConnection(connection);
+			MigrationConnection transactions = new MigrationConnection(connection, lockRetries());
 			Connection shared = SharedConnection.forMigrations(connection, transactions);
 			return new DqliteConnection(this, shared, new MigrationLock(this, shared, transactions));
 		}

@@ -23,9 +23,9 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 
 	private @Nullable Pragmas pragmas;
 
-	MigrationConnection(Connection target) {
+	MigrationConnection(Connection target, LockRetries retries) {
 		this.target = target;
-		this.writeLock = new WriteLock(target);
+		this.writeLock = new WriteLock(target, retries);
 	}
 
 	/**

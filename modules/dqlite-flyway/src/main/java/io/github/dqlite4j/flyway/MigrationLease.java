@@ -5,13 +5,16 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.internal.hook.OtherClients;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A row in the schema history that names the process with a migration outside of a
  * transaction. Flyway ignores it, because it only reads ranks from 0. The lease expires
- * by the clock of the leader, so that a crashed process does not block others forever.
+ * by the clock of the leader, so that a crashed process does not block others forever. It
+ * does not expire while the connection that it names works, as on a long {@code VACUUM}.
  */
 final class MigrationLease {
 
@@ -27,6 +30,8 @@ final class MigrationLease {
 
 	private boolean taken;
 
+	private boolean holderWorks;
+
 	MigrationLease(Connection connection, DqliteDatabase database, DqliteTable history) {
 		this.connection = connection;
 		this.database = database;
@@ -39,24 +44,42 @@ final class MigrationLease {
 	 * none
 	 */
 	@Nullable String findHolder() throws SQLException {
+		this.holderWorks = false;
 		if (!this.history.exists()) {
 			return null;
 		}
-		try (PreparedStatement statement = this.connection.prepareStatement(SqlParser.VERBATIM
-				+ " SELECT installed_by, installed_on FROM " + this.history
-				+ " WHERE installed_rank = ? AND installed_on > " + DqliteDatabase.now("-" + MINUTES + " minutes"))) {
+		try (PreparedStatement statement = this.connection
+			.prepareStatement(SqlParser.VERBATIM + " SELECT installed_by, installed_on, script, installed_on > "
+					+ DqliteDatabase.now("-" + MINUTES + " minutes") + " FROM " + this.history
+					+ " WHERE installed_rank = ?")) {
 			statement.setInt(1, RANK);
 			try (ResultSet result = statement.executeQuery()) {
-				return result.next() ? describe(result.getString(1), result.getString(2)) : null;
+				if (!result.next()) {
+					return null;
+				}
+				this.holderWorks = otherClients().isWorking(result.getString(3));
+				return (this.holderWorks || result.getBoolean(4)) ? describe(result.getString(1), result.getString(2))
+						: null;
 			}
 		}
+	}
+
+	/**
+	 * Return whether the holder was working at the last {@link #findHolder()}.
+	 */
+	boolean isHolderWorking() {
+		return this.holderWorks;
+	}
+
+	private OtherClients otherClients() throws SQLException {
+		return this.connection.unwrap(HookableConnection.class).otherClients();
 	}
 
 	private String describe(String holder, String since) {
 		return holder + " has been running a migration outside of a transaction since " + since
 				+ ". If that process has crashed, check the state of the migration. The lease expires " + MINUTES
-				+ " minutes after its start, or remove it with DELETE FROM " + this.history + " WHERE installed_rank = "
-				+ RANK;
+				+ " minutes after its start if the migration has stopped, or remove it with DELETE FROM " + this.history
+				+ " WHERE installed_rank = " + RANK;
 	}
 
 	/**
@@ -71,7 +94,7 @@ final class MigrationLease {
 			statement.setString(2, null);
 			statement.setString(3, "A migration runs outside of a transaction");
 			statement.setString(4, "LOCK");
-			statement.setString(5, "");
+			statement.setString(5, otherClients().ownName());
 			statement.setString(6, null);
 			statement.setString(7, this.database.getInstalledBy() + " (process " + ProcessHandle.current().pid() + ")");
 			statement.setInt(8, 0);

@@ -10,7 +10,6 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogFactory;
 import org.flywaydb.core.internal.exception.FlywaySqlException;
-import org.flywaydb.core.internal.strategy.RetryStrategy;
 
 /**
  * Ensures that only one instance migrates at a time, with the write lock of the database.
@@ -71,11 +70,12 @@ final class MigrationLock {
 
 	private void acquire(DqliteTable history, MigrationLease lease) throws SQLException {
 		this.waiting = false;
-		new RetryStrategy().doWithRetries(() -> tryAcquire(history, lease),
-				"Interrupted while waiting for another instance to finish its migrations of " + history,
-				"Another instance is still running a migration outside of a transaction. Check whether it is still "
-						+ "active. To wait longer, increase flyway.lockRetryCount (in Spring Boot "
-						+ "spring.flyway.lock-retry-count).");
+		this.database.lockRetries()
+			.run(() -> tryAcquire(history, lease), lease::isHolderWorking,
+					"Interrupted while waiting for another instance to finish its migrations of " + history,
+					"Another instance is still running a migration outside of a transaction. Check whether it is still "
+							+ "active. To wait longer, increase flyway.lockRetryCount (in Spring Boot "
+							+ "spring.flyway.lock-retry-count).");
 	}
 
 	private boolean tryAcquire(DqliteTable history, MigrationLease lease) throws SQLException {

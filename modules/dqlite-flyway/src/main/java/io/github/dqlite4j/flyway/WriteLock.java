@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 import io.github.dqlite4j.jdbc.FailureOutcome;
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogFactory;
-import org.flywaydb.core.internal.strategy.RetryStrategy;
 
 /**
  * The write lock of the database, acquired before the first statement of a transaction.
@@ -21,11 +21,14 @@ final class WriteLock {
 
 	private final Connection connection;
 
+	private final LockRetries retries;
+
 	private boolean held;
 
 	private boolean waiting;
 
-	WriteLock(Connection connection) {
+	WriteLock(Connection connection, LockRetries retries) {
+		this.retries = retries;
 		this.connection = connection;
 	}
 
@@ -38,7 +41,8 @@ final class WriteLock {
 			return;
 		}
 		this.waiting = false;
-		new RetryStrategy().doWithRetries(this::tryAcquire,
+		this.retries.run(this::tryAcquire,
+				() -> this.connection.unwrap(HookableConnection.class).otherClients().isWriterWorking(),
 				"Interrupted while waiting for the write lock of " + this.connection.getMetaData().getURL(),
 				"Another connection is still holding the write lock of " + this.connection.getMetaData().getURL()
 						+ ". Check whether another instance is still migrating. To wait longer, increase "

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.flyway;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +11,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
+import io.github.dqlite4j.testing.Sql;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+import org.flywaydb.core.internal.strategy.RetryStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 @ExtendWith(TestDatabaseExtension.class)
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
@@ -92,6 +101,57 @@ class ConcurrentMigrationTests {
 		database.execute("update flyway_schema_history set installed_on = strftime('%Y-%m-%d %H:%M:%fZ', 'now', "
 				+ "'-11 minutes') where installed_rank = -100");
 		assertThat(database.configure().lockRetryCount(50).load().migrate().migrationsExecuted).isEqualTo(1);
+	}
+
+	@Test
+	void attemptsDoNotCountWhileTheHolderWorks(TestDatabase database) throws Exception {
+		ExecutorService executor = Executors.newSingleThreadExecutor();
+		try (CapturedLog log = CapturedLog.of(WriteLock.class);
+				Connection holder = database.connect();
+				Connection waiter = DriverManager.getConnection(database.url() + "?busyTimeout=0")) {
+			holder.setAutoCommit(false);
+			waiter.setAutoCommit(false);
+			Sql.execute(holder, "create table mine(id integer)");
+			// as if the default number of attempts had been made
+			RetryStrategy.setNumberOfRetries(0);
+			assertThatExceptionOfType(FlywayException.class)
+				.isThrownBy(new WriteLock(waiter, new LockRetries(0))::acquire);
+			log.next();
+			Future<Boolean> locked = executor.submit(() -> {
+				new WriteLock(waiter, new LockRetries(50)).acquire();
+				return true;
+			});
+			log.next();
+			assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> locked.get(1, TimeUnit.SECONDS));
+			holder.commit();
+			assertThat(locked.get()).isTrue();
+		}
+		finally {
+			RetryStrategy.setNumberOfRetries(50);
+			executor.shutdownNow();
+		}
+	}
+
+	@Test
+	void leaseOutlastsItsTimeWhileItsMigrationWorks(TestDatabase database) {
+		List<Throwable> second = new ArrayList<>();
+		Callback meanwhile = new BaseCallback() {
+			@Override
+			public boolean supports(Event event, Context context) {
+				return event == Event.AFTER_EACH_MIGRATE_STATEMENT;
+			}
+
+			@Override
+			public void handle(Event event, Context context) {
+				second.add(catchThrowable(() -> database.configure().lockRetryCount(0).load().migrate()));
+			}
+		};
+		database.script("V1__long.sql", """
+				update flyway_schema_history set installed_on = strftime('%Y-%m-%d %H:%M:%fZ', 'now', '-20 minutes')""")
+			.script("V1__long.sql.conf", "executeInTransaction=false");
+		database.configure().callbacks(meanwhile).load().migrate();
+		assertThat(second).hasSize(1);
+		assertThat(second.get(0)).hasMessageContaining("Another instance is still running a migration");
 	}
 
 	private static List<Integer> migrateTogether(TestDatabase database, int instances) throws Exception {

@@ -59,6 +59,8 @@ import org.jspecify.annotations.Nullable;
  * statements give the same results there
  * @param replayLocked whether that includes transactions that took an explicit lock
  * @param unicodeOrder whether texts are sorted by letters, then accents, then case
+ * @param fixedReadTimeout whether the read timeout was set. Otherwise it starts again
+ * whenever the node is seen to work on the request
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
@@ -66,7 +68,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
 		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel, boolean typedKeys,
-		boolean replay, boolean replayLocked, boolean unicodeOrder) {
+		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -112,6 +114,23 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException("maxBufferedResult is " + maxBufferedResult + ": use "
 					+ MIN_BUFFERED_RESULT + " to " + Integer.MAX_VALUE + " bytes");
 		}
+	}
+
+	/**
+	 * Create options whose read timeout is fixed unless it equals the default.
+	 */
+	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
+			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
+			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
+			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
+			boolean strict, boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel,
+			boolean typedKeys, boolean replay, boolean replayLocked, boolean unicodeOrder) {
+		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
+				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
+				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold,
+				abortOnError, legacyKeyLabel, typedKeys, replay, replayLocked, unicodeOrder,
+				!readTimeout.equals(OptionKey.READ_TIMEOUT.defaultValue()));
 	}
 
 	/**
@@ -259,7 +278,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			}
 		}
 		builder.tls = (this.tls != null) ? this.tls.toBuilder() : null;
-		return builder;
+		return this.fixedReadTimeout ? builder.readTimeout(this.readTimeout) : builder;
 	}
 
 	/**
@@ -329,7 +348,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 
 		/**
 		 * Set how long to wait for a response.
-		 * @param readTimeout the time limit, or zero for none; default 30 s
+		 * @param readTimeout the time limit, or zero for none. The default is 30 s
+		 * without a sign that the node works on the request
 		 * @return this
 		 */
 		public Builder readTimeout(Duration readTimeout) {
@@ -544,7 +564,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
 					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD),
 					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS),
-					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER));
+					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
+					this.values.containsKey(OptionKey.READ_TIMEOUT));
 		}
 
 	}

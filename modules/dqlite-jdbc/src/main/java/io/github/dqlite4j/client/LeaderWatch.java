@@ -52,6 +52,8 @@ public final class LeaderWatch implements NodeConnection.Observer {
 
 	private final LeaderProbe probe;
 
+	private final ProgressWatch progress;
+
 	private final RepeatedQuestion<Response.Leader> whoLeads;
 
 	private final AtomicBoolean asking = new AtomicBoolean();
@@ -63,6 +65,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	LeaderWatch(Cluster cluster, LeaderProbe probe) {
 		this.cluster = cluster;
 		this.probe = probe;
+		this.progress = new ProgressWatch(cluster);
 		this.whoLeads = new RepeatedQuestion<>(cluster.connector(), cluster.options().connectTimeout(),
 				(voter, deadline) -> voter.exchange(Request.leader(), Response.Leader.class, deadline));
 	}
@@ -78,6 +81,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 		if (now - since < SILENCE_NANOS) {
 			return;
 		}
+		this.progress.awaitingResponse(connection);
 		Verdict known = this.verdict;
 		if (known != null && known.askedAt() - since > 0 && known.leader().id() != connection.identity().id()) {
 			connection.giveUp(since, "there was no response, and " + known.leader().address() + " is now the leader");

@@ -116,11 +116,9 @@ final class LockWatch {
 	}
 
 	private static void count(NodeConnection connection, Wait wait, List<OpenConnection> listed, long askedAt) {
-		// a proxy changes the address, and the node cuts a long name short
 		String address = connection.localAddress();
 		OpenConnection own = listed.stream()
-			.filter((open) -> open.waitsForLock()
-					&& (open.client().endsWith(", " + address) || open.address().equals(address)))
+			.filter((open) -> open.waitsForLock() && open.comesFrom(address))
 			.findFirst()
 			.orElse(null);
 		wait.over = own == null;

@@ -42,6 +42,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.internal.hook.OtherClients;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
@@ -195,6 +196,11 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		if (this.hooked != null) {
 			this.hooked.migrating(this.runner, migrating);
 		}
+	}
+
+	@Override
+	public OtherClients otherClients() {
+		return new ListedClients(this.sessions.cluster(), this.sessions.clientName());
 	}
 
 	@Override
@@ -692,7 +698,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			return false;
 		}
 		Deadline deadline = Deadline.after(Duration.ofSeconds(seconds))
-			.earlier(Deadline.after(this.sessions.readTimeout()));
+			.earlier(Deadline.after(this.sessions.readTimeout().time()));
 		return locked(() -> this.sessions.isValid(deadline, !this.executor.transaction().isBegun()));
 	}
 
@@ -767,13 +773,14 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			throw SqlExceptions.state("The network timeout " + milliseconds + " is negative",
 					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
-		this.sessions.setReadTimeout(Duration.ofMillis(milliseconds));
+		this.sessions.setReadTimeout(this.sessions.readTimeout()
+			.changeTo(Duration.ofMillis(milliseconds), this.sessions.initialReadTimeout()));
 	}
 
 	@Override
 	public int getNetworkTimeout() throws SQLException {
 		requireOpen();
-		return Math.toIntExact(this.sessions.readTimeout().toMillis());
+		return Math.toIntExact(this.sessions.readTimeout().time().toMillis());
 	}
 
 	@Override

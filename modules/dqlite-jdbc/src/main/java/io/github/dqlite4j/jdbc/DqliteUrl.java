@@ -260,7 +260,8 @@ public final class DqliteUrl {
 		StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
 		for (OptionKey key : OptionKey.values()) {
 			String value = key.get(options);
-			if (value != null && !key.isSecret() && !value.equals(key.get(defaults))) {
+			boolean isFixed = key == OptionKey.READ_TIMEOUT && options.fixedReadTimeout();
+			if (value != null && !key.isSecret() && (isFixed || !value.equals(key.get(defaults)))) {
 				query.add(key.key() + "=" + encode(value));
 			}
 		}

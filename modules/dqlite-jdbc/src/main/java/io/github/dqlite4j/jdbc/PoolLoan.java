@@ -3,10 +3,10 @@ package io.github.dqlite4j.jdbc;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.Properties;
 import java.util.Set;
 
+import io.github.dqlite4j.client.internal.ReadTimeout;
 import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
@@ -160,7 +160,7 @@ final class PoolLoan {
 
 	}
 
-	private record Settings(boolean autoCommit, boolean readOnly, int isolation, Duration readTimeout,
+	private record Settings(boolean autoCommit, boolean readOnly, int isolation, ReadTimeout readTimeout,
 			Properties clientInfo) {
 
 	}

@@ -81,7 +81,7 @@ class DqliteUrlTests {
 
 	@Test
 	void defaultsAreOmitted() {
-		assertThat(DqliteUrl.format(DqliteUrl.parse("jdbc:dqlite://DB1/app?readTimeout=30s&statementCacheSize=64")))
+		assertThat(DqliteUrl.format(DqliteUrl.parse("jdbc:dqlite://DB1/app?leaderTimeout=15s&statementCacheSize=64")))
 			.isEqualTo("jdbc:dqlite://db1:9001/app");
 	}
 

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import liquibase.GlobalConfiguration;
 import liquibase.Scope;
 import liquibase.database.Database;
 import liquibase.exception.DatabaseException;
@@ -23,6 +25,14 @@ import liquibase.lockservice.StandardLockService;
  * relevant for change sets that run outside of a transaction.
  */
 public class DqliteLockService extends StandardLockService {
+
+	private boolean hasOwnWaitTime;
+
+	/**
+	 * Whether the last attempt has not got the write lock. If it has only found the row
+	 * of a crashed process, the work of other writers is no reason to wait.
+	 */
+	private boolean wasWriteLocked;
 
 	@Override
 	public int getPriority() {
@@ -48,11 +58,25 @@ public class DqliteLockService extends StandardLockService {
 	}
 
 	@Override
+	public void setChangeLogLockWaitTime(long minutes) {
+		super.setChangeLogLockWaitTime(minutes);
+		this.hasOwnWaitTime = true;
+	}
+
+	/**
+	 * Wait for the lock. Unless the time was set, it starts again while the holder works,
+	 * because a change of a large table takes longer than the default.
+	 */
+	@Override
 	public void waitForLock() throws LockException {
-		long end = System.nanoTime() + Duration.ofMinutes(getChangeLogLockWaitTime()).toNanos();
+		long nanos = Duration.ofMinutes(getChangeLogLockWaitTime()).toNanos();
+		long end = System.nanoTime() + nanos;
 		boolean waiting = false;
 		while (!acquireLock()) {
-			if (System.nanoTime() - end > 0) {
+			if (waitsForWorkingHolder()) {
+				end = System.nanoTime() + nanos;
+			}
+			else if (System.nanoTime() - end > 0) {
 				throw new LockException("The change log is still locked: " + holder()
 						+ ". To wait longer, increase liquibase.changelogLockWaitTimeInMinutes");
 			}
@@ -61,6 +85,17 @@ public class DqliteLockService extends StandardLockService {
 				Scope.getCurrentScope().getLog(getClass()).info("Waiting for the change log lock: " + holder());
 			}
 			pause();
+		}
+	}
+
+	private boolean waitsForWorkingHolder() throws LockException {
+		try {
+			return this.wasWriteLocked && !this.hasOwnWaitTime
+					&& GlobalConfiguration.CHANGELOGLOCK_WAIT_TIME.getCurrentConfiguredValue().wasDefaultValueUsed()
+					&& dqlite().connection().unwrap(HookableConnection.class).otherClients().isWriterWorking();
+		}
+		catch (SQLException | DatabaseException ex) {
+			throw new LockException(ex);
 		}
 	}
 
@@ -115,7 +150,8 @@ public class DqliteLockService extends StandardLockService {
 		}
 		this.hasChangeLogLock = false;
 		try {
-			if (!dqlite().lock()) {
+			this.wasWriteLocked = !dqlite().lock();
+			if (this.wasWriteLocked) {
 				return false;
 			}
 			try {

@@ -4,15 +4,22 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.testing.JavaProcess;
+import io.github.dqlite4j.testing.Sql;
 import liquibase.Scope;
 import liquibase.database.Database;
+import liquibase.database.DatabaseFactory;
+import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.LiquibaseException;
+import liquibase.exception.LockException;
 import liquibase.lockservice.LockServiceFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for processes that update the same database.
@@ -117,6 +125,37 @@ class ChangeLogLockTests {
 			.isThrownBy(() -> Scope.child("liquibase.changelogLockWaitTimeInMinutes", 0L, this.database::update))
 			.withMessageContaining(
 					"app-1 has been running a change set outside of a transaction since 2026-12-01T10:00:00Z");
+	}
+
+	@Test
+	void defaultTimeDoesNotRunWhileTheHolderWorks() throws Exception {
+		try (Connection holder = this.database.connect();
+				Database waiter = DatabaseFactory.getInstance()
+					.findCorrectDatabaseImplementation(
+							new JdbcConnection(DriverManager.getConnection(this.database.url() + "?busyTimeout=0")))) {
+			holder.setAutoCommit(false);
+			Sql.execute(holder, "create table mine (id int)");
+			AtomicInteger attempts = new AtomicInteger();
+			DqliteLockService service = new DqliteLockService() {
+				@Override
+				public Long getChangeLogLockWaitTime() {
+					// as if the default time were over
+					return 0L;
+				}
+
+				@Override
+				public boolean acquireLock() throws LockException {
+					if (attempts.incrementAndGet() == 3) {
+						assertThatNoException().isThrownBy(holder::commit);
+					}
+					return super.acquireLock();
+				}
+			};
+			service.setDatabase(waiter);
+			service.waitForLock();
+			service.releaseLock();
+			assertThat(attempts).hasValue(3);
+		}
 	}
 
 	private JavaProcess startUpdate() throws Exception {

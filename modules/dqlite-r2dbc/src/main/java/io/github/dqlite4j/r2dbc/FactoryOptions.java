@@ -172,7 +172,8 @@ record FactoryOptions(ConnectionOptions connection, Duration statementTimeout) {
 			.build();
 		for (OptionKey key : OptionKey.values()) {
 			String value = key.get(options);
-			if (value != null && !value.equals(key.get(defaults))) {
+			boolean isFixed = key == OptionKey.READ_TIMEOUT && options.fixedReadTimeout();
+			if (value != null && (isFixed || !value.equals(key.get(defaults)))) {
 				builder.option(key.isSecret() ? Option.sensitiveValueOf(key.key()) : Option.valueOf(key.key()), value);
 			}
 		}

@@ -1,7 +1,9 @@
 package io.github.dqlite4j.client.internal;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import io.github.dqlite4j.protocol.DatabaseName;
 
@@ -14,6 +16,8 @@ import io.github.dqlite4j.protocol.DatabaseName;
  */
 public record LeaderReport(long id, NodeReport status, List<OpenConnection> connections) {
 
+	private static final Duration STALLED = Duration.ofSeconds(10);
+
 	/**
 	 * Return the connection that holds the write lock of a database.
 	 * @param database the database
@@ -23,6 +27,16 @@ public record LeaderReport(long id, NodeReport status, List<OpenConnection> conn
 		return this.connections.stream()
 			.filter((connection) -> connection.holdsWriteLock() && connection.database().equals(database.value()))
 			.findFirst();
+	}
+
+	/**
+	 * Return whether one of some connections is working, and the leader can commit.
+	 * @param which selects the connections
+	 * @param pause how long a connection may pause between two statements
+	 */
+	public boolean isWorking(Predicate<OpenConnection> which, Duration pause) {
+		return this.status.stalled().compareTo(STALLED) < 0 && this.connections.stream()
+			.anyMatch(which.and((open) -> open.isRunning() || open.stateAge().compareTo(pause) < 0));
 	}
 
 }

@@ -55,6 +55,21 @@ public record OpenConnection(String node, long id, String client, String address
 	}
 
 	/**
+	 * Return whether this is the connection from a local address. A proxy changes the
+	 * address, and the node cuts a long name short.
+	 */
+	public boolean comesFrom(String localAddress) {
+		return this.client.endsWith(", " + localAddress) || this.address.equals(localAddress);
+	}
+
+	/**
+	 * Return whether the node runs a statement or a commit for this connection.
+	 */
+	boolean isRunning() {
+		return this.state.equals("running") || this.state.equals("committing");
+	}
+
+	/**
 	 * Return whether this connection waits for the write lock.
 	 */
 	public boolean waitsForLock() {

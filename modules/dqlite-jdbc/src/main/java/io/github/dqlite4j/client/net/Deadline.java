@@ -24,7 +24,14 @@ public final class Deadline {
 	 */
 	private final @Nullable Deadline latest;
 
+	private final @Nullable Renewal renewal;
+
 	private Deadline(long nanoTime, boolean never, @Nullable Deadline latest) {
+		this(nanoTime, never, latest, null);
+	}
+
+	private Deadline(long nanoTime, boolean never, @Nullable Deadline latest, @Nullable Renewal renewal) {
+		this.renewal = renewal;
 		this.nanoTime = nanoTime;
 		this.never = never;
 		this.latest = latest;
@@ -56,9 +63,19 @@ public final class Deadline {
 	 * @return a deadline that never passes later than this one
 	 */
 	public Deadline forResponse(Duration readTimeout, Duration busyTimeout) {
+		return forResponse(readTimeout, busyTimeout, false);
+	}
+
+	/**
+	 * Like {@link #forResponse(Duration, Duration)}.
+	 * @param renewable whether the read timeout can {@linkplain #renew() start again}
+	 */
+	public Deadline forResponse(Duration readTimeout, Duration busyTimeout, boolean renewable) {
 		Deadline own = earlier(after(readTimeout));
-		return (own == this) ? this : new Deadline(own.nanoTime, false,
-				earlier(new Deadline(own.nanoTime + busyTimeout.toNanos(), false, null)));
+		return (own == this) ? this
+				: new Deadline(own.nanoTime, false,
+						earlier(new Deadline(own.nanoTime + busyTimeout.toNanos(), false, null)),
+						renewable ? new Renewal(readTimeout, this) : null);
 	}
 
 	/**
@@ -66,7 +83,25 @@ public final class Deadline {
 	 */
 	void postpone(long nanos) {
 		if (this.latest != null) {
-			this.nanoTime += Math.min(nanos, this.latest.nanoTime - this.nanoTime);
+			this.nanoTime += Math.max(0, Math.min(nanos, this.latest.nanoTime - this.nanoTime));
+		}
+	}
+
+	/**
+	 * Return whether this deadline can be renewed, and has used a third of its time.
+	 */
+	public boolean needsRenewal() {
+		return this.renewal != null && this.nanoTime != this.renewal.whole().nanoTime
+				&& remainingMillis() < this.renewal.timeout().toMillis() * 2 / 3;
+	}
+
+	/**
+	 * Start the read timeout again, if it is renewable. The deadline of the whole
+	 * operation still holds.
+	 */
+	public void renew() {
+		if (this.renewal != null) {
+			this.nanoTime = this.renewal.whole().earlier(within(this.renewal.timeout())).nanoTime;
 		}
 	}
 
@@ -111,6 +146,10 @@ public final class Deadline {
 			return 0;
 		}
 		return (this.nanoTime != 0) ? this.nanoTime : 1;
+	}
+
+	private record Renewal(Duration timeout, Deadline whole) {
+
 	}
 
 }

@@ -436,6 +436,10 @@ public final class NodeConnection implements Closeable {
 		return this.wait;
 	}
 
+	public Deadline deadline() {
+		return this.deadline;
+	}
+
 	/**
 	 * Return the open connections of this process.
 	 */

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Objects;
 
 import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.ReadTimeout;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
@@ -53,7 +55,7 @@ public final class SessionHolder {
 	 */
 	private List<String> statements = List.of();
 
-	private volatile Duration readTimeout;
+	private volatile ReadTimeout readTimeout;
 
 	private Duration busyTimeout;
 
@@ -91,7 +93,7 @@ public final class SessionHolder {
 		this.cluster = cluster;
 		this.writers = writers;
 		this.gaps = IdentityGaps.of(cluster);
-		this.readTimeout = cluster.options().readTimeout();
+		this.readTimeout = initialReadTimeout();
 		this.busyTimeout = cluster.options().busyTimeout();
 		this.initialBusyTimeout = this.busyTimeout;
 		this.applicationName = cluster.options().applicationName();
@@ -126,11 +128,23 @@ public final class SessionHolder {
 		this.check = check;
 	}
 
-	public Duration readTimeout() {
+	public String clientName() {
+		Session current = current();
+		return (current != null) ? ClusterAdministration.clientName(current) : "";
+	}
+
+	public ReadTimeout readTimeout() {
 		return this.readTimeout;
 	}
 
-	public void setReadTimeout(Duration readTimeout) {
+	/**
+	 * Return the read timeout of the data source.
+	 */
+	public ReadTimeout initialReadTimeout() {
+		return new ReadTimeout(this.cluster.options().readTimeout(), this.cluster.options().fixedReadTimeout());
+	}
+
+	public void setReadTimeout(ReadTimeout readTimeout) {
 		this.readTimeout = readTimeout;
 	}
 
@@ -158,20 +172,13 @@ public final class SessionHolder {
 	}
 
 	/**
-	 * Return whether the connection has the read timeout of the data source.
-	 */
-	boolean hasDefaultReadTimeout() {
-		return this.readTimeout.equals(this.cluster.options().readTimeout());
-	}
-
-	/**
 	 * Return the deadline of one exchange: that of the whole operation or the read
 	 * timeout, whichever is earlier.
 	 * @param whole the deadline of the whole operation
 	 * @return the deadline
 	 */
 	Deadline exchangeDeadline(Deadline whole) {
-		return whole.forResponse(this.readTimeout, this.busyTimeout);
+		return whole.forResponse(this.readTimeout.time(), this.busyTimeout, !this.readTimeout.isFixed());
 	}
 
 	/**

@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.FailureOutcome;
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
@@ -66,8 +67,10 @@ record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProce
 	 * Wait for other instances as long as Liquibase waits for its own lock.
 	 */
 	private static void commitInTurn(Connection connection, String table, boolean onlyFirst) throws SQLException {
-		Deadline deadline = Deadline
-			.within(Duration.ofMinutes(GlobalConfiguration.CHANGELOGLOCK_WAIT_TIME.getCurrentValue()));
+		Duration waitTime = Duration.ofMinutes(GlobalConfiguration.CHANGELOGLOCK_WAIT_TIME.getCurrentValue());
+		boolean isDefault = GlobalConfiguration.CHANGELOGLOCK_WAIT_TIME.getCurrentConfiguredValue()
+			.wasDefaultValueUsed();
+		Deadline deadline = Deadline.within(waitTime);
 		connection.setAutoCommit(true);
 		while (true) {
 			try {
@@ -78,6 +81,9 @@ record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProce
 				if (FailureOutcome.of(ex) != FailureOutcome.ROLLED_BACK || deadline.isOver()
 						|| Thread.currentThread().isInterrupted()) {
 					throw ex;
+				}
+				if (isDefault && connection.unwrap(HookableConnection.class).otherClients().isWriterWorking()) {
+					deadline = Deadline.within(waitTime);
 				}
 				LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
 			}

@@ -43,4 +43,9 @@ public interface HookableConnection extends Connection {
 	 */
 	void migrating(boolean migrating);
 
+	/**
+	 * Return what the leader tells about the other clients of the database.
+	 */
+	OtherClients otherClients();
+
 }
