@@ -1,6 +1,7 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
@@ -34,7 +36,14 @@ final class LargeCluster implements AutoCloseable {
 
 	private static final String TOOL = "io.github.dqlite4j.tool.DqliteTool";
 
-	private static final String TOOL_HEAP = "-Xmx128m";
+	/**
+	 * The nodes and the tool get the heap of a JVM in 512 MB, and the tuning of this JVM,
+	 * with which tests start faster.
+	 */
+	private static final List<String> JVM_OPTIONS = Stream.concat(
+			ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter((each) -> each.startsWith("-XX:")),
+			Stream.concat(Stream.of("-XX:+UseSerialGC"), MemoryLimit.jvmOptions(512).stream()))
+		.toList();
 
 	private final TemporaryDirectory directory = TemporaryDirectory.create("large-nodes");
 
@@ -55,7 +64,7 @@ final class LargeCluster implements AutoCloseable {
 			Map<String, String> settings = new LinkedHashMap<>(Map.of("memory", "128MB"));
 			settings.putAll(options.nodeSettings());
 			List<String> wrapper = new ArrayList<>(SETUP.environment());
-			wrapper.add("_JAVA_OPTIONS=-XX:+UseSerialGC " + String.join(" ", MemoryLimit.jvmOptions(512)));
+			wrapper.add("_JAVA_OPTIONS=" + String.join(" ", JVM_OPTIONS));
 			wrapper.addAll(StorageComparison.CONTAINER.isEmpty() ? List.of()
 					: List.of(StorageComparison.CONTAINER.split(" +")));
 			this.nodes.addAll(NodeProcess.startCluster(this.directory.path(), addresses, addresses, wrapper, NodeProcess
@@ -90,9 +99,10 @@ final class LargeCluster implements AutoCloseable {
 	void tool(String... arguments) throws IOException, InterruptedException {
 		String tool = this.options.tool();
 		List<String> command = new ArrayList<>(SETUP.environment());
-		command.addAll(List.of("DQLITE_URL=" + this.url,
-				Path.of(System.getProperty("java.home"), "bin", "java").toString(), TOOL_HEAP, "-XX:+UseSerialGC",
-				"-Djava.io.tmpdir=" + this.directory.path()));
+		command.addAll(
+				List.of("DQLITE_URL=" + this.url, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+						"-Djava.io.tmpdir=" + this.directory.path()));
+		command.addAll(JVM_OPTIONS);
 		command.addAll(tool.contains(":") ? List.of("-cp", tool, TOOL) : List.of("-jar", tool));
 		command.addAll(List.of(arguments));
 		Process process = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)
