@@ -2,6 +2,7 @@ package io.github.dqlite4j.development;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.channels.FileChannel;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collection;
@@ -261,9 +262,10 @@ final class ClientConnection {
 		if (!database.exists()) {
 			throw new RequestFailure(NO_SUCH_DATABASE, "database does not exists");
 		}
-		byte[] file = database.dump();
-		this.response.putLong(2).putText(name).putLong(file.length).putBytes(file);
-		this.response.putText(name + "-wal").putLong(0).send(9);
+		try (FileChannel file = database.dump()) {
+			int start = this.response.putLong(2).putText(name).putLong(file.size()).size();
+			this.response.putText(name + "-wal").putLong(0).send(9, start, file);
+		}
 	}
 
 	private void sendDatabases() throws IOException {

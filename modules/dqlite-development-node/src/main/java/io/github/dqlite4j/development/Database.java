@@ -1,7 +1,10 @@
 package io.github.dqlite4j.development;
 
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -79,12 +82,27 @@ final class Database {
 	}
 
 	/**
-	 * Return a copy of the database between two transactions, as the bytes of a SQLite
-	 * file.
+	 * Return a copy of the database between two transactions, as a SQLite file beside it
+	 * that is deleted when it is closed.
 	 */
-	byte[] dump() throws SQLException {
-		try (SQLiteConnection connection = connect()) {
-			return connection.serialize("main");
+	FileChannel dump() throws SQLException, RequestFailure {
+		try {
+			Path copy = Files.createTempFile(this.file.getParent(), "dump", ".tmp");
+			try (SQLiteConnection connection = connect()) {
+				// in one step, since each write between two steps would restart the copy
+				int code = connection.getDatabase().backup("main", copy.toString(), null, 100, 3, -1);
+				if (code != Codes.SQLITE_OK) {
+					connection.getDatabase().throwex(code);
+				}
+				return FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE);
+			}
+			catch (IOException | SQLException ex) {
+				Files.deleteIfExists(copy);
+				throw ex;
+			}
+		}
+		catch (IOException ex) {
+			throw new RequestFailure(Codes.SQLITE_IOERR, "no copy can be written beside " + this.file + ": " + ex);
 		}
 	}
 

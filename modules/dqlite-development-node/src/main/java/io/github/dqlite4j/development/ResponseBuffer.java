@@ -1,9 +1,12 @@
 package io.github.dqlite4j.development;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 
 import io.github.dqlite4j.protocol.ValueType;
@@ -65,7 +68,7 @@ final class ResponseBuffer {
 		return pad();
 	}
 
-	ResponseBuffer putBytes(byte[] value) {
+	private ResponseBuffer putBytes(byte[] value) {
 		room(value.length).put(value);
 		return pad();
 	}
@@ -134,6 +137,26 @@ final class ResponseBuffer {
 		int length = this.bytes.position();
 		this.bytes.putInt(0, (length - HEADER) / WORD).putInt(Integer.BYTES, type);
 		this.client.getOutputStream().write(this.bytes.array(), 0, length);
+		reset();
+	}
+
+	/**
+	 * Send the response with a file in it, which need not fit into the heap.
+	 * @param position where the file belongs, as {@link #size()} has told
+	 * @param file whole words
+	 */
+	void send(int type, int position, FileChannel file) throws IOException {
+		int length = this.bytes.position();
+		// the number of words has no sign
+		this.bytes.putInt(0, (int) ((length - HEADER + file.size()) / WORD)).putInt(Integer.BYTES, type);
+		OutputStream out = this.client.getOutputStream();
+		out.write(this.bytes.array(), 0, position);
+		Channels.newInputStream(file).transferTo(out);
+		out.write(this.bytes.array(), position, length - position);
+		reset();
+	}
+
+	private void reset() {
 		if (this.bytes.capacity() > CAPACITY) {
 			this.bytes = allocate(CAPACITY);
 		}
