@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.backup.BackupResult;
+import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +43,12 @@ public final class ScheduledBackup implements SmartLifecycle {
 	 * How long after it was due a backup counts as missing.
 	 */
 	private static final Duration TOLERANCE = Duration.ofMinutes(20);
+
+	/**
+	 * The bytes per second at which even a slow backup is copied and checked. Its time at
+	 * this rate is added to the turn and the tolerance.
+	 */
+	private static final long SLOW_RATE = 5_000_000;
 
 	private static final Duration PAUSE = Duration.ofMinutes(1);
 
@@ -78,6 +85,8 @@ public final class ScheduledBackup implements SmartLifecycle {
 	 */
 	private volatile Instant overdueAt = Instant.MAX;
 
+	private volatile Instant dueAt = Instant.MAX;
+
 	private volatile BackgroundTask task = new BackgroundTask(THREAD);
 
 	private volatile @Nullable ScheduledExecutorService executor;
@@ -112,10 +121,8 @@ public final class ScheduledBackup implements SmartLifecycle {
 	 */
 	public BackupStatus status() {
 		BackupStatus current = this.status;
-		Instant overdue = this.overdueAt;
-		return (current.problem() == null && this.clock.instant().isAfter(overdue))
-				? current.with("The newest backup is too old: the next one was due at " + overdue.minus(TOLERANCE))
-				: current;
+		return (current.problem() == null && this.clock.instant().isAfter(this.overdueAt))
+				? current.with("The newest backup is too old: the next one was due at " + this.dueAt) : current;
 	}
 
 	@Override
@@ -149,7 +156,7 @@ public final class ScheduledBackup implements SmartLifecycle {
 		}
 		catch (IOException | RuntimeException ex) {
 			this.status = this.status.with("The backups can't be checked or taken: " + ex.getMessage());
-			if (!now.isBefore(this.overdueAt.minus(TOLERANCE))) {
+			if (!now.isBefore(this.dueAt)) {
 				failed(ex);
 			}
 			else if (!Thread.currentThread().isInterrupted()) {
@@ -162,12 +169,15 @@ public final class ScheduledBackup implements SmartLifecycle {
 		Survey survey = this.source.survey();
 		List<String> problems = new ArrayList<>();
 		Instant newestOfAll = null;
+		Instant due = Instant.MAX;
 		Instant overdue = Instant.MAX;
 		for (String database : survey.databases()) {
 			Instant newest = serve(database, survey.cluster(), now, problems);
 			if (newest != null) {
 				newestOfAll = (newestOfAll == null || newest.isAfter(newestOfAll)) ? newest : newestOfAll;
-				overdue = earlier(overdue, this.schedule.after(newest).plus(TOLERANCE));
+				Instant next = this.schedule.after(newest);
+				due = earlier(due, next);
+				overdue = earlier(overdue, next.plus(TOLERANCE).plus(timeToCopy(database, newest)));
 			}
 			checkOrigins(database, survey, problems);
 		}
@@ -179,6 +189,7 @@ public final class ScheduledBackup implements SmartLifecycle {
 			warn("The cluster has no identity, so no backups in " + this.directory.path()
 					+ " are deleted. Run all nodes with the engine of this release, or delete old ones yourself");
 		}
+		this.dueAt = due;
 		this.overdueAt = overdue;
 		this.status = this.status.seen(newestOfAll).with(problems.isEmpty() ? null : String.join(". ", problems));
 	}
@@ -213,7 +224,8 @@ public final class ScheduledBackup implements SmartLifecycle {
 				}
 				return newest;
 			}
-			boolean waited = !now.isBefore(this.dueSince.computeIfAbsent(database, (key) -> now).plus(TURN));
+			Duration turn = TURN.plus(timeToCopy(database, newest));
+			boolean waited = !now.isBefore(this.dueSince.computeIfAbsent(database, (key) -> now).plus(turn));
 			if (failure == null || !now.isBefore(failure.retryAt())) {
 				if (waited || this.source.isMine()) {
 					return take(database, cluster, now);
@@ -235,6 +247,19 @@ public final class ScheduledBackup implements SmartLifecycle {
 			problems.add("The database '" + database + "' has no backup yet");
 		}
 		return newest;
+	}
+
+	/**
+	 * Return how long a backup may take, by the size of the newest one.
+	 */
+	private Duration timeToCopy(String database, @Nullable Instant newest) {
+		if (newest == null) {
+			return Duration.ZERO;
+		}
+		Path file = this.directory.file(database, newest);
+		// a missing file has the length 0
+		long bytes = file.toFile().length() + DatabaseBackup.branchesOf(file).toFile().length();
+		return Duration.ofSeconds(bytes / SLOW_RATE);
 	}
 
 	private Instant firstDue(String database) throws IOException {

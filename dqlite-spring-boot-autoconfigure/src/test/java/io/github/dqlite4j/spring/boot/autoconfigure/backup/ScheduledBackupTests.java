@@ -215,13 +215,36 @@ class ScheduledBackupTests {
 		assertThat(new BackupHealthIndicator(backup).health().getStatus()).isEqualTo(BackupHealthIndicator.WARNING);
 	}
 
+	@Test
+	void largerBackupGetsMoreTimeBeforeItIsTakenOverOrMissed() throws IOException {
+		// 21 MB, which may take four seconds
+		write(this.directory.resolve("app-20261120T030000Z.db"), "own", 5120);
+		this.source.mine = false;
+		this.clock.now = Instant.parse("2026-11-21T03:00:00Z");
+		ScheduledBackup backup = backup("0 0 3 * * *", 7);
+		backup.tick();
+		this.clock.now = Instant.parse("2026-11-21T03:10:03Z");
+		backup.tick();
+		assertThat(this.source.copies).isZero();
+		this.clock.now = Instant.parse("2026-11-21T03:20:03Z");
+		assertThat(backup.status().problem()).isNull();
+		this.clock.now = Instant.parse("2026-11-21T03:20:05Z");
+		assertThat(backup.status().problem()).endsWith("was due at 2026-11-21T03:00:00Z");
+		backup.tick();
+		assertThat(this.source.copies).isOne();
+	}
+
 	private ScheduledBackup backup(String schedule, int keep) {
 		return new ScheduledBackup(BackupSchedule.parse(schedule), new BackupDirectory(this.directory), keep,
 				this.source, this.clock, false);
 	}
 
 	private static void write(Path file, @Nullable String cluster) throws IOException {
-		Files.write(file, ByteBuffer.allocate(4096).putShort(16, (short) 4096).putInt(28, 1).array());
+		write(file, cluster, 1);
+	}
+
+	private static void write(Path file, @Nullable String cluster, int pages) throws IOException {
+		Files.write(file, ByteBuffer.allocate(4096 * pages).putShort(16, (short) 4096).putInt(28, pages).array());
 		BackupSeal.mark(file);
 		new BackupSeal(cluster, BranchArchive.checksumOf(file), null, null).appendTo(file);
 	}
