@@ -105,14 +105,16 @@ public final class BackupCommand implements Callable<Integer> {
 			@Override
 			public void complete(DatabaseName database, Path copy) throws IOException {
 				if (!BackupCommand.this.unchecked) {
-					check(database, copy);
+					check(database, copy, progress);
 				}
+				progress.showTime("checksum " + database);
 			}
 
 		};
 	}
 
-	private void check(DatabaseName database, Path copy) throws IOException {
+	private void check(DatabaseName database, Path copy, Progress progress) throws IOException {
+		progress.showTime("check " + database);
 		try (SourceFile file = SourceFile.open(copy)) {
 			FileCheck check = FileCheck.full(file.connection());
 			if (!check.damage().isEmpty()) {
@@ -124,6 +126,7 @@ public final class BackupCommand implements Callable<Integer> {
 						"A restore of database '" + database + "' was not finished, so the backup was deleted."
 								+ " Run the restore again, or use --no-check to keep the backup.");
 			}
+			progress.clear();
 			check.warnings().forEach((warning) -> this.output.err().println("Warning: " + warning));
 		}
 		catch (SQLException ex) {

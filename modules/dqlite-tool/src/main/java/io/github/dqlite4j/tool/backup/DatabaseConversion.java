@@ -35,6 +35,11 @@ final class DatabaseConversion {
 	private static final int BATCH = 1_000;
 
 	/**
+	 * The bytes or characters from which a batch takes no more rows.
+	 */
+	private static final long BATCH_SIZE = 1024 * 1024;
+
+	/**
 	 * The number of exact digits of non-integer numbers in SQLite.
 	 */
 	private static final int MOST_DIGITS = 15;
@@ -136,6 +141,7 @@ final class DatabaseConversion {
 		for (ForeignSchema source : this.schemas) {
 			enter(source);
 			for (String addition : additions.of(source)) {
+				this.progress.showTime("add indexes and constraints");
 				String refusal = attempt(addition);
 				if (refusal != null) {
 					this.omissions.add(addition.replaceAll("\\s+", " ") + ": " + refusal);
@@ -221,8 +227,11 @@ final class DatabaseConversion {
 		List<ForeignColumn> columns = table.storedColumns();
 		try (Statement statement = source.connection().createStatement();
 				PreparedStatement insert = this.target.prepareStatement(SqlParser.asStored(table.insertSql()))) {
-			statement.setFetchSize(BATCH);
+			// until the size of the rows is known
+			statement.setFetchSize(1);
 			ResultSet rows = statement.executeQuery(source.selectSql(table));
+			int batched = 0;
+			long size = 0;
 			for (long number = 1; rows.next(); number++) {
 				for (int i = 0; i < columns.size(); i++) {
 					ForeignColumn column = columns.get(i);
@@ -243,10 +252,16 @@ final class DatabaseConversion {
 						return narrow;
 					}
 					insert.setObject(i + 1, value);
+					size += (value instanceof byte[] bytes) ? bytes.length
+							: (value instanceof String text) ? text.length() : Long.BYTES;
 				}
 				insert.addBatch();
-				if (number % BATCH == 0) {
+				batched++;
+				rows.setFetchSize((int) Math.max(1, Math.min(BATCH, BATCH_SIZE * batched / (size + 1))));
+				if (batched == BATCH || size >= BATCH_SIZE) {
 					insert.executeBatch();
+					batched = 0;
+					size = 0;
 					this.progress.show("read " + table.name(), number, 0, "rows");
 				}
 			}

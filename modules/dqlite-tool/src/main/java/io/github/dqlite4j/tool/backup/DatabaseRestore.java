@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.jdbc.FailureOutcome;
@@ -21,8 +22,9 @@ import io.github.dqlite4j.tool.cli.Progress;
 /**
  * Copies a SQLite file into a database of the cluster with SQL statements, in
  * transactions of limited size. Tables and views come first, then rows, then indexes and
- * triggers. Indexes of large tables are created before the rows, because creating them
- * later would be one huge transaction.
+ * triggers. If the cluster refuses an index as one transaction, or would hold it in
+ * memory, the indexes of large tables come before the rows. That is much slower, since
+ * each row may then change another page of each index.
  */
 final class DatabaseRestore {
 
@@ -50,14 +52,18 @@ final class DatabaseRestore {
 	/**
 	 * Copy everything. The target is marked as unfinished until
 	 * {@link RestoreTarget#finish()} is called.
+	 * @param largeTransactions tells whether a transaction may be larger than memory
 	 * @return the number of copied objects
 	 * @throws SQLException if the cluster or the file can't be used, or the engine
 	 * rejects the content of the file
 	 */
-	RestoreResult run() throws SQLException {
+	RestoreResult run(BooleanSupplier largeTransactions) throws SQLException {
+		this.progress.showTime(this.activity + ": count the rows");
 		List<SchemaObject> objects = this.source.objects();
+		List<SchemaObject> indexes = ofKind(objects, Kind.INDEX);
 		List<TableCopy> copies = new ArrayList<>();
 		Set<String> indexedFirst = new HashSet<>();
+		Set<String> large = new HashSet<>();
 		for (SchemaObject object : objects) {
 			if (object.kind() == Kind.TABLE || object.kind() == Kind.SHADOW_TABLE) {
 				TableCopy copy = new TableCopy(this.source, this.target, object, this.violations);
@@ -65,20 +71,20 @@ final class DatabaseRestore {
 				if (copy.needsIndexesFirst()) {
 					indexedFirst.add(object.name());
 				}
+				else if (indexes.stream().anyMatch((index) -> index.table().equals(object.name()))
+						&& copy.hasLargeIndexes()) {
+					large.add(object.name());
+				}
 			}
 		}
 		List<SourceTable> tables = copies.stream().map(TableCopy::table).toList();
-		List<SchemaObject> indexes = ofKind(objects, Kind.INDEX);
-		clear(this.target);
-		createTables(objects);
-		create(indexes.stream().filter((index) -> indexedFirst.contains(index.table())).toList());
-		copyRows(copies);
-		copyCounters();
-		for (SchemaObject index : indexes) {
-			if (!indexedFirst.contains(index.table())) {
-				create(List.of(index));
-			}
+		boolean filled = !large.isEmpty() && largeTransactions.getAsBoolean()
+				&& fill(objects, copies, indexedFirst, large);
+		if (!filled) {
+			indexedFirst.addAll(large);
+			fill(objects, copies, indexedFirst, Set.of());
 		}
+		this.progress.showTime(this.activity + ": compare with the file");
 		create(ofKind(objects, Kind.TRIGGER));
 		copyStatistics();
 		copyNumbers();
@@ -86,6 +92,39 @@ final class DatabaseRestore {
 		return new RestoreResult((int) tables.stream().filter((table) -> !table.shadow()).count(), this.copied,
 				indexes.size() + ofKind(objects, Kind.VIEW).size() + ofKind(objects, Kind.TRIGGER).size(),
 				compareViolations(tables));
+	}
+
+	/**
+	 * Replace the content of the target by the tables, views, rows and indexes.
+	 * @param indexedFirst the tables whose indexes come before their rows
+	 * @param attempted the tables whose indexes may be refused as too large
+	 * @return {@code false} if one of those was refused
+	 */
+	private boolean fill(List<SchemaObject> objects, List<TableCopy> copies, Set<String> indexedFirst,
+			Set<String> attempted) throws SQLException {
+		List<SchemaObject> indexes = ofKind(objects, Kind.INDEX);
+		this.progress.showTime(this.activity + ": delete the old tables");
+		clear(this.target);
+		createTables(objects);
+		create(indexes.stream().filter((index) -> indexedFirst.contains(index.table())).toList());
+		this.copied = 0;
+		copyRows(copies);
+		copyCounters();
+		for (SchemaObject index : indexes) {
+			if (!indexedFirst.contains(index.table())) {
+				this.progress.showTime(this.activity + " index " + index.name());
+				try {
+					create(List.of(index));
+				}
+				catch (SQLException ex) {
+					if (attempted.contains(index.table()) && TableCopy.TOO_LARGE.equals(ex.getSQLState())) {
+						return false;
+					}
+					throw ex;
+				}
+			}
+		}
+		return true;
 	}
 
 	private static List<SchemaObject> ofKind(List<SchemaObject> objects, Kind kind) {

@@ -74,6 +74,7 @@ final class Dump {
 	 */
 	static void load(Path file, @Nullable Charset encoding, boolean mysql, Connection connection, Progress progress)
 			throws IOException, SQLException {
+		progress.showTime("check " + file.getFileName());
 		requireComplete(file, encoding, mysql);
 		try (Statement statement = connection.createStatement()) {
 			if (mysql) {

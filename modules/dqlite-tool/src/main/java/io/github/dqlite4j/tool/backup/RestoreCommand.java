@@ -51,9 +51,10 @@ public final class RestoreCommand implements Callable<Integer> {
 	private static final String MAX_MESSAGE_SIZE = "1073741824";
 
 	/**
-	 * Enough to create an index on a large table.
+	 * None, since an index takes as long as its table is large. The driver still notices
+	 * when the leader is replaced.
 	 */
-	private static final String READ_TIMEOUT = "10m";
+	private static final String READ_TIMEOUT = "0";
 
 	@Mixin
 	private final ClusterOptions cluster = new ClusterOptions();
@@ -229,6 +230,7 @@ public final class RestoreCommand implements Callable<Integer> {
 					Dump.load(Path.of(this.source), this.encoding, this.mysql, connection, progress);
 				}
 			}
+			progress.showTime("copy the translated data");
 			return new Staged(staging.backUp(directory), omissions);
 		}
 		finally {
@@ -241,13 +243,13 @@ public final class RestoreCommand implements Callable<Integer> {
 	}
 
 	private int restoreMissingRows(ConnectionOptions options, Path file, String name) throws IOException, SQLException {
-		new Checksums(false, false, this.unchecked, this::warn).verify(file);
+		Progress progress = new Progress(this.output.err(), this.output.isJson());
+		verify(file, false, false, progress);
 		try (SourceFile source = SourceFile.open(file);
 				RestoreTarget target = RestoreTarget.of(options, options.database())) {
 			requireBackup(source, options.database());
-			check(source, new TargetEngines(new Cluster(options), this.cluster.timeout()));
-			List<Map<String, Object>> report = new MissingRows(source, target,
-					new Progress(this.output.err(), this.output.isJson()), this::warn)
+			check(source, new TargetEngines(new Cluster(options), this.cluster.timeout()), progress);
+			List<Map<String, Object>> report = new MissingRows(source, target, progress, this::warn)
 				.run(SettingText.entries(this.incompleteTables));
 			target.clearEvents();
 			report.forEach((line) -> line.putAll(this.origin));
@@ -264,14 +266,13 @@ public final class RestoreCommand implements Callable<Integer> {
 			return restoreMissingRows(options, file, name);
 		}
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
-		boolean verified = new Checksums(!this.withoutCounters, !this.withoutBranches, this.unchecked, this::warn)
-			.verify(file);
+		boolean verified = verify(file, !this.withoutCounters, !this.withoutBranches, progress);
 		try (SourceFile source = SourceFile.open(file);
 				TemporaryDirectory unpacked = TemporaryDirectory.create();
 				RestoreTarget target = RestoreTarget.of(options, options.database())) {
 			TargetEngines engines = new TargetEngines(new Cluster(options), this.cluster.timeout());
 			requireBackup(source, options.database());
-			check(source, engines);
+			check(source, engines, progress);
 			if (this.convertDates) {
 				source.convertDates();
 			}
@@ -279,14 +280,14 @@ public final class RestoreCommand implements Callable<Integer> {
 			int counters = sequences.size();
 			BranchesRestore branches = new BranchesRestore(options);
 			if (source.hasVersions()) {
-				findBranches(source, branches, unpacked.path(), engines, verified);
+				findBranches(source, branches, unpacked.path(), engines, verified, progress);
 				sequences.clear();
 			}
 			boolean replaces = replaces(target, branches, options);
 			RestoreFailures failures = new RestoreFailures(name, options.database(), replaces);
 			if (replaces && !this.withoutTrial) {
-				failures.inTrial(() -> new TrialRestore(options, progress, engines::requireTolerant).run(source,
-						sequences, branches.files()));
+				failures.inTrial(
+						() -> new TrialRestore(options, progress, engines).run(source, sequences, branches.files()));
 			}
 			failures.whileWriting(() -> {
 				target.begin(name);
@@ -314,7 +315,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			engines.requireTolerant(violation);
 			progress.clear();
 			warn(violation + " They are restored as they are.");
-		}).run();
+		}).run(engines::hasLargeTransactions);
 	}
 
 	private List<String> restarts(SourceFile part, SourceFile backup) throws IOException, SQLException {
@@ -327,10 +328,12 @@ public final class RestoreCommand implements Callable<Integer> {
 	 * changed.
 	 */
 	private void findBranches(SourceFile source, BranchesRestore branches, Path directory, TargetEngines engines,
-			boolean verified) throws IOException, SQLException {
+			boolean verified, Progress progress) throws IOException, SQLException {
 		Path archive = DatabaseBackup.branchesOf(source.path());
 		if (!this.withoutBranches && Files.exists(archive)) {
+			progress.showTime("unpack " + archive.getFileName());
 			branches.unpack(source, directory, this.unchecked || verified);
+			progress.clear();
 		}
 		else if (!this.withoutBranches && source.hasVersions() && source.hasTable(VersionDatabases.FORMAT_TABLE)) {
 			throw new CommandFailure("Nothing was restored: " + source.path() + " has versions, but the file with its"
@@ -346,7 +349,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 		for (Path file : branches.files()) {
 			try (SourceFile part = SourceFile.open(file)) {
-				check(part, engines);
+				check(part, engines, progress);
 				restarts(part, source);
 			}
 		}
@@ -379,12 +382,33 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 	}
 
-	private void check(SourceFile source, TargetEngines engines) throws SQLException {
+	private boolean verify(Path file, boolean withCounters, boolean withBranches, Progress progress)
+			throws IOException {
+		progress.showTime("checksum " + file.getFileName());
+		try {
+			return new Checksums(withCounters, withBranches, this.unchecked, (warning) -> {
+				progress.clear();
+				warn(warning);
+			}).verify(file);
+		}
+		finally {
+			progress.clear();
+		}
+	}
+
+	private void check(SourceFile source, TargetEngines engines, Progress progress) throws SQLException {
 		if (source.isUnfinishedRestore()) {
 			throw new CommandFailure("The file " + source.path() + " is a backup of an unfinished restore."
 					+ " Restore the original file instead.");
 		}
-		FileCheck check = this.unchecked ? FileCheck.quick(source.connection()) : FileCheck.full(source.connection());
+		progress.showTime("check " + source.path().getFileName());
+		FileCheck check;
+		try {
+			check = this.unchecked ? FileCheck.quick(source.connection()) : FileCheck.full(source.connection());
+		}
+		finally {
+			progress.clear();
+		}
 		if (!this.unchecked && !check.damage().isEmpty()) {
 			throw new CommandFailure("The file " + source.path() + " is damaged, nothing was restored: "
 					+ check.damage() + ". Use --no-check to restore it anyway.");

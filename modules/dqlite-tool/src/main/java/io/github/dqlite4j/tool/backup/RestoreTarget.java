@@ -102,9 +102,9 @@ final class RestoreTarget implements Closeable {
 			this.step = number("SELECT max(step) FROM " + JOURNAL);
 			return;
 		}
-		Deadline deadline = Deadline.within(PATIENCE);
+		Patience patience = new Patience();
 		while (!journalExists()) {
-			attempt(deadline, () -> {
+			attempt(patience, () -> {
 				Connection current = connect();
 				current.setAutoCommit(false);
 				execute(current, "CREATE TABLE " + JOURNAL + " (source TEXT NOT NULL, started TEXT NOT NULL,"
@@ -123,10 +123,10 @@ final class RestoreTarget implements Closeable {
 	 * @param work the content of the transaction; called again if it was not applied
 	 */
 	void inTransaction(Work work) throws SQLException {
-		Deadline deadline = Deadline.within(PATIENCE);
+		Patience patience = new Patience();
 		long next = this.step + 1;
 		while (this.step < next) {
-			attempt(deadline, () -> {
+			attempt(patience, () -> {
 				if (number("SELECT max(step) FROM " + JOURNAL) == next) {
 					// applied by an attempt whose response was lost
 					this.step = next;
@@ -153,10 +153,10 @@ final class RestoreTarget implements Closeable {
 	 * leader changes.
 	 */
 	<T> T repeatable(Repeatable<T> work) throws SQLException {
-		Deadline deadline = Deadline.within(PATIENCE);
+		Patience patience = new Patience();
 		List<T> result = new ArrayList<>();
 		while (result.isEmpty()) {
-			attempt(deadline, () -> result.add(work.run(connect())));
+			attempt(patience, () -> result.add(work.run(connect())));
 		}
 		return result.get(0);
 	}
@@ -177,9 +177,9 @@ final class RestoreTarget implements Closeable {
 	 */
 	void finish() throws SQLException {
 		clearEvents();
-		Deadline deadline = Deadline.within(PATIENCE);
+		Patience patience = new Patience();
 		while (journalExists()) {
-			attempt(deadline, () -> execute(connect(), "DROP TABLE " + JOURNAL));
+			attempt(patience, () -> execute(connect(), "DROP TABLE " + JOURNAL));
 		}
 	}
 
@@ -188,10 +188,10 @@ final class RestoreTarget implements Closeable {
 	 * caches.
 	 */
 	void clearEvents() throws SQLException {
-		Deadline deadline = Deadline.within(PATIENCE);
+		Patience patience = new Patience();
 		AtomicBoolean cleared = new AtomicBoolean(definition(EventTable.NAME).isEmpty());
 		while (!cleared.get()) {
-			attempt(deadline, () -> {
+			attempt(patience, () -> {
 				execute(connect(), EventTable.CLEAR);
 				cleared.set(true);
 			});
@@ -202,10 +202,10 @@ final class RestoreTarget implements Closeable {
 	 * Free the memory of a database that was cleared.
 	 */
 	void shrink() throws SQLException {
-		attempt(Deadline.within(PATIENCE), () -> execute(connect(), "VACUUM"));
+		attempt(new Patience(), () -> execute(connect(), "VACUUM"));
 	}
 
-	private void attempt(Deadline deadline, Attempt attempt) throws SQLException {
+	private void attempt(Patience patience, Attempt attempt) throws SQLException {
 		try {
 			attempt.run();
 		}
@@ -214,7 +214,7 @@ final class RestoreTarget implements Closeable {
 			disconnect();
 			FailureOutcome outcome = FailureOutcome.of(ex);
 			boolean repeatable = outcome.isNotApplied() || outcome.isInDoubt();
-			if (!repeatable || deadline.isOver()) {
+			if (!repeatable || patience.isOver()) {
 				throw ex;
 			}
 			logger.info("Repeating a transaction of the restore: {}", ex.getMessage());
@@ -312,6 +312,23 @@ final class RestoreTarget implements Closeable {
 		catch (SQLException ex) {
 			throw new IOException("The connection to the cluster can't be closed", ex);
 		}
+	}
+
+	/**
+	 * The time for repeating work. It begins with the first failure, because the work
+	 * itself may take longer.
+	 */
+	private static final class Patience {
+
+		private @Nullable Deadline deadline;
+
+		boolean isOver() {
+			if (this.deadline == null) {
+				this.deadline = Deadline.within(PATIENCE);
+			}
+			return this.deadline.isOver();
+		}
+
 	}
 
 	/**

@@ -68,12 +68,20 @@ final class TableCopy {
 	/**
 	 * Return whether the indexes must exist before the rows are copied.
 	 */
-	boolean needsIndexesFirst() throws SQLException {
+	boolean needsIndexesFirst() {
+		return this.caseSensitiveLike;
+	}
+
+	/**
+	 * Return whether the indexes must exist before the rows are copied, if transactions
+	 * have to be small.
+	 */
+	boolean hasLargeIndexes() throws SQLException {
 		if (this.relaxed != null && !this.relaxed.failingColumns().isEmpty()) {
 			// these columns are NULL while the rows are written
 			return false;
 		}
-		return this.caseSensitiveLike || this.source.size(this.table.name()) > LARGE_TABLE;
+		return this.source.size(this.table.name()) > LARGE_TABLE;
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.List;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps rows out of a cluster that could not start with them. Other engines than the
- * bundled one load no snapshot in which {@code PRAGMA quick_check} finds anything.
+ * What the engines of a cluster can take. Other engines than the bundled one load no
+ * snapshot in which {@code PRAGMA quick_check} finds anything.
  */
 final class TargetEngines {
 
@@ -52,6 +53,21 @@ final class TargetEngines {
 			throw new CommandFailure(objection + " The nodes " + others + " run an engine that would not start again"
 					+ " with such rows. Run them with the engine of this release, or correct the rows in a copy of the"
 					+ " file.");
+		}
+	}
+
+	/**
+	 * Return whether a transaction is known to need no memory for its size.
+	 */
+	boolean hasLargeTransactions() {
+		try {
+			return new ClusterAdministration(this.cluster, this.timeout).leaderReport()
+				.filter((leader) -> leader.status().format().current() > LogFormat.FIRST.current())
+				.isPresent();
+		}
+		catch (IOException | EngineException ex) {
+			logger.debug("The leader can't be asked for its log format", ex);
+			return false;
 		}
 	}
 

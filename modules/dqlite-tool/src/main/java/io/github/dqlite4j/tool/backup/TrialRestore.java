@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
@@ -25,18 +24,17 @@ final class TrialRestore {
 
 	private final Progress progress;
 
-	private final Consumer<String> violations;
+	private final TargetEngines engines;
 
 	/**
 	 * Prepare a trial.
 	 * @param options the database that is to be replaced
-	 * @param violations as for a {@link TableCopy}
 	 */
-	TrialRestore(ConnectionOptions options, Progress progress, Consumer<String> violations) {
+	TrialRestore(ConnectionOptions options, Progress progress, TargetEngines engines) {
 		this.options = options;
 		this.scratch = databaseFor(options.database());
 		this.progress = progress;
-		this.violations = violations;
+		this.engines = engines;
 	}
 
 	/**
@@ -66,7 +64,8 @@ final class TrialRestore {
 	private void run(SourceFile source, List<String> sequences) throws IOException, SQLException {
 		try (Cleanup cleanup = this::clear; RestoreTarget target = RestoreTarget.of(this.options, this.scratch)) {
 			target.begin("a trial");
-			new DatabaseRestore(source, target, this.progress, "try", this.violations).run();
+			new DatabaseRestore(source, target, this.progress, "try", this.engines::requireTolerant)
+				.run(this.engines::hasLargeTransactions);
 			target.run(sequences);
 		}
 	}

@@ -31,6 +31,7 @@ import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
+import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import org.jspecify.annotations.Nullable;
@@ -167,7 +168,14 @@ public final class CheckCommand implements Callable<Integer> {
 
 	private int checkData(Connection connection) throws SQLException {
 		DataCheck check = new DataCheck(connection, this.rows);
-		List<Finding> findings = check.run();
+		Progress progress = new Progress(this.output.err(), this.output.isJson());
+		List<Finding> findings;
+		try {
+			findings = check.run(progress);
+		}
+		finally {
+			progress.clear();
+		}
 		if (check.isEmpty()) {
 			// a node opens a database of any name
 			throw new CommandFailure("The database has no tables, so nothing was checked. Is its name right?");

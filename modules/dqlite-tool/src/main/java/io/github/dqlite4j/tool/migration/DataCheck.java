@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.tool.cli.Progress;
 import org.sqlite.SQLiteErrorCode;
 
 /**
@@ -50,11 +51,11 @@ final class DataCheck {
 		this.examples = examples;
 	}
 
-	List<Finding> run() throws SQLException {
+	List<Finding> run(Progress progress) throws SQLException {
 		List<Finding> findings = new ArrayList<>();
 		for (Map.Entry<String, String> table : definitions("table").entrySet()) {
 			TableCheck check = new TableCheck(table.getKey(), table.getValue(), indexes(table.getKey()), this.examples);
-			this.rows += check.run(this.connection);
+			this.rows += check.run(this.connection, progress);
 			this.tables++;
 			findings.addAll(check.findings());
 		}

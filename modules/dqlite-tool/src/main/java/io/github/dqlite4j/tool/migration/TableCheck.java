@@ -17,6 +17,8 @@ import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.tool.cli.Output;
+import io.github.dqlite4j.tool.cli.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,12 +84,13 @@ final class TableCheck {
 	 * Check all rows.
 	 * @return their number
 	 */
-	long run(Connection connection) throws SQLException {
+	long run(Connection connection, Progress progress) throws SQLException {
 		// behind a plus, neither engine nor driver converts a value to its declared type
 		String columns = this.selected.isEmpty() ? "1"
 				: this.selected.stream()
 					.map((column) -> "+" + Quoting.identifier(column))
 					.collect(Collectors.joining(", "));
+		String activity = "check " + Output.printable(this.name);
 		long count = 0;
 		try (Statement statement = connection.createStatement();
 				ResultSet row = statement
@@ -97,6 +100,7 @@ final class TableCheck {
 				for (ColumnCheck check : this.checks) {
 					check.check(row);
 				}
+				progress.show(activity, count, 0, "rows");
 			}
 		}
 		return count;

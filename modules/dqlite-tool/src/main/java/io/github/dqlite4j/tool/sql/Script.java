@@ -71,6 +71,9 @@ final class Script {
 					rows.skip();
 				}
 				else {
+					if (part.isStatement() && text instanceof ScriptFile) {
+						this.runner.progress().showTime(name + ", line " + part.line());
+					}
 					attempt(name, part.line(), () -> run(current));
 				}
 				if (this.commands.isDone()) {

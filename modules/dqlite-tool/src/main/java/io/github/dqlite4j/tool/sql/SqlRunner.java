@@ -100,6 +100,7 @@ final class SqlRunner {
 		}
 		finally {
 			if (this.settings.timer()) {
+				this.progress.clear();
 				this.out.printf(Locale.ROOT, "%.1f ms%n",
 						(System.nanoTime() - start) / (double) TimeUnit.MILLISECONDS.toNanos(1));
 			}

@@ -26,6 +26,7 @@ import io.github.dqlite4j.client.backup.internal.BackupSeal;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 import io.github.dqlite4j.tool.backup.BackupCommand;
 import io.github.dqlite4j.tool.backup.SourceFile;
@@ -97,11 +98,12 @@ public final class ExportCommand implements Callable<Integer> {
 		try (TemporaryDirectory directory = TemporaryDirectory.create();
 				SourceFile source = SourceFile
 					.open((this.backup != null) ? this.backup : backUp(directory.path(), progress), REFUSAL)) {
-			verify(source);
+			verify(source, progress);
 			PsqlScript script = new PsqlScript(source, SettingText.entries(this.excluded), this.zone);
 			try (FileOutputStream bytes = new FileOutputStream(partial.toFile());
 					Writer text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
 				script.write(text, progress);
+				progress.showTime("write " + target.getFileName());
 				text.flush();
 				bytes.getFD().sync();
 			}
@@ -156,6 +158,11 @@ public final class ExportCommand implements Callable<Integer> {
 				progress.show("read " + name, written, length, "bytes");
 			}
 
+			@Override
+			public void complete(DatabaseName database, Path copy) {
+				progress.showTime("checksum " + database);
+			}
+
 		};
 		for (int attempt = 1;; attempt++) {
 			try {
@@ -171,12 +178,14 @@ public final class ExportCommand implements Callable<Integer> {
 		}
 	}
 
-	private void verify(SourceFile source) throws IOException, SQLException {
+	private void verify(SourceFile source, Progress progress) throws IOException, SQLException {
+		progress.clear();
 		Path path = source.path();
 		boolean changed = BackupSeal.wasChanged(path);
 		if (changed) {
 			this.output.err().println("Warning: " + path + " was changed with SQLite, so it has no checksum any more.");
 		}
+		progress.showTime("check the backup");
 		BackupSeal seal = changed ? null : BackupSeal.read(path);
 		if (seal != null) {
 			seal.verify(path);

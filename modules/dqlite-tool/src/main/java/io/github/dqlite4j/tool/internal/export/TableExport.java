@@ -106,6 +106,7 @@ final class TableExport {
 		// an index that SQLite now computes differently could lack rows
 		String from = " FROM " + Quoting.name(name()) + " NOT INDEXED";
 		String activity = "export " + Output.printable(name());
+		progress.showTime(activity);
 		long total = this.source.number("SELECT count(*)" + from);
 		long count = 0;
 		try (Statement statement = this.source.connection().createStatement();
