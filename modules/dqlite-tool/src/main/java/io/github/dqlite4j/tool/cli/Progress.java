@@ -71,8 +71,9 @@ public final class Progress {
 		try {
 			this.step = null;
 			if (isDue()) {
-				print((total <= 0) ? String.format(Locale.ROOT, "%s: %,d %s", what, done, unit) : String.format(Locale.ROOT,
-						"%s: %,d of %,d %s (%d %%)", what, done, total, unit, Math.min(100, done * 100 / total)));
+				print((total <= 0) ? String.format(Locale.ROOT, "%s: %,d %s", what, done, unit)
+						: String.format(Locale.ROOT, "%s: %,d of %,d %s (%d %%)", what, done, total, unit,
+								Math.min(100, done * 100 / total)));
 			}
 		}
 		finally {
