@@ -15,19 +15,19 @@ enum LargeOperation {
 
 	EXPORT(null, 1.2, 2),
 
-	INDEX("CREATE INDEX item_code ON item (code)", 1.6, 0),
+	INDEX("CREATE INDEX item_code ON item (code)", 2, 0),
 
-	UPDATE("UPDATE item SET stock = stock + 1", 4, 0),
+	UPDATE("UPDATE item SET stock = stock + 1", 3.7, 0),
 
-	ALTER("ALTER TABLE item ALTER COLUMN stock TYPE BIGINT", 7, 0),
+	ALTER("ALTER TABLE item ALTER COLUMN stock TYPE BIGINT", 5.6, 0),
 
-	VACUUM(null, 5, 0),
+	VACUUM(null, 6, 0),
 
-	MERGE(null, 5, 0),
+	MERGE(null, 5.7, 0),
 
 	RESTORE(null, 1.5, 1),
 
-	IMPORT(null, 1.5, 3);
+	IMPORT(null, 1.5, 4);
 
 	private final @Nullable String sharedSql;
 

@@ -49,7 +49,9 @@ record LargeOptions(int megabytes, List<LargeOperation> operations, int nodes, b
 	long diskSpace() {
 		int holders = this.nodes + (this.archive ? 1 : 0);
 		double copies = this.operations.stream().mapToDouble((operation) -> operation.copies(holders)).max().orElse(0);
-		return (long) (copies * this.megabytes) << 20;
+		// the backup waits for its restore
+		int backups = this.operations.contains(LargeOperation.RESTORE) ? 1 : 0;
+		return (long) ((copies + backups) * this.megabytes) << 20;
 	}
 
 }

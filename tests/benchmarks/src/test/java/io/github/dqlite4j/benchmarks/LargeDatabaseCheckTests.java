@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,8 @@ class LargeDatabaseCheckTests {
 	@Test
 	@Tag("slow")
 	void measuresEachOperationOnATableThatIsLargerThanATransactionInMemory() throws Exception {
-		assertThat(run(System.getProperty("benchmarks.tool"), "--megabytes 2 --nodes 1 --node log-size=1MB")).isEmpty();
+		String tool = Objects.requireNonNull(System.getProperty("benchmarks.tool"));
+		assertThat(run(tool, "--megabytes 2 --nodes 1 --node log-size=1MB")).isEmpty();
 		for (LargeOperation operation : LargeOperation.values()) {
 			assertThat(this.table.toString(StandardCharsets.UTF_8)).containsPattern("\\| " + operation.label()
 					+ " \\| [\\d.]+ \\|  \\|  \\| \\d+ \\| \\d* \\| [\\d,]+ \\| [\\d.]+ \\| no \\|");
@@ -49,7 +51,7 @@ class LargeDatabaseCheckTests {
 	@Test
 	void refusesToStartIfTheDiskIsTooSmall() {
 		assertThatIOException().isThrownBy(() -> run("unused.jar", "--megabytes 999999"))
-			.withMessageContaining("27,999,972 MB of disk space");
+			.withMessageContaining("24,999,975 MB of disk space");
 	}
 
 }
