@@ -74,6 +74,7 @@ artifacts_of() {
 		s3) echo dqlite-{s3,tool,spring-boot-autoconfigure} ;;
 		musl) echo dqlite-{tool,node,integration-tests} ;;
 		old-glibc) echo dqlite-tool ;;
+		benchmarks) echo benchmarks dqlite-tool ;;
 		tutorial) echo dqlite-{spring-boot-starter,versions,tool} ;;
 		api-calls) echo "${!module_of[@]}" ;;
 		# the others are named after their module

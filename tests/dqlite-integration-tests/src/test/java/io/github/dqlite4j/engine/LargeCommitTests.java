@@ -101,8 +101,9 @@ class LargeCommitTests {
 			}
 			case 1 -> {
 				Savepoint savepoint = connection.setSavepoint();
-				assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(connection,
-						"INSERT INTO sheet SELECT -1 - id % " + UNDONE_ROWS + ", -1, body FROM sheet"))
+				assertThatExceptionOfType(SQLException.class)
+					.isThrownBy(() -> Sql.execute(connection,
+							"INSERT INTO sheet SELECT -1 - id % " + UNDONE_ROWS + ", -1, body FROM sheet"))
 					.withMessageContaining("sheet");
 				connection.rollback(savepoint);
 			}

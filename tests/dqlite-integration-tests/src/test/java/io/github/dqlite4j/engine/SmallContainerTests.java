@@ -92,7 +92,8 @@ class SmallContainerTests {
 			this.nodes.forEach(NodeProcess::kill);
 			restart(this.nodes);
 			assertThat(Orders.count(connection)).isEqualTo(rows);
-			assertThat(Sql.number(connection, "SELECT count(*) FROM orders WHERE note LIKE 'DELIVER%'")).isEqualTo(rows);
+			assertThat(Sql.number(connection, "SELECT count(*) FROM orders WHERE note LIKE 'DELIVER%'"))
+				.isEqualTo(rows);
 			Sql.execute(connection, "DELETE FROM orders WHERE id % 4 > 0");
 			Orders.add(connection, 20);
 			Sql.execute(connection, "VACUUM");

@@ -74,9 +74,10 @@ class TemporaryFileTests {
 					sorted.add(rows.getString(1).strip());
 				}
 			}
-			assertThat(sorted)
-				.isEqualTo(IntStream.range(0, ROWS).mapToObj((id) -> "sheet " + id + " in version 0").sorted().toList());
-			assertThat(Sql.number(connection, "SELECT count(*) FROM (SELECT body FROM sheet UNION SELECT body FROM sheet)"))
+			assertThat(sorted).isEqualTo(
+					IntStream.range(0, ROWS).mapToObj((id) -> "sheet " + id + " in version 0").sorted().toList());
+			assertThat(Sql.number(connection,
+					"SELECT count(*) FROM (SELECT body FROM sheet UNION SELECT body FROM sheet)"))
 				.isEqualTo(ROWS);
 			assertThat(WatchedNode.status(node, "temporary_bytes")).isZero();
 
@@ -108,7 +109,8 @@ class TemporaryFileTests {
 				disk.fail(Fault.of("*tmp-statement*", Call.WRITE).with(error, Effect.HALF).only(100, 1));
 				SQLException failure = catchThrowableOfType(SQLException.class, () -> Sql.execute(connection, update));
 				assertThat(failure.getSQLState()).isEqualTo("53100");
-				assertThat(failure.getMessage()).contains((error == Errno.EIO) ? "Check the node's disk" : "disk space");
+				assertThat(failure.getMessage())
+					.contains((error == Errno.EIO) ? "Check the node's disk" : "disk space");
 				disk.recover();
 			}
 			try (RawClient client = new RawClient(node.address()).open("app")) {

@@ -81,7 +81,8 @@ final class WatchedNode {
 
 	static long status(NodeProcess node, String name) throws IOException, EngineException {
 		Deadline deadline = Deadline.within(Awaiting.DEADLINE);
-		try (NodeConnection connection = new NodeConnector(1 << 20, null, null).connect(NodeAddress.parse(node.address()), deadline)) {
+		try (NodeConnection connection = new NodeConnector(1 << 20, null, null)
+			.connect(NodeAddress.parse(node.address()), deadline)) {
 			RowBatch rows = connection.exchange(Request.status(), RowBatch.class, deadline);
 			while (rows.next()) {
 				if (rows.getText(0).equals(name)) {

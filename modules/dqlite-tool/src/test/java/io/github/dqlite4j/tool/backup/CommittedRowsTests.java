@@ -13,8 +13,14 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.RunningNode;
+import io.github.dqlite4j.node.internal.cluster.OwnCluster;
+import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.EarlierEngineProxy;
+import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.Tmpfs;
@@ -211,14 +217,29 @@ class CommittedRowsTests {
 				"INSERT INTO b VALUES (-1)");
 		try (DqliteNode leader = DqliteNode.builder(this.directory.resolve("node")).voters(1).standbys(0).start();
 				EarlierEngineProxy spare = new EarlierEngineProxy(leader.address())) {
-			new ClusterAdministration(List.of(NodeAddress.parse(leader.address())), Awaiting.DEADLINE).add(2,
-					NodeAddress.parse(spare.address()));
+			addBeforeTheSwitch(leader, spare);
 			String url = "jdbc:dqlite://" + leader.address() + "/app";
 			run("restore", url, nulls, "--no-check").failed(ExitStatus.FAILED, "[" + spare.address() + "] run an");
 			assertThat(Sql.number(url, "SELECT count(*) FROM sqlite_schema")).isZero();
 			run("restore", url, check).failed(ExitStatus.FAILED, "[" + spare.address() + "] run an");
 			assertThat(Sql.number(url, "SELECT count(*) FROM b")).isZero();
 		}
+	}
+
+	/**
+	 * A silent member keeps the cluster from switching its log format again, which would
+	 * shut the older one out.
+	 */
+	private static void addBeforeTheSwitch(DqliteNode leader, EarlierEngineProxy spare) throws Exception {
+		ClusterAdministration cluster = new ClusterAdministration(List.of(NodeAddress.parse(leader.address())),
+				Awaiting.DEADLINE);
+		cluster.add(3, NodeAddress.parse(FreePort.address()));
+		try (NodeSession session = new NodeSession(TcpAddress.resolve(leader.address()), Awaiting.DEADLINE)) {
+			session.ask(Request.openClusterDatabase(), Response.Empty.class);
+			OwnCluster.setLogFormat(session, 0);
+		}
+		cluster.add(2, NodeAddress.parse(spare.address()));
+		cluster.remove(3);
 	}
 
 	/**

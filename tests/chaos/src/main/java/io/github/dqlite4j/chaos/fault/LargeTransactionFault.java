@@ -68,7 +68,8 @@ final class LargeTransactionFault implements Fault {
 		}
 		cluster.repeat(database, LargeTransactionFault::exceedLimit);
 		cluster.repeat(database, (connection) -> execute(connection, "DROP TABLE IF EXISTS freight", "VACUUM"));
-		logger.info("{} rows, {}, {}", rows, (killedIn >= 0) ? "with a kill in step " + (killedIn + 1) : "without a kill",
+		logger.info("{} rows, {}, {}", rows,
+				(killedIn >= 0) ? "with a kill in step " + (killedIn + 1) : "without a kill",
 				(cluster.leader() == leader) ? "same leader" : "another leader");
 	}
 
