@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
@@ -34,9 +35,14 @@ final class InPlaceConversion {
 	private static final Set<String> BEFORE_TARGET = Set.of("UPDATE", "INTO", "REPLACE", "IGNORE", "ABORT", "FAIL",
 			"ROLLBACK");
 
+	private static final String TRIGGERS = "SELECT sql FROM sqlite_schema WHERE type = 'trigger'"
+			+ " AND name NOT GLOB 'vc_[0-9]*'";
+
 	private final String table;
 
 	private final List<MigrationRecord> scripts;
+
+	private final List<String> triggers;
 
 	/**
 	 * The columns that may get other values.
@@ -54,7 +60,8 @@ final class InPlaceConversion {
 	InPlaceConversion(Database database, String table, List<MigrationRecord> scripts) throws SQLException {
 		this.table = table;
 		this.scripts = scripts;
-		this.spared = isSparedByTriggers(database, table);
+		this.triggers = database.strings(TRIGGERS);
+		this.spared = isSparedByTriggers();
 		boolean wholeRows = false;
 		for (Step step : MigrationRecord.steps(scripts)) {
 			DataAccess access = step.access();
@@ -79,20 +86,48 @@ final class InPlaceConversion {
 		}
 	}
 
-	private static boolean isSparedByTriggers(Database database, String table) throws SQLException {
+	private boolean isSparedByTriggers() {
 		List<SqlToken> before = new ArrayList<>();
-		for (String trigger : database
-			.strings("SELECT sql FROM sqlite_schema WHERE type = 'trigger' AND name NOT GLOB 'vc_[0-9]*'")) {
+		for (String trigger : this.triggers) {
 			List<SqlToken> tokens = SqlTokens.all(trigger);
 			IntStream.range(1, tokens.size())
-				.filter((i) -> tokens.get(i).name().equalsIgnoreCase(table))
+				.filter((i) -> tokens.get(i).name().equalsIgnoreCase(this.table))
 				.forEach((i) -> before.add(tokens.get(i - 1)));
 		}
 		return !before.isEmpty() && before.stream().noneMatch((token) -> BEFORE_TARGET.stream().anyMatch(token::is));
 	}
 
 	boolean exists() throws SQLException {
-		return !this.replaced.isEmpty() && (takesBackCopies() || assignsFromReplaced());
+		return !this.replaced.isEmpty() && (takesBackCopies() || assignsFromReplaced() || hasConvertingTrigger());
+	}
+
+	/**
+	 * Return whether a trigger that names the table has {@code SET price = price * 100}.
+	 * The scripts may have made it, and dropped it again.
+	 */
+	private boolean hasConvertingTrigger() {
+		return Stream.concat(this.triggers.stream(), this.scripts.stream().flatMap((each) -> each.statements().stream()))
+			.map(SqlTokens::all)
+			.filter((tokens) -> tokens.stream().anyMatch((token) -> token.is("TRIGGER")))
+			.anyMatch((tokens) -> IntStream.range(1, tokens.size())
+				.anyMatch((i) -> tokens.get(i).is("SET") && isTable(tokens.get(i - 1).name())
+						&& assignsFromItself(tokens.subList(i + 1, tokens.size()))));
+	}
+
+	private static boolean assignsFromItself(List<SqlToken> assignments) {
+		String column = null;
+		int depth = 0;
+		for (SqlToken token : assignments) {
+			depth += token.is('(') ? 1 : token.is(')') ? -1 : 0;
+			if (depth == 0 && (token.is("WHERE") || token.is(';'))) {
+				break;
+			}
+			if (token.type() != SqlToken.Type.LITERAL && token.name().equalsIgnoreCase(column)) {
+				return true;
+			}
+			column = (depth == 0 && token.is(',')) ? null : (column != null) ? column : token.name();
+		}
+		return false;
 	}
 
 	/**
