@@ -326,14 +326,16 @@ class UndoneMigrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "price = price * 100, false, true", "price = price * 100, true, true", "price = new.seen, true, false" })
+	@CsvSource({ "price = price * 100, false, true", "price = price * 100, true, true",
+			"price = new.seen, true, false" })
 	void undoSeesAConversionByATriggerOfTheTableItself(String assignment, boolean inScript, boolean refused)
 			throws SQLException {
 		String trigger = "CREATE TRIGGER own AFTER UPDATE OF seen ON ig BEGIN UPDATE ig SET " + assignment
 				+ " WHERE id = new.id; END";
 		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
 				"CREATE TABLE ig (id INT PRIMARY KEY, price INT, seen INT)", inScript ? "SELECT 1" : trigger);
-		assertUndo(inScript ? trigger + "; UPDATE ig SET seen = 1; DROP TRIGGER own" : "UPDATE ig SET seen = 1", refused);
+		assertUndo(inScript ? trigger + "; UPDATE ig SET seen = 1; DROP TRIGGER own" : "UPDATE ig SET seen = 1",
+				refused);
 	}
 
 	private void assertUndo(String script, boolean refused) throws SQLException {

@@ -8,7 +8,6 @@ import java.util.concurrent.FutureTask;
 
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
-import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sheets;
 import io.github.dqlite4j.testing.Sql;

@@ -3,6 +3,7 @@ package io.github.dqlite4j.client.internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
@@ -42,21 +43,20 @@ public record LogFormat(long current, long newest) {
 
 	/**
 	 * Say for which members a switch is waiting.
-	 * @param members what each member has told, or {@code null} if it has not answered
+	 * @param members what each member has told, if it has answered
 	 * @return the text, or {@code null} if no member has a newer format, or all have
 	 */
-	public static @Nullable String waiting(Map<NodeInfo, @Nullable LogFormat> members) {
+	public static @Nullable String waiting(Map<NodeInfo, Optional<LogFormat>> members) {
 		long current = 1;
 		long newest = 1;
-		for (LogFormat told : members.values()) {
-			if (told != null) {
-				current = Math.max(current, told.current);
-				newest = Math.max(newest, told.newest);
-			}
+		for (LogFormat told : members.values().stream().flatMap(Optional::stream).toList()) {
+			current = Math.max(current, told.current);
+			newest = Math.max(newest, told.newest);
 		}
 		List<String> awaited = new ArrayList<>();
-		for (NodeInfo member : members.keySet()) {
-			LogFormat told = members.get(member);
+		for (Map.Entry<NodeInfo, Optional<LogFormat>> each : members.entrySet()) {
+			NodeInfo member = each.getKey();
+			LogFormat told = each.getValue().orElse(null);
 			if (told == null || told.newest <= current) {
 				awaited.add(member.address() + ((told == null) ? " (does not respond)" : " (has an older engine)"));
 			}

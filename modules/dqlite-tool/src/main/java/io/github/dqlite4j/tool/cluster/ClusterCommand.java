@@ -53,7 +53,7 @@ public final class ClusterCommand implements Callable<Integer> {
 		long committed = led.map(NodeReport::committed).orElse(0L);
 		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-		Map<NodeInfo, @Nullable LogFormat> formats = new LinkedHashMap<>();
+		Map<NodeInfo, Optional<LogFormat>> formats = new LinkedHashMap<>();
 		List<String> warnings = new ArrayList<>();
 		for (NodeInfo member : members) {
 			Response response = ask(cluster, member);
@@ -62,7 +62,7 @@ public final class ClusterCommand implements Callable<Integer> {
 			MemberState state = (response.answers() || member.address().equals(leader))
 					? MemberState.of(MemberState.dueRole(member.role(), members), report, committed) : MemberState.GONE;
 			states.put(member, state);
-			formats.put(member, LogFormat.of(state, report));
+			formats.put(member, Optional.ofNullable(LogFormat.of(state, report)));
 			if (report != null && isDamaged(report.data())) {
 				warnings.add("The node " + member.address() + " has lost a page. Its log names the way back.");
 			}

@@ -179,14 +179,14 @@ final class MemberProbe implements AutoCloseable {
 		this.committedBefore = committedNow;
 		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		Map<String, MemberState> byAddress = new LinkedHashMap<>();
-		Map<NodeInfo, @Nullable LogFormat> formats = new LinkedHashMap<>();
+		Map<NodeInfo, Optional<LogFormat>> formats = new LinkedHashMap<>();
 		for (NodeInfo member : members) {
 			NodeReport report = reports.get(member.id());
 			MemberState state = (report == null && missing.contains(member.id())) ? MemberState.GONE
 					: MemberState.of(MemberState.dueRole(member.role(), members), report, committed);
 			states.put(member, state);
 			byAddress.put(member.address(), state);
-			formats.put(member, LogFormat.of(state, report));
+			formats.put(member, Optional.ofNullable(LogFormat.of(state, report)));
 		}
 		if (members.stream().filter((member) -> member.role() == NodeRole.VOTER).count() >= 3) {
 			this.hadThreeVoters = true;

@@ -106,7 +106,8 @@ final class InPlaceConversion {
 	 * The scripts may have made it, and dropped it again.
 	 */
 	private boolean hasConvertingTrigger() {
-		return Stream.concat(this.triggers.stream(), this.scripts.stream().flatMap((each) -> each.statements().stream()))
+		return Stream
+			.concat(this.triggers.stream(), this.scripts.stream().flatMap((each) -> each.statements().stream()))
 			.map(SqlTokens::all)
 			.filter((tokens) -> tokens.stream().anyMatch((token) -> token.is("TRIGGER")))
 			.anyMatch((tokens) -> IntStream.range(1, tokens.size())
