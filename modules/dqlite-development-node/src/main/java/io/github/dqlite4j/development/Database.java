@@ -94,16 +94,23 @@ final class Database {
 				if (code != Codes.SQLITE_OK) {
 					connection.getDatabase().throwex(code);
 				}
-				return FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE);
+				return openOnce(copy);
 			}
 			catch (IOException | SQLException ex) {
-				Files.deleteIfExists(copy);
+				openOnce(copy).close();
 				throw ex;
 			}
 		}
 		catch (IOException ex) {
 			throw new RequestFailure(Codes.SQLITE_IOERR, "no copy can be written beside " + this.file + ": " + ex);
 		}
+	}
+
+	/**
+	 * Open a file that the system deletes when it is closed.
+	 */
+	private static FileChannel openOnce(Path file) throws IOException {
+		return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE);
 	}
 
 }
