@@ -49,6 +49,8 @@ public final class Rebuild {
 
 	private static final List<String> ROWID_NAMES = List.of("rowid", "_rowid_", "oid");
 
+	private static final int DELETED_AT_ONCE = 100_000;
+
 	private final StoredSchema catalog;
 
 	private final SchemaSession session;
@@ -238,6 +240,11 @@ public final class Rebuild {
 		ChildRows children = new ChildRows(this.catalog, this.table, checks.enforced() ? incoming : List.of());
 		List<String> before = new ArrayList<>(children.protection());
 		List<String> afterwards = new ArrayList<>(children.release());
+		// a table that is its own child would ignore the deletions
+		if (checks.enforced()
+				&& incoming.stream().noneMatch((key) -> key.belongsTo(this.table) && key.changesChildren())) {
+			before.addAll(deletions());
+		}
 		before.addAll(replacement());
 		for (ForeignKey reference : outgoing) {
 			if (reference.refersTo(this.table)) {
@@ -252,6 +259,24 @@ public final class Rebuild {
 			insert();
 			steps.executeStored(afterwards);
 		});
+	}
+
+	/**
+	 * Return the statements that leave only a few rows for {@code DROP TABLE}. With
+	 * foreign keys, SQLite collects the rowids that one statement deletes in memory.
+	 */
+	private List<String> deletions() throws SQLException {
+		String rowid = this.old.hasRowid() ? rowidName(this.old) : null;
+		long rows = Long.parseLong(this.session.texts("SELECT count(*) FROM " + copyName()).get(0));
+		if (rowid == null || rows <= DELETED_AT_ONCE) {
+			return List.of();
+		}
+		String delete = "DELETE FROM %1$s WHERE %2$s IN (SELECT %2$s FROM %1$s LIMIT %3$s)"
+			.formatted(this.table.qualified(), rowid, DELETED_AT_ONCE);
+		return Stream
+			.concat(this.table.triggers().stream().map(SchemaObject::drop),
+					Stream.generate(() -> delete).limit(rows / DELETED_AT_ONCE))
+			.toList();
 	}
 
 	/**
