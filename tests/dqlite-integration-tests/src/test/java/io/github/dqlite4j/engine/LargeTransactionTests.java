@@ -125,6 +125,7 @@ class LargeTransactionTests {
 	@Tag("cost")
 	void sendsWhatAFollowerHasMissedOnce(String logSize) throws Exception {
 		this.cluster.start(this.directory, "--latency", "50", "--log-size", logSize);
+		this.cluster.switchPartsOff();
 		String url = this.cluster.url("app");
 		Sql.execute(url, "CREATE TABLE t (v)");
 		NodeProcess follower = this.cluster.followers().get(0);

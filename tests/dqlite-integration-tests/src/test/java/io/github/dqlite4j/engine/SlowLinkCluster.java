@@ -30,6 +30,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Relay;
 
 /**
@@ -97,6 +98,22 @@ final class SlowLinkCluster implements AutoCloseable {
 		this.nodes.forEach(NodeProcess::awaitReady);
 		Awaiting.until("all nodes vote",
 				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
+	}
+
+	/**
+	 * Make each transaction one entry, as beside an earlier release, until the leader
+	 * changes.
+	 */
+	void switchPartsOff() throws Exception {
+		try (RawClient client = new RawClient(leader().address()).open(".cluster")) {
+			Awaiting.until("a large transaction stays in memory", () -> {
+				client.exec("PRAGMA user_version = 0");
+				client.exec("BEGIN; CREATE TABLE probe AS SELECT zeroblob(20000000)");
+				long spilled = WatchedNode.status(leader(), "temporary_bytes");
+				client.exec("ROLLBACK");
+				return spilled == 0;
+			});
+		}
 	}
 
 	String url(String database) {

@@ -139,6 +139,7 @@ class TransactionSizeTests {
 
 	/**
 	 * The small write in between keeps the C library from returning the memory by itself.
+	 * The first 256 MB of the transaction are in memory.
 	 */
 	@Test
 	@Tag("slow")
@@ -157,7 +158,7 @@ class TransactionSizeTests {
 				}
 			}).withMessageContaining("more than 300 MB");
 			ResidentMemory after = ResidentMemory.of(process);
-			assertThat(after.peak() - before).isBetween(300_000_000L, 450_000_000L);
+			assertThat(after.peak() - before).isBetween(256L << 20, 450_000_000L);
 			assertThat(after.now() - before).isLessThan(100_000_000);
 		}
 	}
