@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
@@ -65,6 +68,8 @@ class ShortageTests {
 	private final List<String> inDoubt = new ArrayList<>();
 
 	private int writes;
+
+	private String logSize = "1MB";
 
 	@TempDir
 	private Path directory;
@@ -144,6 +149,8 @@ class ShortageTests {
 	@Test
 	@Tag("cost")
 	void valueOrCommitOrRowThatGetsNoMemoryIsNotApplied() throws Exception {
+		// so that each commit is one entry
+		this.logSize = "8MB";
 		start(1, true);
 		order(LEAST_SIZE, 3_000_000);
 		for (String values : List.of("(-1, randomblob(4000000))",
@@ -153,6 +160,25 @@ class ShortageTests {
 				.extracting(SQLException::getSQLState)
 				.isEqualTo("53100");
 			commit(1, 10);
+		}
+		order(LEAST_SIZE, 0);
+		assertRecovery();
+	}
+
+	@Test
+	@Tag("cost")
+	void commitInPartsThatGetsNoMemoryIsNotApplied() throws Exception {
+		NodeClient node = new NodeClient(TcpAddress.resolve(start(1, true).address()), Awaiting.DEADLINE);
+		Awaiting.until("the log takes parts", () -> node.logFormat().current() == LogFormat.BUNDLED);
+		String insert = "INSERT INTO t SELECT -1, randomblob(100000) FROM (WITH RECURSIVE n(i) AS"
+				+ " (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 40) SELECT i FROM n)";
+		try (Connection connection = DriverManager.getConnection(url())) {
+			connection.setAutoCommit(false);
+			Sql.execute(connection, insert);
+			order(LEAST_SIZE, 1_000_000);
+			assertThatExceptionOfType(SQLException.class).isThrownBy(connection::commit)
+				.withMessageContaining("a large transaction on the database app is rolled back")
+				.withMessageContaining("short of memory");
 		}
 		order(LEAST_SIZE, 0);
 		assertRecovery();
@@ -247,7 +273,7 @@ class ShortageTests {
 	}
 
 	private NodeProcess launch(Program program) throws IOException {
-		List<String> arguments = new ArrayList<>(List.of("--address", FreePort.address(), "--log-size", "1MB"));
+		List<String> arguments = new ArrayList<>(List.of("--address", FreePort.address(), "--log-size", this.logSize));
 		if (!this.nodes.isEmpty()) {
 			arguments.addAll(List.of("--join", this.nodes.get(0).address()));
 		}
