@@ -3,6 +3,7 @@ package io.github.dqlite4j.versions.history;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,55 @@ public final class BranchVersions implements Versions {
 	 */
 	public WorkingTables workingTables() {
 		return new WorkingTables(this.branches, this::present, this::changes);
+	}
+
+	/**
+	 * Stage a table for the next commit.
+	 */
+	public void add(String table) throws SQLException {
+		workingTables().add(table);
+	}
+
+	/**
+	 * Stage tables for the next commit.
+	 */
+	public void add(Staging staging) throws SQLException {
+		present().add(staging);
+	}
+
+	/**
+	 * Unstage all tables.
+	 */
+	public void unstage() throws SQLException {
+		workingTables().unstageAll();
+	}
+
+	/**
+	 * Unstage a table.
+	 */
+	public void unstage(String table) throws SQLException {
+		workingTables().unstage(table);
+	}
+
+	/**
+	 * Restore tables, or return {@code false} if a name is no table's or a branch's.
+	 */
+	public boolean restore(List<String> tables) throws SQLException {
+		return workingTables().restoreIfTables(tables);
+	}
+
+	/**
+	 * Discard the uncommitted changes of some tables.
+	 */
+	public void restoreTables(List<String> tables) throws SQLException {
+		workingTables().restore(tables);
+	}
+
+	/**
+	 * Drop tables and views that were never committed, or all if none is named.
+	 */
+	public void dropNew(Collection<String> names) throws SQLException {
+		workingTables().dropNew(names);
 	}
 
 	private <T> T apart(Database.Work<T> work) throws SQLException {

@@ -73,6 +73,24 @@ public record WorkingTables(Branches branches, Database.Work<Repository> present
 		this.changes.run().restore(tables);
 	}
 
+	/**
+	 * Restore tables, unless the last commit lacks one, or a branch has the name of the
+	 * first.
+	 * @return whether they were restored
+	 */
+	public boolean restoreIfTables(List<String> tables) throws SQLException {
+		if (this.branches.names().contains(tables.get(0))) {
+			return false;
+		}
+		for (String table : tables) {
+			if (!isCommitted(table)) {
+				return false;
+			}
+		}
+		this.changes.run().restore(tables);
+		return true;
+	}
+
 	private boolean isCommitted(String table) throws SQLException {
 		return this.present.run()
 			.database()
