@@ -191,6 +191,33 @@ public interface Versions {
 	}
 
 	/**
+	 * Like {@link #revert(Author, String, ConflictResolver)}, but take the rows as they
+	 * are, even if a migration has not seen them or its commit has rows of others.
+	 * @param author the author
+	 * @param ref a reference to the commit
+	 * @param resolver resolves conflicts, or {@code null} to report them
+	 * @return the new commit
+	 * @throws SQLException if it fails, in which case nothing is changed
+	 */
+	default Commit revertForced(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
+		throw unsupported("revertForced");
+	}
+
+	/**
+	 * Like {@link #cherryPick(Author, String, ConflictResolver)}, but take the rows as
+	 * they are, even if only one side has run a migration that reads them.
+	 * @param author the author, or {@code null} to keep that of the commit
+	 * @param ref a reference to the commit
+	 * @param resolver resolves conflicts, or {@code null} to report them
+	 * @return the new commit
+	 * @throws SQLException if it fails, in which case nothing is changed
+	 */
+	default Commit cherryPickForced(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
+			throws SQLException {
+		throw unsupported("cherryPickForced");
+	}
+
+	/**
 	 * Apply the changes of a commit from another branch, also to rows that differ here.
 	 * @param author the author, or {@code null} to keep that of the commit
 	 * @param ref a reference to the commit

@@ -4,14 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 import static io.github.dqlite4j.versions.TestNode.query;
 import static io.github.dqlite4j.versions.TestNode.run;
@@ -126,20 +122,11 @@ class ReservedNameTests {
 	}
 
 	@Test
-	void commitWarnsOnceAboutWhatItLeavesOut() throws SQLException {
-		Logger logger = (Logger) LoggerFactory.getLogger(Versions.class.getPackageName());
-		ListAppender<ILoggingEvent> log = new ListAppender<>();
-		log.start();
-		logger.addAppender(log);
-		try {
-			run(node.connect(), "CREATE TABLE t (id INTEGER PRIMARY KEY, a UNIQUE)", "CREATE INDEX vc_by_a ON t (a)",
+	void commitWarnsOnceAboutWhatItLeavesOut() {
+		List<String> warnings = TestNode.loggedBy(() -> run(node.connect(), "CREATE TABLE t (id INTEGER PRIMARY KEY, a UNIQUE)", "CREATE INDEX vc_by_a ON t (a)",
 					"CREATE TABLE vc_deal (a UNIQUE)", "CREATE VIEW dolt_report AS SELECT 1",
-					"CREATE TABLE vc_cache (a)", "INSERT INTO dolt_ignore VALUES ('vc_cache', 1)", COMMIT, COMMIT);
-		}
-		finally {
-			logger.detachAppender(log);
-		}
-		assertThat(log.list).extracting((event) -> event.getFormattedMessage().split(" has no versions")[0])
+					"CREATE TABLE vc_cache (a)", "INSERT INTO dolt_ignore VALUES ('vc_cache', 1)", COMMIT, COMMIT));
+		assertThat(warnings).extracting((warning) -> warning.split(" has no versions")[0])
 			.containsExactlyInAnyOrder("'vc_by_a'", "'vc_deal'", "'dolt_report'");
 	}
 

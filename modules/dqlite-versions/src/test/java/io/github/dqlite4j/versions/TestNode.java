@@ -10,14 +10,21 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.TemporaryDirectory;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 /**
  * A node for all tests of this module, with an empty database for each test.
@@ -152,6 +159,23 @@ public final class TestNode implements BeforeEachCallback, AfterEachCallback {
 		 */
 		void run(Random random) throws SQLException;
 
+	}
+
+	/**
+	 * Return what this module logs during some work.
+	 */
+	static List<String> loggedBy(ThrowingCallable work) {
+		Logger logger = (Logger) LoggerFactory.getLogger(Versions.class.getPackageName());
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		try {
+			assertThatCode(work).doesNotThrowAnyException();
+		}
+		finally {
+			logger.detachAppender(log);
+		}
+		return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
 	}
 
 	/**

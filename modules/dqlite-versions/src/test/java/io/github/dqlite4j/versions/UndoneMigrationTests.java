@@ -286,70 +286,43 @@ class UndoneMigrationTests {
 		}
 	}
 
+	/**
+	 * The next run would change nothing now, but it may convert a row that comes later.
+	 */
 	@ParameterizedTest
-	@CsvSource(delimiter = '!', quoteCharacter = '"',
-			textBlock = """
-					UPDATE ig SET price = price * 100 ! true
-					UPDATE ig SET price = s.p FROM (SELECT id, price * 100 AS p FROM ig) s WHERE s.id = ig.id ! true
-					UPDATE ig SET price = 3 WHERE price = 2; UPDATE ig SET price = 2 WHERE price = 1 ! true
-					DO $$ BEGIN UPDATE ig SET price = price * 100; END $$ ! true
-					ALTER TABLE ig ALTER price TYPE INT USING price * 100 ! true
-					ALTER TABLE ig ADD c INT; UPDATE ig SET c = price * 100; ALTER TABLE ig DROP price; ALTER TABLE ig RENAME c TO price ! true
-					CREATE TEMP TABLE c AS SELECT id, price * 100 AS p FROM ig; DELETE FROM ig; INSERT INTO ig (id, price) SELECT * FROM c; DROP TABLE c ! true
-					INSERT INTO ig SELECT id, name, price * 100 FROM ig WHERE true ON CONFLICT (id) DO UPDATE SET price = excluded.price ! true
-					UPDATE ig SET price = t.price FROM t WHERE t.id = ig.price ! true
-					UPDATE ig SET price = 5 WHERE price IS NULL; DELETE FROM ig WHERE price < 0 ! false
-					UPDATE ig SET price = length(name) ! false
-					ALTER TABLE ig ALTER price TYPE BIGINT ! false
-					INSERT INTO ig VALUES (1, 'a', 5) ON CONFLICT (id) DO UPDATE SET price = excluded.price ! false
-					INSERT INTO ig SELECT * FROM t WHERE NOT EXISTS (SELECT 1 FROM ig WHERE ig.id = t.id) ! false
-					""")
-	void undoOfAConversionIsRefusedThoughTheTableWithoutVersionsIsEmpty(String script, boolean refused)
-			throws SQLException {
-		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
-				"CREATE TABLE ig (id INT PRIMARY KEY, name TEXT, price INT)");
-		assertUndo(script, refused);
-	}
-
-	@ParameterizedTest
-	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
-			UPDATE ig SET price = price * 100 ! UPDATE u SET t = 2 ! true
-			DELETE FROM ig WHERE price = new.t ! UPDATE u SET t = 2 ! false
-			SELECT 1 ! UPDATE ig SET price = cents ! true
+	@CsvSource(delimiter = '!', textBlock = """
+			UPDATE ig SET price = price * 100 ! true
+			DO $$ BEGIN UPDATE ig SET price = price * 100; END $$ ! true
+			ALTER TABLE ig ALTER price TYPE INT USING price * 100 ! true
+			INSERT INTO ig VALUES (1, 'A', 5) ON CONFLICT DO NOTHING; UPDATE ig SET name = lower(name) ! true
+			UPDATE u SET t = 2 ! true
+			UPDATE t SET price = (SELECT count(*) FROM ig) ! false
 			""")
-	void undoSeesAConversionByATriggerOrAGeneratedColumn(String trigger, String script, boolean refused)
-			throws SQLException {
+	void harmlessUndoWarnsOfATableWithoutVersionsThatTheScriptWrites(String script, boolean warned) throws SQLException {
 		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
-				"CREATE TABLE ig (id INT PRIMARY KEY, price INT, cents INT GENERATED ALWAYS AS (price * 100) STORED)",
-				"CREATE TRIGGER follow AFTER UPDATE ON u BEGIN " + trigger + "; END", COMMIT);
-		assertUndo(script, refused);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "price = price * 100, false, true", "price = price * 100, true, true",
-			"price = new.seen, true, false" })
-	void undoSeesAConversionByATriggerOfTheTableItself(String assignment, boolean inScript, boolean refused)
-			throws SQLException {
-		String trigger = "CREATE TRIGGER own AFTER UPDATE OF seen ON ig BEGIN UPDATE ig SET " + assignment
-				+ " WHERE id = new.id; END";
-		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
-				"CREATE TABLE ig (id INT PRIMARY KEY, price INT, seen INT)", inScript ? "SELECT 1" : trigger);
-		assertUndo(inScript ? trigger + "; UPDATE ig SET seen = 1; DROP TRIGGER own" : "UPDATE ig SET seen = 1",
-				refused);
-	}
-
-	private void assertUndo(String script, boolean refused) throws SQLException {
+				"CREATE TABLE ig (id INT PRIMARY KEY, name TEXT, price INT)",
+				"CREATE TRIGGER follow AFTER UPDATE ON u BEGIN UPDATE ig SET price = price * 100; END", COMMIT);
 		migrate(this.main, script);
 		for (String undo : List.of(RESET, REVERT)) {
-			if (refused) {
-				assertThatThrownBy(() -> run(this.main, undo)).hasMessageContainingAll("V2.sql",
-						"ig, which has no versions", "--force");
-			}
-			else {
-				run(this.main, "CALL dolt_reset('--hard', 'script')", undo);
-			}
-			assertThat(query(this.main, "SELECT version FROM applied")).hasSize(refused ? 1 : 0);
+			run(this.main, "CALL dolt_reset('--hard', 'script')");
+			assertThat(TestNode.loggedBy(() -> run(this.main, undo))).hasSize(warned ? 1 : 0)
+				.allSatisfy((warning) -> assertThat(warning).contains("V2.sql", "ig, which has no versions"));
+			assertThat(query(this.main, "SELECT version FROM applied")).isEmpty();
 		}
+	}
+
+	@Test
+	void javaForcesARevertAndACherryPick() throws SQLException {
+		Versions versions = this.main.unwrap(Versions.class);
+		migrate(this.main, CENTS);
+		run(this.main, NEW_ROW, COMMIT, "CALL dolt_tag('cap')");
+		assertThatThrownBy(() -> versions.revert(FLYWAY, "script")).hasMessageContaining("revertForced");
+		assertThat(versions.revertForced(FLYWAY, "script", null).message()).startsWith("Revert");
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "3 cap 200", "1 1");
+		versions.reset("script~1");
+		assertThatThrownBy(() -> versions.cherryPick(FLYWAY, "cap")).hasMessageContaining("cherryPickForced");
+		assertThat(versions.cherryPickForced(null, "cap", null).message()).isEqualTo("work");
+		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "3 cap 200", "1 1");
 	}
 
 	@ParameterizedTest

@@ -409,9 +409,12 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
-		return apart(
-				() -> merges().apply(Operation.REVERT, List.of(ref), author, resolver, false, MergeOptions.DEFAULT))
-			.head();
+		return apply(Operation.REVERT, author, ref, resolver, MergeOptions.DEFAULT);
+	}
+
+	@Override
+	public Commit revertForced(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
+		return apply(Operation.REVERT, author, ref, resolver, MergeOptions.DEFAULT.asForced());
 	}
 
 	@Override
@@ -422,9 +425,18 @@ public final class BranchVersions implements Versions {
 	@Override
 	public Commit cherryPick(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
 			throws SQLException {
-		return apart(() -> merges().apply(Operation.CHERRY_PICK, List.of(ref), author, resolver, false,
-				MergeOptions.DEFAULT))
-			.head();
+		return apply(Operation.CHERRY_PICK, author, ref, resolver, MergeOptions.DEFAULT);
+	}
+
+	@Override
+	public Commit cherryPickForced(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
+			throws SQLException {
+		return apply(Operation.CHERRY_PICK, author, ref, resolver, MergeOptions.DEFAULT.asForced());
+	}
+
+	private Commit apply(Operation operation, @Nullable Author author, String ref, @Nullable ConflictResolver resolver,
+			MergeOptions options) throws SQLException {
+		return apart(() -> merges().apply(operation, List.of(ref), author, resolver, false, options)).head();
 	}
 
 	@Override

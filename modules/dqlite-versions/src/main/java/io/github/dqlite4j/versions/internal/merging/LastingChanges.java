@@ -3,9 +3,7 @@ package io.github.dqlite4j.versions.internal.merging;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -16,12 +14,16 @@ import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What undone scripts have done to tables without versions. These stay as they are, so
  * the scripts must be able to run again without changing them.
  */
 public final class LastingChanges {
+
+	private static final Logger logger = LoggerFactory.getLogger(LastingChanges.class);
 
 	private static final String WITHOUT_VERSIONS = "SELECT name FROM sqlite_schema WHERE type = 'table'"
 			+ " AND name NOT IN (SELECT name FROM vc_live UNION ALL SELECT name FROM vc_virtual)";
@@ -33,9 +35,10 @@ public final class LastingChanges {
 	private final List<Hit> hits = new ArrayList<>();
 
 	/**
-	 * The tables that the next run would convert again, whichever rows they have then.
+	 * The hits, and the tables that the scripts have changed through triggers or foreign
+	 * keys.
 	 */
-	private final List<Hit> converted = new ArrayList<>();
+	private final List<Hit> written = new ArrayList<>();
 
 	/**
 	 * Find the tables without versions that some scripts have created or written to.
@@ -45,23 +48,17 @@ public final class LastingChanges {
 		this.database = database;
 		this.undone = undone;
 		List<String> unversioned = undone.isEmpty() ? List.of() : database.strings(WITHOUT_VERSIONS);
-		Map<String, List<Hit>> writers = new TreeMap<>();
 		for (MigrationRecord script : undone) {
 			Set<String> targets = targets(script);
-			Set<String> written = MigrationRecord.writtenBy(script.steps());
+			Set<String> changed = MigrationRecord.writtenBy(script.steps());
 			for (String table : unversioned) {
 				Hit hit = new Hit(script.script(), table, null, false, false);
 				if (targets.contains(table)) {
 					this.hits.add(hit);
 				}
-				if (targets.contains(table) || written.contains(table)) {
-					writers.computeIfAbsent(table, (name) -> new ArrayList<>()).add(hit);
+				if (targets.contains(table) || changed.contains(table)) {
+					this.written.add(hit);
 				}
-			}
-		}
-		for (Map.Entry<String, List<Hit>> table : writers.entrySet()) {
-			if (new InPlaceConversion(database, table.getKey(), undone).exists()) {
-				this.converted.addAll(table.getValue());
 			}
 		}
 	}
@@ -88,28 +85,29 @@ public final class LastingChanges {
 	}
 
 	/**
-	 * Refuse to undo the scripts if their next run may fail, or change such a table.
+	 * Refuse to undo the scripts if their next run would fail, or change such a table.
+	 * That is only known for the present rows, so otherwise there is a warning.
 	 * @param start the commit from which they would run, if its state can be read
 	 */
 	public void requireRepeatable(@Nullable Rehearsal rehearsal, @Nullable String start) throws SQLException {
-		refuse(this.converted);
-		if (this.hits.isEmpty()) {
-			return;
+		if (!this.hits.isEmpty() && !areRepeatable(rehearsal, start)) {
+			MigrationRule.refuse(this.hits,
+					"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
+					MigrationRule.NEW_SCRIPT + "; or delete it and use --force");
 		}
-		List<String> statements = MigratingSide.statements(this.undone);
-		TableDigests digests = new TableDigests(this.hits.stream().map(Hit::table).collect(Collectors.toSet()),
-				Set.of());
-		if (rehearsal == null || start == null || statements.isEmpty()
-				|| !digests.apply(this.database).equals(rehearsal.run(start, null, statements, digests))) {
-			refuse(this.hits);
+		for (Hit hit : this.written) {
+			logger.warn("Undoing {} does not undo what it has done to {}, which has no versions. Its next run changes the rows"
+					+ " that are there by then. If it converts values, delete the script before the next start",
+					hit.script(), hit.table());
 		}
 	}
 
-	private static void refuse(List<Hit> hits) throws SQLException {
-		MigrationRule.refuse(hits,
-				"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
-				MigrationRule.NEW_SCRIPT
-						+ "; or delete it and use --force, which for a reset is Versions.resetForced in Java");
+	private boolean areRepeatable(@Nullable Rehearsal rehearsal, @Nullable String start) throws SQLException {
+		List<String> statements = MigratingSide.statements(this.undone);
+		TableDigests digests = new TableDigests(this.hits.stream().map(Hit::table).collect(Collectors.toSet()),
+				Set.of());
+		return rehearsal != null && start != null && !statements.isEmpty()
+				&& digests.apply(this.database).equals(rehearsal.run(start, null, statements, digests));
 	}
 
 }

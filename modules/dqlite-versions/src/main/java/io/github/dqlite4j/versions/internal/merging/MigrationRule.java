@@ -168,7 +168,8 @@ public final class MigrationRule {
 				(text) -> row(hit).isEmpty() ? text : text + ", such as " + RowText.of(row(hit))));
 		throw new ConstraintViolationException(
 				"Nothing was changed: " + examples.values().stream().limit(MAX_SHOWN).collect(Collectors.joining("; "))
-						+ ". " + remedy + ". The option --force takes the rows as they are",
+						+ ". " + remedy + ". The option --force takes the rows as they are. In Java, that is"
+ + " MergeOptions.asForced, or revertForced, cherryPickForced and resetForced of Versions",
 				SqlState.INTEGRITY_CONSTRAINT_VIOLATION, 0, violations);
 	}
 
