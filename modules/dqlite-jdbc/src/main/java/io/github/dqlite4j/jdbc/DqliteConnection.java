@@ -698,7 +698,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			return false;
 		}
 		Deadline deadline = Deadline.after(Duration.ofSeconds(seconds))
-			.earlier(Deadline.after(this.sessions.readTimeout().time()));
+			.earlier(Deadline.after(this.sessions.readTimeout()));
 		return locked(() -> this.sessions.isValid(deadline, !this.executor.transaction().isBegun()));
 	}
 
@@ -773,14 +773,13 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			throw SqlExceptions.state("The network timeout " + milliseconds + " is negative",
 					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
-		this.sessions.setReadTimeout(this.sessions.readTimeout()
-			.changeTo(Duration.ofMillis(milliseconds), this.sessions.initialReadTimeout()));
+		this.sessions.setReadTimeout(Duration.ofMillis(milliseconds));
 	}
 
 	@Override
 	public int getNetworkTimeout() throws SQLException {
 		requireOpen();
-		return Math.toIntExact(this.sessions.readTimeout().time().toMillis());
+		return Math.toIntExact(this.sessions.readTimeout().toMillis());
 	}
 
 	@Override

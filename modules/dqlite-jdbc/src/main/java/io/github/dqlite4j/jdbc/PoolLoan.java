@@ -94,7 +94,7 @@ final class PoolLoan {
 	void begin() throws SQLException {
 		if (this.initialSettings == null) {
 			this.initialSettings = new Settings(this.executor.isAutoCommit(), this.executor.isReadOnly(),
-					this.executor.isolation(), this.sessions.readTimeout(), this.connection.getClientInfo());
+					this.executor.isolation(), this.sessions.saveReadTimeout(), this.connection.getClientInfo());
 			this.sessions.keepSettings();
 		}
 		this.borrowed = true;
@@ -146,7 +146,7 @@ final class PoolLoan {
 		this.executor.setAutoCommit(initial.autoCommit());
 		this.executor.setReadOnly(initial.readOnly());
 		this.executor.setIsolation(initial.isolation());
-		this.sessions.setReadTimeout(initial.readTimeout());
+		this.sessions.restoreReadTimeout(initial.readTimeout());
 		this.sessions.reset();
 		if (!this.connection.getClientInfo().equals(initial.clientInfo())) {
 			this.connection.setClientInfo(initial.clientInfo());

@@ -126,6 +126,13 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Like {@link #add(long, String, long)}, for a node that reads only the first format.
+	 */
+	public static Request add(long node, String address) {
+		return add(node, address, 1);
+	}
+
+	/**
 	 * Add a node to the cluster as a spare. Only accepted by the leader. Answered by
 	 * {@link Response.Empty}.
 	 * @param logFormat the newest format of the log that the node can read. Engines that

@@ -177,7 +177,7 @@ class ReaderRequestTests {
 	 * A request with a number and a text, which is what Raft begins with.
 	 */
 	private static Request ofType(int type) {
-		return new Request(type, 0, Request.add(0, node.node().address(), 1).body());
+		return new Request(type, 0, Request.add(0, node.node().address()).body());
 	}
 
 	private static void assertDenied(Response response) {

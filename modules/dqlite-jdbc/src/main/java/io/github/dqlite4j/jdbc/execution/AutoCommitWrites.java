@@ -127,7 +127,7 @@ final class AutoCommitWrites {
 	private boolean isSuitable(SqlStatement statement, Deadline deadline) {
 		return !this.sessions.cluster().writeQueue().waitsAtNode() && !this.sessions.hasToken()
 				&& statement.kind().countsRows() && Collections.disjoint(statement.traits(), UNSUITABLE)
-				&& deadline == Deadline.NEVER && this.sessions.readTimeout().equals(this.sessions.initialReadTimeout())
+				&& deadline == Deadline.NEVER && this.sessions.hasDefaultReadTimeout()
 				&& rules().allow() && this.sessions.isUnchanged() && this.counters.allowGroup()
 				&& !Thread.currentThread().isInterrupted();
 	}
@@ -149,7 +149,7 @@ final class AutoCommitWrites {
 		if (write.isTimedOut()) {
 			throw SqlExceptions.timedOut("The statement timed out; nothing was written",
 					new TimeoutException("it ran for longer than the readTimeout of "
-							+ this.sessions.readTimeout().time().toMillis() + " ms"));
+							+ this.sessions.readTimeout().toMillis() + " ms"));
 		}
 		Response.Result result = write.result();
 		if (result != null) {

@@ -133,18 +133,33 @@ public final class SessionHolder {
 		return (current != null) ? ClusterAdministration.clientName(current) : "";
 	}
 
-	public ReadTimeout readTimeout() {
-		return this.readTimeout;
+	public Duration readTimeout() {
+		return this.readTimeout.time();
 	}
 
-	/**
-	 * Return the read timeout of the data source.
-	 */
-	public ReadTimeout initialReadTimeout() {
+	public void setReadTimeout(Duration readTimeout) {
+		this.readTimeout = this.readTimeout.changeTo(readTimeout, initialReadTimeout());
+	}
+
+	private ReadTimeout initialReadTimeout() {
 		return new ReadTimeout(this.cluster.options().readTimeout(), this.cluster.options().fixedReadTimeout());
 	}
 
-	public void setReadTimeout(ReadTimeout readTimeout) {
+	/**
+	 * Return whether the connection has the read timeout of the data source.
+	 */
+	boolean hasDefaultReadTimeout() {
+		return this.readTimeout.equals(initialReadTimeout());
+	}
+
+	/**
+	 * Return the read timeout as {@link #restoreReadTimeout} takes it.
+	 */
+	public ReadTimeout saveReadTimeout() {
+		return this.readTimeout;
+	}
+
+	public void restoreReadTimeout(ReadTimeout readTimeout) {
 		this.readTimeout = readTimeout;
 	}
 

@@ -38,7 +38,10 @@ public record MemberState(NodeInfo info, boolean online, long failureDomain, lon
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-	MemberState(NodeInfo info, boolean online, long failureDomain, long weight) {
+	/**
+	 * Create the state of a member whose format is not known.
+	 */
+	public MemberState(NodeInfo info, boolean online, long failureDomain, long weight) {
 		this(info, online, failureDomain, weight, 0);
 	}
 
