@@ -10,9 +10,30 @@
 
 enum { MEGABYTE = 1 << 20, PAGE = 4096 };
 
+static int stop_at_row(void *unused, int count, char **values, char **names)
+{
+	(void)unused;
+	(void)count;
+	(void)values;
+	(void)names;
+	return 1;
+}
+
+/* SQLite never shrinks their file, and a connection of a pool lives long. It closes the file when temp_store changes. */
+static void close_if_empty(sqlite3 *conn)
+{
+	sqlite3_file *file = NULL;
+	sqlite3_int64 size = 0;
+	if (sqlite3_get_autocommit(conn) && sqlite3_file_control(conn, "temp", SQLITE_FCNTL_FILE_POINTER, &file) == SQLITE_OK &&
+	    file->pMethods != NULL && file->pMethods->xFileSize(file, &size) == SQLITE_OK && size >= MEGABYTE) {
+		sqlite3_exec(conn, "SELECT 1 FROM temp.sqlite_schema; PRAGMA temp_store = FILE; PRAGMA temp_store = DEFAULT", stop_at_row, NULL, NULL);
+	}
+}
+
 void temporary_tables_limit(struct gateway *g)
 {
 	sqlite3 *conn = g->leader->conn;
+	close_if_empty(conn);
 	/* The setting would make SQLite open a database for them, which most connections never need. */
 	if (sqlite3_db_filename(conn, "temp") == NULL) {
 		g->client.temporary_megabytes = 0;

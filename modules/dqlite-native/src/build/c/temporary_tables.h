@@ -11,7 +11,7 @@
 struct gateway;
 struct handle;
 
-/* Gives the temporary tables their limit, if the connection has any. Called after each statement. */
+/* Gives the temporary tables their limit, or frees their file if the connection has dropped them all. Called after each statement. */
 void temporary_tables_limit(struct gateway *g);
 
 /* Answers the request if its statement may have failed because of the limit, and says whether it has. */

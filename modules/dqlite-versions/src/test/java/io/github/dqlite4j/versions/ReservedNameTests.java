@@ -123,9 +123,10 @@ class ReservedNameTests {
 
 	@Test
 	void commitWarnsOnceAboutWhatItLeavesOut() {
-		List<String> warnings = TestNode.loggedBy(() -> run(node.connect(), "CREATE TABLE t (id INTEGER PRIMARY KEY, a UNIQUE)", "CREATE INDEX vc_by_a ON t (a)",
-					"CREATE TABLE vc_deal (a UNIQUE)", "CREATE VIEW dolt_report AS SELECT 1",
-					"CREATE TABLE vc_cache (a)", "INSERT INTO dolt_ignore VALUES ('vc_cache', 1)", COMMIT, COMMIT));
+		List<String> warnings = TestNode.loggedBy(() -> run(node.connect(),
+				"CREATE TABLE t (id INTEGER PRIMARY KEY, a UNIQUE)", "CREATE INDEX vc_by_a ON t (a)",
+				"CREATE TABLE vc_deal (a UNIQUE)", "CREATE VIEW dolt_report AS SELECT 1", "CREATE TABLE vc_cache (a)",
+				"INSERT INTO dolt_ignore VALUES ('vc_cache', 1)", COMMIT, COMMIT));
 		assertThat(warnings).extracting((warning) -> warning.split(" has no versions")[0])
 			.containsExactlyInAnyOrder("'vc_by_a'", "'vc_deal'", "'dolt_report'");
 	}

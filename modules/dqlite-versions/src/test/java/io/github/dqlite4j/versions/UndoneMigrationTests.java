@@ -298,7 +298,8 @@ class UndoneMigrationTests {
 			UPDATE u SET t = 2 ! true
 			UPDATE t SET price = (SELECT count(*) FROM ig) ! false
 			""")
-	void harmlessUndoWarnsOfATableWithoutVersionsThatTheScriptWrites(String script, boolean warned) throws SQLException {
+	void harmlessUndoWarnsOfATableWithoutVersionsThatTheScriptWrites(String script, boolean warned)
+			throws SQLException {
 		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)",
 				"CREATE TABLE ig (id INT PRIMARY KEY, name TEXT, price INT)",
 				"CREATE TRIGGER follow AFTER UPDATE ON u BEGIN UPDATE ig SET price = price * 100; END", COMMIT);

@@ -96,6 +96,50 @@ class TemporaryFileTests {
 		}
 	}
 
+	/**
+	 * A copy within the database would count against the quota, and reach all nodes.
+	 */
+	@Test
+	void rebuildKeepsItsCopyOutOfTheDatabaseAndLeavesNothingInTheSession() throws Exception {
+		NodeProcess node = this.nodes.start(1, 10);
+		try (Connection connection = this.nodes.connect("app")) {
+			long pages = Sql.number(connection, "PRAGMA page_count");
+			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE BIGINT");
+			assertThat(Sql.number(connection, "PRAGMA page_count")).isLessThan(pages + 10);
+			assertThat(WatchedNode.status(node, "temporary_bytes")).isZero();
+			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE INT");
+			node.kill();
+			node.restart();
+			assertThat(Sheets.read(connection, "version = 0")).hasSize(10 * Sheets.PER_MEGABYTE);
+		}
+	}
+
+	@Test
+	void rebuildWorksBeyondALimitThatIsSetForTemporaryTables() throws Exception {
+		this.nodes.start(1, 12, "--statement-memory", "8MB");
+		try (Connection connection = this.nodes.connect("app")) {
+			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE BIGINT");
+			assertThat(Sheets.read(connection, "version = 0")).hasSize(12 * Sheets.PER_MEGABYTE);
+		}
+	}
+
+	@Test
+	void lastTemporaryObjectTakesTheFileWithIt() throws Exception {
+		NodeProcess node = this.nodes.start(1, 10);
+		try (Connection connection = this.nodes.connect("app")) {
+			for (int round = 0; round < 2; round++) {
+				Sql.execute(connection, "CREATE TEMPORARY TABLE copy AS SELECT * FROM sheet",
+						"CREATE TEMPORARY VIEW answer AS SELECT 42", "BEGIN", "DROP TABLE copy", "DROP VIEW answer",
+						"ROLLBACK");
+				assertThat(Sql.number(connection, "SELECT count(*) FROM copy")).isEqualTo(10 * Sheets.PER_MEGABYTE);
+				Sql.execute(connection, "DROP TABLE copy");
+				assertThat(Sql.number(connection, "SELECT * FROM answer")).isEqualTo(42);
+				Sql.execute(connection, "DROP VIEW answer");
+				assertThat(WatchedNode.status(node, "temporary_bytes")).isZero();
+			}
+		}
+	}
+
 	@Test
 	void failingFileLosesNothingAndDamagedPageIsNotCommitted() throws Exception {
 		FailingDisk disk = new FailingDisk(this.directory.resolve("disk"));

@@ -96,8 +96,9 @@ public final class LastingChanges {
 					MigrationRule.NEW_SCRIPT + "; or delete it and use --force");
 		}
 		for (Hit hit : this.written) {
-			logger.warn("Undoing {} does not undo what it has done to {}, which has no versions. Its next run changes the rows"
-					+ " that are there by then. If it converts values, delete the script before the next start",
+			logger.warn(
+					"Undoing {} does not undo what it has done to {}, which has no versions. Its next run changes the rows"
+							+ " that are there by then. If it converts values, delete the script before the next start",
 					hit.script(), hit.table());
 		}
 	}

@@ -169,7 +169,7 @@ public final class MigrationRule {
 		throw new ConstraintViolationException(
 				"Nothing was changed: " + examples.values().stream().limit(MAX_SHOWN).collect(Collectors.joining("; "))
 						+ ". " + remedy + ". The option --force takes the rows as they are. In Java, that is"
- + " MergeOptions.asForced, or revertForced, cherryPickForced and resetForced of Versions",
+						+ " MergeOptions.asForced, or revertForced, cherryPickForced and resetForced of Versions",
 				SqlState.INTEGRITY_CONSTRAINT_VIOLATION, 0, violations);
 	}
 

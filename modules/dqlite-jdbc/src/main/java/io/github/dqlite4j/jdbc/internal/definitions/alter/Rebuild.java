@@ -28,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * keys follow a table that is renamed.
  * <p>
  * {@code ALTER TABLE t ALTER c TYPE bigint} becomes
- * {@code CREATE TABLE main.dqlite_rebuild (…)}, an INSERT into that copy,
+ * {@code CREATE TEMPORARY TABLE dqlite_rebuild (…)}, an INSERT into that copy,
  * {@code DROP TABLE main."t"}, {@code CREATE TABLE t (…, c bigint)}, and an INSERT from
  * the copy.
  */
@@ -50,6 +51,9 @@ public final class Rebuild {
 	private static final List<String> ROWID_NAMES = List.of("rowid", "_rowid_", "oid");
 
 	private static final int DELETED_AT_ONCE = 100_000;
+
+	private static final String FITS_IN_TEMP = "SELECT page_count <= max_page_count"
+			+ " FROM pragma_page_count, pragma_max_page_count('temp')";
 
 	private final StoredSchema catalog;
 
@@ -64,6 +68,8 @@ public final class Rebuild {
 	private final List<SchemaObject> indexes;
 
 	private final Map<ColumnDraft, String> conversions;
+
+	private String copySchema = "main";
 
 	/**
 	 * Plan a rebuild.
@@ -106,7 +112,8 @@ public final class Rebuild {
 		// a wrong conversion is also an error in an empty table
 		if (filled || !this.conversions.isEmpty()) {
 			copy();
-			script.add("DROP TABLE " + copyName());
+			// with "temp." the session would seem to keep a temporary table
+			script.add("DROP TABLE " + COPY);
 		}
 		if (filled) {
 			this.session.executeStored(plain(this.table.indexes()).map(SchemaObject::drop).toList());
@@ -156,7 +163,21 @@ public final class Rebuild {
 	}
 
 	private String copyName() {
-		return this.table.schema() + "." + COPY;
+		return this.copySchema + "." + COPY;
+	}
+
+	/**
+	 * A temporary copy is not replicated and needs no room within the quota, and the new
+	 * table takes the pages of the old one. Only if the user's limit for temporary tables
+	 * may be too low, or another engine has no such limit, the database gets the copy.
+	 */
+	private void createCopy(List<String> columns) throws SQLException {
+		boolean temporary = this.table.object().isTemporary()
+				|| this.session.hasFunctions() && this.session.texts(FITS_IN_TEMP).get(0).equals("1");
+		this.copySchema = temporary ? "temp" : "main";
+		this.session.executeStored(
+				List.of((temporary ? SqlStatement.CREATE_SCRATCH_TABLE + " " + COPY : "CREATE TABLE " + copyName())
+						+ " (" + String.join(", ", columns) + ")"));
 	}
 
 	private List<ColumnDraft> storedColumns() {
@@ -193,7 +214,7 @@ public final class Rebuild {
 		definitions.add(COPIED_ROWID + " BIGINT");
 		targets.add(COPIED_ROWID);
 		values.add(Objects.requireNonNullElse(rowid, "NULL"));
-		this.session.executeStored(List.of("CREATE TABLE " + copyName() + " (" + String.join(", ", definitions) + ")"));
+		createCopy(definitions);
 		fill("INSERT INTO " + copyName() + " (" + String.join(", ", targets) + ") SELECT " + String.join(", ", values)
 				+ " FROM " + Quoting.name(this.table.name()) + ((rowid != null) ? " ORDER BY " + rowid : ""),
 				calculates);
