@@ -93,6 +93,8 @@ public enum FailureKind {
 
 	private static final int ENDED_BY_OPERATOR = 26377;
 
+	private static final int LARGE_COMMIT = 28425;
+
 	private static final int SQLITE_ERROR = 1;
 
 	private static final int SQLITE_BUSY_SNAPSHOT = 517;
@@ -181,7 +183,7 @@ public enum FailureKind {
 		return switch (code) {
 			case SQLITE_IOERR_NOT_LEADER -> NOT_LEADER;
 			case CANCELLED_CODE -> CANCELLED;
-			case IDLE_TRANSACTION, OLD_READER, ENDED_BY_OPERATOR -> ENDED_BY_NODE;
+			case IDLE_TRANSACTION, OLD_READER, ENDED_BY_OPERATOR, LARGE_COMMIT -> ENDED_BY_NODE;
 			case SQLITE_BUSY_SNAPSHOT -> STALE_SNAPSHOT;
 			case SQLITE_ERROR -> failure.message().equals(NOT_RUN) ? NOT_LEADER : STATEMENT;
 			default -> ofPrimaryCode(code & 0xff);

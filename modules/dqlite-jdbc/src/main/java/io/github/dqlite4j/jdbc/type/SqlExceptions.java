@@ -140,6 +140,7 @@ public final class SqlExceptions {
 			case 25865 -> new SQLNonTransientException(message, SqlState.IDLE_IN_TRANSACTION_SESSION_TIMEOUT, code);
 			case 26121 -> new SQLTransactionRollbackException(message, SqlState.SERIALIZATION_FAILURE, code);
 			case 26377 -> new SQLNonTransientException(message, SqlState.ADMIN_SHUTDOWN, code);
+			case 28425 -> new SQLNonTransientException(message, SqlState.DISK_FULL, code);
 			case 25867 -> new SQLNonTransientException(message, SqlState.DATA_CORRUPTED, code);
 			case 26381 -> ofError(message, code);
 			default -> ofPrimary(code & 0xff, message, code);

@@ -178,7 +178,8 @@ class ShortageTests {
 			order(LEAST_SIZE, 1_000_000);
 			assertThatExceptionOfType(SQLException.class).isThrownBy(connection::commit)
 				.withMessageContaining("a large transaction on the database app is rolled back")
-				.withMessageContaining("short of memory");
+				.withMessageContaining("short of memory")
+				.returns("53100", SQLException::getSQLState);
 		}
 		order(LEAST_SIZE, 0);
 		assertRecovery();
