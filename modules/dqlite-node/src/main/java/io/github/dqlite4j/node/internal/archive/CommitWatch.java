@@ -2,12 +2,12 @@ package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
 import io.github.dqlite4j.node.transport.NodeSession;
@@ -52,9 +52,8 @@ final class CommitWatch implements AutoCloseable {
 			if (this.session == null) {
 				this.session = new NodeSession(this.own, ANSWER_TIMEOUT);
 			}
-			RowBatch status = this.session.ask(Request.status(), RowBatch.class);
-			this.hasNewFormat = logFormat(status.rest()) >= 2;
-			NodeReport report = NodeReport.read(status);
+			NodeReport report = NodeReport.read(this.session.ask(Request.status(), RowBatch.class));
+			this.hasNewFormat = report.format().current() > LogFormat.FIRST.current();
 			this.leads = report.raft() == NodeReport.Raft.LEADER;
 			advance(report.committed());
 		}
@@ -68,17 +67,6 @@ final class CommitWatch implements AutoCloseable {
 		finally {
 			this.lock.unlock();
 		}
-	}
-
-	private static long logFormat(RowBatch status) throws IOException {
-		List<String> columns = status.columnNames();
-		while (status.next()) {
-			if (status.getLong(columns.indexOf("node")) == 0
-					&& status.getText(columns.indexOf("name")).equals("log_format")) {
-				return status.getLong(columns.indexOf("value"));
-			}
-		}
-		return 1;
 	}
 
 	/**
