@@ -6,7 +6,6 @@ import java.sql.Statement;
 import java.util.Properties;
 import java.util.Set;
 
-import io.github.dqlite4j.client.internal.ReadTimeout;
 import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
@@ -94,7 +93,7 @@ final class PoolLoan {
 	void begin() throws SQLException {
 		if (this.initialSettings == null) {
 			this.initialSettings = new Settings(this.executor.isAutoCommit(), this.executor.isReadOnly(),
-					this.executor.isolation(), this.sessions.saveReadTimeout(), this.connection.getClientInfo());
+					this.executor.isolation(), this.connection.getClientInfo());
 			this.sessions.keepSettings();
 		}
 		this.borrowed = true;
@@ -146,7 +145,6 @@ final class PoolLoan {
 		this.executor.setAutoCommit(initial.autoCommit());
 		this.executor.setReadOnly(initial.readOnly());
 		this.executor.setIsolation(initial.isolation());
-		this.sessions.restoreReadTimeout(initial.readTimeout());
 		this.sessions.reset();
 		if (!this.connection.getClientInfo().equals(initial.clientInfo())) {
 			this.connection.setClientInfo(initial.clientInfo());
@@ -160,8 +158,7 @@ final class PoolLoan {
 
 	}
 
-	private record Settings(boolean autoCommit, boolean readOnly, int isolation, ReadTimeout readTimeout,
-			Properties clientInfo) {
+	private record Settings(boolean autoCommit, boolean readOnly, int isolation, Properties clientInfo) {
 
 	}
 

@@ -127,9 +127,8 @@ final class AutoCommitWrites {
 	private boolean isSuitable(SqlStatement statement, Deadline deadline) {
 		return !this.sessions.cluster().writeQueue().waitsAtNode() && !this.sessions.hasToken()
 				&& statement.kind().countsRows() && Collections.disjoint(statement.traits(), UNSUITABLE)
-				&& deadline == Deadline.NEVER && this.sessions.hasDefaultReadTimeout()
-				&& rules().allow() && this.sessions.isUnchanged() && this.counters.allowGroup()
-				&& !Thread.currentThread().isInterrupted();
+				&& deadline == Deadline.NEVER && this.sessions.hasDefaultReadTimeout() && rules().allow()
+				&& this.sessions.isUnchanged() && this.counters.allowGroup() && !Thread.currentThread().isInterrupted();
 	}
 
 	private GroupingRules rules() {
@@ -147,9 +146,8 @@ final class AutoCommitWrites {
 			throw SqlExceptions.outcomeUnknown("the write", doubt);
 		}
 		if (write.isTimedOut()) {
-			throw SqlExceptions.timedOut("The statement timed out; nothing was written",
-					new TimeoutException("it ran for longer than the readTimeout of "
-							+ this.sessions.readTimeout().toMillis() + " ms"));
+			throw SqlExceptions.timedOut("The statement timed out; nothing was written", new TimeoutException(
+					"it ran for longer than the readTimeout of " + this.sessions.readTimeout().toMillis() + " ms"));
 		}
 		Response.Result result = write.result();
 		if (result != null) {

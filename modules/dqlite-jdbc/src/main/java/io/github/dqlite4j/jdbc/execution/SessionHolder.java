@@ -9,7 +9,6 @@ import java.util.Objects;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.Session;
-import io.github.dqlite4j.client.internal.ReadTimeout;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
@@ -55,7 +54,7 @@ public final class SessionHolder {
 	 */
 	private List<String> statements = List.of();
 
-	private volatile ReadTimeout readTimeout;
+	private final ReadTimeout readTimeout;
 
 	private Duration busyTimeout;
 
@@ -93,7 +92,7 @@ public final class SessionHolder {
 		this.cluster = cluster;
 		this.writers = writers;
 		this.gaps = IdentityGaps.of(cluster);
-		this.readTimeout = initialReadTimeout();
+		this.readTimeout = new ReadTimeout(cluster.options());
 		this.busyTimeout = cluster.options().busyTimeout();
 		this.initialBusyTimeout = this.busyTimeout;
 		this.applicationName = cluster.options().applicationName();
@@ -138,29 +137,14 @@ public final class SessionHolder {
 	}
 
 	public void setReadTimeout(Duration readTimeout) {
-		this.readTimeout = this.readTimeout.changeTo(readTimeout, initialReadTimeout());
-	}
-
-	private ReadTimeout initialReadTimeout() {
-		return new ReadTimeout(this.cluster.options().readTimeout(), this.cluster.options().fixedReadTimeout());
+		this.readTimeout.set(readTimeout);
 	}
 
 	/**
 	 * Return whether the connection has the read timeout of the data source.
 	 */
 	boolean hasDefaultReadTimeout() {
-		return this.readTimeout.equals(initialReadTimeout());
-	}
-
-	/**
-	 * Return the read timeout as {@link #restoreReadTimeout} takes it.
-	 */
-	public ReadTimeout saveReadTimeout() {
-		return this.readTimeout;
-	}
-
-	public void restoreReadTimeout(ReadTimeout readTimeout) {
-		this.readTimeout = readTimeout;
+		return this.readTimeout.isOfDataSource();
 	}
 
 	/**
@@ -193,7 +177,7 @@ public final class SessionHolder {
 	 * @return the deadline
 	 */
 	Deadline exchangeDeadline(Deadline whole) {
-		return whole.forResponse(this.readTimeout.time(), this.busyTimeout, !this.readTimeout.isFixed());
+		return this.readTimeout.ofExchange(whole, this.busyTimeout);
 	}
 
 	/**
@@ -480,14 +464,16 @@ public final class SessionHolder {
 	 */
 	public void keepSettings() {
 		this.state.keep();
+		this.readTimeout.keep();
 		this.initialBusyTimeout = this.busyTimeout;
 	}
 
 	/**
-	 * Undo the PRAGMAs since {@link #keepSettings()}. Not all settings can be read, so a
-	 * changed session is replaced.
+	 * Undo the timeouts and PRAGMAs since {@link #keepSettings()}. Not all settings can
+	 * be read, so a changed session is replaced.
 	 */
 	public void reset() {
+		this.readTimeout.reset();
 		this.busyTimeout = this.initialBusyTimeout;
 		if (this.state.reset()) {
 			discard();
