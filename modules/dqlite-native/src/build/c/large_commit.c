@@ -57,13 +57,15 @@ static void tell(struct gateway *g, const char *progress)
 		    (uv_hrtime() - db->lock.held_since_ns) / 1000000000, client, db->filename, progress, statement);
 }
 
-static void end(struct large_commit *commit, int status)
+static const char lost_leadership[] = "is rolled back, because this node has lost its leadership";
+
+static void end(struct large_commit *commit, int status, const char *outcome)
 {
 	struct exec *exec = commit->exec;
 	void (*resume)(struct exec *) = commit->resume;
 	struct gateway *g = gateway_of(commit);
 	if (exec->leader->db->lock.progress_reports > 0) {
-		tell(g, status == RAFT_OK ? "is committed" : status == RAFT_LEADERSHIPLOST ? "is left to the next leader" : "has failed");
+		tell(g, outcome);
 	}
 	if (status != RAFT_OK) {
 		/* Its connection remembers definitions that may never be. */
@@ -86,16 +88,17 @@ static void fail(struct large_commit *commit, const char *step, const char *caus
 		   commit->exec->leader->db->filename, step, cause);
 	notices_add(&g->config->notices, NOTICE_WARNING, "On the dqlite node at %s, %s. Check its disk and memory.", g->config->address,
 		    g->client.end.text);
-	end(commit, RAFT_NOTLEADER);
+	end(commit, RAFT_NOTLEADER, "has failed");
 }
 
 /* Ends a commit whose client or leadership is gone. A node that stops has lost both, and takes no more work. */
 static bool has_to_end(struct large_commit *commit)
 {
 	struct raft *raft = gateway_of(commit)->raft;
-	const int status = raft_state(raft) == RAFT_LEADER && raft->current_term == commit->term ? client_refuses_commit(commit->exec) : RAFT_NOTLEADER;
+	const bool leads = raft_state(raft) == RAFT_LEADER && raft->current_term == commit->term;
+	const int status = leads ? client_refuses_commit(commit->exec) : RAFT_NOTLEADER;
 	if (status != RAFT_OK) {
-		end(commit, status);
+		end(commit, status, leads ? "is rolled back, because its connection has ended or cancelled it" : lost_leadership);
 	}
 	return status != RAFT_OK;
 }
@@ -109,12 +112,12 @@ static void after_part(struct raft_apply *apply, int status)
 		if (status == RAFT_OK) {
 			commit->exec->leader->db->read_index = apply->index;
 		}
-		end(commit, status);
+		end(commit, status, status == RAFT_OK ? "is committed" : "is left to the next leader");
 	} else if (status == RAFT_OK) {
 		commit->sent += commit->count;
 		proceed_after(commit, 0);
 	} else {
-		end(commit, RAFT_NOTLEADER);
+		end(commit, RAFT_NOTLEADER, lost_leadership);
 	}
 }
 
@@ -167,7 +170,7 @@ static void after_reading(struct raft_io_async_work *reading, int error)
 	}
 	const int rv = send_part(commit);
 	if (rv == RAFT_NOTLEADER) {
-		end(commit, rv);
+		end(commit, rv, "is rolled back, because this node hands its leadership over");
 	} else if (rv != RAFT_OK) {
 		fail(commit, "store", rv == RAFT_SHORTAGE ? "it is short of memory or files" : raft_strerror(rv));
 	}
