@@ -1,10 +1,13 @@
 package io.github.dqlite4j.versions;
 
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
 
+import io.github.dqlite4j.versions.history.BranchVersions;
+import io.github.dqlite4j.versions.internal.storage.Staging;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -186,6 +189,31 @@ class CallTests {
 		shop.main().commit();
 		assertThat(shop.query("SELECT name, latest_commit_message FROM dolt_branches")).containsExactly("main first",
 				"x first", "y Initialize data repository");
+	}
+
+	@Test
+	void releasedMethodsForUncommittedTablesKeepWorking() throws SQLException {
+		Connection main = node.connect("?versions=true");
+		TestNode.run(main, "CREATE TABLE t (a INT)", "CALL dolt_commit('-Am', 't')", "INSERT INTO t VALUES (1)",
+				"CREATE TABLE u (a INT)");
+		BranchVersions versions = main.unwrap(BranchVersions.class);
+		versions.add(Staging.ALL);
+		versions.unstage("t");
+		assertThat(versions.status()).filteredOn(TableStatus::staged)
+			.extracting(TableStatus::table)
+			.containsExactly("u");
+		versions.unstage();
+		versions.add("t");
+		assertThat(versions.status()).filteredOn(TableStatus::staged)
+			.extracting(TableStatus::table)
+			.containsExactly("t");
+		assertThat(versions.restore(List.of("t", "u"))).isFalse();
+		versions.restoreTables(List.of("t"));
+		assertThat(versions.status()).extracting(TableStatus::table).containsExactly("u");
+		TestNode.run(main, "INSERT INTO t VALUES (2)");
+		assertThat(versions.restore(List.of("t"))).isTrue();
+		versions.dropNew(List.of());
+		assertThat(versions.status()).isEmpty();
 	}
 
 }
