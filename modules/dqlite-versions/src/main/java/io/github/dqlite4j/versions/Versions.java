@@ -192,7 +192,8 @@ public interface Versions {
 
 	/**
 	 * Like {@link #revert(Author, String, ConflictResolver)}, but take the rows as they
-	 * are, even if a migration has not seen them or its commit has rows of others.
+	 * are, even if a migration has not seen them. If its commit also has changes of the
+	 * application, these are undone too.
 	 * @param author the author
 	 * @param ref a reference to the commit
 	 * @param resolver resolves conflicts, or {@code null} to report them

@@ -101,7 +101,7 @@ class UndoneMigrationTests {
 		script(this.main, 3, second);
 		commitMigrations(this.main);
 		assertThatThrownBy(() -> run(this.main, REVERT)).isInstanceOf(ConstraintViolationException.class)
-			.hasMessageContainingAll("would also undo changes of t", "'cap'", "--force");
+			.hasMessageContainingAll("would also undo changes of t", "'cap'", "--force undoes those changes too");
 		run(this.main, "CALL dolt_revert('script', '--force')");
 		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 1");
 	}
@@ -309,6 +309,30 @@ class UndoneMigrationTests {
 			assertThat(TestNode.loggedBy(() -> run(this.main, undo))).hasSize(warned ? 1 : 0)
 				.allSatisfy((warning) -> assertThat(warning).contains("V2.sql", "ig, which has no versions"));
 			assertThat(query(this.main, "SELECT version FROM applied")).isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', textBlock = """
+			UPDATE ig SET total = total + new.price - old.price ! true
+			INSERT INTO ig (total) VALUES (new.price) ! false
+			""")
+	void undoIsRefusedIfATriggerWouldChangeRowsWithoutVersionsAgain(String trigger, boolean refused)
+			throws SQLException {
+		run(this.main, "INSERT INTO dolt_ignore VALUES ('ig', 1)", "CREATE TABLE ig (id SERIAL PRIMARY KEY, total INT)",
+				"INSERT INTO ig (total) VALUES (1)",
+				"CREATE TRIGGER follow AFTER UPDATE ON t BEGIN " + trigger + "; END", COMMIT);
+		migrate(this.main, CENTS);
+		for (String undo : List.of(RESET, REVERT, "CALL dolt_checkout('.')")) {
+			run(this.main, "CALL dolt_reset('--hard', 'script')",
+					undo.contains("'.'") ? "CALL dolt_reset('--soft', 'HEAD~1')" : "SELECT 1");
+			if (refused) {
+				assertThatThrownBy(() -> run(this.main, undo)).hasMessageContainingAll("V2.sql", "ig, which has no");
+			}
+			else {
+				assertThat(TestNode.loggedBy(() -> run(this.main, undo))).singleElement().asString().contains("to ig,");
+			}
+			assertThat(query(this.main, "SELECT version FROM applied")).hasSize(refused ? 1 : 0);
 		}
 	}
 

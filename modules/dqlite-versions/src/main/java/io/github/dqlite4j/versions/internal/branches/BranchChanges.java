@@ -117,12 +117,16 @@ public record BranchChanges(Branches branches, String branch) {
 					forced ? List.of() : scriptsAfter(repository, hash));
 			new MergeState(repository.database()).clear();
 			moveTo(repository, hash);
-			try (States states = new States(this.branches, repository)) {
-				lasting.requireRepeatable(new RolledBackRehearsal(repository, this.branch, states, hash), hash);
-			}
+			requireRepeatable(lasting, repository, hash);
 			finishRewrite(repository);
 			return true;
 		});
+	}
+
+	private void requireRepeatable(LastingChanges lasting, Repository repository, String start) throws SQLException {
+		try (States states = new States(this.branches, repository)) {
+			lasting.requireRepeatable(new RolledBackRehearsal(repository, this.branch, states, start), start);
+		}
 	}
 
 	/**
@@ -163,9 +167,16 @@ public record BranchChanges(Branches branches, String branch) {
 	 */
 	public void restore(Collection<String> tables) throws SQLException {
 		change((repository) -> {
+			repository.alterations().discardOutdated();
+			List<MigrationRecord> scripts = new ArrayList<>(repository.alterations().uncommittedMigrations());
 			for (String table : tables) {
 				repository.restore(table);
 			}
+			// scripts are undone with the rows that Flyway or Liquibase has for them
+			repository.alterations().discardOutdated();
+			repository.alterations().uncommittedMigrations().forEach((kept) -> scripts.removeIf(kept::isRunOf));
+			requireRepeatable(new LastingChanges(repository.database(), scripts), repository,
+					repository.log().head().hash());
 			finishRewrite(repository);
 			return true;
 		});

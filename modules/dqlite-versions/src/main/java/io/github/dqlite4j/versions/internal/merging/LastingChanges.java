@@ -2,10 +2,14 @@ package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -32,13 +36,12 @@ public final class LastingChanges {
 
 	private final List<MigrationRecord> undone;
 
-	private final List<Hit> hits = new ArrayList<>();
+	private final List<Hit> direct = new ArrayList<>();
 
 	/**
-	 * The hits, and the tables that the scripts have changed through triggers or foreign
-	 * keys.
+	 * The tables that a script has only changed through triggers or foreign keys.
 	 */
-	private final List<Hit> written = new ArrayList<>();
+	private final List<Hit> indirect = new ArrayList<>();
 
 	/**
 	 * Find the tables without versions that some scripts have created or written to.
@@ -54,10 +57,10 @@ public final class LastingChanges {
 			for (String table : unversioned) {
 				Hit hit = new Hit(script.script(), table, null, false, false);
 				if (targets.contains(table)) {
-					this.hits.add(hit);
+					this.direct.add(hit);
 				}
-				if (targets.contains(table) || changed.contains(table)) {
-					this.written.add(hit);
+				else if (changed.contains(table)) {
+					this.indirect.add(hit);
 				}
 			}
 		}
@@ -90,12 +93,13 @@ public final class LastingChanges {
 	 * @param start the commit from which they would run, if its state can be read
 	 */
 	public void requireRepeatable(@Nullable Rehearsal rehearsal, @Nullable String start) throws SQLException {
-		if (!this.hits.isEmpty() && !areRepeatable(rehearsal, start)) {
-			MigrationRule.refuse(this.hits,
-					"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
-					MigrationRule.NEW_SCRIPT + "; or delete it and use --force");
+		if (this.direct.isEmpty() && this.indirect.isEmpty()) {
+			return;
 		}
-		for (Hit hit : this.written) {
+		MigrationRule.refuse(changedAgain(rehearsal, start),
+				"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
+				MigrationRule.NEW_SCRIPT + "; or delete it and use --force, with dolt_revert or dolt_reset('--hard')");
+		for (Hit hit : all().toList()) {
 			logger.warn(
 					"Undoing {} does not undo what it has done to {}, which has no versions. Its next run changes the rows"
 							+ " that are there by then. If it converts values, delete the script before the next start",
@@ -103,12 +107,30 @@ public final class LastingChanges {
 		}
 	}
 
-	private boolean areRepeatable(@Nullable Rehearsal rehearsal, @Nullable String start) throws SQLException {
+	private Stream<Hit> all() {
+		return Stream.concat(this.direct.stream(), this.indirect.stream());
+	}
+
+	/**
+	 * Run the scripts again. Rows that a trigger appends do not count: an audit log
+	 * rightly has both runs.
+	 */
+	private List<Hit> changedAgain(@Nullable Rehearsal rehearsal, @Nullable String start) throws SQLException {
 		List<String> statements = MigratingSide.statements(this.undone);
-		TableDigests digests = new TableDigests(this.hits.stream().map(Hit::table).collect(Collectors.toSet()),
-				Set.of());
-		return rehearsal != null && start != null && !statements.isEmpty()
-				&& digests.apply(this.database).equals(rehearsal.run(start, null, statements, digests));
+		if (rehearsal == null || start == null || statements.isEmpty()) {
+			return this.direct;
+		}
+		Map<String, Long> firstRows = new HashMap<>();
+		for (Hit hit : this.indirect) {
+			firstRows.put(hit.table(), Objects.requireNonNull(
+					this.database.value(Long.class, "SELECT count(*) FROM " + Database.quote(hit.table()))));
+		}
+		this.direct.forEach((hit) -> firstRows.remove(hit.table()));
+		TableDigests digests = new TableDigests(all().map(Hit::table).collect(Collectors.toSet()), Set.of(), firstRows);
+		Map<String, String> now = digests.apply(this.database);
+		Map<String, String> then = rehearsal.run(start, null, statements, digests);
+		return (then == null) ? this.direct
+				: all().filter((hit) -> !Objects.equals(now.get(hit.table()), then.get(hit.table()))).toList();
 	}
 
 }

@@ -82,7 +82,8 @@ public final class MigrationRule {
 			refuse(new MixedCommit(reverted, undoing, timeline).hits(request.rehearsal),
 					"the revert of \"%s\" would also undo changes of %s that the application may have made",
 					"They are mixed with the script's own, or it may have overwritten them, so a row that is named can be of either. "
-							+ NEW_SCRIPT);
+							+ NEW_SCRIPT,
+					"undoes those changes too");
 		}
 		if (Stream.concat(sides.ourAlterations().stream(), sides.theirAlterations().stream())
 			.noneMatch(Alteration::isMigration)) {
@@ -150,10 +151,16 @@ public final class MigrationRule {
 				+ "'), and revert that commit there. Then run the later scripts on that branch, commit, and merge it";
 	}
 
+	static void refuse(List<Hit> hits, String reason, String remedy) throws ConstraintViolationException {
+		refuse(hits, reason, remedy, "takes the rows as they are");
+	}
+
 	/**
 	 * @param reason a format for the script and the table
+	 * @param forcing what the option to refuse nothing does
 	 */
-	static void refuse(List<Hit> hits, String reason, String remedy) throws ConstraintViolationException {
+	private static void refuse(List<Hit> hits, String reason, String remedy, String forcing)
+			throws ConstraintViolationException {
 		if (hits.isEmpty()) {
 			return;
 		}
@@ -168,7 +175,7 @@ public final class MigrationRule {
 				(text) -> row(hit).isEmpty() ? text : text + ", such as " + RowText.of(row(hit))));
 		throw new ConstraintViolationException(
 				"Nothing was changed: " + examples.values().stream().limit(MAX_SHOWN).collect(Collectors.joining("; "))
-						+ ". " + remedy + ". The option --force takes the rows as they are. In Java, that is"
+						+ ". " + remedy + ". The option --force " + forcing + ". In Java, that is"
 						+ " MergeOptions.asForced, or revertForced, cherryPickForced and resetForced of Versions",
 				SqlState.INTEGRITY_CONSTRAINT_VIOLATION, 0, violations);
 	}

@@ -16,9 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tables the tables
  * @param ignored the columns that do not count, as {@link UndoneScripts#name} has them
+ * @param firstRows for some tables, how many rows count
  */
-record TableDigests(Set<String> tables,
-		Set<String> ignored) implements Database.SqlFunction<Database, Map<String, String>> {
+record TableDigests(Set<String> tables, Set<String> ignored,
+		Map<String, Long> firstRows) implements Database.SqlFunction<Database, Map<String, String>> {
+
+	TableDigests(Set<String> tables, Set<String> ignored) {
+		this(tables, ignored, Map.of());
+	}
 
 	@Override
 	public Map<String, String> apply(Database state) throws SQLException {
@@ -30,7 +35,8 @@ record TableDigests(Set<String> tables,
 				.sorted()
 				.map(Database::quote)
 				.toList();
-			digests.put(table, columns.isEmpty() ? "" : columns + RowsDigest.of(state, table, columns));
+			digests.put(table, columns.isEmpty() ? ""
+					: columns + RowsDigest.ofFirst(this.firstRows.getOrDefault(table, -1L), state, table, columns));
 		}
 		return digests;
 	}

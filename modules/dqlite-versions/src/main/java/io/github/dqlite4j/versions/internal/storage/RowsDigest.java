@@ -24,9 +24,16 @@ public final class RowsDigest {
 	 * Return the digest of some expressions for all rows of a table.
 	 */
 	public static String of(Database database, String table, List<String> values) throws SQLException {
+		return ofFirst(-1, database, table, values);
+	}
+
+	/**
+	 * The same for the first rows by their key, or for all if the count is negative.
+	 */
+	public static String ofFirst(long count, Database database, String table, List<String> values) throws SQLException {
 		RowsDigest rows = new RowsDigest();
-		database.forEach((row) -> rows.add(Row.read(row, values, 1).values()),
-				"SELECT " + String.join(", ", values) + " FROM " + Database.quote(table));
+		database.forEach((row) -> rows.add(Row.read(row, values, 1).values()), "SELECT " + String.join(", ", values)
+				+ " FROM " + Database.quote(table) + ((count >= 0) ? " NOT INDEXED LIMIT " + count : ""));
 		return rows.toString();
 	}
 
