@@ -151,8 +151,8 @@ class RestoreAtStartTests {
 			.address(address)
 			.start(); DqliteNode joined = joiner.get()) {
 			assertThat(WireProbe.leaderAt(joined.address())).isEqualTo(founder.address());
-			assertThat(new NodeClient(TcpAddress.resolve(address), Awaiting.DEADLINE).logFormat().current())
-				.isEqualTo(LogFormat.BUNDLED);
+			NodeClient leader = new NodeClient(TcpAddress.resolve(address), Awaiting.DEADLINE);
+			Awaiting.until("the log has the newest format", () -> leader.logFormat().current() == LogFormat.BUNDLED);
 		}
 	}
 
