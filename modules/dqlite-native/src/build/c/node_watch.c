@@ -162,10 +162,24 @@ uint64_t node_watch_stalled(struct dqlite_node *node)
 	return is_stalled(node) ? uv_now(&node->loop) - node->watch.progress_at : 0;
 }
 
+/* If the node wins the next election, nothing else shows why a long transaction has begun again. */
+static void watch_leadership(struct dqlite_node *node)
+{
+	const uint64_t term = raft_state(&node->raft) == RAFT_LEADER ? node->raft.current_term : 0;
+	if (node->watch.led_term != 0 && node->watch.led_term != term) {
+		notices_add(&node->config.notices, NOTICE_INFO,
+			    "The dqlite node at %s has stopped leading after term %" PRIu64 ", and its open transactions have ended."
+			    " Unless it has handed over, it was cut off or too slow: check the load and the network, or raise network-latency",
+			    node->config.address, node->watch.led_term);
+	}
+	node->watch.led_term = term;
+}
+
 static void watch_raft(struct dqlite_node *node, uint64_t now)
 {
 	struct raft *raft = &node->raft;
 	struct node_watch *watch = &node->watch;
+	watch_leadership(node);
 	page_care_watch(node);
 	node_fault_watch(node);
 	if (node->config.snapshots.receiving_from != 0) {

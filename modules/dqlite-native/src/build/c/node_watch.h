@@ -11,6 +11,7 @@ struct dqlite_node;
 struct node_watch {
 	uv_timer_t timer;
 	uint64_t connections; /* the last ID of a connection */
+	uint64_t led_term; /* in which the node was the leader at the last look, or 0 */
 	uint64_t applied_index;
 	uint64_t progress_at; /* when no entry waited, or one was applied */
 };

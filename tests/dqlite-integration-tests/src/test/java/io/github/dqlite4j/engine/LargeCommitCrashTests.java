@@ -135,6 +135,14 @@ class LargeCommitCrashTests {
 	}
 
 	@Test
+	void leaderLogsThatItsTransactionsHaveEndedWithItsTerm() throws Exception {
+		NodeProcess leader = nodes.leader();
+		long term = WatchedNode.status(leader, "term");
+		nodes.lead(nodes.follower());
+		PagedNodes.awaitLog(leader, "has stopped leading after term " + term + ", and its open transactions");
+	}
+
+	@Test
 	void driverAppliesItOnceAlthoughTheLeaderIsKilled() throws Exception {
 		NodeProcess leader = nodes.leader();
 		try (Connection connection = nodes.connect("app")) {
