@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 import io.github.dqlite4j.client.DatabaseDump;
+import io.github.dqlite4j.client.internal.PacedOutput;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 /**
@@ -126,7 +127,7 @@ final class BackupFile implements Closeable {
 		}
 		FileChannel channel = FileChannel.open(this.temporary, StandardOpenOption.WRITE,
 				StandardOpenOption.TRUNCATE_EXISTING);
-		return new FilterOutputStream(Channels.newOutputStream(channel)) {
+		return new FilterOutputStream(new PacedOutput(Channels.newOutputStream(channel), () -> channel.force(false))) {
 
 			private long written;
 

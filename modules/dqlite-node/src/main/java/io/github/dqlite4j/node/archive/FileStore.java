@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
 
+import io.github.dqlite4j.client.internal.PacedOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,7 +90,7 @@ final class FileStore implements ArchiveStore {
 		removeAbandoned(unfinished);
 		Path temporary = Files.createTempFile(unfinished, "", "");
 		try {
-			try (OutputStream out = Files.newOutputStream(temporary)) {
+			try (OutputStream out = new PacedOutput(Files.newOutputStream(temporary), () -> this.sync.run(temporary))) {
 				Files.copy(file, out);
 			}
 			setRights(temporary, FILE_RIGHTS);

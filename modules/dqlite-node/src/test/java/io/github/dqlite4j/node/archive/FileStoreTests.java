@@ -1,9 +1,11 @@
 package io.github.dqlite4j.node.archive;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,6 +100,21 @@ class FileStoreTests {
 				throw new IOException("Input/output error");
 			}
 		});
+	}
+
+	@Test
+	void largeObjectReachesTheDiskInPortions(@TempDir Path source) throws IOException {
+		Path file = source.resolve("base");
+		try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+			sparse.setLength(40 << 20);
+		}
+		List<Long> syncedMegabytes = new ArrayList<>();
+		new FileStore(this.directory, (path) -> {
+			if (Files.isRegularFile(path)) {
+				syncedMegabytes.add(Files.size(path) >> 20);
+			}
+		}).put("history/base", file);
+		assertThat(syncedMegabytes).containsExactly(16L, 32L, 40L);
 	}
 
 	@Test
