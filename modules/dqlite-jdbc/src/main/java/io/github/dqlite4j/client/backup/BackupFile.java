@@ -14,7 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 import io.github.dqlite4j.client.DatabaseDump;
-import io.github.dqlite4j.client.internal.PacedOutput;
+import io.github.dqlite4j.client.backup.internal.PacedOutput;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 /**

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
 
-import io.github.dqlite4j.client.internal.PacedOutput;
+import io.github.dqlite4j.client.backup.internal.PacedOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

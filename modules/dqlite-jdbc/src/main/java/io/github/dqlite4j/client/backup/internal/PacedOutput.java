@@ -1,4 +1,4 @@
-package io.github.dqlite4j.client.internal;
+package io.github.dqlite4j.client.backup.internal;
 
 import java.io.FilterOutputStream;
 import java.io.Flushable;
