@@ -125,4 +125,14 @@ class ConnectionOptionsTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> builder().database("x".repeat(201)).build());
 	}
 
+	@Test
+	void readTimeoutThatIsSetDiffersFromTheSameDefault() {
+		ConnectionOptions usual = builder().database("app").build();
+		ConnectionOptions fixed = new ConnectionOptions(usual.nodes(), usual.database(), usual.connectTimeout(),
+				usual.leaderTimeout(), usual.readTimeout(), usual.busyTimeout(), usual.transactionMode(),
+				usual.statementCacheSize(), usual.maxMessageSize(), usual.maxBufferedResult(), true, true, true, null,
+				null, null, null, false, false, Duration.ZERO, false, false, false, true, false, false, true);
+		assertThat(fixed).isNotEqualTo(usual).isEqualTo(usual.toBuilder().readTimeout(usual.readTimeout()).build());
+	}
+
 }
