@@ -45,8 +45,8 @@ final class CommitCheck {
 			.ifPresent((holder) -> health.status(BLOCKED)
 				.withDetail("problem",
 						"One transaction has held the write lock for " + holder.lockAge().toSeconds()
-								+ " s, so no other can write. To end it: dqlite disconnect " + holder.node() + " "
-								+ holder.id())
+								+ " s, so no other can write. " + advice(holder) + ": dqlite disconnect "
+								+ holder.node() + " " + holder.id())
 				.withDetail("holder", describe(holder)));
 		Duration stalled = leader.status().stalled();
 		if (stalled.compareTo(SLOW) >= 0) {
@@ -54,6 +54,14 @@ final class CommitCheck {
 				.withDetail("problem", "The leader has entries to commit, but has applied none for "
 						+ stalled.toSeconds() + " s. Check the disks and the network of the voters.");
 		}
+	}
+
+	private static String advice(OpenConnection holder) {
+		return switch (holder.state()) {
+			case "running", "committing" ->
+				"It is still working, as a large migration does for minutes. " + "Only if you want to lose that work";
+			default -> "To end it";
+		};
 	}
 
 	private static Map<String, Object> describe(OpenConnection holder) {

@@ -26,16 +26,28 @@ class CommitCheckTests {
 			"app, read, 86400000, 0, UP", "other, write, 86400000, 0, UP", "app, none, 0, 10000, BLOCKED",
 			"app, none, 0, 59999, BLOCKED", "app, none, 0, 60000, DOWN", "app, write, 60000, 60000, DOWN" })
 	void status(String database, String lock, long lockMillis, long stalledMillis, String expected) {
+		Health health = judge(database, "running", lock, lockMillis, stalledMillis);
+		assertThat(health.getStatus().getCode()).isEqualTo(expected);
+		assertThat(health.getDetails().containsKey("problem")).isEqualTo(!expected.equals("UP"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "idle in transaction, To end it", "running, Only if you want to lose that work",
+			"committing, Only if you want to lose that work" })
+	void workingHolderIsNotToBeEndedLightly(String state, String advice) {
+		assertThat(judge("app", state, "write", 60_000, 0).getDetails().get("problem")).asString()
+			.endsWith(advice + ": dqlite disconnect db1:9001 7");
+	}
+
+	private static Health judge(String database, String state, String lock, long lockMillis, long stalledMillis) {
 		Duration age = Duration.ofMillis(lockMillis);
-		OpenConnection connection = new OpenConnection("db1:9001", 7, "shop", "", database, age, "running", age, lock,
-				age, "DELETE FROM note");
+		OpenConnection connection = new OpenConnection("db1:9001", 7, "shop", "", database, age, state, age, lock, age,
+				"DELETE FROM note");
 		NodeReport status = new NodeReport(NodeReport.Raft.LEADER, Duration.ofMillis(stalledMillis), LockUse.NONE,
 				Map.of());
 		Health.Builder builder = Health.up();
 		CommitCheck.judge(new LeaderReport(1, status, List.of(connection)), new DatabaseName("app"), builder);
-		Health health = builder.build();
-		assertThat(health.getStatus().getCode()).isEqualTo(expected);
-		assertThat(health.getDetails().containsKey("problem")).isEqualTo(!expected.equals("UP"));
+		return builder.build();
 	}
 
 }
