@@ -23,6 +23,8 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 
 	private @Nullable Pragmas pragmas;
 
+	private int commits;
+
 	MigrationConnection(Connection target, LockRetries retries) {
 		this.target = target;
 		this.writeLock = new WriteLock(target, retries);
@@ -34,6 +36,13 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 	 */
 	void lease(@Nullable MigrationLease lease) {
 		this.lease = lease;
+	}
+
+	/**
+	 * Return how many calls of {@code commit} have succeeded.
+	 */
+	int commits() {
+		return this.commits;
 	}
 
 	@Override
@@ -52,7 +61,13 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 				}
 				mayIdle(false);
 			}
-			case "commit", "rollback" -> {
+			case "commit" -> {
+				this.writeLock.released();
+				this.target.commit();
+				this.commits++;
+				return true;
+			}
+			case "rollback" -> {
 				if (arguments == null) {
 					this.writeLock.released();
 				}

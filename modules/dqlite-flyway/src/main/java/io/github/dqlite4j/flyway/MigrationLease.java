@@ -30,8 +30,6 @@ final class MigrationLease {
 
 	private boolean taken;
 
-	private boolean holderWorks;
-
 	MigrationLease(Connection connection, DqliteDatabase database, DqliteTable history) {
 		this.connection = connection;
 		this.database = database;
@@ -39,12 +37,9 @@ final class MigrationLease {
 	}
 
 	/**
-	 * Find the holder of the lease.
-	 * @return a description of the holder and the remedy, or {@code null} if there is
-	 * none
+	 * Return the holder of the lease, or {@code null} if there is none.
 	 */
-	@Nullable String findHolder() throws SQLException {
-		this.holderWorks = false;
+	@Nullable Holder findHolder() throws SQLException {
 		if (!this.history.exists()) {
 			return null;
 		}
@@ -57,18 +52,11 @@ final class MigrationLease {
 				if (!result.next()) {
 					return null;
 				}
-				this.holderWorks = otherClients().isWorking(result.getString(3));
-				return (this.holderWorks || result.getBoolean(4)) ? describe(result.getString(1), result.getString(2))
-						: null;
+				boolean works = otherClients().isWorking(result.getString(3));
+				return (works || result.getBoolean(4))
+						? new Holder(describe(result.getString(1), result.getString(2)), works) : null;
 			}
 		}
-	}
-
-	/**
-	 * Return whether the holder was working at the last {@link #findHolder()}.
-	 */
-	boolean isHolderWorking() {
-		return this.holderWorks;
 	}
 
 	private OtherClients otherClients() throws SQLException {
@@ -119,6 +107,15 @@ final class MigrationLease {
 			statement.setInt(1, RANK);
 			statement.executeUpdate();
 		}
+	}
+
+	/**
+	 * The process that has the lease.
+	 *
+	 * @param description who it is, and the remedy if it has crashed
+	 * @param isWorking whether it still runs statements
+	 */
+	record Holder(String description, boolean isWorking) {
 	}
 
 }

@@ -5,11 +5,13 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.Callable;
 
+import io.github.dqlite4j.flyway.internal.NotAppliedNote;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogFactory;
 import org.flywaydb.core.internal.exception.FlywaySqlException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ensures that only one instance migrates at a time, with the write lock of the database.
@@ -30,7 +32,10 @@ final class MigrationLock {
 
 	private final MigrationConnection transactions;
 
-	private boolean waiting;
+	/**
+	 * Who had the lease at the last attempt.
+	 */
+	private MigrationLease.@Nullable Holder holder;
 
 	/**
 	 * Create the lock.
@@ -53,8 +58,17 @@ final class MigrationLock {
 				return callable.call();
 			}
 			MigrationLease lease = new MigrationLease(this.connection, this.database, history);
-			acquire(history, lease);
-			return executeLocked(callable, lease);
+			int commits = this.transactions.commits();
+			try {
+				acquire(history, lease);
+				return executeLocked(callable, lease);
+			}
+			catch (SQLException | RuntimeException ex) {
+				if (!lease.wasTaken() && this.transactions.commits() == commits) {
+					NotAppliedNote.addTo(ex);
+				}
+				throw ex;
+			}
 		}
 		catch (SQLException ex) {
 			throw new FlywaySqlException("Unable to run with the lock of the schema history table " + history, ex);
@@ -69,9 +83,9 @@ final class MigrationLock {
 	}
 
 	private void acquire(DqliteTable history, MigrationLease lease) throws SQLException {
-		this.waiting = false;
+		this.holder = null;
 		this.database.lockRetries()
-			.run(() -> tryAcquire(history, lease), lease::isHolderWorking,
+			.run(() -> tryAcquire(history, lease), () -> this.holder != null && this.holder.isWorking(),
 					"Interrupted while waiting for another instance to finish its migrations of " + history,
 					"Another instance is still running a migration outside of a transaction. Check whether it is still "
 							+ "active. To wait longer, increase flyway.lockRetryCount (in Spring Boot "
@@ -80,23 +94,22 @@ final class MigrationLock {
 
 	private boolean tryAcquire(DqliteTable history, MigrationLease lease) throws SQLException {
 		this.connection.setAutoCommit(false);
-		String holder;
+		boolean isFirst = this.holder == null;
 		try {
-			holder = lease.findHolder();
+			this.holder = lease.findHolder();
 		}
 		catch (SQLException | RuntimeException ex) {
 			// Flyway may wrap the exception of a statement
 			undo(ex, lease);
 			throw ex;
 		}
-		if (holder == null) {
+		if (this.holder == null) {
 			return true;
 		}
-		discardTransaction(this.connection);
-		if (!this.waiting) {
-			this.waiting = true;
-			LOG.info("Waiting for the lock of the schema history table " + history + ": " + holder);
+		if (isFirst) {
+			LOG.info("Waiting for the lock of the schema history table " + history + ": " + this.holder.description());
 		}
+		discardTransaction(this.connection);
 		return false;
 	}
 

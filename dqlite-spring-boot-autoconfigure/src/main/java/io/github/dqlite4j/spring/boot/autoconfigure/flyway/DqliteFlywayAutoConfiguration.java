@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.flyway;
 
+import io.github.dqlite4j.flyway.internal.NotAppliedNote;
 import io.github.dqlite4j.flyway.internal.ScriptSettings;
 import org.flywaydb.core.Flyway;
 
@@ -10,6 +11,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
@@ -35,6 +37,17 @@ public final class DqliteFlywayAutoConfiguration {
 
 	private static boolean hasMySqlScripts(Environment environment) {
 		return Binder.get(environment).bind("spring.datasource.dqlite.mysql-scripts", Boolean.class).orElse(false);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(NotAppliedNote.class)
+	static class RepetitionConfiguration {
+
+		@Bean
+		static MigrationRepeater dqliteMigrationRepeater() {
+			return new MigrationRepeater();
+		}
+
 	}
 
 }

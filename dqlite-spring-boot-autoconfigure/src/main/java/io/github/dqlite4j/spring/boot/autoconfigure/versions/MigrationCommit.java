@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 
+import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
@@ -48,21 +49,37 @@ final class MigrationCommit implements Callback {
 		try {
 			Connection connection = context.getConnection();
 			if (connection.isWrapperFor(Versions.class)) {
-				// Flyway's connection waits for the write lock before a statement, as
-				// long as for a migration. The unwrapped one would give up much sooner.
-				connection.createStatement().close();
-				BranchVersions versions = connection.unwrap(BranchVersions.class);
-				if (event == Event.AFTER_MIGRATE_APPLIED || versions.resolve("HEAD").parents().isEmpty()) {
-					String last = lastMigration(connection, context.getConfiguration().getTable());
-					if (last != null || event != Event.BEFORE_MIGRATE) {
-						versions.commitMigrations(FLYWAY, "Migrations" + ((last != null) ? " up to " + last : ""));
+				String history = context.getConfiguration().getTable();
+				try {
+					commit(event, connection, history);
+				}
+				catch (SQLException ex) {
+					if (FailureOutcome.of(ex) != FailureOutcome.ROLLED_BACK) {
+						throw ex;
 					}
+					// the next run of Flyway would find no new script, and commit nothing
+					connection.rollback();
+					commit(event, connection, history);
 				}
 			}
 		}
 		catch (SQLException ex) {
 			throw new FlywayException("The migrated data could not be committed as a version: " + ex.getMessage(), ex);
 		}
+	}
+
+	private static void commit(Event event, Connection connection, String history) throws SQLException {
+		// Flyway's connection waits for the write lock before a statement, as
+		// long as for a migration. The unwrapped one would give up much sooner.
+		connection.createStatement().close();
+		BranchVersions versions = connection.unwrap(BranchVersions.class);
+		if (event == Event.AFTER_MIGRATE_APPLIED || versions.resolve("HEAD").parents().isEmpty()) {
+			String last = lastMigration(connection, history);
+			if (last != null || event != Event.BEFORE_MIGRATE) {
+				versions.commitMigrations(FLYWAY, "Migrations" + ((last != null) ? " up to " + last : ""));
+			}
+		}
+		connection.commit();
 	}
 
 	private static @Nullable String lastMigration(Connection connection, String history) throws SQLException {

@@ -5,28 +5,37 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import liquibase.Scope;
 import liquibase.changelog.FastCheckService;
 import liquibase.integration.spring.SpringLiquibase;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.callback.BaseCallback;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -34,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests that the commit of migrated data waits for another instance.
+ * Tests for the commit of migrated data.
  */
 class MigrationCommitTests {
 
@@ -78,6 +87,51 @@ class MigrationCommitTests {
 			other.commit();
 			commit.get(60, TimeUnit.SECONDS);
 			assertThat(Sql.rows(url, "SELECT message FROM dolt_log").get(0)).startsWith("Migrations");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void flywayCommitsTheVersionOnTheNextLeader(@TempDir Path directory) throws Exception {
+		try (NodeProcess node = NodeProcess.launch(directory.resolve("node"), "--address", FreePort.address())
+			.awaitReady()) {
+			String url = "jdbc:dqlite://" + node.address() + "/app?strict=true&versions=true";
+			Path scripts = Files.createDirectory(directory.resolve("scripts"));
+			migrate("Flyway", url, scripts, 1, "CREATE TABLE team (id INT PRIMARY KEY)");
+			Files.writeString(scripts.resolve("V2__script.sql"), "INSERT INTO team VALUES (1)");
+			AtomicBoolean killed = new AtomicBoolean();
+			MethodInterceptor killer = (call) -> {
+				if (call.getMethod().getName().equals("commit") && Sql.rows(url, "SELECT id FROM team").size() == 1
+						&& ((Connection) call.getThis()).unwrap(HookableConnection.class)
+							.transactionState() == TransactionState.WRITING
+						&& !killed.getAndSet(true)) {
+					node.kill();
+					node.restart();
+				}
+				return call.proceed();
+			};
+			DataSource dataSource = new DriverManagerDataSource(url) {
+
+				@Override
+				public Connection getConnection() throws SQLException {
+					ProxyFactory proxy = new ProxyFactory(Connection.class, killer);
+					proxy.setTarget(super.getConnection());
+					return (Connection) proxy.getProxy();
+				}
+
+			};
+			// with a target, Flyway takes no further lock between the script and the
+			// version
+			Flyway.configure()
+				.dataSource(dataSource)
+				.locations("filesystem:" + scripts)
+				.target("next")
+				.callbacks(MigrationCommit.addTo(new Callback[0]))
+				.load()
+				.migrate();
+			assertThat(killed).isTrue();
+			assertThat(Sql.rows(url, "SELECT message FROM dolt_log")).startsWith("Migrations up to V2 script",
+					"Migrations up to V1 script");
 		}
 	}
 
