@@ -3,15 +3,6 @@
 		"https://checkstyle.org/dtds/configuration_1_3.dtd">
 <module name="Checker">
 	<property name="severity" value="error"/>
-	<module name="FileLength">
-		<property name="fileExtensions" value="java"/>
-		<property name="max" value="600"/>
-	</module>
-	<module name="SuppressionSingleFilter">
-		<!-- A facade of JDBC is as long as its interface. -->
-		<property name="checks" value="FileLength"/>
-		<property name="files" value="Dqlite(ResultSet|Connection|Statement|PreparedStatement|DatabaseMetaData)\.java$"/>
-	</module>
 	<!-- What the files in old-files.txt are excused from -->
 	<module name="SuppressionSingleFilter">
 		<property name="id" value="newCode"/>

@@ -131,15 +131,13 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		// each of these is one layer, whose subjects call each other as SQL nests
-		DescribedPredicate<JavaClass> translation = resideInAPackage(BASE + "jdbc.internal.translation..");
+		// one layer, whose subjects call each other
 		DescribedPredicate<JavaClass> definitions = resideInAPackage(BASE + "jdbc.internal.definitions..");
 		// exceptions that have moved down extend their former classes, which programs
 		// catch
 		check(slices().matching(BASE + "(**)")
 			.should()
 			.beFreeOfCycles()
-			.ignoreDependency(translation, translation)
 			.ignoreDependency(definitions, definitions)
 			.ignoreDependency(BASE + "node.failure.NodeStartException", BASE + "node.NodeStartException")
 			.ignoreDependency(BASE + "client.leader.NoLeaderException", BASE + "client.NoLeaderException"));

@@ -45,11 +45,19 @@ class ArchitectureTests {
 	 */
 	private static final String SHARED = "internal.catalog";
 
+	private static final String TRANSLATION = "jdbc.internal.translation";
+
 	/**
-	 * The layers that have a package for each subject. Their rules call each other as SQL
-	 * nests, a query in an expression in a query, so each counts as one package.
+	 * The packages that count as one together with those inside them.
 	 */
-	private static final List<String> DIVIDED = List.of("jdbc.internal.translation", "jdbc.internal.definitions");
+	private static final List<String> DIVIDED = List.of(TRANSLATION, "jdbc.internal.definitions");
+
+	/**
+	 * The packages inside the translation, from the lowest to the highest.
+	 */
+	private static final List<String> TRANSLATION_LAYERS = List.of("backend", "model", "dialect", "access", "numbers",
+			"verbatim", "time", "text", "casts", "arithmetic", "arrays", "json", "spellings", "comparisons", "indexes",
+			"checks", "calls", "queries", "stored", "writes", "statements", "ddl");
 
 	/**
 	 * An exception that has moved down extends its former class, which programs catch.
@@ -149,6 +157,24 @@ class ArchitectureTests {
 		}
 		assertThat(others).as("queries of sqlite_schema belong in internal.catalog")
 			.containsExactly("EngineErrors.java");
+	}
+
+	@ArchTest
+	void layersOfTheTranslationOnlyUseLowerOnes(JavaClasses classes) {
+		String root = BASE + "." + TRANSLATION;
+		List<String> layers = Stream
+			.concat(TRANSLATION_LAYERS.stream().map((name) -> root + "." + name), Stream.of(root))
+			.toList();
+		assertThat(classes.stream().map(JavaClass::getPackageName).filter((name) -> name.startsWith(root)).distinct())
+			.containsExactlyInAnyOrderElementsOf(layers);
+		for (int i = 1; i < layers.size(); i++) {
+			noClasses().that()
+				.resideInAnyPackage(layers.subList(0, i).toArray(String[]::new))
+				.should()
+				.dependOnClassesThat()
+				.resideInAPackage(layers.get(i))
+				.check(classes);
+		}
 	}
 
 	@ArchTest

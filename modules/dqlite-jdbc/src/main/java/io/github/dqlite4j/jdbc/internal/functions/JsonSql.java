@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.functions;
 
+import java.util.regex.Pattern;
+
 /**
  * Compares, joins and takes apart documents of JSON, with the functions of SQLite.
  */
@@ -25,7 +27,19 @@ public final class JsonSql {
 			|| char(1) END AS piece FROM dqlite_parts CROSS JOIN (SELECT '' AS side UNION ALL SELECT '~' LIMIT 2) \
 			WHERE side = '' OR part GLOB '[[{]*' ORDER BY place || side))""";
 
+	private static final String STEP = "\\s*+(?!(?i:null)\\b)(?:[\\p{L}_][-\\p{L}\\w]*+|0|[1-9]\\d{0,8})\\s*+";
+
+	private static final Pattern PATH = Pattern.compile("'\\{" + STEP + "(?:," + STEP + "){0,20}}'");
+
 	private JsonSql() {
+	}
+
+	/**
+	 * Return whether SQL is a literal path of plain keys and positions, such as
+	 * <code>'{a,0}'</code>.
+	 */
+	public static boolean isPlainPath(String literal) {
+		return PATH.matcher(literal).matches();
 	}
 
 	/**

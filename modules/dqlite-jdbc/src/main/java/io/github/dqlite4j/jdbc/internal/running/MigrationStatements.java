@@ -29,8 +29,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.access.DataAccesses;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -201,7 +201,7 @@ final class MigrationStatements {
 	 * tables that it searches.
 	 */
 	private static Effects effects(DataAccess write, Table table, boolean truncates, SchemaSession session,
-			Translator.Catalog catalog) throws SQLException {
+			Catalog catalog) throws SQLException {
 		boolean changesKey = table.keys()
 			.stream()
 			.flatMap(List::stream)

@@ -18,7 +18,7 @@ import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Verb;
-import io.github.dqlite4j.jdbc.internal.translation.stored.SerialKeys;
+import io.github.dqlite4j.jdbc.internal.translation.ddl.SerialKeys;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;

@@ -21,8 +21,9 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.GeneratedValues;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
-import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.SequenceUses;
 import io.github.dqlite4j.jdbc.sql.NextValue;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -128,10 +129,10 @@ final class SequenceValues {
 			if (name == null) {
 				arguments[step.argument()] = null;
 			}
-			else if (step.action() == GeneratedValues.Action.SET) {
+			else if (step.action() == SequenceUses.Action.SET) {
 				set(rows, deadline);
 			}
-			else if (step.action() != GeneratedValues.Action.NEXT) {
+			else if (step.action() != SequenceUses.Action.NEXT) {
 				arguments[step.argument()] = repeat(step.action(), name.toString(), generation, forEachRow, deadline);
 			}
 			else if (query != null) {
@@ -155,8 +156,7 @@ final class SequenceValues {
 		if (steps.isEmpty()) {
 			return given;
 		}
-		@Nullable Object[] arguments = Arrays.copyOf(given,
-				steps.get(0).argument() + steps.size() * GeneratedValues.Step.RESULTS);
+		@Nullable Object[] arguments = Arrays.copyOf(given, steps.get(0).argument() + steps.size() * SequenceUses.RESULTS);
 		for (GeneratedValues.Step step : steps) {
 			put(arguments, step, new Block(1, 1), Long.MAX_VALUE);
 		}
@@ -179,7 +179,7 @@ final class SequenceValues {
 		SequenceDefinition definition = this.definitions.find(sequence, deadline);
 		int count = 1;
 		while (count < steps.size() && (definition == null || !definition.cycles())
-				&& steps.get(count).action() == GeneratedValues.Action.NEXT && steps.get(count).query() == null
+				&& steps.get(count).action() == SequenceUses.Action.NEXT && steps.get(count).query() == null
 				&& name.equals(steps.get(count).name().value(arguments))) {
 			count++;
 		}
@@ -263,9 +263,9 @@ final class SequenceValues {
 		return counter.table().toLowerCase(Locale.ROOT);
 	}
 
-	private long repeat(GeneratedValues.Action action, String text, GeneratedValues statement, Set<String> forEachRow,
+	private long repeat(SequenceUses.Action action, String text, GeneratedValues statement, Set<String> forEachRow,
 			Deadline deadline) throws SQLException {
-		if (action == GeneratedValues.Action.CURRENT) {
+		if (action == SequenceUses.Action.CURRENT) {
 			String name = name(text);
 			String table = statement.countedTable();
 			IdentityCounters.Counter counter = (table != null && this.definitions.find(name, deadline) == null)
@@ -277,12 +277,12 @@ final class SequenceValues {
 			}
 			return current(name, deadline);
 		}
-		Long value = (action == GeneratedValues.Action.FIRST_ID) ? firstId()
+		Long value = (action == SequenceUses.Action.FIRST_ID) ? firstId()
 				: (this.lastTable != null) ? Long.valueOf(id("main", this.lastTable, deadline)) : this.lastValue;
 		if (value == null) {
 			throw SqlExceptions.state(
 					"This connection knows no generated value for "
-							+ ((action == GeneratedValues.Action.LAST) ? "lastval" : "LAST_INSERT_ID")
+							+ ((action == SequenceUses.Action.LAST) ? "lastval" : "LAST_INSERT_ID")
 							+ ": insert a row first, or use the generated keys",
 					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}

@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.running;
 import java.sql.SQLException;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.translation.stored.CreateTableAs;
+import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 

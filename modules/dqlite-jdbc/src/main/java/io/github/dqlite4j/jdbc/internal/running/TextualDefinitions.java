@@ -6,8 +6,8 @@ import java.util.Set;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.StoredCalculations;
 import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.internal.translation.numbers.VerbatimDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param checked the definitions that were checked under this version of the schema
  * @param catalog the tables
  */
-record TextualDefinitions(Set<String> checked, Translator.Catalog catalog) {
+record TextualDefinitions(Set<String> checked, Catalog catalog) {
 
 	/**
 	 * Return the table that a verbatim statement of the application writes to, or
 	 * {@code null}. If it compares nothing, as {@code INSERT … VALUES}, its translation
 	 * looks at no table.
 	 */
-	static @Nullable Table target(SqlStatement statement, Translator.Catalog catalog) throws SQLException {
+	static @Nullable Table target(SqlStatement statement, Catalog catalog) throws SQLException {
 		if (!statement.has(SqlStatement.Trait.VERBATIM) || statement.has(SqlStatement.Trait.AS_STORED)
 				|| !statement.kind().countsRows()) {
 			return null;

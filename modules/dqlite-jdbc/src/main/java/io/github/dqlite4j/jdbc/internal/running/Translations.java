@@ -25,12 +25,13 @@ import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
-import io.github.dqlite4j.jdbc.internal.translation.Target;
-import io.github.dqlite4j.jdbc.internal.translation.Target.Strictness;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.internal.translation.numbers.VerbatimDecimals;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Strictness;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -163,7 +164,7 @@ final class Translations {
 	/**
 	 * Return the tables as a translation would find them.
 	 */
-	Translator.Catalog catalog(Deadline deadline) throws SQLException {
+	Catalog catalog(Deadline deadline) throws SQLException {
 		refresh(deadline);
 		return new Reading(this.tables, deadline);
 	}
@@ -292,7 +293,7 @@ final class Translations {
 		}
 	}
 
-	private Translator translator(Translator.Catalog catalog) {
+	private Translator translator(Catalog catalog) {
 		ConnectionOptions options = this.sessions.cluster().options();
 		return new Translator(catalog, Target.ofStatements(this.functions, Strictness.of(options.strict()))
 			.withUnicodeOrder(options.unicodeOrder()), options.declaredTypeGuard());
@@ -416,7 +417,7 @@ final class Translations {
 	/**
 	 * The schema as one translation reads it.
 	 */
-	private static final class Reading implements Translator.Catalog {
+	private static final class Reading implements Catalog {
 
 		private final KnownTables tables;
 

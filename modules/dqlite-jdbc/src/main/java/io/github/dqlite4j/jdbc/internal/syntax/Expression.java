@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -160,6 +161,23 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	 * {@code IS NOT}.
 	 */
 	record Binary(Place place, Expression left, String operator, Expression right) implements Expression {
+
+		private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
+
+		/**
+		 * Return whether the operator is one of {@code + - * / %}.
+		 */
+		public boolean isArithmetic() {
+			return this.operator.length() == 1 && "+-*/%".contains(this.operator);
+		}
+
+		/**
+		 * Return whether the operator compares its operands, as {@code IS} does too.
+		 */
+		public boolean isComparison() {
+			return COMPARISONS.contains(this.operator) || this.operator.startsWith("IS");
+		}
+
 	}
 
 	/**

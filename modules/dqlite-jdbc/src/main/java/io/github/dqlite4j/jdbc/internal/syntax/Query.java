@@ -43,6 +43,15 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	}
 
 	/**
+	 * Return the words that sort NULL above all values, to follow the direction of a
+	 * term; none if it has its own.
+	 */
+	public static String nullsHighest(Expression term) {
+		String direction = direction(term);
+		return direction.contains("NULLS") ? "" : direction.contains("DESC") ? " NULLS FIRST" : " NULLS LAST";
+	}
+
+	/**
 	 * Return the empty place behind a term of ORDER BY and its ASC or DESC.
 	 */
 	public static Place behindDirection(Expression term) {

@@ -14,9 +14,11 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
-import io.github.dqlite4j.jdbc.internal.translation.stored.CreateTableAs;
-import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
-import io.github.dqlite4j.jdbc.internal.translation.writes.KeyLookups;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Slots;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
+import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
+import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -25,23 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Translation {
 
-	/**
-	 * The parameter for the time of the transaction.
-	 */
-	static final Slot CLOCK = new Slot(0, (none) -> null, null);
-
-	/**
-	 * The parameter for the time that a trigger sets in an update.
-	 */
-	static final Slot STATEMENT_CLOCK = new Slot(0, null, null);
-
 	private final SqlStatement statement;
 
 	private final Slot[] slots;
 
 	private final boolean usesClock;
 
-	private final List<Result> results;
+	private final List<ResultColumn> results;
 
 	private final boolean strict;
 
@@ -61,30 +53,31 @@ public final class Translation {
 
 	private final List<OtherSpellings.Assumption> assumptions;
 
-	Translation(SqlStatement statement, List<Slot> slots, List<Result> results, Context context) throws SQLException {
+	Translation(SqlStatement statement, List<Slot> slots, List<ResultColumn> results, Context context,
+			@Nullable CreateTableAs copy, @Nullable KeyLookups keyLookups) throws SQLException {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
 		this.usesClock = slots.stream().anyMatch(Translation::isClock);
 		this.results = results;
 		this.strict = context.isStrictStatement();
-		this.relabels = results.stream().anyMatch((result) -> result.label != null);
-		this.kinds = context.usedKinds();
-		this.zone = context.usedZone();
-		this.generation = context.sequences().generation();
-		this.doubt = context.firstDoubt();
-		this.copy = context.copy();
-		this.keyLookups = context.keyLookups();
-		this.assumptions = context.assumptions();
+		this.relabels = results.stream().anyMatch((result) -> result.label() != null);
+		this.kinds = context.arguments().usedKinds();
+		this.zone = context.slots().usedZone();
+		this.generation = GeneratedValues.of(context.sequences(), context.slots());
+		this.doubt = context.findings().firstDoubt();
+		this.copy = copy;
+		this.keyLookups = keyLookups;
+		this.assumptions = context.arguments().assumptions();
 	}
 
 	/**
 	 * Create a translation that fits all values.
 	 */
-	public Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
+	Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
 		this(statement, slots, doubt, List.of(), false);
 	}
 
-	private Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt, List<Result> results,
+	private Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt, List<ResultColumn> results,
 			boolean strict) {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
@@ -115,12 +108,12 @@ public final class Translation {
 	 * Return how to read a query of plain columns, with the classes of {@code strict}.
 	 */
 	public static Translation ofColumns(SqlStatement query, Table table, List<String> names) {
-		List<Result> results = names.stream().map((name) -> {
+		List<ResultColumn> results = names.stream().map((name) -> {
 			Table.Column column = table.column(name);
 			SqlType type = (column != null) ? column.type() : SqlType.UNKNOWN;
 			boolean time = type.kind().isTemporal();
 			boolean typed = time || List.of(Kind.DECIMAL, Kind.BOOLEAN, Kind.UUID, Kind.ARRAY).contains(type.kind());
-			return new Result(typed ? type : null, time, false, null);
+			return new ResultColumn(typed ? type : null, time, false, null);
 		}).toList();
 		return new Translation(query, List.of(), null, results, true);
 	}
@@ -157,7 +150,7 @@ public final class Translation {
 	 * @return a decimal, a boolean, a UUID, a date or a time, or {@code null}
 	 */
 	public @Nullable SqlType resultType(int column) {
-		return (column < this.results.size()) ? this.results.get(column).type : null;
+		return (column < this.results.size()) ? this.results.get(column).type() : null;
 	}
 
 	/**
@@ -178,7 +171,7 @@ public final class Translation {
 		}
 		String[] labels = new String[names.size()];
 		for (int i = 0; i < labels.length; i++) {
-			String label = this.results.get(i).label;
+			String label = this.results.get(i).label();
 			labels[i] = (label != null) ? label : names.get(i);
 		}
 		return List.of(labels);
@@ -189,10 +182,10 @@ public final class Translation {
 	 * its end.
 	 */
 	public String shown(int column, String text) {
-		if (column < this.results.size() && this.results.get(column).interval) {
+		if (column < this.results.size() && this.results.get(column).interval()) {
 			return Interval.shown(text);
 		}
-		return (column < this.results.size() && this.results.get(column).time) ? TimeValue.withoutZeros(text) : text;
+		return (column < this.results.size() && this.results.get(column).time()) ? TimeValue.withoutZeros(text) : text;
 	}
 
 	/**
@@ -230,7 +223,7 @@ public final class Translation {
 		@Nullable Object[] values = new Object[this.slots.length];
 		for (int i = 0; this.usesClock && i < values.length; i++) {
 			if (isClock(this.slots[i])) {
-				values[i] = clock.time(this.slots[i] == STATEMENT_CLOCK);
+				values[i] = clock.time(this.slots[i] == Slots.STATEMENT_CLOCK);
 			}
 		}
 		for (int i = 0; i < values.length; i++) {
@@ -242,7 +235,7 @@ public final class Translation {
 	}
 
 	private static boolean isClock(Slot slot) {
-		return slot == CLOCK || slot == STATEMENT_CLOCK;
+		return slot == Slots.CLOCK || slot == Slots.STATEMENT_CLOCK;
 	}
 
 	/**
@@ -292,12 +285,6 @@ public final class Translation {
 		 */
 		@Nullable String time(boolean ofStatement) throws SQLException;
 
-	}
-
-	/**
-	 * How a result column is read.
-	 */
-	public record Result(@Nullable SqlType type, boolean time, boolean interval, @Nullable String label) {
 	}
 
 }

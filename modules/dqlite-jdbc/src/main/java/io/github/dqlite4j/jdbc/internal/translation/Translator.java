@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -16,12 +15,18 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.ddl.DdlTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
-import io.github.dqlite4j.jdbc.internal.translation.numbers.VerbatimDecimals;
-import io.github.dqlite4j.jdbc.internal.translation.stored.DdlTranslator;
-import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
-import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.model.Arguments;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
+import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
+import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
+import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -48,14 +53,6 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 */
 	public Translator(Catalog catalog, Target target) {
 		this(catalog, target, true);
-	}
-
-	/**
-	 * Return the translator of a part of the schema.
-	 * @param strict whether a strict connection defines it
-	 */
-	public static Translator forStoredSql(Catalog catalog, Target.Use use, boolean strict) {
-		return new Translator(catalog, new Target(use, Target.Strictness.of(strict)));
 	}
 
 	/**
@@ -95,7 +92,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	public static boolean needsTables(SqlStatement statement) throws SQLException {
 		return definesByQuery(statement) || VerbatimDecimals.concern(statement) && !statement.listsColumns()
 				|| !statement.words().contains("TABLE") && !statement.has(SqlStatement.Trait.VERBATIM)
-						&& StoredSql.needsTables(StatementParser.read(statement.sql()));
+						&& DdlTranslator.needsTables(StatementParser.read(statement.sql()));
 	}
 
 	/**
@@ -114,7 +111,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 				? written.withSql(new VerbatimDecimals(this.catalog, true, Difference::appliesTo).rewrite(written))
 				: written;
 		if (isStored(statement)) {
-			DdlTranslator definitions = new DdlTranslator(this);
+			DdlTranslator definitions = definitions();
 			return new Translation(statement.withSql(definitions.translate(statement)),
 					Translation.slots(arguments.length), definitions.doubt());
 		}
@@ -129,16 +126,19 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		if (parsed.tree() instanceof Statement.Unknown unknown) {
 			return new Translation(unchanged(statement), Translation.slots(arguments.length), unknown.doubt());
 		}
-		Context context = new Context(this, Translation.kinds(statement.parameterCount(), arguments, earlier),
-				arguments);
+		Context context = StatementEnvironment.newContext(this.catalog, this.target,
+				new Arguments(Translation.kinds(statement.parameterCount(), arguments, earlier), arguments));
 		context.original(statement.sql());
 		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
-		List<Translation.Result> types = new StatementTranslator(context, text, new Scope()).translate(parsed.tree());
+		StatementTranslator translator = new StatementTranslator(context, text, new Scope());
+		List<ResultColumn> types = translator.translate(parsed.tree());
 		List<Slot> slots = new ArrayList<>();
-		String translated = Placeholders.renumbered(text.text(), context.slots(), slots);
+		String translated = Placeholders.renumbered(text.text(), context.slots().all(), slots);
 		Intervals.requireNoneLeft(translated);
-		return new Translation(new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
-				statement.traits(), statement.lockTimeout()), slots, types, context);
+		return new Translation(
+				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
+						statement.traits(), statement.lockTimeout()),
+				slots, types, context, translator.copy(), translator.keyLookups());
 	}
 
 	/**
@@ -150,8 +150,12 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 */
 	public Translation translate(SqlStatement written, TableDefinition part, Map<String, String> others)
 			throws SQLException {
-		DdlTranslator definitions = new DdlTranslator(this);
+		DdlTranslator definitions = definitions();
 		return new Translation(written.withSql(definitions.table(part, others, true)), List.of(), definitions.doubt());
+	}
+
+	private DdlTranslator definitions() {
+		return new DdlTranslator(this.catalog, this.target.isStrict(), this.guardsTypes);
 	}
 
 	/**
@@ -164,41 +168,6 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	private static SqlStatement unchanged(SqlStatement statement) {
 		boolean stored = statement.kind() == StatementKind.DEFINITION && !statement.words().contains("VIEW");
 		return stored ? statement : statement.withSql(TextCasts.replace(statement.sql()));
-	}
-
-	/**
-	 * Finds the tables and views of a database.
-	 */
-	@FunctionalInterface
-	public interface Catalog {
-
-		/**
-		 * Find a table or view.
-		 * @param schema {@code main}, {@code temp}, or {@code null} for either
-		 * @param name its name, in any case
-		 * @return the table, or {@code null} if there is none
-		 * @throws SQLException if the schema can't be read
-		 */
-		@Nullable Table table(@Nullable String schema, String name) throws SQLException;
-
-		/**
-		 * Return the labels of an enum.
-		 * @param type its name, in any case
-		 * @return the labels in their order; none if there is no such enum
-		 * @throws SQLException if the schema can't be read
-		 */
-		default List<String> labels(String type) throws SQLException {
-			return List.of();
-		}
-
-		/**
-		 * Return what has run before the statement, if it is a part of a WITH that
-		 * writes.
-		 */
-		default @Nullable EarlierCtes earlierParts() {
-			return null;
-		}
-
 	}
 
 }

@@ -25,8 +25,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.WithPart;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param catalog the tables
  * @param conditions translates the filters
  */
-public record DataAccesses(Translator.Catalog catalog, Conditions conditions) {
+public record DataAccesses(Catalog catalog, Conditions conditions) {
 
 	/**
 	 * Return the accesses of a statement. Only TRUNCATE and a WITH that writes have

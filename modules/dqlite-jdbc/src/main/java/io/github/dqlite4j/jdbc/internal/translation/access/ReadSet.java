@@ -21,7 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ final class ReadSet {
 
 	private static final Set<String> OUTER = Set.of("LEFT", "RIGHT", "FULL");
 
-	private final Translator.Catalog catalog;
+	private final Catalog catalog;
 
 	private final DataAccesses.Conditions conditions;
 
@@ -53,7 +53,7 @@ final class ReadSet {
 
 	private boolean combined;
 
-	ReadSet(Translator.Catalog catalog, DataAccesses.Conditions conditions) {
+	ReadSet(Catalog catalog, DataAccesses.Conditions conditions) {
 		this.catalog = catalog;
 		this.conditions = conditions;
 	}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -19,28 +20,36 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
-import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Coercions;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
+import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes, converts and stores arrays. The engine sees them as JSON, so a rule must ask for
- * an array with {@link Expressions#orArray}. All others refuse it.
+ * an array with {@code Expressions.orArray}. All others refuse it.
  * <p>
  * {@code ARRAY[1, 2]} becomes {@code '[1,2]'}, and {@code '{a,b}'::text[]} becomes
  * {@code '["a","b"]'}.
  */
 public final class ArrayValues {
+
+	/**
+	 * Elements that are never rounded, and that the JSON of an array spells as
+	 * PostgreSQL's does.
+	 */
+	private static final Set<Kind> PLAIN = Set.of(Kind.TEXT, Kind.INTEGER, Kind.BOOLEAN, Kind.UUID, Kind.DATE);
 
 	private ArrayValues() {
 	}
@@ -79,11 +88,11 @@ public final class ArrayValues {
 	 * NULL last. Each element becomes its sign and 16 hex digits, so <code>{1,10}</code>
 	 * follows <code>{1,9}</code>.
 	 */
-	public static String sortKey(Value array) throws SQLException {
+	static String sortKey(Value array) throws SQLException {
 		if (type(array).elements().kind() != Kind.INTEGER) {
 			throw refusal("Sorting by an array of anything but integers");
 		}
-		return ArrayOperations.overElements(array, "NULL",
+		return overElements(array, "NULL",
 				"SELECT ifnull(group_concat(ifnull(atom >= 0, 2) || printf('%016x', atom), ''), '') FROM json_each(dqlite_left)");
 	}
 
@@ -98,7 +107,7 @@ public final class ArrayValues {
 	/**
 	 * Return the value of {@code ARRAY[…]}.
 	 */
-	static Value of(Context context, List<Value> items) throws SQLException {
+	public static Value of(Context context, List<Value> items) throws SQLException {
 		if (occurIn(items)) {
 			throw ArrayText.severalDimensions();
 		}
@@ -171,7 +180,7 @@ public final class ArrayValues {
 	public static Value cast(Context context, Value value, String declared) throws SQLException {
 		if (!ArrayType.isWritten(declared)) {
 			if (SqlType.declared(declared).kind() == Kind.TEXT && TextualArrays.is(context, value)) {
-				return Coercions.exactCast(context, TextualArrays.cast(context, value), declared);
+				return Casts.exactCast(context, TextualArrays.cast(context, value), declared);
 			}
 			throw refusal("The cast of an array to " + Place.shown(declared));
 		}
@@ -184,7 +193,7 @@ public final class ArrayValues {
 			return constant(known.literal(), type);
 		}
 		if (known == null && !labels.isEmpty() && value.is(Kind.ARRAY) && !labels.equals(type(value).labels())) {
-			return cast.withSql(ArrayOperations.overElements(value, "NULL",
+			return cast.withSql(overElements(value, "NULL",
 					"SELECT iif(count(*), %s, dqlite_left) FROM json_each(dqlite_left) WHERE atom NOT IN (%s)"
 						.formatted(
 								context.failure(SqlState.INVALID_TEXT_REPRESENTATION,
@@ -198,23 +207,21 @@ public final class ArrayValues {
 	}
 
 	/**
-	 * Return the SQL that stores a value, if either it or its column is an array.
+	 * Return the SQL that stores a value in a column of any type.
 	 */
 	public static String stored(Context context, Value value, SqlType type, String name) throws SQLException {
 		ArrayType array = type.array();
-		if (array == null) {
-			throw ArrayType.notAnArray(name);
-		}
-		return converted(context, value, array, name);
+		return (array != null) ? converted(context, value, array, name) : Coercions.stored(context, value, type, name);
 	}
 
 	public static String converted(Context context, Value value, ArrayType type, String name) throws SQLException {
-		context.noteArray();
+		context.findings().note(Feature.ARRAY);
 		if (value.known() != null) {
 			String sql = context.derive(value, (given) -> type.stored(given, name));
 			if (!sql.equals(value.sql())) {
-				context.doubtIfLeftAsWritten("An array that is written as a text is not supported here",
-						"write it as ARRAY[…]");
+				context.findings()
+					.doubtIfLeftAsWritten("An array that is written as a text is not supported here",
+							"write it as ARRAY[…]");
 			}
 			return sql;
 		}
@@ -230,8 +237,7 @@ public final class ArrayValues {
 			String checked = context
 				.strictly(() -> element.withSql(Coercions.stored(context, element, type.elements(), name)))
 				.sql();
-			return ArrayOperations.overElements(value, "NULL",
-					"SELECT json_group_array(" + checked + ") FROM json_each(dqlite_left)");
+			return overElements(value, "NULL", "SELECT json_group_array(" + checked + ") FROM json_each(dqlite_left)");
 		}
 		throw SqlExceptions.syntax(
 				"Converting " + (value.is(Kind.ARRAY) ? type(value) : "a value that is no array") + " to " + type
@@ -264,7 +270,7 @@ public final class ArrayValues {
 	/**
 	 * Return the type of an array of values like one.
 	 */
-	static ArrayType like(Value value) throws SQLException {
+	public static ArrayType like(Value value) throws SQLException {
 		ElementType element = ElementType.of(value.kind());
 		if (element == null) {
 			throw Unsupported.of("An array of bytes, of JSON or for a value of unknown type",
@@ -296,7 +302,7 @@ public final class ArrayValues {
 			case INTEGER -> (value.isInt() && value.column() == null)
 					? Coercions.stored(context, value, SqlType.INTEGER, "the array") : value.sql();
 			case TEXT, DECIMAL -> "(" + Texts.text(context, value) + ") || ''";
-			default -> TimeSql.stored(context, TimeCalls.precise(context, value)).sql();
+			default -> TimeSql.stored(context, ClockSql.precise(context, value)).sql();
 		};
 	}
 
@@ -326,6 +332,19 @@ public final class ArrayValues {
 	public static boolean isAsStored(Expression operand) {
 		return operand instanceof Expression.Unary unary && unary.operator().equals("COLLATE")
 				&& unary.place().text().endsWith("COLLATE BINARY");
+	}
+
+	public static boolean isPlain(ArrayType type) {
+		return PLAIN.contains(type.elements().kind());
+	}
+
+	/**
+	 * Return a query of {@code dqlite_left} and {@code dqlite_right}, or NULL if the
+	 * array is.
+	 */
+	public static String overElements(Value array, String other, String query) throws SQLException {
+		return "(SELECT (" + query + ") FROM (SELECT " + RepeatedOperands.inSubquery(array) + " AS dqlite_left, "
+				+ other + " AS dqlite_right) WHERE dqlite_left NOTNULL)";
 	}
 
 }

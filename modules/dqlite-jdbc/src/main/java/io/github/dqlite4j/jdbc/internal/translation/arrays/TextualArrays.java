@@ -7,8 +7,8 @@ import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
@@ -24,7 +24,7 @@ public final class TextualArrays {
 	/**
 	 * Return whether a value is such a column.
 	 */
-	public static boolean is(Context context, Value value) throws SQLException {
+	static boolean is(Context context, Value value) throws SQLException {
 		Table.Column column = value.is(Kind.ARRAY) ? value.column() : null;
 		Table table = (column != null) ? context.table(null, column.table()) : null;
 		return column != null && table != null && table.view() == null
@@ -55,7 +55,7 @@ public final class TextualArrays {
 		String element = ArrayValues.text(context, ArrayValues.element(ArrayValues.type(array), "member.atom"));
 		String quoted = "iif(text = '' OR upper(text) = 'NULL' OR text GLOB '*[{},\"\\ ' || char(9, 10, 11, 12, 13) || ']*', "
 				+ "'\"' || replace(replace(text, '\\', '\\\\'), '\"', '\\\"') || '\"', text)";
-		return Value.of(ArrayOperations.overElements(array, "NULL", "SELECT '{' || ifnull(group_concat(ifnull(" + quoted
+		return Value.of(ArrayValues.overElements(array, "NULL", "SELECT '{' || ifnull(group_concat(ifnull(" + quoted
 				+ ", 'NULL')), '') || '}' FROM (SELECT " + element + " AS text FROM json_each(dqlite_left) AS member)"),
 				Kind.TEXT);
 	}
@@ -69,9 +69,9 @@ public final class TextualArrays {
 		if (elements == Kind.INTEGER || !is(context, array)) {
 			return ArrayValues.sortKey(array);
 		}
-		return (!ArrayOperations.isPlain(ArrayValues.type(array)) || !ArrayValues.type(array)
+		return (!ArrayValues.isPlain(ArrayValues.type(array)) || !ArrayValues.type(array)
 			.labels()
-			.isEmpty()) ? asText(context, array).sql() : ArrayOperations.overElements(array, "NULL",
+			.isEmpty()) ? asText(context, array).sql() : ArrayValues.overElements(array, "NULL",
 					"SELECT ifnull(group_concat(iif(atom ISNULL, '2', '1' || hex(atom) || '00'), ''), '') FROM json_each(dqlite_left)");
 	}
 

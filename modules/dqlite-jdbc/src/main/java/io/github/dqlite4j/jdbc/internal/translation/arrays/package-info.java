@@ -1,7 +1,5 @@
 /**
- * Translates arrays, which are stored as JSON. {@link ArrayCalls} is the entry.
- * {@link ArrayValues} first converts the operands, and {@link ArrayOperations} then joins
- * or searches them.
+ * Makes and converts arrays, which are stored as JSON. {@link ArrayValues} is the entry.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/arrays.txt} and
  * {@code ArrayTests}.

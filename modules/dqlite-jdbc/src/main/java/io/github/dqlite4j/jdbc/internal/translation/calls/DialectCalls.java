@@ -34,24 +34,24 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
-import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayOperations;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
-import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonPaths;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.model.SequenceUses;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.text.RegexCalls;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
-import io.github.dqlite4j.jdbc.internal.translation.writes.GeneratedValues;
+import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -113,19 +113,17 @@ public final class DialectCalls {
 				(call) -> JsonPaths.call(call.context, call.name(), call.arguments.get(0), call.arguments.get(1)));
 		add("JSONB_STRIP_NULLS", (call) -> call
 			.result(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.arguments.get(0).withSql(call.sql(0))))));
-		add("UUID_TO_BIN BIN_TO_UUID", (call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
-		add("ENCODE",
-				(call) -> call.hasFlag(1, "hex")
-						? call.result("iif((%1$s) IS NULL, NULL, lower(hex(%1$s)))"
-							.formatted(Coercions.exactCast(call.context, call.arguments.get(0), "bytea").sql()))
-						: null);
+		add("UUID_TO_BIN BIN_TO_UUID", (call) -> Casts.exactCast(call.context, call.arguments.get(0), "uuid"));
+		add("ENCODE", (call) -> call.hasFlag(1, "hex") ? call.result("iif((%1$s) IS NULL, NULL, lower(hex(%1$s)))"
+			.formatted(Casts.exactCast(call.context, call.arguments.get(0), "bytea").sql())) : null);
 		add("DECODE", DialectCalls::decode);
-		add("NEXTVAL", (call) -> call.context.sequences().next(call.arguments.get(0)));
-		add("CURRVAL", (call) -> call.context.sequences().current(call.arguments.get(0)));
-		add("LASTVAL", (call) -> call.context.sequences().last(GeneratedValues.Action.LAST));
-		add("LAST_INSERT_ID", (call) -> call.context.sequences().last(GeneratedValues.Action.FIRST_ID));
-		add("SETVAL", (call) -> call.context.sequences().set(call.call, call.arguments));
-		add("PG_GET_SERIAL_SEQUENCE", (call) -> call.context.sequences().ofColumn(call.literal(0), call.literal(1)));
+		add("NEXTVAL", (call) -> new SequenceCalls(call.context).next(call.arguments.get(0)));
+		add("CURRVAL", (call) -> new SequenceCalls(call.context).current(call.arguments.get(0)));
+		add("LASTVAL", (call) -> new SequenceCalls(call.context).last(SequenceUses.Action.LAST));
+		add("LAST_INSERT_ID", (call) -> new SequenceCalls(call.context).last(SequenceUses.Action.FIRST_ID));
+		add("SETVAL", (call) -> new SequenceCalls(call.context).set(call.call, call.arguments));
+		add("PG_GET_SERIAL_SEQUENCE",
+				(call) -> new SequenceCalls(call.context).ofColumn(call.literal(0), call.literal(1)));
 	}
 
 	private final Context context;
@@ -143,7 +141,7 @@ public final class DialectCalls {
 	 * @param text the call, in which all but the name and the arguments is translated
 	 * @param type the type of its result
 	 */
-	public DialectCalls(Context context, Expression.Call call, List<Value> arguments, Splice text, SqlType type) {
+	DialectCalls(Context context, Expression.Call call, List<Value> arguments, Splice text, SqlType type) {
 		this.context = context;
 		this.call = call;
 		this.arguments = arguments;
@@ -173,7 +171,7 @@ public final class DialectCalls {
 	private static void addTexts() {
 		add("STRPOS",
 				(call) -> call.result("instr(" + (call.arguments.get(0).is(Kind.BYTEA)
-						? call.sql(0) + ", " + Coercions.exactCast(call.context, call.arguments.get(1), "bytea").sql()
+						? call.sql(0) + ", " + Casts.exactCast(call.context, call.arguments.get(1), "bytea").sql()
 						: call.text(0) + ", " + call.text(1)) + ")"));
 		add("PG_SUBSTRING", DialectCalls::substring);
 		add("TRANSLATE", (call) -> call.result(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
@@ -184,7 +182,7 @@ public final class DialectCalls {
 		add("TO_HEX", (call) -> call.result("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
 			.formatted(call.sql(0), call.arguments.get(0).isInt() ? "0xffffffff" : "-1")));
 		add("MD5", DialectCalls::md5);
-		add("SHA256", (call) -> call.digest(Coercions.exactCast(call.context, call.arguments.get(0), "bytea").sql()));
+		add("SHA256", (call) -> call.digest(Casts.exactCast(call.context, call.arguments.get(0), "bytea").sql()));
 		add("CONVERT_TO", DialectCalls::utf8);
 		add("REGEXP_MATCH", (call) -> call.regex().match());
 		add("REGEXP_SPLIT_TO_ARRAY", (call) -> call.regex().split());
@@ -258,12 +256,13 @@ public final class DialectCalls {
 		for (int i = 0; i < this.arguments.size(); i++) {
 			values.add(switch (function.signatures().get(0).parameter(i)) {
 				case TEXT -> text(i);
-				case DATE, TIME -> TimeCalls.wall(this.context, this.arguments.get(i));
+				case DATE, TIME -> CalendarTimes.wall(this.context, this.arguments.get(i));
 				default -> sql(i);
 			});
 		}
 		Value value = result(function.sql(values));
-		return function.is(SqlFunction.Trait.VOLATILE) ? this.context.random(value) : value;
+		return function.is(SqlFunction.Trait.VOLATILE) ? this.context.findings().note(Feature.RANDOM_VALUE, value)
+				: value;
 	}
 
 	private TimeCalls times() {
@@ -337,7 +336,7 @@ public final class DialectCalls {
 	/**
 	 * Translate an aggregate of intervals, or return {@code null} for any other call.
 	 */
-	public @Nullable Value ofIntervals() throws SQLException {
+	@Nullable Value ofIntervals() throws SQLException {
 		return (this.arguments.size() != 1 || this.call.distinct()) ? null : Intervals.aggregate(this.context,
 				this.call.name(), this.arguments.get(0), (function, argument) -> renamed(function, List.of(argument)));
 	}
@@ -369,7 +368,7 @@ public final class DialectCalls {
 	 * are.
 	 */
 	private Value extreme(String function) throws SQLException {
-		List<Value> values = Coercions.unify(this.context, this.arguments);
+		List<Value> values = CommonType.unify(this.context, this.arguments);
 		Value first = Comparisons.distinct(this.context, values.get(0));
 		if (values.size() == 1) {
 			return first.picked("(" + first.sql() + ")");
@@ -485,7 +484,7 @@ public final class DialectCalls {
 			return null;
 		}
 		return JsonOperators.set(sql(0), Quoting.literal(path), sql(2),
-				has(3) ? Coercions.exactCast(this.context, this.arguments.get(3), "boolean").sql() : null);
+				has(3) ? Casts.exactCast(this.context, this.arguments.get(3), "boolean").sql() : null);
 	}
 
 	private Value decode() throws SQLException {
@@ -504,7 +503,7 @@ public final class DialectCalls {
 	private Value date() throws SQLException {
 		String text = "(printf('%%04d-%%02d-%%02d', %1$s, %2$s, %3$s) || substr('', (%1$s) + (%2$s) + (%3$s)))"
 			.formatted(sql(0), sql(1), sql(2));
-		return Coercions.exactCast(this.context, text(text), "date");
+		return Casts.exactCast(this.context, text(text), "date");
 	}
 
 	private Value substring() throws SQLException {
@@ -551,7 +550,7 @@ public final class DialectCalls {
 		}
 		if (RANDOM_TEXT.matcher(this.call.arguments().get(0).place().text()).lookingAt()) {
 			// the digest of a random value is just as random
-			return this.context.random(text("lower(hex(randomblob(16)))"));
+			return this.context.findings().note(Feature.RANDOM_VALUE, text("lower(hex(randomblob(16)))"));
 		}
 		return digest(value.is(Kind.BYTEA) ? sql(0) : text(0));
 	}

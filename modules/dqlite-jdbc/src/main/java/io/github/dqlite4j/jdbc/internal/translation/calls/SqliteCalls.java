@@ -16,15 +16,16 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
-import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
-import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
-import io.github.dqlite4j.jdbc.internal.translation.numbers.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
@@ -63,7 +64,7 @@ public final class SqliteCalls {
 	 * @param text the call, in which all but the name and the arguments is translated
 	 * @param type the type of its result
 	 */
-	public SqliteCalls(Context context, Expression.Call call, List<Value> arguments, Splice text, SqlType type) {
+	SqliteCalls(Context context, Expression.Call call, List<Value> arguments, Splice text, SqlType type) {
 		this.context = context;
 		this.call = call;
 		this.arguments = arguments;
@@ -130,7 +131,7 @@ public final class SqliteCalls {
 				sql.add(Texts.text(this.context, argument));
 			}
 			else {
-				sql.add(DecimalSql.forFunction(this.context, name, argument));
+				sql.add(forFunction(name, argument));
 			}
 		}
 		if (positions && sql.size() >= 2 && sql.size() <= 3) {
@@ -144,6 +145,19 @@ public final class SqliteCalls {
 			return result(part);
 		}
 		return result(write(sql));
+	}
+
+	/**
+	 * Return the argument of a function of SQLite, which must not take a wide decimal for
+	 * a text: {@code json_array(a)} becomes {@code json_array(json(a))}.
+	 */
+	private String forFunction(String function, Value value) throws SQLException {
+		if (!value.isWide()) {
+			return DecimalSql.loose(this.context, value);
+		}
+		this.context.findings().note(Feature.WIDE_DECIMAL);
+		return function.startsWith("JSON") ? "json(" + Texts.text(this.context, value) + ")"
+				: DecimalSql.number(this.context, value);
 	}
 
 	/**
@@ -167,7 +181,7 @@ public final class SqliteCalls {
 		if (this.arguments.stream().anyMatch((value) -> !DecimalSql.isSoft(value))) {
 			Difference.APPROXIMATE.appliesTo(name.toLowerCase(Locale.ROOT));
 		}
-		if (!this.context.checksOnNode() || this.context.isIndexed(this.call)) {
+		if (!this.context.checksOnNode() || this.context.indexes().has(this.call)) {
 			return result;
 		}
 		return result.derived(Arithmetic.orFailure("nullif(nullif(" + result.sql() + ", 9e999), -9e999)",
@@ -235,7 +249,7 @@ public final class SqliteCalls {
 		if (labels != null) {
 			return labels.label(write(labels.positions(this.arguments)), first());
 		}
-		List<Value> results = Coercions.unify(this.context, this.arguments.subList(from, this.arguments.size()));
+		List<Value> results = CommonType.unify(this.context, this.arguments.subList(from, this.arguments.size()));
 		List<String> sql = new ArrayList<>(this.arguments.subList(0, from).stream().map(Value::sql).toList());
 		for (Value result : results) {
 			sql.add(compares ? Comparisons.distinct(this.context, result).sql() : result.sql());
@@ -261,7 +275,7 @@ public final class SqliteCalls {
 		List<String> sql = new ArrayList<>(this.arguments.stream().map(Value::sql).toList());
 		Value result = first();
 		if (sql.size() == 3) {
-			List<Value> both = Coercions.unify(this.context, List.of(first(), this.arguments.get(2)));
+			List<Value> both = CommonType.unify(this.context, List.of(first(), this.arguments.get(2)));
 			result = both.get(0);
 			sql.set(0, result.sql());
 			sql.set(2, both.get(1).sql());
@@ -333,10 +347,10 @@ public final class SqliteCalls {
 		if (index + 1 < sql.size() && isText(index + 1, "localtime")) {
 			Value time = this.arguments.get(index);
 			if (isText(index, "now") || time.is(Form.NOW)) {
-				sql.set(index + 1, this.context.currentOffsetModifier());
+				sql.set(index + 1, this.context.slots().currentOffsetModifier());
 			}
 			else if (time.kind().isTemporal() && this.context.hasFunctions()) {
-				sql.set(index, "dqlite_shift(" + time.sql() + ", " + this.context.zoneRules() + ", 'local')");
+				sql.set(index, "dqlite_shift(" + time.sql() + ", " + this.context.slots().zoneRules() + ", 'local')");
 				sql.set(index + 1, "'0 seconds'");
 			}
 		}

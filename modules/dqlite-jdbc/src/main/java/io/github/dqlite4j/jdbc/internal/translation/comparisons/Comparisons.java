@@ -3,36 +3,40 @@ package io.github.dqlite4j.jdbc.internal.translation.comparisons;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.OtherTimes;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
+import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import io.github.dqlite4j.jdbc.internal.translation.time.Intervals;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparisons;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
-import io.github.dqlite4j.jdbc.internal.translation.time.UnconvertedDates;
-import io.github.dqlite4j.jdbc.internal.translation.writes.TimeTriggerColumns;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -45,15 +49,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Comparisons {
 
-	private static final Set<String> OPERATORS = Set.of("=", "<>", "<", "<=", ">", ">=");
-
 	private static final Pattern POSITION = Pattern.compile("[-+(\\s]*+\\d++[)\\s]*+");
 
 	private Comparisons() {
-	}
-
-	public static boolean isOperator(String operator) {
-		return OPERATORS.contains(operator) || operator.startsWith("IS");
 	}
 
 	/**
@@ -74,9 +72,9 @@ public final class Comparisons {
 			return lengths;
 		}
 		List<Value> converted = UnconvertedDates.converted(context, operands, orders);
-		TimeComparisons times = TimeComparisons.of(context, converted);
+		TimeComparison times = TimeComparison.of(context, converted, orders);
 		if (times != null) {
-			return times.forms(converted, orders);
+			return new OtherTimes(times).forms(converted);
 		}
 		if (operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
 			return decimals(context, operands, orders);
@@ -207,7 +205,7 @@ public final class Comparisons {
 
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
 				&& !value.is(Form.NOW) && context.hasFunctions();
-		return spellings ? TimeTriggerColumns.byValue(context, value.kind(), value.sql())
+		return spellings ? TimeSql.byValue(context, value.kind(), value.sql())
 				: JsonOperators.byValue(context, value).sql();
 	}
 
@@ -218,9 +216,9 @@ public final class Comparisons {
 	 * tell apart
 	 */
 	public static String order(Context context, Expression term, Value value, boolean last) throws SQLException {
-		String collation = context.textOrder().ofTerm(term, value);
+		String collation = new TextOrder(context).ofTerm(term, value);
 		if (!collation.isEmpty()) {
-			return context.textOrder().apply(collation, group(context, value));
+			return new TextOrder(context).apply(collation, group(context, value));
 		}
 		if (value.is(Kind.ARRAY)) {
 			return TextualArrays.sortKey(context, value);
@@ -230,10 +228,10 @@ public final class Comparisons {
 			return labels.position(value.sql());
 		}
 		if (StoredDecimals.apply(context, value)) {
-			context.noteWideDecimal();
+			context.findings().note(Feature.WIDE_DECIMAL);
 			return DecimalTexts.key(value.sql());
 		}
-		IndexKey key = IndexKey.of(context, value);
+		IndexKey key = indexKey(context, value);
 		if (key != null && key.sorts() && (last || key.fit() != Fit.NEAR)) {
 			return key.sql();
 		}
@@ -260,6 +258,17 @@ public final class Comparisons {
 		}
 		String sql = group(context, value);
 		return context.hasFunctions() ? value.withSql(sql) : Value.of(sql, value.type(), Form.STORED);
+	}
+
+	/**
+	 * Return the key of an expression or of a long decimal, or {@code null}.
+	 */
+	public static @Nullable IndexKey indexKey(Context context, Value value) throws SQLException {
+		Table.Column column = value.column();
+		Table table = (column != null && value.isIndexedColumn() && value.is(Form.DIGITS) && context.hasFunctions())
+				? context.table(null, column.table()) : null;
+		return (column != null && table != null && table.hasSortKey(column))
+				? new IndexKey(SortKeys.ofDecimal(value.sql()), Fit.DIGITS, true) : value.indexed();
 	}
 
 }

@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public record EqualRange(String first, String last) {
 		}
 		if (column.column() == null || !value.is(Kind.DOUBLE) || value.known() == null
 				|| !SINGLE_PRECISION.matcher(column.column().declaredType()).matches()
-				|| !context.isOtherSpelling(value.known(), Kind.DOUBLE)) {
+				|| !EqualSpellings.isOther(context, value.known(), Kind.DOUBLE)) {
 			return null;
 		}
 		return new EqualRange(context.derive(value, (given) -> edge(given, Double.NEGATIVE_INFINITY)),
@@ -94,13 +95,13 @@ public record EqualRange(String first, String last) {
 		}
 		if (ranges.size() <= mostRanges) {
 			return ranges.stream()
-				.map((range) -> IndexConditions.between(column.sql(), range.first, range.last))
+				.map((range) -> Ranges.between(column.sql(), range.first, range.last))
 				.collect(Collectors.joining(" OR "));
 		}
 		String all = ranges.stream()
 			.map((range) -> range.first + "), (" + range.last)
 			.collect(Collectors.joining("), (", "(column1 + 0) FROM (VALUES (", ")))"));
-		return IndexConditions.between(column.sql(), "(SELECT min" + all, "(SELECT max" + all);
+		return Ranges.between(column.sql(), "(SELECT min" + all, "(SELECT max" + all);
 	}
 
 }

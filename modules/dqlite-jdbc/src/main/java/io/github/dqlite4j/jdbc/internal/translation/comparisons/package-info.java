@@ -1,10 +1,10 @@
 /**
- * Translates comparisons, BETWEEN, IN and LIKE. {@link Predicates} is the entry.
- * {@link Comparisons} brings the operands into one form, and the package {@code indexes}
- * then adds what an index needs.
+ * Brings operands into forms that the engine compares, sorts and groups by value.
+ * {@link Comparisons} is the entry. {@link CommonType} does the same for the results of
+ * one expression.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/types.txt} and
- * {@code SpellingTests}.
+ * {@code answers/order.txt}.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.translation.comparisons;

@@ -16,7 +16,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 
 /**
  * Writes the spellings of other databases as the calls and clauses for which the rules of
@@ -37,11 +37,11 @@ public final class DialectRewriter {
 	 * Parse a statement. If it has foreign spellings, the result is that of the text
 	 * without them.
 	 */
-	public static Parsed<Statement> statement(String sql, Translator.Catalog catalog) throws SQLException {
+	public static Parsed<Statement> statement(String sql, Catalog catalog) throws SQLException {
 		return of(StatementParser.read(sql), catalog);
 	}
 
-	public static Parsed<Statement> of(Parsed<Statement> parsed, Translator.Catalog catalog) throws SQLException {
+	public static Parsed<Statement> of(Parsed<Statement> parsed, Catalog catalog) throws SQLException {
 		if (parsed.tree() instanceof Statement.Unknown || parsed.spellings().isEmpty()) {
 			return parsed;
 		}
@@ -57,10 +57,10 @@ public final class DialectRewriter {
 	 */
 	public static String expression(String sql) throws SQLException {
 		Parsed<Expression> parsed = StatementParser.readExpression(sql);
-		return (parsed.doubt() == null) ? text(parsed, (schema, name) -> null) : sql;
+		return (parsed.doubt() == null) ? text(parsed, Catalog.NONE) : sql;
 	}
 
-	private static String text(Parsed<?> parsed, Translator.Catalog catalog) throws SQLException {
+	private static String text(Parsed<?> parsed, Catalog catalog) throws SQLException {
 		DialectRewriter text = new DialectRewriter();
 		ExpressionRewriter expressions = new ExpressionRewriter(text);
 		QueryRewriter queries = new QueryRewriter(text, expressions);

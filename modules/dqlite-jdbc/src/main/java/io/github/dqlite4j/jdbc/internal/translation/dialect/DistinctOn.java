@@ -11,7 +11,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.queries.NullOrder;
 
 /**
  * Writes {@code SELECT DISTINCT ON} with a window that numbers the rows of each key.
@@ -60,7 +59,7 @@ final class DistinctOn {
 		List<String> directed = new ArrayList<>();
 		for (int i = 0; i < terms.size(); i++) {
 			Expression term = this.written.order().get(i);
-			directed.add(terms.get(i) + Query.direction(term) + NullOrder.highest(term));
+			directed.add(terms.get(i) + Query.direction(term) + Query.nullsHighest(term));
 		}
 		return terms.isEmpty() ? "" : " ORDER BY " + String.join(", ", directed);
 	}

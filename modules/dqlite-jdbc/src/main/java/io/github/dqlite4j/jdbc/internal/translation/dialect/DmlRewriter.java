@@ -18,7 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -34,9 +34,9 @@ final class DmlRewriter {
 
 	private final DialectRewriter text;
 
-	private final Translator.Catalog catalog;
+	private final Catalog catalog;
 
-	DmlRewriter(DialectRewriter text, Translator.Catalog catalog) {
+	DmlRewriter(DialectRewriter text, Catalog catalog) {
 		this.text = text;
 		this.catalog = catalog;
 	}

@@ -14,10 +14,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Origin;
-import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
-import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
-import io.github.dqlite4j.jdbc.internal.translation.queries.SetReturningFunctions;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +43,7 @@ final class ExpressionRewriter {
 			return (match.negated() ? "(NOT " : "(") + test(match) + ")";
 		}
 		if (expression instanceof DialectExpression.JsonOperation json) {
-			return JsonOperators.respelled(json, this.text.of(json.left()), this.text.of(json.right()));
+			return JsonRewriter.of(json, this.text.of(json.left()), this.text.of(json.right()));
 		}
 		if (expression instanceof DialectExpression.Quantified quantified) {
 			return quantified(quantified);
@@ -159,7 +157,7 @@ final class ExpressionRewriter {
 		if (tree != null && Origin.isBoundToRows(tree)) {
 			throw RepeatedOperands.boundToRows();
 		}
-		String items = SetReturningFunctions.respelled(
+		String items = QueryRewriter.setReturning(
 				new DialectClause.Members(test.place(), "unnest", test.array(), false, "dqlite_each", List.of()),
 				array);
 		return "(CASE WHEN %1$s IS %2$s) THEN %2$s WHEN (%4$s) NOTNULL AND NOT %1$s ISNULL) THEN %3$s END)".formatted(

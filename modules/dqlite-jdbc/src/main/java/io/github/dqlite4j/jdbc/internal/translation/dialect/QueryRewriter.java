@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -13,7 +15,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Spelling;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.queries.SetReturningFunctions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,11 +71,11 @@ final class QueryRewriter {
 			return unnest(unnest);
 		}
 		if (spelling instanceof DialectClause.Members members) {
-			return SetReturningFunctions.respelled(members, this.text.of(members.argument()));
+			return setReturning(members, this.text.of(members.argument()));
 		}
 		if (spelling instanceof DialectClause.Lateral lateral) {
 			String rows = this.text.of(lateral.rows());
-			return SetReturningFunctions.respelled(lateral, lateral.scalar() ? "(SELECT " + rows + ")"
+			return setReturning(lateral, lateral.scalar() ? "(SELECT " + rows + ")"
 					: lateral.series() ? "(SELECT * FROM " + rows + ")" : rows);
 		}
 		if (spelling instanceof DialectClause.DistinctOn select) {
@@ -145,6 +146,22 @@ final class QueryRewriter {
 		return "(WITH RECURSIVE dqlite_series(dqlite_item) AS (SELECT " + start + " WHERE " + start + end
 				+ " UNION ALL SELECT " + next + " FROM dqlite_series WHERE " + next + end + ") SELECT dqlite_item AS "
 				+ Quoting.identifier(series.column()) + " FROM dqlite_series)";
+	}
+
+	static String setReturning(DialectClause.Members members, String argument) {
+		return setReturning(members.function(), argument, members.numbered(), members.alias(), members.columns());
+	}
+
+	private static String setReturning(DialectClause.Lateral lateral, String query) {
+		return setReturning(lateral.series() ? SetReturningCalls.SERIES : SetReturningCalls.LATERAL, query, false,
+				lateral.alias(), lateral.columns());
+	}
+
+	private static String setReturning(String function, String argument, boolean numbered, String alias,
+			List<String> columns) {
+		return SetReturningCalls.RESPELLED + "('" + function + "', " + argument + (numbered ? ", 1" : ", 0")
+				+ columns.stream().map((name) -> ", " + Quoting.literal(name)).collect(Collectors.joining()) + ") AS "
+				+ Quoting.identifier(alias);
 	}
 
 }

@@ -14,14 +14,14 @@ import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Origin;
-import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
-import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.EqualRange;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,19 +130,6 @@ public final class IndexConditions {
 				&& scope.tables().contains(column)) ? scope.value(column) : null;
 		return (value != null && value.column() != null && value.column().leads()
 				&& (value.is(Kind.INTEGER) || value.is(Kind.UUID) || value.is(Kind.TEXT))) ? value.column() : null;
-	}
-
-	/**
-	 * Return a range with few rows. The engine would expect so many that it reads the
-	 * table instead of a dozen such ranges. It still expects fewer of an equality, and
-	 * prefers the index for that.
-	 */
-	public static String between(String term, String first, String last) {
-		return "likelihood(" + term + " >= " + first + ", 0.008) AND likelihood(" + term + " <= " + last + ", 0.008)";
-	}
-
-	static String numbers(String term) {
-		return between(term, "-9e999", "9e999");
 	}
 
 	public String comparison(Value left, String operator, Value right, String test) throws SQLException {

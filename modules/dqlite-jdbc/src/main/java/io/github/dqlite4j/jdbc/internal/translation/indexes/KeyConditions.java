@@ -14,21 +14,25 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Origin;
-import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.EqualRange;
-import io.github.dqlite4j.jdbc.internal.translation.comparisons.EqualSpellings;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.OtherTimes;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.SpellingLookup;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparisons;
-import io.github.dqlite4j.jdbc.internal.translation.time.UnconvertedDates;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * For {@code lower(name) = 'ab'}, the condition is
  * {@code lower(name) IN (SELECT … dqlite_spellings('ab', 'lower') …) OR …}.
  */
-public final class KeyConditions {
+final class KeyConditions {
 
 	private final Context context;
 
@@ -69,7 +73,7 @@ public final class KeyConditions {
 		if (!rows.isIndexedColumn() && rows.indexed() == null || value.origin().isBoundToRows()) {
 			return null;
 		}
-		IndexKey key = IndexKey.of(this.context, rows);
+		IndexKey key = Comparisons.indexKey(this.context, rows);
 		if (operator.equals("IS")) {
 			// IS TRUE is no comparison
 			String equal = value.is(Kind.BOOLEAN) ? null : of(rows, "=", value);
@@ -90,7 +94,7 @@ public final class KeyConditions {
 		}
 		EqualRange equals = EqualRange.of(this.context, rows, value, !equal);
 		if (equals != null) {
-			return range(rows.sql(), operator, equals.first(), equals.last());
+			return Ranges.of(rows.sql(), operator, equals.first(), equals.last());
 		}
 		if (equal && rows.is(Form.DIGITS)) {
 			return new KeySets(this.context, rows).ofList(List.of(value));
@@ -102,29 +106,29 @@ public final class KeyConditions {
 					? String.join(" " + operator + " ", rows.labels().positions(List.of(rows, value)))
 					: rows.sql() + " IN " + rows.labels().labelsThatAre(operator, value.sql());
 		}
-		TimeComparisons times = TimeComparisons.of(this.context, List.of(rows, value));
+		TimeComparison times = TimeComparison.of(this.context, List.of(rows, value), false);
 		if (times == null) {
 			return null;
 		}
-		String range = times.range(rows, operator, value);
+		String range = new TimeRanges(times).range(rows, operator, value);
 		if (!UnconvertedDates.apply(this.context, rows, value, !equal)) {
 			return range;
 		}
 		if (!equal) {
 			String bound = UnconvertedDates.bound(rows, operator, value);
 			String withNumbers = rangeOr(new IndexKey(rows.sql(), Fit.SAME, false), operator, bound,
-					IndexConditions.numbers(rows.sql()));
+					Ranges.numbers(rows.sql()));
 			// numbers sort before all texts, so only a lower bound hides them
 			return this.bounds.containsKey(List.of(rows.sql(), ">=")) ? withNumbers : bound;
 		}
 		return (range != null) ? range + " OR " + rows.sql() + " = " + value.sql()
-				: rows.sql() + " IN (" + times.spelled(value).get(0) + ", " + value.sql() + ")";
+				: rows.sql() + " IN (" + new OtherTimes(times).spelled(value).get(0) + ", " + value.sql() + ")";
 	}
 
 	private @Nullable String ofKey(Value rows, IndexKey key, String operator, Value value) throws SQLException {
-		TimeComparisons times = TimeComparisons.of(this.context, List.of(rows, value));
+		TimeComparison times = TimeComparison.of(this.context, List.of(rows, value), false);
 		if (times != null) {
-			String range = times.nearby(key, operator, value);
+			String range = new TimeRanges(times).nearby(key, operator, value);
 			return (range == null || key.fit() != Fit.DAY) ? range
 					: rangeOr(key, operator, range, key.sql() + " IS NULL");
 		}
@@ -179,15 +183,7 @@ public final class KeyConditions {
 		String number = "(" + DecimalSql.number(this.context, value) + ")";
 		String unit = (key.fit() == Fit.ROUNDED) ? " + 1e-" + rows.type().leastScale() : "";
 		String margin = " (abs(" + number + " * 1e-9) + 1e-3" + unit + ")";
-		return range(key.sql(), operator, number + " -" + margin, number + " +" + margin);
-	}
-
-	/**
-	 * Return the part of a range that an operator needs.
-	 */
-	public static String range(String term, String operator, String first, String last) {
-		return operator.equals("=") ? IndexConditions.between(term, first, last)
-				: term + (operator.startsWith(">") ? " >= " + first : " <= " + last);
+		return Ranges.of(key.sql(), operator, number + " -" + margin, number + " +" + margin);
 	}
 
 	/**
@@ -196,7 +192,7 @@ public final class KeyConditions {
 	 */
 	private static @Nullable String foldedRange(IndexKey key, String operator, Value value) {
 		return (key.ofJson() || !value.is(Kind.TEXT) || value.origin().has(Trait.COLLATE)) ? null
-				: range(key.sql(), operator, start(value.sql(), '~'),
+				: Ranges.of(key.sql(), operator, start(value.sql(), '~'),
 						start(value.sql(), (key.fit() == Fit.LOWER) ? 'h' : 'H') + SpellingLookup.END);
 	}
 
@@ -219,7 +215,7 @@ public final class KeyConditions {
 		}
 		String text = "(" + value.sql() + ")";
 		return operator.equals("=") ? key.sql() + " IN (" + String.join(", ", KeySets.inJson(text)) + ")"
-				: rangeOr(key, operator, key.sql() + " " + operator + " " + text, IndexConditions.numbers(key.sql()));
+				: rangeOr(key, operator, key.sql() + " " + operator + " " + text, Ranges.numbers(key.sql()));
 	}
 
 	private @Nullable String same(Value rows, IndexKey key, String operator, Value given) throws SQLException {

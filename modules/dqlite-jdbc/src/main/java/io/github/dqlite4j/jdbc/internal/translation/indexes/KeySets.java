@@ -9,17 +9,21 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Origin;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.OtherTimes;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.SpellingLookup;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparisons;
-import io.github.dqlite4j.jdbc.internal.translation.time.UnconvertedDates;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +55,7 @@ public final class KeySets {
 	public KeySets(Context context, Value rows) throws SQLException {
 		this.context = context;
 		this.rows = rows;
-		this.key = IndexKey.of(context, rows);
+		this.key = Comparisons.indexKey(context, rows);
 	}
 
 	/**
@@ -90,7 +94,7 @@ public final class KeySets {
 				|| decimals && Comparisons.areWholeDigits(operands)) {
 			return null;
 		}
-		TimeComparisons times = TimeComparisons.of(this.context, operands);
+		TimeComparison times = TimeComparison.of(this.context, operands, false);
 		List<String> forms = new ArrayList<>();
 		for (Value item : items) {
 			String form = decimals ? digits(this.context, item) : (times != null || item.is(Kind.NULL) || fits(item))
@@ -98,7 +102,7 @@ public final class KeySets {
 			if (form == null || item.origin().isBoundToRows()) {
 				return null;
 			}
-			forms.addAll((times != null) ? times.spelled(item) : List.of(form));
+			forms.addAll((times != null) ? new OtherTimes(times).spelled(item) : List.of(form));
 		}
 		String query = "VALUES (" + String.join("), (", forms) + ")";
 		if (decimals && this.key == null && items.size() <= MOST_LOOKED_UP) {
@@ -127,7 +131,7 @@ public final class KeySets {
 			return PaddedTexts.among(this.context, this.rows, item, query);
 		}
 		List<Value> operands = List.of(this.rows, item);
-		TimeComparisons times = TimeComparisons.of(this.context, operands);
+		TimeComparison times = TimeComparison.of(this.context, operands, false);
 		boolean asStored = this.rows.column() != null && item.column() != null
 				&& (this.rows.is(Kind.DATE) && item.is(Kind.DATE) || Comparisons.areWholeDigits(operands));
 		return (asStored || times == null && !fits(item)) ? null : among(query, times);
@@ -138,30 +142,30 @@ public final class KeySets {
 				: item.is(this.rows.is(Kind.UUID) ? Kind.UUID : Kind.TEXT) && !item.origin().has(Trait.COLLATE);
 	}
 
-	private @Nullable String among(String query, @Nullable TimeComparisons times) throws SQLException {
+	private @Nullable String among(String query, @Nullable TimeComparison times) throws SQLException {
 		String entries = (times != null) ? times(times) : (this.key != null) ? entries(this.key) : null;
 		return (entries == null) ? null : ((this.key != null) ? this.key.sql() : this.rows.sql())
 				+ " IN (WITH dqlite_items(item) AS (SELECT DISTINCT * FROM (" + query + ")) " + entries + ")";
 	}
 
-	private @Nullable String times(TimeComparisons times) throws SQLException {
+	private @Nullable String times(TimeComparison times) throws SQLException {
 		if (this.key != null) {
 			return null;
 		}
 		SpellingLookup lookup = SpellingLookup.of(this.context, this.rows);
-		if (lookup == null || times.isShifted(this.rows)) {
+		if (lookup == null || new TimeRanges(times).isShifted(this.rows)) {
 			return null;
 		}
 		if (this.rows.is(Kind.INSTANT)) {
 			// an instant that is stored with its offset can be up to a day away
 			return lookup.beside(
 					"(SELECT DISTINCT iif(typeof(item) = 'text', substr(item, 1, 10), item) AS item FROM dqlite_items) AS dqlite_items",
-					IndexConditions.between(lookup.term(),
+					Ranges.between(lookup.term(),
 							"iif(typeof(%1$s) = 'text', ifnull(date(%1$s, '-1 days'), %1$s), %1$s)".formatted(ITEM),
 							"iif(typeof(%1$s) = 'text', ifnull(date(%1$s, '1 days'), %1$s) || '~', %1$s)"
 								.formatted(ITEM)));
 		}
-		return lookup.beside("dqlite_items", times.spellings(lookup.term(), ITEM));
+		return lookup.beside("dqlite_items", new TimeRanges(times).spellings(lookup.term(), ITEM));
 	}
 
 	private @Nullable String entries(IndexKey index) throws SQLException {

@@ -6,10 +6,13 @@ import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Origin;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.SpellingLookup;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +84,7 @@ public final class PrefixRanges {
 		while (!Expression.operands(first).isEmpty()) {
 			first = Expression.operands(first).get(0);
 		}
-		return (first instanceof Expression.Parameter parameter) ? context.hasPrefix(parameter.number())
+		return (first instanceof Expression.Parameter parameter) ? context.arguments().hasPrefix(parameter.number())
 				: first instanceof Expression.Literal literal && !LikePatterns.lacksPrefix(literal.value());
 	}
 
@@ -98,17 +101,17 @@ public final class PrefixRanges {
 			String folded = key.function() + "(" + prefix + ")";
 			return (lookup != null)
 					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')", false)
-					: IndexConditions.between(term, extreme("min", "first", folded, key),
+					: Ranges.between(term, extreme("min", "first", folded, key),
 							extreme("max", "last", folded, key) + SpellingLookup.END);
 		}
 		if (lookup != null) {
 			return anyCase ? spellings(term, lookup, prefix, "json_array(upper(%1$s), lower(%1$s))", inOrder)
-					: IndexConditions.between(term, prefix, end(lookup, prefix));
+					: Ranges.between(term, prefix, end(lookup, prefix));
 		}
 		String range = anyCase
-				? IndexConditions.between(term, "upper(" + prefix + ")", "lower(" + prefix + ")" + SpellingLookup.END)
-				: IndexConditions.between(term, prefix, prefix + SpellingLookup.END);
-		return (key != null && key.ofJson()) ? range + " OR " + IndexConditions.numbers(term) : range;
+				? Ranges.between(term, "upper(" + prefix + ")", "lower(" + prefix + ")" + SpellingLookup.END)
+				: Ranges.between(term, prefix, prefix + SpellingLookup.END);
+		return (key != null && key.ofJson()) ? range + " OR " + Ranges.numbers(term) : range;
 	}
 
 	/**
@@ -136,9 +139,9 @@ public final class PrefixRanges {
 		List<String> ranges = new ArrayList<>();
 		for (int i = 0; !inOrder && i < RANGES - 1; i++) {
 			String spelling = found + "LIMIT 1 OFFSET " + i + ")";
-			ranges.add(IndexConditions.between(term, spelling, spelling + SpellingLookup.END));
+			ranges.add(Ranges.between(term, spelling, spelling + SpellingLookup.END));
 		}
-		ranges.add(IndexConditions.between(term, "ifnull(" + found + "LIMIT 1 OFFSET " + ranges.size() + "), x'')",
+		ranges.add(Ranges.between(term, "ifnull(" + found + "LIMIT 1 OFFSET " + ranges.size() + "), x'')",
 				end(lookup, found + "DESC LIMIT 1)")));
 		return String.join(" OR ", ranges);
 	}

@@ -1,8 +1,7 @@
 /**
  * Adds conditions that let a translated comparison use an index. {@link IndexConditions}
- * is the entry. {@link IndexedExpressions} first finds what an index holds for an
- * operand. Then {@link KeyConditions} writes the condition for one value, {@link KeySets}
- * for many, and {@link PrefixRanges} for a pattern.
+ * is the entry. {@link KeyConditions} writes the condition for one value, {@link KeySets}
+ * for many, {@link TimeRanges} for a time, and {@link PrefixRanges} for a pattern.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code IndexUseTests}, and the second run
  * of each case in {@code answers}.

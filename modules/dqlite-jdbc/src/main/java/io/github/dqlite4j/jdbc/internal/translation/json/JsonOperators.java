@@ -4,9 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -16,24 +14,20 @@ import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
-import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
-import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
-import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
-import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayOperations;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
+import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import org.jspecify.annotations.Nullable;
@@ -41,70 +35,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operators of {@code jsonb}.
  * <p>
- * {@code doc #>> '{a,b}'} becomes {@code CASE … ELSE doc -> 'a' ->> 'b' END}.
+ * {@code doc - 'a'} becomes a query of the other members of {@code doc}.
  */
 public final class JsonOperators {
-
-	private static final String STEP = "\\s*+(?!(?i:null)\\b)(?:[\\p{L}_][-\\p{L}\\w]*+|0|[1-9]\\d{0,8})\\s*+";
-
-	private static final Pattern PATH = Pattern.compile("'\\{" + STEP + "(?:," + STEP + "){0,20}}'");
-
-	private static final Map<String, String> CALLS = Map.of("?", "jsonb_exists", "?|", "jsonb_exists_any", "?&",
-			"jsonb_exists_all", "&&", "arrayoverlap");
 
 	private static final ArrayType TEXTS = new ArrayType(ElementType.TEXT, "");
 
 	private JsonOperators() {
-	}
-
-	/**
-	 * Write an operator as a call, or as the steps of its path.
-	 */
-	public static String respelled(DialectExpression.JsonOperation operation, String left, String right)
-			throws SQLException {
-		String operator = operation.operator();
-		if (operator.contains("@")) {
-			return "(jsonb_contains(" + (operator.equals("@>") ? left + ", " + right : right + ", " + left) + "))";
-		}
-		String function = CALLS.get(operator.replace("??", "?"));
-		if (function != null) {
-			return "(" + function + "(" + left + ", " + right + "))";
-		}
-		if (operator.equals("#-") || !PATH.matcher(right).matches()) {
-			return withPath(operator, left, right);
-		}
-		String[] steps = right.replaceAll("['{}\\s]", "").split(",");
-		String sql = left;
-		for (int i = 0; i < steps.length; i++) {
-			String part = sql + ((i == steps.length - 1 && operator.equals("#>>")) ? " ->> " : " -> ");
-			String byKey = part + "'" + steps[i] + "'";
-			// a number is a position in an array, and a key in an object
-			sql = Character.isDigit(steps[i].charAt(0)) ? "coalesce(" + part + steps[i] + ", " + byKey + ")" : byKey;
-			Limits.requireProportion(sql.length(), operation.place().sql());
-		}
-		return "(" + sql + ")";
-	}
-
-	private static String withPath(String operator, String document, String path) throws SQLException {
-		if (operator.equals("#-")) {
-			if (!PATH.matcher(path).matches() || path.matches("(?s).*[{,]\\s*+\\d.*")) {
-				throw Unsupported.of("The operator #- with a path that is no literal of plain keys",
-						"Write json_remove(document, '$.key[0]')");
-			}
-			return "pg_cast(json_remove(" + document + ", '$." + path.replaceAll("['{}\\s]", "").replace(',', '.')
-					+ "'), 'jsonb')";
-		}
-		String call = "(jsonb_extract_path" + (operator.equals("#>>") ? "_text(" : "(") + document;
-		if (path.equals("'{}'")) {
-			return call + "))";
-		}
-		if (!(StatementParser.expression(path) instanceof Expression.Call array) || !array.name().equals("PG_ARRAY")
-				|| array.arguments().isEmpty()) {
-			throw Unsupported.of(
-					"The operator " + operator + " with a path that is no literal of plain keys and positions",
-					"Write ARRAY['a', 'b'], or document -> 'a' ->> 'b'");
-		}
-		return call + ", " + path.substring("pg_array(".length()) + ")";
 	}
 
 	/**
@@ -308,8 +245,9 @@ public final class JsonOperators {
 			.filter((value) -> !Arrays.asList("{}", "[]", "null", "true", "false")
 				.contains(PrintedSql.constant(value.sql())))
 			.count() > 1) {
-			context.doubt("A CHECK or a generated column compares the texts of JSON", new Place("", 0, 0),
-					"compare its parts with ->>");
+			context.findings()
+				.doubt("A CHECK or a generated column compares the texts of JSON", new Place("", 0, 0),
+						"compare its parts with ->>");
 		}
 		return operands.stream().map((value) -> "json(" + value.sql() + ")").toList();
 	}
@@ -334,7 +272,7 @@ public final class JsonOperators {
 			throws SQLException {
 		List<String> steps = List.of(literal.replaceAll("['{}\\s]", "").split(","));
 		// each position repeats the path before it
-		if (!PATH.matcher(literal).matches() || steps.stream().filter((step) -> step.matches("\\d++")).count() > 3) {
+		if (!JsonSql.isPlainPath(literal) || steps.stream().filter((step) -> step.matches("\\d++")).count() > 3) {
 			throw Unsupported.of("jsonb_set with the path " + literal,
 					"Use json_set(document, '$.key[0]', json(value))");
 		}
@@ -362,8 +300,8 @@ public final class JsonOperators {
 	public static String jsonValue(Context context, Value value, String user) throws SQLException {
 		if (value.is(Kind.ARRAY)) {
 			ArrayType type = ArrayValues.type(value);
-			return "json(" + (ArrayOperations.isPlain(type) ? value.sql()
-					: ArrayOperations.overElements(value, "NULL",
+			return "json(" + (ArrayValues.isPlain(type) ? value.sql()
+					: ArrayValues.overElements(value, "NULL",
 							"SELECT json_group_array(" + jsonValue(context, ArrayValues.element(type, "atom"), user)
 									+ ") FROM json_each(dqlite_left)"))
 					+ ")";
@@ -372,7 +310,7 @@ public final class JsonOperators {
 			if (!context.hasFunctions()) {
 				throw Unsupported.of(user + " with a time in a definition or on this engine", "Format it with to_char");
 			}
-			Value time = TimeCalls.precise(context, value);
+			Value time = ClockSql.precise(context, value);
 			return "replace(" + TimeSql.text(context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
 		}
 		if (value.is(Kind.DOUBLE) && (context.isStrict() || value.soft()) && !context.isDefinition()) {

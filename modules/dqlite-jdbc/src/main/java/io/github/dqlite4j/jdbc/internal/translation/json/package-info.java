@@ -1,7 +1,6 @@
 /**
- * Translates the operators and paths of {@code jsonb}. {@link JsonOperators} is the
- * entry. It first writes an operator as a call, and translates that once the types are
- * known.
+ * Translates the operators and paths of {@code jsonb}, once the types are known.
+ * {@link JsonOperators} is the entry.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/json.txt}.
  */

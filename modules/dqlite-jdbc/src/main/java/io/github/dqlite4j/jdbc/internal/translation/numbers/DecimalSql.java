@@ -7,11 +7,10 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 
 /**
@@ -120,12 +119,12 @@ public final class DecimalSql {
 				: operator.equals("*") ? scale(left) + scale(right) : Math.max(scale(left), scale(right));
 		boolean soft = isSoft(left) && isSoft(right);
 		if (context.hasFunctions()) {
-			String second = Arithmetic.checked(context, left, operator, right, operand(context, right));
+			String second = Divisors.checked(context, left, operator, right, operand(context, right));
 			return result("dqlite_" + FUNCTIONS.get(operator) + "(" + operand(context, left) + ", "
 					+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")", scale, soft);
 		}
 		String first = "(" + number(context, left) + ")";
-		String second = "(" + Arithmetic.checked(context, left, operator, right, number(context, right)) + ")";
+		String second = "(" + Divisors.checked(context, left, operator, right, number(context, right)) + ")";
 		if ("+-*".contains(operator) && (scale < 0 || scale > USUAL_SCALE)
 				&& (StoredDecimals.needsAllDigits(context, left) || StoredDecimals.needsAllDigits(context, right))) {
 			Value result = Value.of(first + " " + operator + " " + second, SqlType.decimal(scale), Form.STORED);
@@ -187,18 +186,6 @@ public final class DecimalSql {
 		int precision = context.isStrict() ? Math.max(type.size(), 0) : 0;
 		return result("dqlite_fit(" + argument(context, value) + ", " + precision + ", " + type.scale() + ", '"
 				+ storage + "', " + Quoting.literal(name) + ")", type.scale(), false);
-	}
-
-	/**
-	 * Return the argument of a function of SQLite, which must not take a wide decimal for
-	 * a text: {@code json_array(a)} becomes {@code json_array(json(a))}.
-	 */
-	public static String forFunction(Context context, String function, Value value) throws SQLException {
-		if (!value.isWide()) {
-			return loose(context, value);
-		}
-		context.noteWideDecimal();
-		return function.startsWith("JSON") ? "json(" + Texts.text(context, value) + ")" : number(context, value);
 	}
 
 }

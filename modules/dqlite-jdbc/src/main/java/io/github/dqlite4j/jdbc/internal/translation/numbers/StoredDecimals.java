@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
@@ -15,12 +14,11 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Target;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +49,7 @@ public final class StoredDecimals {
 	 * Return a wide value as an operand of SQLite's arithmetic.
 	 */
 	static String number(Context context, Value value) {
-		context.noteWideDecimal();
+		context.findings().note(Feature.WIDE_DECIMAL);
 		if (context.target().runsOnWrites()) {
 			warn(context);
 		}
@@ -116,7 +114,7 @@ public final class StoredDecimals {
 	 * @return {@code null} if they are compared as numbers
 	 */
 	public static @Nullable List<String> forms(Context context, List<Value> operands) {
-		context.noteWideDecimal();
+		context.findings().note(Feature.WIDE_DECIMAL);
 		if (operands.stream()
 			.skip(1)
 			.map(StoredDecimals::literal)
@@ -154,7 +152,10 @@ public final class StoredDecimals {
 		return (literal != null && (scale < 0 || scale >= literal.scale())) ? cast.around(operand) : cast;
 	}
 
-	private static @Nullable BigDecimal literal(Value value) {
+	/**
+	 * Return the number of a literal, also in a cast that keeps it, or {@code null}.
+	 */
+	public static @Nullable BigDecimal literal(Value value) {
 		if (value.isNumber() && value.inner() != null) {
 			return literal(value.inner());
 		}
@@ -167,7 +168,7 @@ public final class StoredDecimals {
 	 * becomes {@code coalesce(a, '0')}.
 	 */
 	public static Value result(Context context, Value value, int scale) {
-		context.noteWideDecimal();
+		context.findings().note(Feature.WIDE_DECIMAL);
 		return Value.of(text(value), SqlType.decimal(scale).withWidth(SqlType.Width.WIDE), Form.DIGITS);
 	}
 
@@ -212,29 +213,6 @@ public final class StoredDecimals {
 
 	private static String scaled(String text, int scale) {
 		return DecimalTexts.scaled(text, Quoting.literal("0".repeat(scale)));
-	}
-
-	/**
-	 * Let a test of a query select a partial index, whose condition the engine only finds
-	 * by its text. {@code a > 0} becomes {@code (test AND CAST(+(a) AS NUMERIC) > 0)}.
-	 */
-	public static String withIndexCondition(Context context, Scope scope, Expression written, List<Value> operands,
-			String test) throws SQLException {
-		Table.Column column = operands.get(0).isWide() ? operands.get(0).column() : null;
-		boolean exact = column != null
-				&& operands.stream().allMatch((value) -> value.isWide() || literal(value) != null);
-		Table table = (column != null && exact) ? context.table(null, column.table()) : null;
-		List<String> conditions = (table == null) ? List.of()
-				: table.indexes()
-					.stream()
-					.flatMap((index) -> Stream.ofNullable(index.where()))
-					.flatMap((where) -> where.walk().stream())
-					.filter(written.getClass()::isInstance)
-					.map(Table::signature)
-					.toList();
-		String stored = conditions.isEmpty() ? null : StoredSql.asInIndex(written, scope);
-		return (stored != null && conditions.contains(Table.signature(stored))) ? "(" + test + " AND " + stored + ")"
-				: test;
 	}
 
 }

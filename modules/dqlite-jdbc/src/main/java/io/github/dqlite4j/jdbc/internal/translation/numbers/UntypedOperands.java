@@ -10,10 +10,10 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Target;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.TemporalText;
@@ -61,7 +61,7 @@ public final class UntypedOperands {
 			return value;
 		}
 		if (!isFromCopy(value) && !declared(value).equalsIgnoreCase("MONEY") || !isCheckedOnNode(context)) {
-			context.doubt(problem(value), operand.place(), REMEDY);
+			context.findings().doubt(problem(value), operand.place(), REMEDY);
 			return value;
 		}
 		Difference.UNTYPED.appliesTo((value.column() != null) ? value.column().fullName() : "A calculated value");
@@ -121,9 +121,10 @@ public final class UntypedOperands {
 				&& operands.stream().anyMatch((value) -> String.valueOf(value.text()).contains(":"))) {
 			operands.replaceAll((value) -> {
 				LocalDateTime time = localTime(value);
-				return (time == null) ? value.withType(Kind.TIMESTAMP) : Value.of(value.sql(), Kind.MOMENT)
-					.knownAs(new Value.Known(0,
-							new TypedText(Kind.MOMENT, TemporalText.of(time), Zones.instant(time, context.zone()))));
+				return (time == null) ? value.withType(Kind.TIMESTAMP)
+						: Value.of(value.sql(), Kind.MOMENT)
+							.knownAs(new Value.Known(0, new TypedText(Kind.MOMENT, TemporalText.of(time),
+									Zones.instant(time, context.slots().zone()))));
 			});
 		}
 	}

@@ -1,7 +1,6 @@
 /**
- * Calculates with integers, decimals and doubles. {@link Arithmetic} is the entry. It
- * chooses by the types of the operands, and {@link DecimalSql} then writes what must be
- * exact.
+ * Writes decimals and their calculations. {@link DecimalSql} is the entry, and
+ * {@link StoredDecimals} has what differs in a schema.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code answers/decimals.txt} and
  * {@code NumericColumnTests}.

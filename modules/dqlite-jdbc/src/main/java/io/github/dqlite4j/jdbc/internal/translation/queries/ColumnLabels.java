@@ -11,7 +11,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
  * The labels that PostgreSQL gives result columns without an alias. The engine uses their
  * text.
  */
-public final class ColumnLabels {
+final class ColumnLabels {
 
 	private static final String NONE = "?column?";
 

@@ -13,10 +13,11 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +58,7 @@ final class LateralQuery {
 			.anyMatch((field) -> field.facts().collation() != null && field.facts().column() == null)) {
 			throw Unsupported.of("COLLATE in a column of LATERAL", "Write it where the column is used");
 		}
-		context.noteLateral();
+		context.findings().note(Feature.LATERAL);
 		this.context = context;
 		this.rows = TranslatedQuery.of(context, query, scope);
 		if (!this.rows.relation().complete()) {
@@ -86,8 +87,8 @@ final class LateralQuery {
 		for (RowType.Field field : this.context.analysis().of(source).row().fields()) {
 			Relation.Output inner = this.rows.relation().columns().get(columns.size());
 			Value value = unpacked(inner.value(), field.facts().collation(), row, columns.size());
-			columns.add(new Relation.Output(field.name(), this.context.foreign(value), 1,
-					field.name().equals(inner.name()) ? inner.label() : null));
+			columns.add(new Relation.Output(field.name(), this.context.findings().note(Feature.DIALECT_SYNTAX, value),
+					1, field.name().equals(inner.name()) ? inner.label() : null));
 		}
 		return new Relation(columns, true);
 	}

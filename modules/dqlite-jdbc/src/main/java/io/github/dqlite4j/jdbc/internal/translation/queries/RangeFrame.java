@@ -12,9 +12,8 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
@@ -36,7 +35,7 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 	 * Return whether a named window may get its frame elsewhere, as in
 	 * {@code OVER (w RANGE 1 PRECEDING)}.
 	 */
-	public static boolean mayExtend(Expression.Window named, Query.Select select, Query query) {
+	static boolean mayExtend(Expression.Window named, Query.Select select, Query query) {
 		Stream<Expression.Window> inCalls = Stream
 			.concat(select.items().stream().map(Query.Item::expression).filter(Objects::nonNull),
 					query.order().stream())

@@ -13,12 +13,12 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
+import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ public final class SelectList {
 		for (Query.Item item : items) {
 			Expression expression = item.expression();
 			if (expression != null) {
-				this.context.semanticDifferences().inItem(item, expression);
+				new SemanticDifferences(this.context).inItem(item, expression);
 			}
 			Relation columns = (expression == null) ? scope.star(item.name())
 					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.orArray(expression),
@@ -73,7 +73,7 @@ public final class SelectList {
 		}
 	}
 
-	public static String name(Query.Item item, Expression expression) {
+	static String name(Query.Item item, Expression expression) {
 		if (item.name() != null) {
 			return item.name();
 		}
@@ -131,7 +131,8 @@ public final class SelectList {
 			if (listed && (!original.complete()
 					|| original.columns().stream().map((column) -> column.value().sql()).distinct().count() < columns
 						.size())) {
-				this.context.doubt("The order of the columns of this * is not known", item.place(), "list the columns");
+				this.context.findings()
+					.doubt("The order of the columns of this * is not known", item.place(), "list the columns");
 			}
 			else if (changed && original.complete()) {
 				text.put((item.expression() != null) ? item.expression().place() : item.place(),

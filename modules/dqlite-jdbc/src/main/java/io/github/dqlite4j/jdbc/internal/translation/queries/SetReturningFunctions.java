@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -15,20 +14,19 @@ import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 
 /**
  * The functions that return a row for each member of an array or of JSON. Only
@@ -38,7 +36,7 @@ import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
  * {@code SELECT x FROM t, unnest(tags) x} becomes
  * {@code SELECT `x`.atom FROM t, json_each(tags) AS `x`}.
  */
-public final class SetReturningFunctions {
+final class SetReturningFunctions {
 
 	private final Context context;
 
@@ -52,25 +50,10 @@ public final class SetReturningFunctions {
 		this.context = context;
 		this.function = function.toLowerCase(Locale.ROOT);
 		Expressions expressions = new Expressions(context, scope);
-		this.argument = context
-			.foreign(this.function.equals("unnest") ? expressions.orArray(argument) : expressions.of(argument));
+		this.argument = context.findings()
+			.note(Feature.DIALECT_SYNTAX,
+					this.function.equals("unnest") ? expressions.orArray(argument) : expressions.of(argument));
 		RepeatedOperands.inSubquery(this.argument);
-	}
-
-	public static String respelled(DialectClause.Members members, String argument) {
-		return respelled(members.function(), argument, members.numbered(), members.alias(), members.columns());
-	}
-
-	public static String respelled(DialectClause.Lateral lateral, String query) {
-		return respelled(lateral.series() ? SetReturningCalls.SERIES : SetReturningCalls.LATERAL, query, false,
-				lateral.alias(), lateral.columns());
-	}
-
-	private static String respelled(String function, String argument, boolean numbered, String alias,
-			List<String> columns) {
-		return SetReturningCalls.RESPELLED + "('" + function + "', " + argument + (numbered ? ", 1" : ", 0")
-				+ columns.stream().map((name) -> ", " + Quoting.literal(name)).collect(Collectors.joining()) + ") AS "
-				+ Quoting.identifier(alias);
 	}
 
 	/**
@@ -131,7 +114,7 @@ public final class SetReturningFunctions {
 			.toList();
 	}
 
-	public static SQLException misplaced(Expression.Call call) {
+	static SQLException misplaced(Expression.Call call) {
 		return Unsupported.of(call.name().toLowerCase(Locale.ROOT) + " in this place", "Put it into FROM");
 	}
 

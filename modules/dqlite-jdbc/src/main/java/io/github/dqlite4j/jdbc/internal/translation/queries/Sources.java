@@ -21,18 +21,20 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.MaterializedCte;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.numbers.SharedDecimals;
-import io.github.dqlite4j.jdbc.internal.translation.stored.WritableView;
-import io.github.dqlite4j.jdbc.internal.translation.writes.EarlierCtes;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +79,9 @@ public final class Sources {
 		boolean recursive = table.readsItself();
 		if (recursive && !table.recursive() && (outer.names().commonTable(table.name()) != null
 				|| this.context.table(null, table.name()) != null)) {
-			this.context.doubt(
-					"The query " + table.name() + " of WITH would read itself instead of the table of that name",
-					table.query().place(), "give it another name, or write WITH RECURSIVE");
+			this.context.findings()
+				.doubt("The query " + table.name() + " of WITH would read itself instead of the table of that name",
+						table.query().place(), "give it another name, or write WITH RECURSIVE");
 		}
 		Set<Integer> exact = new HashSet<>();
 		TranslatedQuery rows = TranslatedQuery.of(this.context, table.query(), scope, (first) -> {
@@ -151,7 +153,7 @@ public final class Sources {
 			else {
 				scope.define(source, relation(source, scope));
 			}
-			this.context.semanticDifferences().inJoin(source, analyzed.join(), scope);
+			new SemanticDifferences(this.context).inJoin(source, analyzed.join(), scope);
 			SharedDecimals.put(this.context, this.text, analyzed.join(), scope);
 		}
 		for (Expression condition : from.conditions()) {
@@ -223,7 +225,7 @@ public final class Sources {
 	/**
 	 * Return whether a source is the table with one row that MySQL and H2 have.
 	 */
-	public static boolean isDual(Context context, Query.Source source) throws SQLException {
+	static boolean isDual(Context context, Query.Source source) throws SQLException {
 		return source.schema() == null && source.name().equalsIgnoreCase("dual")
 				&& context.table(null, source.name()) == null;
 	}
@@ -234,12 +236,13 @@ public final class Sources {
 		Relation common = (defined != null) ? scope.defined(defined) : null;
 		if (defined != null && common == null) {
 			common = Relation.UNKNOWN;
-			this.context.doubt("The query " + source.name() + " of WITH is used before it is defined", source.place(),
-					"define it first, and under a name that no table has");
+			this.context.findings()
+				.doubt("The query " + source.name() + " of WITH is used before it is defined", source.place(),
+						"define it first, and under a name that no table has");
 		}
 		EarlierCtes earlier = this.context.earlierParts();
 		if (common == null && earlier != null) {
-			common = earlier.replace(this.context, this.text, source, scope);
+			common = ofEarlierPart(earlier, source, scope);
 		}
 		if (common != null) {
 			return common;
@@ -267,11 +270,11 @@ public final class Sources {
 			return Relation.UNKNOWN;
 		}
 		if (this.context.analysis().of(source).row().table() != null) {
-			StoredRows.putHistory(this.context, this.text, source);
+			HistoryViews.putHistory(this.context, this.text, source);
 			return Relation.UNKNOWN;
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
-		int wideDecimals = this.context.wideDecimals();
+		int wideDecimals = this.context.findings().count(Feature.WIDE_DECIMAL);
 		TranslatedQuery rows = TranslatedQuery.of(this.context, view.query(), scope.ofView(source.name()));
 		List<String> keys = exposeKeys(rows, source, scope);
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
@@ -279,14 +282,16 @@ public final class Sources {
 			.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
 		this.context.ascend(LEVELS_OF_A_VIEW);
 		if (this.context.isStored()) {
-			if (!this.context.target().runsOnWrites() || this.context.wideDecimals() == wideDecimals) {
+			if (!this.context.target().runsOnWrites()
+					|| this.context.findings().count(Feature.WIDE_DECIMAL) == wideDecimals) {
 				return rows.relation().columns().stream().anyMatch((column) -> column.value().isWide())
 						? rows.relation().named(view.columns())
 						: numbers(rows.relation(), Set.of()).named(view.columns());
 			}
 			// the stored view would compare texts
-			this.context.doubt("A trigger keeps a copy of the view " + source.name() + ", which has wide decimals",
-					source.place(), "create the trigger again whenever the view changes");
+			this.context.findings()
+				.doubt("A trigger keeps a copy of the view " + source.name() + ", which has wide decimals",
+						source.place(), "create the trigger again whenever the view changes");
 		}
 		if (!sql.equals(view.query().place().text())) {
 			if (!view.columns().isEmpty()) {
@@ -298,6 +303,37 @@ public final class Sources {
 					"(" + sql + ")" + ((source.alias() == null) ? " AS " + Quoting.identifier(source.name()) : ""));
 		}
 		return rows.relation().named(view.columns());
+	}
+
+	/**
+	 * Put a query in the place of a table that an earlier part has made or changed.
+	 * @return its columns, or {@code null} for any other table
+	 */
+	private @Nullable Relation ofEarlierPart(EarlierCtes earlier, Query.Source source, Scope scope)
+			throws SQLException {
+		String name = source.name();
+		String alias = (source.alias() == null) ? " AS " + Quoting.identifier(name) : "";
+		MaterializedCte rows = earlier.results(source, scope.isInView());
+		if (rows != null) {
+			if (rows.relation().columns().isEmpty()) {
+				throw Unsupported.of("Reading " + name + ", a write without RETURNING,", "Add RETURNING to it");
+			}
+			this.text.put(source.place(), "(" + rows.query(this.context.slots()) + ")" + alias);
+			this.context.findings().note(Feature.DIALECT_SYNTAX);
+			return rows.relation();
+		}
+		List<MaterializedCte> hidden = earlier.insertedInto(name);
+		if (earlier.hasChanged(name) || hidden != null && scope.hides(name)) {
+			throw Unsupported.of("Reading the table " + name + " after a write inside WITH has changed it",
+					"Take the new rows from RETURNING, and the former ones from a query of WITH that uses no write");
+		}
+		if (hidden == null) {
+			return null;
+		}
+		this.text.put(source.place(), "(SELECT * FROM " + source.place().text() + " WHERE "
+				+ hidden.stream().map((each) -> each.others(this.context.slots())).collect(Collectors.joining(" AND "))
+				+ ")" + alias);
+		return Relation.of(this.context.table(source.schema(), name));
 	}
 
 }

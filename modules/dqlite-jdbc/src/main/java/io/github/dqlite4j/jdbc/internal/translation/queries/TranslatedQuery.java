@@ -21,25 +21,27 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Origin;
-import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
-import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
+import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.DistinctTimeBound;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.NullOrder;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.SequenceUses;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
-import io.github.dqlite4j.jdbc.internal.translation.writes.SequenceCalls;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -104,10 +106,10 @@ public final class TranslatedQuery {
 	static TranslatedQuery of(Context context, Query query, Scope outer, Consumer<Relation> afterFirst)
 			throws SQLException {
 		context.descend(LEVELS_OF_A_QUERY);
-		context.semanticDifferences().inQuery(query);
+		new SemanticDifferences(context).inQuery(query);
 		TranslatedQuery rows = new TranslatedQuery(context, query);
-		SequenceCalls.Numbering numbering = context.sequences().number(null);
-		int randomValues = context.randomValues();
+		SequenceUses.Numbering numbering = context.sequences().number(null);
+		int randomValues = context.findings().count(Feature.RANDOM_VALUE);
 		Scope scope = new Sources(context, rows.text).with(query.with(), context.analysis().of(query).names(), outer);
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select) {
@@ -125,7 +127,7 @@ public final class TranslatedQuery {
 			Value count = new Expressions(context, scope).of(limit);
 			context.analysis().types().limit(limit);
 			boolean rounds = (count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL)) && !context.isDefinition();
-			String sql = DecimalSql.number(context, rounds ? Coercions.exactCast(context, count, "bigint") : count);
+			String sql = DecimalSql.number(context, rounds ? Casts.exactCast(context, count, "bigint") : count);
 			// NULL is no limit, which the engine writes as -1
 			boolean mayBeNull = count.is(Kind.NULL) || count.known() == null;
 			// the engine would rather read all rows than sort the rest for a small limit
@@ -134,7 +136,7 @@ public final class TranslatedQuery {
 			rows.text.put(limit, (hidden && !context.isDefinition()) ? "coalesce(" + sql + ", -1)" : sql);
 		}
 		context.sequences().number(numbering);
-		rows.random = context.randomValues() > randomValues;
+		rows.random = context.findings().count(Feature.RANDOM_VALUE) > randomValues;
 		if (!rows.isKeptApart()) {
 			rows.relation = rows.relation.withCopies((i) -> Math.max(1, rows.copies.getOrDefault(i, 1)));
 		}
@@ -144,7 +146,7 @@ public final class TranslatedQuery {
 
 	private void values(Query.Values values, Scope scope) throws SQLException {
 		Expressions expressions = new Expressions(this.context, scope);
-		this.context.sequences().number(scope.hasRows() ? null : SequenceCalls.ONCE);
+		this.context.sequences().number(scope.hasRows() ? null : SequenceUses.ONCE);
 		for (Expression.Group row : values.rows()) {
 			List<Query.Item> items = new ArrayList<>();
 			for (Expression item : row.items()) {
@@ -188,11 +190,11 @@ public final class TranslatedQuery {
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
 			Value item = item(term, scope);
 			Value value = (item != null) ? item : expressions.orArray(term);
-			this.context.semanticDifferences().ordered(select.meant(term), value);
+			new SemanticDifferences(this.context).ordered(select.meant(term), value);
 			boolean last = term == this.query.order().get(this.query.order().size() - 1);
-			String collation = this.context.textOrder().ofTerm(term, value);
+			String collation = new TextOrder(this.context).ofTerm(term, value);
 			this.text.put(term, (item != null && !collation.isEmpty())
-					? this.context.textOrder().apply(collation, term.place().text()) : roughly(term, value)
+					? new TextOrder(this.context).apply(collation, term.place().text()) : roughly(term, value)
 							+ key(term, value, item != null, Comparisons.order(this.context, term, value, last)));
 			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()
 					&& results.values().stream().allMatch((each) -> each.column() != null)) {
@@ -216,7 +218,7 @@ public final class TranslatedQuery {
 	 * the last digits.
 	 */
 	private String roughly(Expression term, Value value) throws SQLException {
-		IndexKey key = IndexKey.of(this.context, value);
+		IndexKey key = Comparisons.indexKey(this.context, value);
 		if (key == null || key.fit() != Fit.NEAREST) {
 			return "";
 		}
@@ -239,10 +241,10 @@ public final class TranslatedQuery {
 		});
 	}
 
-	private SequenceCalls.@Nullable Numbering numbering(Query.Select select, Scope outer, Expressions expressions) {
+	private SequenceUses.@Nullable Numbering numbering(Query.Select select, Scope outer, Expressions expressions) {
 		boolean main = this.context.sequences().isMain(this.query);
 		if (select.from().sources().isEmpty() && (select.where() == null || !main)) {
-			return outer.hasRows() ? null : SequenceCalls.ONCE;
+			return outer.hasRows() ? null : SequenceUses.ONCE;
 		}
 		return main ? () -> this.context.origins()
 			.add(Addition.ROW_NUMBER, "row_number() OVER (" + windowOrder(select, expressions) + ")") : null;
@@ -333,7 +335,7 @@ public final class TranslatedQuery {
 			for (SelectList part : this.parts) {
 				column.add(part.values().get(i));
 			}
-			List<Value> unified = Coercions.unify(this.context, column);
+			List<Value> unified = CommonType.unify(this.context, column);
 			boolean compared = this.query.comparesRows() || !this.query.order().isEmpty();
 			for (int part = 0; part < unified.size(); part++) {
 				Value typed = unified.get(part).from(column.get(part).origin());
@@ -383,7 +385,7 @@ public final class TranslatedQuery {
 				throw ArrayValues.refusal("Sorting by an array, or by an expression in a UNION with arrays,");
 			}
 			if (value != null) {
-				this.context.semanticDifferences().ordered(term, value);
+				new SemanticDifferences(this.context).ordered(term, value);
 			}
 			if (value != null && value.labels() != null) {
 				throw SqlExceptions.state(
@@ -398,7 +400,7 @@ public final class TranslatedQuery {
 	 * A term of a compound query must match a result column, whose text may have changed.
 	 */
 	private void orderByPosition() {
-		TextOrder order = this.context.textOrder();
+		TextOrder order = new TextOrder(this.context);
 		for (Expression term : this.query.order()) {
 			int named = Query.position(term);
 			for (int i = 0; named < 0 && i < this.relation.columns().size(); i++) {
@@ -488,7 +490,7 @@ public final class TranslatedQuery {
 			.anyMatch((part) -> part instanceof Query.Select select && select.distinct());
 	}
 
-	public boolean mayBeSeveral() {
+	boolean mayBeSeveral() {
 		if (this.query.limit().size() == 1 && this.query.limit().get(0).place().text().equals("1")) {
 			return false;
 		}

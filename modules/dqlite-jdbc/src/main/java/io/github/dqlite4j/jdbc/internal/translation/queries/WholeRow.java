@@ -21,12 +21,12 @@ import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.NullOrder;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,7 @@ public final class WholeRow {
 	 * Return the row that an expression names, or {@code null}. A trigger has none,
 	 * because it would miss the columns that are added later.
 	 */
-	public static @Nullable WholeRow of(Context context, Scope scope, Expression expression) {
+	static @Nullable WholeRow of(Context context, Scope scope, Expression expression) {
 		if (!(expression.bare() instanceof Expression.Name name)
 				|| context.analysis().binding(name) != Binding.Unresolved.WHOLE_ROW
 				|| context.target().runsOnWrites()) {
@@ -111,15 +111,14 @@ public final class WholeRow {
 				&& OF_FUNCTIONS.contains(item.name());
 	}
 
-	public static boolean isTakenBy(Expression.Call call) {
+	static boolean isTakenBy(Expression.Call call) {
 		return FUNCTIONS.matcher(call.name()).matches();
 	}
 
 	/**
 	 * Translate the arguments of a function that takes rows.
 	 */
-	public static List<Value> arguments(Expressions expressions, Scope scope, Expression.Call call)
-			throws SQLException {
+	static List<Value> arguments(Expressions expressions, Scope scope, Expression.Call call) throws SQLException {
 		List<Value> values = new ArrayList<>();
 		for (Expression argument : call.arguments()) {
 			WholeRow row = of(expressions.context(), scope, argument);
@@ -141,7 +140,7 @@ public final class WholeRow {
 	 * Return the test that all columns are NULL, or that none is.
 	 * @param operator {@code IS} or {@code IS NOT}
 	 */
-	public String nullTest(String operator) throws SQLException {
+	String nullTest(String operator) throws SQLException {
 		check();
 		return this.columns.stream()
 			.map((column) -> this.scope.value(column).sql() + " " + operator + " NULL")
@@ -175,7 +174,7 @@ public final class WholeRow {
 	}
 
 	private void check() throws SQLException {
-		this.context.doubtIfLeftAsWritten("A row as a value is not supported here", "name its columns");
+		this.context.findings().doubtIfLeftAsWritten("A row as a value is not supported here", "name its columns");
 		if (this.columns.stream()
 			.map((column) -> column.name().toLowerCase(Locale.ROOT))
 			.distinct()

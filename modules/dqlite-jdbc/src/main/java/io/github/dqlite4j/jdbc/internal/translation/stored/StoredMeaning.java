@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
@@ -14,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.translation.text.Patterns;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredMeaning {
 
-	public static final String LIKE = "A stored LIKE ignores the case and has no escape";
-
-	public static final String FOR_LIKE = "write GLOB, or ILIKE to ignore the case";
-
 	private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=", "IS", "IS NOT");
-
-	/**
-	 * Without these, a pattern means the same in any case and without an escape.
-	 */
-	private static final Pattern CASE_OR_ESCAPE = Pattern.compile("[\\p{L}\\\\]");
 
 	private final Table table;
 
@@ -47,10 +38,10 @@ public final class StoredMeaning {
 	/**
 	 * Return the first part that would differ, or {@code null}.
 	 */
-	@Nullable Doubt in(Expression expression) {
+	public @Nullable Doubt in(Expression expression) {
 		for (Expression part : expression.walk()) {
-			if (part instanceof Expression.Like like && hasOtherPattern(like)) {
-				return new Doubt(LIKE, part.place(), FOR_LIKE);
+			if (part instanceof Expression.Like like && Patterns.hasOtherPattern(like)) {
+				return new Doubt(Patterns.STORED_LIKE, part.place(), Patterns.REMEDY);
 			}
 			if (comparesSpellings(part, SqlType.Kind::isTemporal)
 					|| part instanceof Expression.Binary sum && "+-".contains(sum.operator())
@@ -119,11 +110,6 @@ public final class StoredMeaning {
 			}
 		}
 		return null;
-	}
-
-	public static boolean hasOtherPattern(Expression.Like like) {
-		return like.operator().equals("LIKE") && !(like.pattern().bare() instanceof Expression.Literal pattern
-				&& !CASE_OR_ESCAPE.matcher(pattern.value()).find());
 	}
 
 	private boolean comparesSpellings(Expression part, Predicate<SqlType.Kind> spelled) {

@@ -1,10 +1,8 @@
 /**
- * Translates the SQL that a schema stores, which any SQLite must be able to run.
- * {@link DdlTranslator} is the entry. {@link StoredSql} translates the expressions, then
- * {@link DeclaredTypeGuard} replaces types, and {@link SerialKeys} serial keys.
+ * Translates the expressions that a schema stores, which any SQLite must be able to run.
+ * {@link StoredSql} is the entry.
  * <p>
- * Tests, in {@code dqlite-integration-tests}: {@code answers/stored.txt},
- * {@code answers/copies.txt} and the cases in {@code definitions}.
+ * Tests, in {@code dqlite-integration-tests}: {@code answers/stored.txt}.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.translation.stored;

@@ -8,11 +8,11 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.PrintedSql;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
@@ -73,8 +73,8 @@ public final class CaseFolding {
 		String arguments = "(" + text + ", '" + function + "')";
 		// json_each would take a column such as "value" for its own
 		return "(" + indexed + " IN (SELECT value FROM (SELECT dqlite_spellings" + arguments
-				+ " AS dqlite_list), json_each(dqlite_list)) OR " + IndexConditions.between(indexed,
-						"dqlite_first_spelling" + arguments, "dqlite_last_spelling" + arguments)
+				+ " AS dqlite_list), json_each(dqlite_list)) OR "
+				+ Ranges.between(indexed, "dqlite_first_spelling" + arguments, "dqlite_last_spelling" + arguments)
 				+ ")";
 	}
 

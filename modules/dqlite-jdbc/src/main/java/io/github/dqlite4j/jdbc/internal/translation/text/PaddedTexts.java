@@ -17,9 +17,9 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,8 @@ public final class PaddedTexts {
 			return false;
 		}
 		int width = width(context, column);
-		return width > 0 && value.is(Kind.TEXT) && value.known() != null && context.leavesBlanks(value.known(), width)
+		return width > 0 && value.is(Kind.TEXT) && value.known() != null
+				&& context.arguments().leavesBlanks(value.known(), width)
 				&& !selectsPartialIndex(context, Objects.requireNonNull(column.column()), value);
 	}
 

@@ -10,10 +10,11 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 
 /**
  * Applies the option {@code unicodeOrder} to one statement: {@code ORDER BY name} becomes
@@ -23,20 +24,14 @@ import io.github.dqlite4j.jdbc.internal.translation.comparisons.EnumOrder;
  * A value of unknown type gets the collation too, which the engine ignores for numbers.
  * So does a statement for a node that lacks it, which must fail rather than give another
  * order.
+ *
+ * @param context the statement
  */
-public final class TextOrder {
+public record TextOrder(Context context) {
 
 	private static final Set<String> EXTREMES = Set.of("MIN", "MAX", "LEAST", "GREATEST");
 
 	private static final String BINARY = "BINARY";
-
-	private final Context context;
-
-	private int uses;
-
-	public TextOrder(Context context) {
-		this.context = context;
-	}
 
 	/**
 	 * Return the collation by which some values are compared, or an empty text if they
@@ -112,7 +107,7 @@ public final class TextOrder {
 		if (collation.isEmpty()) {
 			return sql;
 		}
-		this.uses++;
+		this.context.findings().note(Feature.TEXT_COLLATION);
 		return "(" + sql + ") COLLATE " + collation;
 	}
 
@@ -133,7 +128,7 @@ public final class TextOrder {
 	 * Return a mark for the two methods below, before operands are translated.
 	 */
 	public int mark() {
-		return this.uses;
+		return this.context.findings().count(Feature.TEXT_COLLATION);
 	}
 
 	/**
@@ -141,7 +136,7 @@ public final class TextOrder {
 	 * would lose the index of {@code a}. This ends it: {@code (max(…) COLLATE BINARY)}.
 	 */
 	public Value confined(int mark, Expression expression, Value value) {
-		if (mark == this.uses || !mayBeText(value) || !(expression instanceof Expression.Call
+		if (mark == mark() || !mayBeText(value) || !(expression instanceof Expression.Call
 				|| expression instanceof Expression.Case || expression instanceof Expression.Cast)) {
 			return value;
 		}
@@ -154,7 +149,7 @@ public final class TextOrder {
 	 * {@linkplain #confined confined} operand would override that of a {@code CITEXT}.
 	 */
 	public String ofEquality(int mark, List<Expression> terms) {
-		if (mark == this.uses) {
+		if (mark == mark()) {
 			return "";
 		}
 		List<Facts> facts = terms.stream().map(this.context.analysis()::of).toList();

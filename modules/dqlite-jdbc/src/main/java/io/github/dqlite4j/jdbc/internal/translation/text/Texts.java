@@ -3,39 +3,25 @@ package io.github.dqlite4j.jdbc.internal.translation.text;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.CopiedValues;
-import io.github.dqlite4j.jdbc.internal.translation.RepeatedOperands;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.stored.StoredMeaning;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeCalls;
+import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
-import io.github.dqlite4j.jdbc.internal.values.Cases;
-import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Values as text, parts of JSON, and patterns.
+ * Values as text, and parts of JSON.
  * <p>
  * For a {@code NUMERIC(9,2)}, {@code 'EUR ' || price} becomes
  * {@code 'EUR ' || dqlite_decimal(price, 2)}, which writes 1.50 and not 1.5.
  */
 public final class Texts {
-
-	private static final String BACKSLASH = "\\";
 
 	private static final String QUOTED_FIELD = "iif(%1$s = '' OR %1$s GLOB '*[ \",()\\' || char(9, 45, 13) || ']*', '\"' || replace(replace(%1$s, '\\', '\\\\'), '\"', '\"\"') || '\"', %1$s)";
 
@@ -92,41 +78,6 @@ public final class Texts {
 	}
 
 	/**
-	 * Return whether {@code ||} joins bytes. A literal beside bytes is bytes too.
-	 */
-	public static boolean areBytes(Context context, Value left, Value right) {
-		return !context.isDefinition() && (left.is(Kind.BYTEA) || right.is(Kind.BYTEA))
-				&& Stream.of(left, right)
-					.allMatch((value) -> value.is(Kind.BYTEA) || value.is(Kind.BINARY) || value.is(Kind.NULL)
-							|| value.text() != null);
-	}
-
-	/**
-	 * Translate {@code trim} of bytes, or return {@code null} for another call. The
-	 * engine trims only characters, so {@code trim(a, b)} becomes {@code substr(a, …)}
-	 * between two positions that move inwards.
-	 */
-	public static @Nullable Value trimmedBytes(Context context, String name, List<Value> arguments)
-			throws SQLException {
-		if (arguments.size() != 2 || !areBytes(context, arguments.get(0), arguments.get(1))
-				|| !name.matches("[BLR]?TRIM")) {
-			return null;
-		}
-		String cuts = "(instr(dqlite_right, substr(dqlite_left, %s, 1)) > 0)";
-		String query = ("(WITH RECURSIVE dqlite_cut(a, z) AS (SELECT 1, length(dqlite_left) UNION ALL "
-				+ "SELECT a + %1$s, z - 1 + %1$s FROM dqlite_cut WHERE a <= z AND (%1$s OR %2$s)) "
-				+ "SELECT ifnull(substr(dqlite_left, max(a), min(z) - max(a) + 1), x'') FROM dqlite_cut)")
-			.formatted(name.equals("RTRIM") ? "0" : cuts.formatted("a"),
-					name.equals("LTRIM") ? "0" : cuts.formatted("z"));
-		return Value.of(JsonSql.test(bytes(context, arguments.get(0)), bytes(context, arguments.get(1)), query),
-				Kind.BYTEA);
-	}
-
-	private static String bytes(Context context, Value value) throws SQLException {
-		return RepeatedOperands.inSubquery(value.withSql(Coercions.exactCast(context, value, "bytea").sql()));
-	}
-
-	/**
 	 * Translate {@code ->>}. With a key instead of a path of SQLite, it returns a text in
 	 * PostgreSQL.
 	 */
@@ -149,53 +100,13 @@ public final class Texts {
 	}
 
 	/**
-	 * Return the SQL of a test with a pattern, or {@code null} if the engine's is right.
-	 */
-	public static @Nullable String like(Context context, Expression.Like like, Value value, Value pattern,
-			@Nullable Value escape) throws SQLException {
-		String start = "(("
-				+ text(context,
-						(context.failsClosed() && pattern.text() != null)
-								? value.withSql(CaseFolding.among(context, value, List.of(pattern))) : value)
-				+ ")" + (like.negated() ? " NOT" : "");
-		if (like.operator().equals("ILIKE")) {
-			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
-			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
-			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
-			String literal = pattern.text();
-			Function<Value, String> folded = (text) -> !context.failsClosed() ? fold + text.sql() + ")"
-					: (literal != null) ? CaseFolding.beside(context, true, text, Cases.lower(literal))
-							: CaseFolding.stored(context, true, text);
-			return "(" + folded.apply(value.withSql(text(context, value))) + (like.negated() ? " NOT" : "") + " LIKE "
-					+ folded.apply(pattern) + (none ? "" : " ESCAPE " + character) + ")";
-		}
-		if (!like.operator().equals("LIKE") || !context.isStrict()) {
-			if (StoredMeaning.hasOtherPattern(like)) {
-				context.doubtIfLeftAsWritten(StoredMeaning.LIKE, StoredMeaning.FOR_LIKE);
-			}
-			return null;
-		}
-		Object character = (escape == null) ? BACKSLASH : (escape.known() != null) ? escape.known().literal() : null;
-		if (pattern.known() != null && character instanceof String given) {
-			return start + " GLOB "
-					+ context.derive(pattern, (text) -> LikePatterns.glob(TypedText.plain(text).toString(), given))
-					+ ")";
-		}
-		if (context.failsClosed()) {
-			context.doubt(StoredMeaning.LIKE + " if its pattern is calculated", like.place(), StoredMeaning.FOR_LIKE);
-		}
-		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
-				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
-	}
-
-	/**
 	 * Return the text of a row as PostgreSQL writes it, such as {@code (1,,"a b")}.
 	 */
 	public static Value row(Context context, List<Value> fields) throws SQLException {
 		StringJoiner row = new StringJoiner(" || ',' || ", "('(' || ", " || ')')");
 		for (Value field : fields) {
 			String text = (field.is(Form.ROW) && field.inner() != null) ? field.inner().sql()
-					: field.kind().isTemporal() ? TimeSql.text(context, TimeCalls.precise(context, field))
+					: field.kind().isTemporal() ? TimeSql.text(context, ClockSql.precise(context, field))
 							: text(context, field.is(Kind.BINARY) ? field.withType(Kind.BYTEA) : field);
 			String form = field.is(Kind.BOOLEAN) ? "substr(%s, 1, 1)" : field.isNumber() ? "%s" : QUOTED_FIELD;
 			row.add("ifnull(" + form.formatted("(" + text + ")") + ", '')");

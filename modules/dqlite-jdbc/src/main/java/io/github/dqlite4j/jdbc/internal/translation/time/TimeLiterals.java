@@ -1,6 +1,5 @@
 package io.github.dqlite4j.jdbc.internal.translation.time;
 
-import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -14,16 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.SqlLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import org.jspecify.annotations.Nullable;
 
@@ -69,36 +61,7 @@ public final class TimeLiterals {
 		}
 	}
 
-	/**
-	 * Like {@link #standard}, but warn of a literal that could not be read from a column
-	 * of times. A number can, and words are left to {@link Coercions}.
-	 */
-	public static Value forColumn(Context context, Value given, Table.Column column) throws SQLException {
-		Value value = standard(given);
-		String text = value.text();
-		// an earlier release may have stored such a default
-		if (text != null && !isReadable(text) && !column.type().copied()
-				&& !text.strip()
-					.matches("(?i)-?infinity|epoch|today|tomorrow|yesterday|now(\\(\\))?|-?\\d++(\\.\\d++)?")
-				&& !isDefault(text, column)) {
-			if (context.isStrict()) {
-				new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
-			}
-			context.doubt("A text that is no valid date or time is stored in " + column.fullName(), new Place("", 0, 0),
-					"write NULL, or a date such as 2026-11-21");
-		}
-		return value;
-	}
-
-	private static boolean isDefault(String text, Table.Column column) throws SQLException {
-		Expression stored = StatementParser
-			.expression(DialectRewriter.expression(String.valueOf(column.defaultValue())));
-		return stored != null && stored.walk()
-			.stream()
-			.anyMatch((part) -> part instanceof Expression.Literal literal && literal.value().equals(text));
-	}
-
-	private static boolean isReadable(String text) {
+	public static boolean isReadable(String text) {
 		return TimeValue.parse(new TimeValue(text).value()) != null;
 	}
 

@@ -1,11 +1,9 @@
 /**
- * Calculates with dates, times and intervals, which SQLite stores as texts.
- * {@link TimeCalls}, {@link Intervals} and {@link TimeComparisons} are the entries.
- * {@link TimeLiterals} first reads a literal, and {@link TimeSql} brings each operand
- * into one form.
+ * Reads and spells dates and times, which SQLite stores as texts. {@link TimeLiterals}
+ * reads a literal, {@link TimeSql} converts between zones and spellings, and
+ * {@link TimeComparison} chooses the spelling in which operands are compared.
  * <p>
- * Tests, in {@code dqlite-integration-tests}: {@code answers/times.txt},
- * {@code answers/intervals.txt} and {@code answers/infinity.txt}.
+ * Tests, in {@code dqlite-integration-tests}: {@code answers/times.txt}.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.translation.time;

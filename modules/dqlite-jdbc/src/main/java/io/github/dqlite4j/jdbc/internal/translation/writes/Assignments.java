@@ -13,23 +13,25 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Coercions;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.KeptSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
+import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import org.jspecify.annotations.Nullable;
@@ -78,13 +80,12 @@ public final class Assignments {
 		}
 		Value given = Value.of(parameter.place().text(), Kind.UNKNOWN)
 			.knownAs(new Value.Known(parameter.number(), null));
-		return this.spellings.note(column, given, this.context
+		return this.spellings.note(column, given, this.context.slots()
 			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null)));
 	}
 
 	String sql(Table.@Nullable Column column, Value given) throws SQLException {
-		Value value = (column != null && column.type().kind().isTemporal())
-				? TimeLiterals.forColumn(this.context, given, column) : given;
+		Value value = (column != null && column.type().kind().isTemporal()) ? time(given, column) : given;
 		if (column == null) {
 			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);
@@ -106,7 +107,7 @@ public final class Assignments {
 		// a key may hold the literal as it is written
 		Value written = (value != given && given.known() != null) ? value.knownAs(given.known()) : value;
 		String sql = this.spellings.note(column, written,
-				Coercions.stored(this.context, value, column.type(), column.fullName()));
+				ArrayValues.stored(this.context, value, column.type(), column.fullName()));
 		if (!needsValue(column) || value.known() != null && value.known().literal() != null) {
 			return sql;
 		}
@@ -216,7 +217,7 @@ public final class Assignments {
 		this.spellings.adopt(values, this.spellings.takeNotes(), target);
 		new UniqueIgnoringCase(this.context, this.table).guard(values, target);
 		for (TimeTrigger trigger : (this.table != null) ? this.table.timeTriggers() : List.<TimeTrigger>of()) {
-			values.computeIfPresent(trigger.column(), (name, sql) -> TimeSql.ofRepeatableStatement(this.context, sql));
+			values.computeIfPresent(trigger.column(), (name, sql) -> ClockSql.ofRepeatableStatement(this.context, sql));
 		}
 		values.forEach((name, sql) -> text.put(Objects.requireNonNull(places.get(name)), sql));
 		if (!assignments.isEmpty() && this.table != null && !this.table.timeTriggers().isEmpty()) {
@@ -225,6 +226,37 @@ public final class Assignments {
 			text.put(assignments.get(assignments.size() - 1).value().place().behind(),
 					new TimeTriggerColumns(this.context, this.table).assignments(assigned, values, target));
 		}
+	}
+
+	/**
+	 * Return a literal for a column of times in the standard spelling, and warn of one
+	 * that could not be read from there. A number can, and words are left to
+	 * {@code Coercions}.
+	 */
+	private Value time(Value given, Table.Column column) throws SQLException {
+		Value value = TimeLiterals.standard(given);
+		String text = value.text();
+		// an earlier release may have stored such a default
+		if (text != null && !TimeLiterals.isReadable(text) && !column.type().copied()
+				&& !text.strip()
+					.matches("(?i)-?infinity|epoch|today|tomorrow|yesterday|now(\\(\\))?|-?\\d++(\\.\\d++)?")
+				&& !isDefault(text, column)) {
+			if (this.context.isStrict()) {
+				new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
+			}
+			this.context.findings()
+				.doubt("A text that is no valid date or time is stored in " + column.fullName(), new Place("", 0, 0),
+						"write NULL, or a date such as 2026-11-21");
+		}
+		return value;
+	}
+
+	private static boolean isDefault(String text, Table.Column column) throws SQLException {
+		Expression stored = StatementParser
+			.expression(DialectRewriter.expression(String.valueOf(column.defaultValue())));
+		return stored != null && stored.walk()
+			.stream()
+			.anyMatch((part) -> part instanceof Expression.Literal literal && literal.value().equals(text));
 	}
 
 	private record NumberedKey(StoredValues stored) implements Slot.Conversion {

@@ -21,18 +21,22 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
-import io.github.dqlite4j.jdbc.internal.translation.Relation;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.Value;
-import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
+import io.github.dqlite4j.jdbc.internal.translation.calls.SequenceCalls;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.SequenceUses;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.KeptSpellings;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +77,8 @@ public final class InsertRows {
 	 */
 	private Map<String, List<String>> defaultNotes = Map.of();
 
+	private @Nullable KeyLookups keyLookups;
+
 	public InsertRows(Context context, Splice text, Statement.Insert insert, @Nullable Table table, Scope scope) {
 		this.context = context;
 		this.text = text;
@@ -107,7 +113,7 @@ public final class InsertRows {
 		if (list != null && !generated.isEmpty()) {
 			this.text.put(list, this.names.stream().map(Quoting::identifier).collect(Collectors.joining(", ")));
 		}
-		this.context.sequences().number(SequenceCalls.ONCE);
+		this.context.sequences().number(SequenceUses.ONCE);
 		this.defaultNotes = this.assignments.spellings().takeNotes();
 		this.assignments.spellings().warnOfComparedTexts(allNames());
 		if (list != null && !this.defaults.isEmpty()) {
@@ -210,6 +216,10 @@ public final class InsertRows {
 		}
 	}
 
+	public @Nullable KeyLookups keyLookups() {
+		return this.keyLookups;
+	}
+
 	private void generates(Table.@Nullable Column column, boolean calculated) {
 		if (this.table != null && column != null
 				&& (calculated && !column.type().kind().isTemporal() || column.equals(this.table.counted()))) {
@@ -255,8 +265,8 @@ public final class InsertRows {
 			return;
 		}
 		if (complete && this.table != null && rows.get(0).hasOtherSpellings() && !this.context.slots().isEmpty()) {
-			this.context.keyLookups(KeyLookups.of(this.context, this.table, byName(allNames(), rows.get(0).values()),
-					rows.get(0).others().keySet()));
+			this.keyLookups = KeyLookups.of(this.context, this.table, byName(allNames(), rows.get(0).values()),
+					rows.get(0).others().keySet());
 		}
 		for (int i = 0; i < rows.size(); i++) {
 			List<Expression> items = without(generated, written.get(i).items());

@@ -12,7 +12,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -91,8 +91,9 @@ public final class OwnChanges {
 
 	private void doubt(String clause, Place place, int mark, String remedy) {
 		if (isReadSince(mark)) {
-			this.context.doubt("A subquery of " + clause + " may see what its statement has changed in "
-					+ this.target.name() + ", unlike in PostgreSQL", place, remedy);
+			this.context.findings()
+				.doubt("A subquery of " + clause + " may see what its statement has changed in " + this.target.name()
+						+ ", unlike in PostgreSQL", place, remedy);
 		}
 	}
 
@@ -147,8 +148,9 @@ public final class OwnChanges {
 			if (used.stream().anyMatch(column.name()::equalsIgnoreCase)
 					&& columns.stream().noneMatch(column.name()::equalsIgnoreCase)) {
 				if (column.generated()) {
-					this.context.doubt("An upsert of several rows by a generated column may change a row twice",
-							upsert.key().get(0).place(), "send each row by itself, as in a batch");
+					this.context.findings()
+						.doubt("An upsert of several rows by a generated column may change a row twice",
+								upsert.key().get(0).place(), "send each row by itself, as in a batch");
 				}
 				sql.append(", %s AS %s".formatted(Objects.requireNonNullElse(column.defaultValue(), "NULL"),
 						Quoting.identifier(column.name())));

@@ -16,10 +16,11 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
-import io.github.dqlite4j.jdbc.internal.translation.Expressions;
-import io.github.dqlite4j.jdbc.internal.translation.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
+import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * If a trigger sets {@code made} to {@code now()}, {@code UPDATE d SET n = 1} becomes
  * {@code UPDATE d SET n = 1, `made` = dqlite_convert(dqlite_now(), …)}.
  */
-public final class TimeTriggerColumns {
+final class TimeTriggerColumns {
 
 	private final Context context;
 
@@ -116,7 +117,7 @@ public final class TimeTriggerColumns {
 		times.forEach((column, sql) -> added.append(", ")
 			.append(Quoting.identifier(column))
 			.append(" = ")
-			.append(TimeSql.ofRepeatableStatement(this.context, sql)));
+			.append(ClockSql.ofRepeatableStatement(this.context, sql)));
 		return added.toString();
 	}
 
@@ -127,8 +128,8 @@ public final class TimeTriggerColumns {
 	 */
 	private String updateTime(TimeTrigger trigger, String target) throws SQLException {
 		String time = time(trigger);
-		String ofDriver = TimeSql.ofRepeatableStatement(this.context, time);
-		String ofEngine = TimeSql.ofStatement(this.context, time);
+		String ofDriver = ClockSql.ofRepeatableStatement(this.context, time);
+		String ofEngine = ClockSql.ofStatement(this.context, time);
 		return ofDriver.equals(ofEngine) ? ofEngine : "CASE WHEN %1$s > %2$s AND %1$s <= %3$s THEN %3$s ELSE %2$s END"
 			.formatted(old(target, trigger.column()), ofDriver, ofEngine);
 	}
@@ -155,14 +156,8 @@ public final class TimeTriggerColumns {
 			return old + " COLLATE BINARY IS NOT (" + value + ")";
 		}
 		Kind kind = column.type().kind();
-		return byValue(this.context, kind, old) + " IS NOT " + byValue(this.context, kind, "(" + value + ")");
-	}
-
-	/**
-	 * Return a stored time in the one spelling that its value has.
-	 */
-	public static String byValue(Context context, Kind kind, String sql) {
-		return TimeSql.spelled(context, sql, (kind == Kind.TIME) ? "time" : (kind == Kind.INSTANT) ? "utc" : "wall");
+		return TimeSql.byValue(this.context, kind, old) + " IS NOT "
+				+ TimeSql.byValue(this.context, kind, "(" + value + ")");
 	}
 
 }

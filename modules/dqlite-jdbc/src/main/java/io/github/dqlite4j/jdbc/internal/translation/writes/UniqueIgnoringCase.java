@@ -16,7 +16,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -132,9 +132,9 @@ final class UniqueIgnoringCase {
 		if (condition == null) {
 			throw new SQLIntegrityConstraintViolationException(message, SqlState.UNIQUE_VIOLATION);
 		}
-		this.context.doubt(
-				"Two rows differ only in the case of letters that the index " + index.name() + " does not know",
-				condition.place(), "insert them in statements of their own");
+		this.context.findings()
+			.doubt("Two rows differ only in the case of letters that the index " + index.name() + " does not know",
+					condition.place(), "insert them in statements of their own");
 	}
 
 	private String conflict(Statement.Index index, List<String> columns, Map<String, String> values,

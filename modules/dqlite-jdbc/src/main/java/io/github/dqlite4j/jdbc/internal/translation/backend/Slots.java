@@ -1,0 +1,121 @@
+package io.github.dqlite4j.jdbc.internal.translation.backend;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.values.Zones;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters of a translated statement: those of the application, and then those that
+ * rules add, such as a converted value, the clock or the rules of a zone.
+ */
+public final class Slots {
+
+	/**
+	 * The parameter for the time of the transaction.
+	 */
+	public static final Slot CLOCK = new Slot(0, (none) -> null, null);
+
+	/**
+	 * The parameter for the time that a trigger sets in an update.
+	 */
+	public static final Slot STATEMENT_CLOCK = new Slot(0, null, null);
+
+	private final List<Slot> slots = new ArrayList<>();
+
+	private @Nullable ZoneId usedZone;
+
+	private @Nullable String zoneSlot;
+
+	private @Nullable String offsetSlot;
+
+	/**
+	 * Begin with the parameters of the application.
+	 * @param given their number
+	 */
+	public Slots(int given) {
+		for (int number = 1; number <= given; number++) {
+			this.slots.add(new Slot(number, null, null));
+		}
+	}
+
+	public List<Slot> all() {
+		return this.slots;
+	}
+
+	public boolean isEmpty() {
+		return this.slots.isEmpty();
+	}
+
+	/**
+	 * Add a parameter, and return its SQL.
+	 */
+	public String add(Slot slot) {
+		this.slots.add(slot);
+		return "?" + this.slots.size();
+	}
+
+	/**
+	 * Return the zone of the JVM, on which the translation then depends.
+	 */
+	public ZoneId zone() {
+		ZoneId zone = (this.usedZone != null) ? this.usedZone : ZoneId.systemDefault();
+		this.usedZone = zone;
+		return zone;
+	}
+
+	public boolean isInUtc() {
+		return TimeValue.isUtc(zone());
+	}
+
+	/**
+	 * Return the SQL for the rules of the JVM's zone.
+	 */
+	public String zoneRules() {
+		byte[] rules = Zones.table(zone());
+		this.zoneSlot = (this.zoneSlot != null) ? this.zoneSlot : add(new Slot(0, (none) -> rules, null));
+		return this.zoneSlot;
+	}
+
+	/**
+	 * Return the SQL for the JVM's offset at the time of an execution, in the form that
+	 * {@code dqlite_shift} takes.
+	 */
+	public String currentOffset() {
+		this.offsetSlot = (this.offsetSlot != null) ? this.offsetSlot
+				: add(new Slot(0, (none) -> Zones.table(offset()), null));
+		return this.offsetSlot;
+	}
+
+	/**
+	 * Like {@link #currentOffset()}, as a modifier of SQLite's date functions.
+	 */
+	public String currentOffsetModifier() {
+		return add(new Slot(0, (none) -> offset().getTotalSeconds() + " seconds", null));
+	}
+
+	private static ZoneOffset offset() {
+		return ZoneId.systemDefault().getRules().getOffset(Instant.now());
+	}
+
+	public @Nullable ZoneId usedZone() {
+		return this.usedZone;
+	}
+
+	/**
+	 * Return the SQL for the time at which the transaction or the statement began. The
+	 * driver gives it, or else the engine if there is no transaction.
+	 */
+	public String clock(boolean ofStatement) {
+		Slot slot = ofStatement ? STATEMENT_CLOCK : CLOCK;
+		int index = this.slots.indexOf(slot);
+		return "coalesce(" + ((index >= 0) ? "?" + (index + 1) : add(slot)) + ", dqlite_now())";
+	}
+
+}

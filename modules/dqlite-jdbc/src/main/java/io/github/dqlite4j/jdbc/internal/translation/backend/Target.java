@@ -1,0 +1,140 @@
+package io.github.dqlite4j.jdbc.internal.translation.backend;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What SQL is translated for: a statement on the bundled engine, a statement on another
+ * engine, or a part of the schema. For example, {@code lower(name)} becomes
+ * {@code dqlite_lower(name)} only in the first, because any SQLite must be able to read
+ * the schema.
+ *
+ * @param use where the SQL runs
+ * @param strictness how closely the connection follows PostgreSQL
+ * @param unicodeOrder whether the {@code TextOrder} applies; never for a part of the
+ * schema
+ */
+public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
+
+	/**
+	 * Create a target that sorts texts by code point.
+	 */
+	public Target(Use use, Strictness strictness) {
+		this(use, strictness, false);
+	}
+
+	/**
+	 * Return the target of a connection's statements.
+	 * @param bundledEngine whether its node has the {@code dqlite_} functions
+	 */
+	public static Target ofStatements(boolean bundledEngine, Strictness strictness) {
+		return new Target(bundledEngine ? Use.STATEMENT : Use.OTHER_ENGINE, strictness);
+	}
+
+	/**
+	 * Return this target with a value of the option {@code unicodeOrder}.
+	 */
+	public Target withUnicodeOrder(boolean option) {
+		return new Target(this.use, this.strictness, option);
+	}
+
+	public boolean hasFunctions() {
+		return this.use == Use.STATEMENT || this.use == Use.INSERTED_DEFAULT;
+	}
+
+	/**
+	 * Return whether the SQL is a part of DDL. Its text must then depend neither on
+	 * parameters nor on what rows may hold.
+	 */
+	public boolean isDefinition() {
+		return this.use != Use.STATEMENT && this.use != Use.OTHER_ENGINE;
+	}
+
+	/**
+	 * Return whether PostgreSQL's rules apply to all expressions. In a table or index,
+	 * {@code StoredSql} decides that for each one.
+	 */
+	public boolean isStrict() {
+		return this.strictness != Strictness.LENIENT
+				&& (!isDefinition() || this.use == Use.TRIGGER || this.use == Use.LITERAL_DEFAULT);
+	}
+
+	/**
+	 * Return whether the engine calculates this stored SQL when a row is written.
+	 */
+	public boolean runsOnWrites() {
+		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE || this.use == Use.TRIGGER;
+	}
+
+	/**
+	 * Return the SQL for the current instant, if the schema keeps a full translation.
+	 */
+	public @Nullable String storedClock() {
+		return switch (this.use) {
+			case VIEW, DEFAULT, TRIGGER -> "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')";
+			// SQLite allows no other clock here. The end of its second is not before any
+			// time that was just taken
+			case TABLE, INDEX -> "(CURRENT_TIMESTAMP || '.999999999Z')";
+			default -> null;
+		};
+	}
+
+	/**
+	 * Where translated SQL runs.
+	 */
+	public enum Use {
+
+		/** A query or write on the bundled engine. */
+		STATEMENT,
+
+		/** A query or write on a node that has only the functions of SQLite. */
+		OTHER_ENGINE,
+
+		VIEW, INDEX, TRIGGER,
+
+		/** A CHECK or a generated column. */
+		TABLE,
+
+		/**
+		 * A CHECK or a generated column in the dialect of SQLite. Only its decimals and
+		 * literals are translated.
+		 */
+		SQLITE_TABLE,
+
+		/** A calculated default as the schema keeps it for other programs. */
+		DEFAULT,
+
+		/** A calculated default as the driver will add it to each INSERT. */
+		INSERTED_DEFAULT,
+
+		/** A literal default, which is converted like a value that is inserted. */
+		LITERAL_DEFAULT
+
+	}
+
+	/**
+	 * How closely PostgreSQL's rules are followed.
+	 */
+	public enum Strictness {
+
+		/** Only wrong results are corrected. */
+		LENIENT,
+
+		/**
+		 * PostgreSQL's rules apply, but what the driver does not understand still runs.
+		 * This is for the steps of DDL on a lenient connection.
+		 */
+		EXACT,
+
+		/** The connection has the option {@code strict}. */
+		STRICT;
+
+		/**
+		 * Return the strictness for a value of the option {@code strict}.
+		 */
+		public static Strictness of(boolean strict) {
+			return strict ? STRICT : LENIENT;
+		}
+
+	}
+
+}

@@ -1,0 +1,131 @@
+package io.github.dqlite4j.jdbc.internal.translation.calls;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
+import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+
+/**
+ * Chooses the rule for an operator whose operands are translated. Comparisons have their
+ * own package.
+ *
+ * @param context the statement
+ */
+public record Operators(Context context) {
+
+	public Value unary(Expression.Unary unary, Value value) throws SQLException {
+		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
+		return switch (unary.operator()) {
+			case "-" -> Arithmetic.negated(this.context, Intervals.inCalculation(value), sql);
+			case "+" -> value.derived(sql);
+			case "IN" ->
+				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
+						Kind.BOOLEAN);
+			case "COLLATE" -> value.is(Form.DIGITS) ? value : (value.is(Kind.TEXT) || value.is(Kind.ARRAY))
+					? value.derived(collated(unary, value)) : Value.of(sql, Kind.UNKNOWN);
+			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
+		};
+	}
+
+	/**
+	 * {@code a COLLATE "C"} becomes {@code a COLLATE BINARY}.
+	 */
+	private static String collated(Expression.Unary unary, Value value) throws SQLException {
+		Place place = unary.place();
+		Splice text = new Splice(place).put(unary.operand(), value.sql());
+		String name = unary.collation();
+		boolean quoted = !place.text().endsWith(name);
+		return (quoted && Set.of("C", "POSIX").contains(name) || name.equalsIgnoreCase("ucs_basic"))
+				? text.text(place.part(place.start(), place.end() - name.length() - (quoted ? 2 : 0))) + " BINARY"
+				: text.text();
+	}
+
+	public Value binary(Expression.Binary binary, Value left, Value right) throws SQLException {
+		String operator = binary.operator();
+		Value document = JsonOperators.change(this.context, JsonOperators.asOperand(binary.left(), left, right),
+				operator, JsonOperators.asOperand(binary.right(), right, left));
+		if (document != null) {
+			return respelled(document);
+		}
+		if (left.is(Kind.ARRAY) || right.is(Kind.ARRAY)) {
+			if (operator.equals("||")) {
+				return respelled(new ArrayOperations(this.context).joined(left, right));
+			}
+			throw ArrayValues.refusal("The operator " + operator + " with an array");
+		}
+		new SemanticDifferences(this.context).inOperation(binary, left, right);
+		Arithmetic.Operation plain = (first,
+				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
+		if (binary.isArithmetic()) {
+			Value first = operand(binary.left(), Intervals.inCalculation(left), operator, right);
+			Value second = operand(binary.right(), Intervals.inCalculation(right), operator, left);
+			Value result = UntypedOperands.result(Arithmetic.of(this.context, first, operator, second, plain),
+					List.of(first, second));
+			return operator.equals("/") ? UntypedOperands.quotient(this.context, result, first, second,
+					left.is(Form.UNTYPED) ? left : right) : result;
+		}
+		if (operator.equals("||") && ByteCalls.areBytes(this.context, left, right)) {
+			return Value.of("CAST(" + plain.with(Casts.exactCast(this.context, left, "bytea").sql(),
+					Casts.exactCast(this.context, right, "bytea").sql()) + " AS BLOB)", Kind.BYTEA);
+		}
+		if (operator.equals("||")) {
+
+			return Value.of(plain.with(piece(binary.left(), left), piece(binary.right(), right)), Kind.TEXT);
+		}
+		String sql = plain.with(left.sql(), right.sql());
+		return switch (operator) {
+			case "->>" -> Texts.jsonPart(this.context, left, right, sql);
+			case "->" -> JsonOperators.part(this.context, right, sql);
+			case "AND", "OR" -> Value.of(sql, Kind.BOOLEAN);
+			default -> (left.isInt() && right.isInt()) ? Value.ofInt(sql) : Value.of(sql, Kind.INTEGER);
+		};
+	}
+
+	/**
+	 * Note an operator that SQLite has too, but for other values.
+	 */
+	Value respelled(Value value) {
+		if (!this.context.isStrict()) {
+			this.context.findings()
+				.doubtIfLeftAsWritten("SQLite takes JSON and arrays for texts in || and -",
+						"cast an operand, which makes the driver translate this part");
+		}
+		return this.context.findings().note(Feature.DIALECT_SYNTAX, value);
+	}
+
+	private Value operand(Expression expression, Value value, String operator, Value other) {
+		if (other.interval() != null && "+-".contains(operator) && UntypedOperands.isFromCopy(value)) {
+			// the calculation refuses what is no time
+			return value;
+		}
+		return UntypedOperands.checked(this.context, expression,
+				operator.equals("*") ? Calls.fraction(this.context, expression, value) : value,
+				operator.equals("%") || other.interval() != null || other.kind().isTemporal());
+	}
+
+	/**
+	 * The engine would concatenate before it calculates.
+	 */
+	private String piece(Expression expression, Value value) throws SQLException {
+		String text = Texts.text(this.context, value);
+		return (expression instanceof Expression.Binary binary && binary.isArithmetic()) ? "(" + text + ")" : text;
+	}
+
+}

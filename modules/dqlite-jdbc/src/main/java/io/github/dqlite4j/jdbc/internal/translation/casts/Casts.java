@@ -1,0 +1,220 @@
+package io.github.dqlite4j.jdbc.internal.translation.casts;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * Translates {@code CAST} and {@code ::}.
+ * <p>
+ * {@code CAST(name AS integer)} becomes
+ * {@code CAST(dqlite_convert(name, 'integer', 32, 'the cast') AS integer)}, which fails
+ * for {@code 'abc'}, where SQLite would return 0.
+ */
+public final class Casts {
+
+	private static final String CAST = Coercions.CAST;
+
+	private static final Pattern OF_NUMBERS = Pattern.compile("(?i)(UN)?SIGNED.*|(DOUBLE|BIT|DECFLOAT|NONE|ANY)\\b.*");
+
+	private static final Pattern WITH_OWN_OPERATORS = Pattern.compile(
+			"(?i)(TSVECTOR|TSQUERY|(INT[48]|NUM|TS|TSTZ|DATE)RANGE|GEOMETRY|GEOGRAPHY|POINT|VECTOR|HSTORE|MONEY|INTERVAL)\\b.*");
+
+	private static final Pattern WRITTEN_TYPES = Pattern.compile(
+			"(?i)(INTERVAL|INET|CIDR|MACADDR|MONEY|TIMETZ|VARBIT)\\b|TIME\\b.*WITH\\s|BIT\\s*+(VARYING|\\((?!1\\)))");
+
+	private Casts() {
+	}
+
+	/**
+	 * Translate a cast.
+	 * @param plain writes the engine's cast of another operand
+	 */
+	public static Value cast(Context context, Value given, SqlType type, Cast plain) throws SQLException {
+		Value value = Coercions.withoutTimeWord(context, given, type);
+		return switch (type.kind()) {
+			case DECIMAL -> StoredDecimals.castOf(context, value, castToDecimal(context, value, type, plain));
+			case INTEGER -> Value.of(plain.of(whole(context, value, type)), castType(type), Form.STORED);
+			case TEXT -> {
+				if (value.is(Kind.BINARY) && value.column() != null) {
+					Difference.BYTES_AS_TEXT.appliesTo(value.column().fullName());
+				}
+				String text = plain
+					.of(value.kind().isTemporal() ? TimeSql.text(context, value) : Texts.text(context, value));
+				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
+			}
+			case DATE, TIME, TIMESTAMP, INSTANT -> {
+				String sql = (value.known() != null) ? Coercions.known(context, value, type, CAST)
+						: Coercions.time(context, value, type, CAST, true);
+				boolean spelled = value.is(Form.NOW) && (type.kind() == Kind.INSTANT || !context.isStrict());
+				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
+			}
+			case BOOLEAN ->
+				Value.of(
+						(value.is(Kind.INTEGER) || value.isWidenedInteger()) ? "((" + value.sql() + ") <> 0)"
+								: plain.of(Coercions.stored(context, textOf(context, value), type, CAST)),
+						Kind.BOOLEAN);
+			case UUID, JSON -> Value.of("("
+					+ Coercions.stored(context, textOf(context, value), new SqlType(type.kind(), -1, -1, true), CAST)
+					+ ")", type.kind());
+			case BYTEA -> Value.of("CAST(" + Coercions.stored(context, value, type, CAST) + " AS BLOB)", Kind.BYTEA);
+			case DOUBLE -> Value.of(plain.of(real(context, value)), Kind.DOUBLE);
+			default -> Value.of(plain.of(value.sql()), type.kind());
+		};
+	}
+
+	/**
+	 * Translate a cast that is written with {@code ::}, which refuses invalid values.
+	 */
+	public static Value exactCast(Context context, Value given, String declared) throws SQLException {
+		SqlType type = SqlType.declared(declared);
+		warnOfWrittenType(declared);
+		Value value = ClockSql.precise(context, textOf(context, given));
+		if (isOfOtherDatabase(declared, type)) {
+			return unchanged(context, value, declared);
+		}
+		if (type.kind() == Kind.TEXT && type.size() < 0 && !declared.matches("(?i)char(acter)?")
+				&& (value.text() != null || value.is(Kind.TEXT)
+						&& (value.column() != null || value.known() != null && IpAddresses.isType(declared)))
+				&& EnumOrder.forSorting(value) == null) {
+			// an index on the column or on lower(column) still fits
+			return (value.known() != null && declared.equalsIgnoreCase("text"))
+					? Value.of(value.sql(), type, value.form()).knownAs(value.known()) : value;
+		}
+		return context.strictly(() -> {
+			boolean number = value.is(Kind.INTEGER) || value.is(Kind.DECIMAL) || value.is(Kind.BOOLEAN);
+			if (type.kind() == Kind.DOUBLE || type.kind() == Kind.INTEGER && !value.is(Kind.DECIMAL)) {
+				String sql = (value.known() != null && !number) ? Coercions.known(context, value, type, CAST)
+						: (type.kind() == Kind.DOUBLE && (number || value.is(Kind.DOUBLE))) ? value.sql()
+								: Coercions.stored(context, value.derived(value.sql()), type, CAST);
+				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE) && !context.hasFunctions();
+				return StoredDecimals.castOf(context, value,
+						Value.of(
+								"CAST(" + (rounds ? "round(" + sql + ")" : sql)
+										+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"),
+								castType(type), Form.STORED));
+			}
+			String name = (type.kind() == Kind.TEXT) ? "TEXT" : declared;
+			return cast(context, value, declared.matches("(?i)char(acter)?") ? SqlType.declared("char(1)") : type,
+					(operand) -> "CAST(" + operand + " AS " + name + ")");
+		});
+	}
+
+	/**
+	 * Return whether a type is an enum, a domain or another one that the engine would
+	 * take for a number.
+	 */
+	public static boolean isOfOtherDatabase(String declared, SqlType type) {
+		return type.kind() == Kind.UNKNOWN && !declared.isEmpty() && !OF_NUMBERS.matcher(declared).matches();
+	}
+
+	/**
+	 * Translate a cast to such a type. Its values are checked by the column that gets
+	 * them.
+	 */
+	public static Value unchanged(Context context, Value value, String declared) throws SQLException {
+
+		if (WITH_OWN_OPERATORS.matcher(declared).matches()) {
+			throw Unsupported.of("The type " + declared,
+					"Keep such values as TEXT or JSON, and calculate in the application");
+		}
+		Value same = (value.known() != null || value.column() != null) ? value : value.withSql("(" + value.sql() + ")");
+		List<String> labels = context.labels(new SqlTokens(declared).takeQualifiedName());
+		if (labels.isEmpty() && !context.isDefinition()) {
+			Difference.AS_WRITTEN.appliesTo("A cast to " + declared);
+		}
+		else if (context.isStrictStatement() && value.known() != null && !labels.isEmpty()) {
+			same = same.withSql(context.derive(value, (given) -> new EnumOrder(labels).checked(given, declared)));
+		}
+		return labels.isEmpty() ? same : same.sortedBy(new EnumOrder(labels));
+	}
+
+	private static Value textOf(Context context, Value value) throws SQLException {
+		return value.is(Form.JSON_PART) ? Value.of(Texts.text(context, value), Kind.TEXT) : value;
+	}
+
+	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {
+		if (type.scale() < 0 && value.is(Kind.DECIMAL)) {
+			if (value.known() != null && value.known().literal() instanceof TypedText literal && context.hasFunctions()
+					&& Decimals.of(literal.text()).precision() > Decimals.DOUBLE_DIGITS) {
+				// the engine would read it as a double
+				return DecimalSql.digits(context, value).softIf(false);
+			}
+			return (value.column() != null) ? value
+					: value.derived(value.is(Form.DIGITS) ? value.sql() : plain.of(value.sql())).softIf(false);
+		}
+		if (type.scale() < 0 && value.is(Kind.INTEGER)) {
+			return Value.of(plain.of(value.sql()), SqlType.decimal(0), Form.STORED);
+		}
+		if (!context.hasFunctions()) {
+			Value number = StoredDecimals.apply(context, value) ? value
+					: Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
+			return DecimalSql.fit(context, number, type, "text", CAST);
+		}
+		return DecimalSql.fit(context, textOf(context, value), type, "text", CAST);
+	}
+
+	/**
+	 * The engine takes any text for a number.
+	 */
+	private static String real(Context context, Value value) {
+		boolean given = value.column() != null || value.known() != null;
+		return (given && (value.is(Kind.TEXT) || value.is(Kind.JSON)))
+				? Coercions.checked(context, value.sql(), "double", -1, CAST) : value.sql();
+	}
+
+	/**
+	 * The engine cuts the fraction off, and takes any text for a number.
+	 */
+	private static String whole(Context context, Value value, SqlType type) throws SQLException {
+		String sql = value.is(Kind.DECIMAL) ? DecimalSql.round(context, value, "0", 0, "nearest").sql() : value.sql();
+		boolean given = value.column() != null || value.known() != null || value.is(Kind.DECIMAL);
+		if (given && value.is(Kind.DOUBLE)) {
+			return Coercions.converted(context, sql, type, context.isStrict() ? type.size() : Long.SIZE, CAST);
+		}
+		return (given && !value.is(Kind.INTEGER)) ? Coercions.checked(context, sql, "integer", type.size(), CAST) : sql;
+	}
+
+	private static SqlType castType(SqlType number) {
+		return (number.kind() == Kind.INTEGER) ? number : SqlType.of(number.kind());
+	}
+
+	/**
+	 * Warn of a type of PostgreSQL whose values are only texts here.
+	 */
+	public static void warnOfWrittenType(String declared) {
+		if (WRITTEN_TYPES.matcher(declared).lookingAt()) {
+			Difference.AS_WRITTEN.appliesTo("The type " + declared);
+		}
+	}
+
+	/**
+	 * Writes the cast as the statement has it, with other SQL for its operand.
+	 */
+	@FunctionalInterface
+	public interface Cast {
+
+		String of(String operand) throws SQLException;
+
+	}
+
+}

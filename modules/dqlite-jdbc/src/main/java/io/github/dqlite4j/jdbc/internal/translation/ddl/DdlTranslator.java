@@ -1,0 +1,145 @@
+package io.github.dqlite4j.jdbc.internal.translation.ddl;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates a definition that is in the spelling of SQLite, but for its expressions, its
+ * types and its generated ids.
+ * <p>
+ * {@code CREATE TABLE d (id serial PRIMARY KEY, done boolean)} becomes
+ * {@code CREATE TABLE d (id INTEGER PRIMARY KEY AUTOINCREMENT, done BOOL)}.
+ */
+public final class DdlTranslator {
+
+	private final Catalog catalog;
+
+	private final boolean strict;
+
+	private final boolean guardsTypes;
+
+	private final StoredSql stored;
+
+	/**
+	 * Create the translator of one definition.
+	 * @param guardsTypes whether {@link DeclaredTypeGuard} applies
+	 */
+	public DdlTranslator(Catalog catalog, boolean strict, boolean guardsTypes) {
+		this.catalog = catalog;
+		this.strict = strict;
+		this.guardsTypes = guardsTypes;
+		this.stored = new StoredSql(catalog, strict);
+	}
+
+	/**
+	 * Return whether the translation of a view, an index or a trigger reads the schema.
+	 */
+	public static boolean needsTables(Parsed<Statement> parsed) {
+		return DependentObjects.needsTables(parsed);
+	}
+
+	/**
+	 * Return the first stored expression that may not give PostgreSQL's answer.
+	 */
+	public @Nullable Doubt doubt() {
+		return this.stored.doubt();
+	}
+
+	/**
+	 * Return the text for any statement but a table that is defined by a query.
+	 */
+	public String translate(SqlStatement statement) throws SQLException {
+		String sql = statement.sql();
+		boolean verbatim = statement.has(SqlStatement.Trait.VERBATIM);
+		boolean translates = !verbatim && statement.parameterCount() == 0;
+		List<String> words = statement.words();
+		if (words.indexOf("TABLE") == 1 || words.indexOf("TABLE") == 2) {
+			return table(TableDefinition.parse(sql), Map.of(), translates);
+		}
+		String named = (translates && words.get(0).equals("CREATE") && this.strict) ? Placeholders.numbered(sql, true)
+				: sql;
+		String plain = (translates && words.get(0).equals("CREATE"))
+				? new DependentObjects(this.catalog, this.strict, this.stored).definition(named) : named;
+		return (plain.equals(named) && words.contains("VIEW")) ? TextCasts.replace(named) : plain;
+	}
+
+	/**
+	 * Return the text of a table, or of a part of one.
+	 * @param table the tree
+	 * @param others the declared types of the columns that the tree lacks
+	 * @param translates whether expressions are translated. Types and generated ids
+	 * always are, because the engine would get them wrong
+	 */
+	public String table(TableDefinition table, Map<String, String> others, boolean translates) throws SQLException {
+		SerialKeys ids = SerialKeys.of(table);
+		Splice text = new Splice(table.place());
+		// the engine refuses more columns
+		if (translates && !table.isVirtual() && table.columns().size() <= Limits.COLUMNS) {
+			if (ids != null && this.strict) {
+				ids.requireSupported();
+			}
+			putExpressions(table, new Table(table, others), text);
+		}
+		if (this.guardsTypes) {
+			DeclaredTypeGuard.put(table, text);
+		}
+		return (ids != null) ? ids.write(text) : text.text();
+	}
+
+	private void putExpressions(TableDefinition definition, Table table, Splice text) throws SQLException {
+		for (TableDefinition.Column declared : definition.columns()) {
+			Table.Column column = Objects.requireNonNull(table.column(declared.name()));
+			Casts.warnOfWrittenType(column.declaredType());
+			Expression value = declared.defaultValue();
+			if (value != null) {
+				text.put(value, this.stored.defaultValue(value, column));
+			}
+			Expression generated = declared.generated();
+			if (generated != null) {
+				text.put(generated, this.stored.ofRow(generated, table, column));
+			}
+		}
+		for (List<String> key : table.keys()) {
+			for (Table.Column column : table.columns()) {
+				if (key.stream().anyMatch(column.name()::equalsIgnoreCase)) {
+					ArrayValues.requireOneSpelling(Value.of(column));
+					this.stored.note(JsonOperators.inKey(column, definition.place()), definition.place());
+				}
+			}
+		}
+		List<Expression> ofTypes = definition.columns()
+			.stream()
+			.flatMap((column) -> Stream.ofNullable(EnumArrayColumn.checkOf(column)))
+			.flatMap((check) -> Stream.ofNullable(check.expression()))
+			.toList();
+		for (Expression check : definition.checks()) {
+			if (ofTypes.stream().noneMatch((own) -> own.place().equals(check.place()))) {
+				text.put(check, this.stored.ofRow(check, table, null));
+			}
+		}
+	}
+
+}

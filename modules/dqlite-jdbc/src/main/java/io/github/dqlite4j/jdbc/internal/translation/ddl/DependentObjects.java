@@ -1,0 +1,156 @@
+package io.github.dqlite4j.jdbc.internal.translation.ddl;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.Term;
+import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Use;
+import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.queries.IndexedExpressions;
+import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
+import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
+import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
+import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+
+/**
+ * Translates the definitions of views, indexes and triggers. {@link StoredSql} translates
+ * their expressions, and keeps the first doubt.
+ *
+ * @param catalog the tables
+ * @param strict whether a strict connection defines the object
+ * @param stored translates the expressions
+ */
+record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
+
+	static boolean needsTables(Parsed<Statement> parsed) {
+		Statement tree = parsed.tree();
+		return tree instanceof Definition.Trigger || parsed.sql().startsWith(WrittenView.WRITABLE)
+				|| tree instanceof Statement.Index index && (index.unique() || index.where() != null
+						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
+				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index) && isForeign(parsed)
+				|| tree instanceof Statement.Derived && WholeRow.mayOccurIn(parsed);
+	}
+
+	private static boolean isForeign(Parsed<Statement> parsed) {
+		return !parsed.spellings().isEmpty() || DialectCalls.occurIn(parsed.sql());
+	}
+
+	/**
+	 * Translate the definition of a view, an index or a trigger.
+	 */
+	public String definition(String sql) throws SQLException {
+		Parsed<Statement> parsed = StatementParser.read(sql);
+		if (!needsTables(parsed)) {
+			return sql;
+		}
+		if (parsed.tree() instanceof Definition.Trigger trigger) {
+			return trigger(sql, trigger);
+		}
+		if (parsed.tree() instanceof Statement.Derived view && sql.startsWith(WrittenView.WRITABLE)) {
+			return WritableView.definition(this.catalog, sql, view);
+		}
+		Parsed<Statement> respelled = DialectRewriter.of(parsed, this.catalog);
+		Splice text = new Splice(new Place(respelled.sql(), 0, respelled.sql().length()));
+		if (respelled.tree() instanceof Statement.Derived view) {
+			// the statements that use a view have its doubts
+			Context context = this.stored.context(Use.VIEW);
+			context.analysis().add(view, Namespace.empty());
+			if (!isForeign(parsed) && !context.analysis().hasWholeRow()) {
+				return sql;
+			}
+			String portable = TranslatedQuery.of(context, view.query(), new Scope())
+				.write((index, value) -> DecimalSql.loose(context, value));
+			text.put(view.query().place(),
+					WrittenView.of(view.query().place().text(), StoredSql.checked(context, portable)));
+		}
+		else if (respelled.tree() instanceof Statement.Index index) {
+			index(index, text);
+		}
+		return text.text();
+	}
+
+	/**
+	 * Only a unique index can change an answer.
+	 */
+	private void index(Statement.Index index, Splice text) throws SQLException {
+		Table table = this.catalog.table(null, index.table());
+		if (table == null) {
+			return;
+		}
+		List<Expression> calculated = new ArrayList<>();
+		for (Term term : index.list()) {
+			Table.Column column = term.isWholeColumn() ? table.column(term.name()) : null;
+			if (column == null) {
+				calculated.add(term.expression());
+			}
+			else if (index.unique()) {
+				ArrayValues.requireOneSpelling(Value.of(column));
+				this.stored.note(JsonOperators.inKey(column, term.expression().place()), term.expression().place());
+			}
+		}
+		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
+			if (part == index.where()) {
+				this.stored.checkTypes(part.place().text(), table);
+			}
+			this.stored.noteBooleanAsText(part, table);
+			String cast = (index.unique() || part == index.where()) ? null
+					: IndexedExpressions.ofCast(part, StoredSql.scope(table));
+			text.put(part,
+					(cast != null) ? cast : this.stored.ofIndex(part, table, index.unique(), part == index.where()));
+		}
+		if (!index.unique()) {
+			this.stored.forgetDoubt();
+		}
+	}
+
+	private String trigger(String sql, Definition.Trigger trigger) throws SQLException {
+		Splice text = new Splice(new Place(sql, 0, sql.length()));
+		RowType row = WritableView.row(this.catalog, this.catalog.table(null, trigger.table().text()));
+		Scope scope = new Scope(Namespace.of(row, "new", "old"));
+		Expression when = trigger.when();
+		if (when != null) {
+			text.put(when, this.stored.condition(this.stored.context(Use.TRIGGER), when.place(), scope));
+		}
+		for (Place part : trigger.statements()) {
+			Context context = this.stored.context(Use.TRIGGER);
+			Parsed<Statement> parsed = DialectRewriter.statement(part.text(), this.catalog);
+			Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
+			if (StoredSql.isForeign(part.text(), parsed.sql())) {
+				new StatementTranslator(context, translated, scope).translate(parsed.tree());
+				text.put(part, StoredSql.checked(context, translated.text()));
+				this.stored.note(context, part);
+			}
+			else {
+				boolean needed = this.stored.check(context, part,
+						() -> new StatementTranslator(context, translated, scope).translate(parsed.tree()));
+				if (needed || this.strict && context.findings().firstDoubt() == null) {
+					text.put(part, StoredSql.checked(context, translated.text()));
+				}
+			}
+		}
+		return text.text();
+	}
+
+}

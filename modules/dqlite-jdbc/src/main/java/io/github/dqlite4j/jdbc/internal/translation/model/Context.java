@@ -1,0 +1,286 @@
+package io.github.dqlite4j.jdbc.internal.translation.model;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Environment;
+import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.StoredType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Slots;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rules share while one statement is translated: its schema and analysis, what
+ * it is translated for, and the records of what they have used. It calls no rule.
+ */
+public final class Context {
+
+	/**
+	 * The engine refuses a tree of expressions that is higher than 1000.
+	 */
+	private static final int MAX_DEPTH = 1100;
+
+	private final Catalog catalog;
+
+	private final Target target;
+
+	private final Arguments arguments;
+
+	private final Slots slots;
+
+	private final SequenceUses sequences;
+
+	private final Environment environment;
+
+	private final Analysis analysis;
+
+	private final Origins origins;
+
+	private final Findings findings = new Findings();
+
+	private final KnownIndexes indexes = new KnownIndexes();
+
+	private final List<String> sources = new ArrayList<>();
+
+	private final List<Query> testedForRows = new ArrayList<>();
+
+	private @Nullable String original;
+
+	private boolean exact;
+
+	private int depth;
+
+	private int addedColumns;
+
+	/**
+	 * Create the context of a statement, or of a part of a definition.
+	 * @param environment makes what the analysis asks about this context
+	 */
+	public Context(Catalog catalog, Target target, Arguments arguments, Function<Context, Environment> environment) {
+		this.catalog = catalog;
+		this.target = target;
+		this.arguments = arguments;
+		this.slots = new Slots(arguments.count());
+		this.sequences = new SequenceUses(arguments.count());
+		this.environment = environment.apply(this);
+		this.analysis = new Analysis(this.environment);
+		this.origins = new Origins(this.analysis);
+	}
+
+	public Target target() {
+		return this.target;
+	}
+
+	public Arguments arguments() {
+		return this.arguments;
+	}
+
+	public Slots slots() {
+		return this.slots;
+	}
+
+	public SequenceUses sequences() {
+		return this.sequences;
+	}
+
+	public Analysis analysis() {
+		return this.analysis;
+	}
+
+	public Origins origins() {
+		return this.origins;
+	}
+
+	public Findings findings() {
+		return this.findings;
+	}
+
+	public KnownIndexes indexes() {
+		return this.indexes;
+	}
+
+	public boolean isStored() {
+		return this.target.storedClock() != null;
+	}
+
+	/**
+	 * Apply a rule as if the connection were strict. No older program depends on what
+	 * only another database parses.
+	 */
+	public Value strictly(Rule rule) throws SQLException {
+		boolean before = this.exact;
+		this.exact = true;
+		try {
+			return rule.apply();
+		}
+		finally {
+			this.exact = before;
+		}
+	}
+
+	/**
+	 * Note the statement as the application wrote it, before any name was quoted.
+	 */
+	public void original(String sql) {
+		this.original = sql;
+	}
+
+	public @Nullable String original() {
+		return this.original;
+	}
+
+	public boolean isStrict() {
+		return this.target.isStrict() || this.exact;
+	}
+
+	/**
+	 * Return whether this is a query or write of a strict connection, or of a trigger
+	 * that one creates.
+	 */
+	public boolean isStrictStatement() {
+		return this.target.isStrict() && !isDefinition() || isStrictTrigger();
+	}
+
+	/**
+	 * Return whether the node has the functions whose names begin with {@code dqlite_}.
+	 */
+	public boolean hasFunctions() {
+		return this.target.hasFunctions();
+	}
+
+	/**
+	 * Return whether the node can refuse invalid values, and should.
+	 */
+	public boolean checksOnNode() {
+		return isStrict() && hasFunctions();
+	}
+
+	public @Nullable Table table(@Nullable String schema, String name) throws SQLException {
+		Table table = this.environment.find(schema, name);
+		if (table != null && !isStored()) {
+			this.indexes.add(table);
+		}
+		return table;
+	}
+
+	/**
+	 * Return the names of the tables, views and queries of WITH that were read so far.
+	 */
+	public List<String> sources() {
+		return this.sources;
+	}
+
+	public @Nullable EarlierCtes earlierParts() {
+		return this.catalog.earlierParts();
+	}
+
+	public List<String> labels(String type) throws SQLException {
+		return this.catalog.labels(type);
+	}
+
+	/**
+	 * Return a name for an added column that no other has in this statement.
+	 */
+	public String newColumnName() {
+		return "dqlite_key" + ++this.addedColumns;
+	}
+
+	public boolean isDefinition() {
+		return this.target.isDefinition();
+	}
+
+	/**
+	 * Return the SQL for a value that is derived from a parameter or literal.
+	 */
+	public String derive(Value value, Slot.Conversion conversion) throws SQLException {
+		Value.Known known = Objects.requireNonNull(value.known());
+		if (known.parameter() > 0) {
+			return this.slots.add(new Slot(known.parameter(), conversion, null));
+		}
+		Object literal = known.literal();
+		if (literal == null) {
+			return value.sql();
+		}
+		// a literal may be converted to an instant
+		if (literal instanceof String text && !text.isEmpty() && text.charAt(0) <= '9') {
+			this.slots.zone();
+		}
+		Object derived = conversion.apply(literal);
+		return (derived == literal || literal instanceof String && literal.equals(derived)) ? value.sql()
+				: SqlLiterals.of(derived);
+	}
+
+	public void descend(int levels) throws SQLException {
+		this.depth += levels;
+		Limits.requireDepth(this.depth, MAX_DEPTH);
+	}
+
+	public void ascend(int levels) {
+		this.depth -= levels;
+	}
+
+	/**
+	 * Return the SQL that fails where the engine calculates it. Plain SQLite reports the
+	 * message as a bad path, which {@code EngineErrors} reads.
+	 */
+	public String failure(String state, String message) {
+		return hasFunctions() ? "dqlite_fail('" + state + "', " + Quoting.literal(message) + ")"
+				: plainFailure(state, message);
+	}
+
+	public static String plainFailure(String state, String message) {
+		return "json_extract('0', " + Quoting.literal("!" + state + " " + message) + ")";
+	}
+
+	/**
+	 * Return whether stored SQL should refuse a row for which plain SQLite has no right
+	 * answer.
+	 */
+	public boolean failsClosed() {
+		return this.target.runsOnWrites() && this.target.strictness() == Target.Strictness.STRICT;
+	}
+
+	public boolean isStrictTrigger() {
+		return this.target.use() == Target.Use.TRIGGER && this.target.isStrict();
+	}
+
+	/**
+	 * Return the clause COLLATE of a column, or an empty text.
+	 */
+	public String collation(Table.Column column) throws SQLException {
+		Table table = StoredRows.has(column) ? null : table(null, column.table());
+		StoredType type = (table != null) ? table.storedTypes().get(column.name()) : null;
+		return (type != null) ? type.collation() : "";
+	}
+
+	/**
+	 * Note the query of an EXISTS.
+	 */
+	public void testForRows(Query query) {
+		this.testedForRows.add(query);
+	}
+
+	public boolean needsColumnsOf(Query query) {
+		return query.comparesRows() || this.testedForRows.stream().noneMatch((tested) -> tested == query);
+	}
+
+	/**
+	 * A translation that is put off until the context has changed its mode.
+	 */
+	@FunctionalInterface
+	public interface Rule {
+
+		Value apply() throws SQLException;
+
+	}
+
+}

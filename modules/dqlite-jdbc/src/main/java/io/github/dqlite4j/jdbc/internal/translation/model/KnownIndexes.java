@@ -1,0 +1,51 @@
+package io.github.dqlite4j.jdbc.internal.translation.model;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+
+/**
+ * The expressions on which the tables of a statement have indexes.
+ */
+public final class KnownIndexes {
+
+	private static final int LONGEST_INDEXED = 1000;
+
+	private final Set<String> indexedExpressions = new HashSet<>();
+
+	private final List<Expression.Cast> indexedCasts = new ArrayList<>();
+
+	void add(Table table) {
+		if (this.indexedExpressions.addAll(table.indexedExpressions())) {
+			table.indexes()
+				.stream()
+				.flatMap((index) -> index.terms().stream())
+				.map(Expression::bare)
+				.filter(Expression.Cast.class::isInstance)
+				.map(Expression.Cast.class::cast)
+				.forEach(this.indexedCasts::add);
+		}
+	}
+
+	public boolean mayHave(Expression expression) {
+		return !this.indexedExpressions.isEmpty()
+				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED;
+	}
+
+	public boolean has(Expression expression) {
+		return mayHave(expression) && has(expression.place().text());
+	}
+
+	public boolean has(String sql) {
+		return this.indexedExpressions.contains(Table.signature(sql));
+	}
+
+	public List<Expression.Cast> casts() {
+		return this.indexedCasts;
+	}
+
+}

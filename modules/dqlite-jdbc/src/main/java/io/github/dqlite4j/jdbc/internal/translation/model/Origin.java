@@ -1,0 +1,123 @@
+package io.github.dqlite4j.jdbc.internal.translation.model;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link Value} was translated from. A rule asks this instead of searching the
+ * value's SQL, where {@code 'collateral'} would look like a collation.
+ *
+ * @param node the expression, or {@code null} for a value that a rule has made up
+ * @param traits what the analysis has found in it
+ * @param additions what rules have added to it, also inside its subqueries
+ */
+public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> additions) {
+
+	static final Origin NONE = new Origin(null, Set.of(), List.of());
+
+	/**
+	 * The volatile functions that give the same value in a subquery.
+	 */
+	private static final Set<String> COUNTERS = Set.of("NEXTVAL", "CURRVAL", "SETVAL", "LASTVAL", "LAST_INSERT_ID",
+			"LAST_INSERT_ROWID", "CHANGES", "TOTAL_CHANGES");
+
+	private static final int MOST_REPEATED = 2;
+
+	public boolean has(Trait trait) {
+		return this.traits.contains(trait);
+	}
+
+	public boolean has(Addition addition) {
+		return this.additions.contains(addition);
+	}
+
+	/**
+	 * Return whether the expression has a part outside of its subqueries.
+	 */
+	public boolean hasPart(Predicate<Expression> test) {
+		return this.node != null && this.node.walk().stream().anyMatch(test);
+	}
+
+	public boolean isWord(String word) {
+		return this.node instanceof Expression.Name name && name.isWord(word);
+	}
+
+	public boolean isConstant() {
+		return !has(Trait.SUBQUERY) && !hasPart(Expression.Name.class::isInstance);
+	}
+
+	public boolean beginsWithMinus() {
+		Expression first = this.node;
+		while (first instanceof Expression.Binary binary) {
+			first = binary.left();
+		}
+		return first instanceof Expression.Unary sign && sign.operator().equals("-");
+	}
+
+	/**
+	 * Return whether it can't move into a subquery. There {@code count(*)} would see
+	 * other rows, and {@code random()} would be calculated once for all rows.
+	 */
+	public boolean isBoundToRows() {
+		return has(Trait.ALIAS) && (has(Trait.AGGREGATE) || has(Trait.WINDOW)) || has(Addition.ROW_NUMBER)
+				|| this.node != null && isBoundToRows(this.node);
+	}
+
+	public static boolean isBoundToRows(Expression expression) {
+		List<Expression> parts = new ArrayList<>(List.of(expression));
+		for (int i = 0; i < parts.size(); i++) {
+			Expression.Call call = (parts.get(i) instanceof Expression.Call found) ? found : null;
+			if (call != null && (call.window() != null || Signatures.isAggregate(call.name(), call.arguments().size())
+					|| Signatures.has(call.name(), SqlFunction.Trait.FULL_TEXT)
+					|| Signatures.has(call.name(), SqlFunction.Trait.VOLATILE) && !COUNTERS.contains(call.name()))) {
+				return true;
+			}
+			// the argument of these is in a subquery already
+			if (call == null || !Set.of("INITCAP", "REVERSE").contains(call.name())) {
+				parts.addAll(Expression.operands(parts.get(i)));
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Return whether its query may run twice. It must give the same rows again, and
+	 * nested queries must not double with each level.
+	 */
+	public boolean isRepeatable() {
+		return !has(Trait.VOLATILE) && repeatedQueries() <= MOST_REPEATED;
+	}
+
+	int repeatedQueries() {
+		return Collections.frequency(this.additions, Addition.REPEATED_QUERY);
+	}
+
+	/**
+	 * Something that a rule prints, and that other rules must know of.
+	 */
+	public enum Addition {
+
+		/** {@code COLLATE dqlite_decimal}. */
+		DECIMAL_COLLATION,
+
+		/** {@code COLLATE RTRIM}. */
+		PADDED_COLLATION,
+
+		/** The window function that numbers the rows for {@code nextval}. */
+		ROW_NUMBER,
+
+		/** A copy of a query, by which an index is searched. */
+		REPEATED_QUERY
+
+	}
+
+}

@@ -1,0 +1,256 @@
+package io.github.dqlite4j.jdbc.internal.translation.model;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.FromItem;
+import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link Namespace} while its query is printed. The analysis has decided which column a
+ * name means; this gives that column its SQL and the form in which its query delivers it.
+ */
+public final class Scope {
+
+	private final Namespace names;
+
+	private final @Nullable Scope outer;
+
+	/**
+	 * The view whose definition begins with this scope, or an empty text.
+	 */
+	private final String view;
+
+	/**
+	 * The translated sources and tables of WITH, by their nodes. Inner scopes share them.
+	 */
+	private final Map<Object, Relation> relations;
+
+	private List<Value> results = List.of();
+
+	private boolean withKeys;
+
+	/**
+	 * The text of the call of {@code SetReturningFunctions} in the columns of this query,
+	 * and its value.
+	 */
+	public Map<String, Value> selected = Map.of();
+
+	private Expression.@Nullable Call onlyExtreme;
+
+	/**
+	 * The first term of ORDER BY, if the query has a limit.
+	 */
+	private @Nullable Expression firstBy;
+
+	public Scope() {
+		this(Namespace.empty());
+	}
+
+	public Scope(Namespace names) {
+		this(names, null, "");
+	}
+
+	private Scope(Namespace names, @Nullable Scope outer, String view) {
+		this.names = names;
+		this.outer = outer;
+		this.view = view;
+		this.relations = (outer != null && view.isEmpty()) ? outer.relations : new IdentityHashMap<>(4);
+	}
+
+	public Scope enter(Namespace inner) {
+		return (inner == this.names) ? this : new Scope(inner, this, "");
+	}
+
+	public Scope ofView(String name) {
+		return new Scope(Namespace.empty(), this, name);
+	}
+
+	public Namespace names() {
+		return this.names;
+	}
+
+	public JoinedTables tables() {
+		return this.names.tables();
+	}
+
+	public boolean isInView() {
+		return !this.view.isEmpty() || this.outer != null && this.outer.isInView();
+	}
+
+	public boolean isInView(String name) {
+		return this.view.equalsIgnoreCase(name) || this.outer != null && this.outer.isInView(name);
+	}
+
+	/**
+	 * Return whether a table of WITH would hide a table of a view that is put into the
+	 * statement.
+	 */
+	public boolean hides(String name) {
+		return this.names.commonTable(name) != null || this.outer != null && isInView() && this.outer.hides(name);
+	}
+
+	/**
+	 * Return whether an expression may be evaluated for each row of a table.
+	 */
+	public boolean hasRows() {
+		return this.names.hasRows() || isInView();
+	}
+
+	/**
+	 * Note the translated columns of a source or of a table of WITH.
+	 */
+	public void define(Object node, Relation relation) {
+		this.relations.put(node, relation);
+	}
+
+	public @Nullable Relation defined(Query.CommonTable table) {
+		return this.relations.get(table);
+	}
+
+	public void declare(List<Value> values) {
+		this.results = List.copyOf(values);
+	}
+
+	/**
+	 * Return a result column, or {@code null} if it is not translated yet.
+	 */
+	public @Nullable Value result(Binding.ResultColumn result) {
+		if (result.query() != this.names) {
+			return (this.outer != null) ? this.outer.result(result) : null;
+		}
+		return (result.index() < this.results.size()) ? this.results.get(result.index()) : null;
+	}
+
+	public @Nullable Value alias(String name) {
+		Binding.ResultColumn result = this.names.alias(name);
+		return (result != null) ? result(result) : null;
+	}
+
+	/**
+	 * Return the value of a name, or {@code null} if it is unresolved.
+	 */
+	public @Nullable Value value(Expression.Name name, Binding binding) {
+		String qualifier = name.qualifier();
+		if (binding instanceof Binding.Column column) {
+			return value(column,
+					this.names.isReturned(qualifier) ? Quoting.identifier(column.name()) : name.place().text());
+		}
+		if (binding instanceof Binding.SystemColumn system) {
+			// as in the views of the catalog, the ID of a table is its name
+			return system.isRowId() ? Value
+				.of(((qualifier != null) ? Quoting.identifier(qualifier) + "." : "") + "_rowid_", Kind.INTEGER)
+					: Value.of(Quoting.literal(system.table().name()), Kind.TEXT);
+		}
+		Value aliased = (binding instanceof Binding.ResultColumn result) ? result(result) : null;
+		// the result column may be delivered in another form
+		return (aliased == null || aliased.is(Form.DIGITS) || aliased.is(Form.ROW)
+				|| aliased.interval() != null && aliased.inner() != null) ? aliased
+						: aliased.derived(name.place().text());
+	}
+
+	public Value value(Binding.Column column) {
+		return value(column, Quoting.identifier(column.name()));
+	}
+
+	private Value value(Binding.Column column, String written) {
+		FromItem table = column.table();
+		Value value = table.nullable() ? output(column).value().optional() : output(column).value();
+		return table.isSetReturning() ? value
+				: value.withSql(column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written);
+	}
+
+	public Relation.Output output(Binding.Column column) {
+		Relation relation = this.relations.get(column.table().source());
+		if (relation != null && column.index() < relation.columns().size()) {
+			return relation.columns().get(column.index());
+		}
+		Table.Column stored = column.table().row().fields().get(column.index()).facts().column();
+		return new Relation.Output(column.name(), (stored != null) ? Value.of(stored) : Value.untyped(""));
+	}
+
+	/**
+	 * Return the columns of a star.
+	 * @param table the name before it, if any
+	 */
+	public Relation star(@Nullable String table) {
+		JoinedTables.Star star = this.names.star(table);
+		return new Relation(star.columns()
+			.stream()
+			.map((column) -> new Relation.Output(column.name(), value(column), 1, output(column).label()))
+			.toList(), star.complete());
+	}
+
+	/**
+	 * Note that a table has added columns, which a star must not show.
+	 */
+	public void expectKeys() {
+		this.withKeys = true;
+	}
+
+	/**
+	 * Return whether the engine would not give the columns of {@link #star}.
+	 */
+	public boolean mustList(@Nullable String table, boolean strict) {
+		return this.withKeys || this.names.isReturned(table) || tables().mustList(table, strict);
+	}
+
+	/**
+	 * Note the call of {@code min} or {@code max} if a query without groups selects
+	 * nothing else of its rows.
+	 */
+	public void findOnlyExtreme(Query.Select select, Analysis analysis) {
+		Expression item = select.items().get(0).expression();
+		if (item == null || select.items().size() > 1 || !select.groups().isEmpty() || select.having() != null) {
+			return;
+		}
+		List<Expression> parts = item.walk();
+		List<Expression> extremes = parts.stream()
+			.filter((part) -> part instanceof Expression.Subquery
+					|| part instanceof Expression.Call call && (call.name().equals("MIN") || call.name().equals("MAX")))
+			.toList();
+		if (extremes.size() == 1 && extremes.get(0) instanceof Expression.Call call && call.arguments().size() == 1
+				&& call.window() == null && call.filter() == null
+				&& parts.stream()
+					.allMatch((part) -> !(part instanceof Expression.Name name)
+							|| analysis.binding(name) instanceof Binding.Column column && tables().contains(column))) {
+			this.onlyExtreme = call;
+		}
+	}
+
+	public void takeFirstBy(Expression term) {
+		this.firstBy = term;
+	}
+
+	public boolean wantsFirstBy(Expression term) {
+		return this.firstBy != null && Table.signature(this.firstBy).equals(Table.signature(term));
+	}
+
+	public boolean isOnlyExtreme(Expression.Call call) {
+		return call == this.onlyExtreme;
+	}
+
+	public void select(Expression.Call call, Value member) {
+		this.selected = Map.of(call.place().text(), member);
+	}
+
+	/**
+	 * Return the value of a function that returns a set, or {@code null} unless it is
+	 * called in the columns of this query.
+	 */
+	public @Nullable Value selected(Expression.Call call) {
+		return this.selected.get(call.place().text());
+	}
+
+}

@@ -1,0 +1,154 @@
+package io.github.dqlite4j.jdbc.internal.translation.spellings;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.type.TemporalText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a {@link TimeComparison} find the rows that are not of their column's kind:
+ * epochs, times in a column of dates, and instants among local times or the reverse.
+ * Earlier releases, Hibernate and programs for SQLite store those.
+ * <p>
+ * In Berlin, a {@code Timestamp} beside the local time {@code made} becomes
+ * {@code CASE WHEN substr(made, -1) = 'Z' THEN ?2 ELSE ?1 END}, with its time in UTC as
+ * the second parameter.
+ */
+public final class OtherTimes {
+
+	private final TimeComparison times;
+
+	private final Context context;
+
+	private final @Nullable Value subject;
+
+	public OtherTimes(TimeComparison times) {
+		this.times = times;
+		this.context = times.context();
+		this.subject = times.subject();
+	}
+
+	/**
+	 * Return the SQL of each operand.
+	 */
+	public List<String> forms(List<Value> operands) throws SQLException {
+		// a join of dates keeps its indexes
+		boolean joins = operands.stream().allMatch((value) -> value.column() != null);
+		List<String> forms = new ArrayList<>();
+		for (Value value : operands) {
+			String main = (joins && this.times.form() == TimeForm.DATE) ? value.sql() : this.times.operand(value);
+			String other = other(value, UnaryOperator.identity());
+			forms.add(
+					(other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
+		}
+		return (this.subject == null || this.context.isDefinition()) ? forms
+				: besideNumbers(this.subject, operands, besideTimes(this.subject, operands, forms));
+	}
+
+	/**
+	 * Programs for SQLite keep epochs in columns of times, and compare them with texts
+	 * such as that of {@code strftime('%s')}. The column itself would make a number of
+	 * such a text, but its translation does not.
+	 */
+	private List<String> besideNumbers(Value rows, List<Value> operands, List<String> forms) {
+		for (int i = 0; rows.column() != null && i < operands.size(); i++) {
+			Value value = operands.get(i);
+			String literal = value.text();
+			if (value.is(Kind.TEXT) && ((literal != null) ? TimeValue.parse(literal) == null
+					: value.known() == null || !this.context.isStrict()
+							&& EqualSpellings.isOther(this.context, value.known(), Kind.TIMESTAMP))) {
+				forms.set(i,
+						"iif(typeof(%1$s) <> 'text' AND CAST(%2$s AS NUMERIC) = (%2$s), CAST(%2$s AS NUMERIC), %3$s)"
+							.formatted(rows.sql(), value.sql(), forms.get(i)));
+			}
+		}
+		return forms;
+	}
+
+	/**
+	 * Programs for SQLite keep times in columns of dates. Such a row is compared with the
+	 * time of a text that has one.
+	 */
+	private List<String> besideTimes(Value rows, List<Value> operands, List<String> forms) throws SQLException {
+		if (this.times.form() != TimeForm.DATE || rows.column() == null
+				|| operands.stream().noneMatch(this::hasTimeOfDay)) {
+			return forms;
+		}
+		TimeComparison local = new TimeComparison(this.context, rows, TimeForm.LOCAL, false);
+		for (int i = 0; i < operands.size(); i++) {
+			forms.set(i, "iif(length(" + rows.sql() + ") > " + TimeValue.DATE_LENGTH + ", "
+					+ local.operand(operands.get(i)) + ", " + forms.get(i) + ")");
+		}
+		return forms;
+	}
+
+	public boolean hasTimeOfDay(Value value) {
+		return !this.context.isStrict() && value.is(Kind.TEXT) && value.known() != null && EqualSpellings
+			.isOther(this.context, Objects.requireNonNull(TimeLiterals.standard(value).known()), Kind.DATE);
+	}
+
+	/**
+	 * Return an operand for the rows that are not of their column's kind, if it is
+	 * another one for them: instants in a column without a zone, as Hibernate stores
+	 * them, and local times that an earlier release stored in a column of instants.
+	 */
+	public @Nullable String other(Value value, UnaryOperator<Object> edge) throws SQLException {
+		Value rows = this.subject;
+		if (rows == null || rows.column() == null || !TimeComparison.isInHand(value) || value.is(Kind.NULL)
+				|| this.times.isStoredAsGiven(value)) {
+			return null;
+		}
+		if (rows.is(Kind.INSTANT) && this.times.form() == TimeForm.UTC) {
+			boolean local = !value.is(Kind.INSTANT)
+					&& !(value.known() != null && hasOffset(String.valueOf(TimeLiterals.standard(value).text())));
+			return (local && !this.context.slots().isInUtc())
+					? this.context.derive(TimeLiterals.standard(value),
+							(given) -> edge
+								.apply(this.times.spelled(given, given instanceof String text && hasOffset(text))))
+					: null;
+		}
+		if (!rows.is(Kind.TIMESTAMP) || this.times.form() != TimeForm.LOCAL
+				|| !(value.is(Kind.MOMENT)
+						|| value.is(Kind.INSTANT) && value.known() != null && this.context.isStrictStatement()
+						|| value.is(Form.NOW) && this.times.isNowLocal())
+				|| this.context.slots().isInUtc()) {
+			return null;
+		}
+		return value.is(Form.NOW) ? this.times.utcNow()
+				: this.context.derive(value, (given) -> edge.apply(this.times.spelled(given, true)));
+	}
+
+	public static boolean hasOffset(String text) {
+		TemporalText.Parts parts = TimeValue.parse(text);
+		return parts != null && parts.offset() != null;
+	}
+
+	private String isOtherRow() {
+		Value rows = Objects.requireNonNull(this.subject);
+		return rows.is(Kind.INSTANT) ? TimeSql.isLocalInstant(rows.sql()) : "substr(" + rows.sql() + ", -1) = 'Z'";
+	}
+
+	/**
+	 * Return the texts with which the rows are compared for an operand.
+	 */
+	public List<String> spelled(Value value) throws SQLException {
+		return Stream
+			.concat(Stream.of(this.times.operand(value)), Stream.ofNullable(other(value, UnaryOperator.identity())))
+			.toList();
+	}
+
+}

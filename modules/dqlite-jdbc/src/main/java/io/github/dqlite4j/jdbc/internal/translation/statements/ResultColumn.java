@@ -1,0 +1,16 @@
+package io.github.dqlite4j.jdbc.internal.translation.statements;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a result column is read.
+ *
+ * @param type its type, if the engine can't tell it
+ * @param time whether it is a date or time
+ * @param interval whether it is an interval
+ * @param label what PostgreSQL calls it, if that is not the engine's name
+ */
+public record ResultColumn(@Nullable SqlType type, boolean time, boolean interval, @Nullable String label) {
+
+}

@@ -1,0 +1,84 @@
+package io.github.dqlite4j.jdbc.internal.translation.text;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.values.Cases;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates LIKE and ILIKE.
+ * <p>
+ * SQLite's LIKE ignores case. So with {@code strict}, {@code name LIKE 'a%'} becomes
+ * {@code (name) GLOB 'a*'}.
+ */
+public final class Patterns {
+
+	public static final String STORED_LIKE = "A stored LIKE ignores the case and has no escape";
+
+	public static final String REMEDY = "write GLOB, or ILIKE to ignore the case";
+
+	/**
+	 * Without these, a pattern means the same in any case and without an escape.
+	 */
+	private static final Pattern CASE_OR_ESCAPE = Pattern.compile("[\\p{L}\\\\]");
+
+	private static final String BACKSLASH = "\\";
+
+	private Patterns() {
+	}
+
+	/**
+	 * Return the SQL of a test with a pattern, or {@code null} if the engine's is right.
+	 */
+	public static @Nullable String like(Context context, Expression.Like like, Value value, Value pattern,
+			@Nullable Value escape) throws SQLException {
+		String start = "(("
+				+ Texts.text(context,
+						(context.failsClosed() && pattern.text() != null)
+								? value.withSql(CaseFolding.among(context, value, List.of(pattern))) : value)
+				+ ")" + (like.negated() ? " NOT" : "");
+		if (like.operator().equals("ILIKE")) {
+			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
+			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
+			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
+			String literal = pattern.text();
+			Function<Value, String> folded = (text) -> !context.failsClosed() ? fold + text.sql() + ")"
+					: (literal != null) ? CaseFolding.beside(context, true, text, Cases.lower(literal))
+							: CaseFolding.stored(context, true, text);
+			return "(" + folded.apply(value.withSql(Texts.text(context, value))) + (like.negated() ? " NOT" : "")
+					+ " LIKE " + folded.apply(pattern) + (none ? "" : " ESCAPE " + character) + ")";
+		}
+		if (!like.operator().equals("LIKE") || !context.isStrict()) {
+			if (hasOtherPattern(like)) {
+				context.findings().doubtIfLeftAsWritten(STORED_LIKE, REMEDY);
+			}
+			return null;
+		}
+		Object character = (escape == null) ? BACKSLASH : (escape.known() != null) ? escape.known().literal() : null;
+		if (pattern.known() != null && character instanceof String given) {
+			return start + " GLOB "
+					+ context.derive(pattern, (text) -> LikePatterns.glob(TypedText.plain(text).toString(), given))
+					+ ")";
+		}
+		if (context.failsClosed()) {
+			context.findings().doubt(STORED_LIKE + " if its pattern is calculated", like.place(), REMEDY);
+		}
+		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
+				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
+	}
+
+	public static boolean hasOtherPattern(Expression.Like like) {
+		return like.operator().equals("LIKE") && !(like.pattern().bare() instanceof Expression.Literal pattern
+				&& !CASE_OR_ESCAPE.matcher(pattern.value()).find());
+	}
+
+}

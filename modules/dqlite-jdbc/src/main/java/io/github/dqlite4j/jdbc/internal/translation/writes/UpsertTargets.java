@@ -1,0 +1,118 @@
+package io.github.dqlite4j.jdbc.internal.translation.writes;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+
+/**
+ * Writes the key and the condition of an upsert as the table's unique indexes have them,
+ * because the engine compares the texts.
+ * <p>
+ * For an index with {@code NULLS NOT DISTINCT}, {@code ON CONFLICT (a)} becomes
+ * {@code ON CONFLICT (a IS NULL, ifnull(a, 0))}.
+ */
+public final class UpsertTargets {
+
+	private UpsertTargets() {
+	}
+
+	public static void put(Splice text, Statement.Upsert upsert, Table table) throws SQLException {
+		if (!putSortKeys(text, upsert, table)
+				&& upsert.key().stream().allMatch((term) -> term instanceof Expression.Name)) {
+			putNullsAsEqual(text, upsert.key(), table);
+		}
+		List<Expression> calculated = Stream
+			.concat(upsert.key().stream().filter((term) -> !(term instanceof Expression.Name)),
+					Stream.ofNullable(upsert.condition()))
+			.toList();
+		for (Expression part : calculated) {
+			if (isInUniqueIndex(part, table)) {
+				continue;
+			}
+			try {
+				String sql = new StoredSql(Catalog.NONE, true).ofIndex(part, table, true, part == upsert.condition());
+				Expression stored = StatementParser.expression(sql);
+				if (stored != null && isInUniqueIndex(stored, table)) {
+					text.put(part, sql);
+				}
+			}
+			catch (SQLException ex) {
+				// no index has a translation of it, so the engine judges it as written
+			}
+		}
+	}
+
+	/**
+	 * An index with NULLS NOT DISTINCT has two terms for each column.
+	 */
+	private static void putNullsAsEqual(Splice text, List<Expression> key, Table table) throws SQLException {
+		Set<String> terms = new HashSet<>();
+		List<String> pairs = new ArrayList<>();
+		for (Expression column : key) {
+			String missing = column.place().text() + " IS NULL";
+			String value = "ifnull(" + column.place().text() + ", 0)";
+			Expression wide = StoredDecimals.occurIn(column, table) ? StatementParser.expression(value) : null;
+			value = (wide != null) ? new StoredSql(Catalog.NONE, true).ofIndex(wide, table, true, false) : value;
+			terms.addAll(List.of(Table.signature(missing), Table.signature(value)));
+			pairs.add(missing + ", " + value);
+		}
+		if (table.indexes()
+			.stream()
+			.anyMatch((index) -> index.unique()
+					&& index.terms().stream().map(Table::signature).collect(Collectors.toSet()).equals(terms))) {
+			text.put(key, pairs);
+		}
+	}
+
+	/**
+	 * Only its sort index knows that 1.0 conflicts with 1.00, so {@code ON CONFLICT (a)}
+	 * becomes {@code ON CONFLICT (key(a))}.
+	 * @return whether the key has a unique sort index
+	 */
+	private static boolean putSortKeys(Splice text, Statement.Upsert upsert, Table table) {
+		List<Expression.Name> names = upsert.key()
+			.stream()
+			.filter(Expression.Name.class::isInstance)
+			.map(Expression.Name.class::cast)
+			.toList();
+		for (Statement.Index index : table.sortIndexes()) {
+			List<String> terms = names.stream()
+				.flatMap((name) -> index.terms()
+					.stream()
+					.filter((term) -> (term instanceof Expression.Name || term instanceof Expression.Case)
+							&& term.uses(name.name()))
+					.limit(1))
+				.map((term) -> term.place().text())
+				.toList();
+			if (index.unique() && index.terms().size() == upsert.key().size() && terms.size() == names.size()
+					&& (index.where() == null || upsert.condition() != null)) {
+				text.put(names, terms);
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static boolean isInUniqueIndex(Expression part, Table table) {
+		return table.indexes()
+			.stream()
+			.filter(Statement.Index::unique)
+			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
+			.map(Table::signature)
+			.anyMatch(Table.signature(part)::equals);
+	}
+
+}
