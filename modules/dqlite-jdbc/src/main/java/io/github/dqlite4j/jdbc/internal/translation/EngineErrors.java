@@ -17,8 +17,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.text.Remedies;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
-import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -33,7 +33,7 @@ public final class EngineErrors {
 	private static final Pattern SYNTAX = Pattern.compile("near \"(?!CALL\")|unrecognized token|incomplete input");
 
 	/**
-	 * How the engine reports {@link Context#failure} without its functions.
+	 * How the engine reports {@link Backend#failure} without its functions.
 	 */
 	private static final Pattern RAISED = Pattern
 		.compile("(?:bad JSON path:|JSON path error near) '!(\\w{5}) ([^']*+)'");

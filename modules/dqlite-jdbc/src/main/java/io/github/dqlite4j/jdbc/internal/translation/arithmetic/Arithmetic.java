@@ -9,7 +9,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
@@ -81,19 +80,18 @@ public final class Arithmetic {
 	/**
 	 * Return a calculation that fails if it gives NULL although no operand is NULL.
 	 */
-	public static String orFailure(String sql, List<Value> operands, String state, String message) {
+	public static String orFailure(Context context, String sql, List<Value> operands, String state, String message) {
 		String anyNull = operands.stream()
 			.map((operand) -> "(" + operand.sql() + ") ISNULL")
 			.collect(Collectors.joining(" OR "));
-		return "coalesce(%s, iif(%s, NULL, dqlite_fail('%s', %s)))".formatted(sql, anyNull, state,
-				Quoting.literal(message));
+		return "coalesce(%s, iif(%s, NULL, %s))".formatted(sql, anyNull, context.backend().failure(state, message));
 	}
 
 	/**
 	 * Return a calculated time that the node refuses if it has no year of four digits.
 	 */
 	public static String inRange(Context context, String time, List<Value> operands) {
-		return context.checksOnNode() ? orFailure(time, operands, SqlState.DATETIME_FIELD_OVERFLOW,
+		return context.checksOnNode() ? orFailure(context, time, operands, SqlState.DATETIME_FIELD_OVERFLOW,
 				"The calculated time is out of range. Keep it in the years 0000 to 9999") : time;
 	}
 
@@ -184,8 +182,7 @@ public final class Arithmetic {
 					SqlState.UNDEFINED_FUNCTION);
 		}
 		String name = (value.column() != null) ? value.column().fullName() : "a time";
-		return context.hasFunctions()
-				? "dqlite_convert(" + value.sql() + ", 'number', -1, " + Quoting.literal(name) + ")" : value.sql();
+		return context.backend().convert(value.sql(), "number", -1, name);
 	}
 
 	public static Value negated(Context context, Value value, String plain) throws SQLException {

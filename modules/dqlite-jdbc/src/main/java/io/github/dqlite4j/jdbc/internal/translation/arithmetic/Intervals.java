@@ -189,11 +189,12 @@ public final class Intervals {
 		Value difference = Value.of((sql != null) ? sql : LEFT_OVER,
 				instants ? Interval.between(CalendarTimes.utc(context, from), CalendarTimes.utc(context, to))
 						: Interval.between(CalendarTimes.wall(context, from), CalendarTimes.wall(context, to)));
-		if (sql == null || !context.hasFunctions()) {
+		if (sql == null || !context.backend().convertsTimes()) {
 			return difference;
 		}
 		String times = "iif('text' IN (typeof(" + from.sql() + "), typeof(" + to.sql() + ")), ";
-		return difference.withSql(times + context.failure(SqlState.UNDEFINED_FUNCTION, NO_VALUE) + ", " + sql + ")")
+		return difference
+			.withSql(times + context.backend().failure(SqlState.UNDEFINED_FUNCTION, NO_VALUE) + ", " + sql + ")")
 			.orNumber(times + "NULL, ifnull(" + sql + ", ''))", Form.STORED);
 	}
 
@@ -234,15 +235,18 @@ public final class Intervals {
 					interval);
 			// Hibernate keeps instants in such columns too
 			boolean mayBeInstant = (time.is(Kind.TIMESTAMP) && time.column() != null || time.is(Form.UNTYPED))
-					&& context.hasFunctions();
+					&& context.backend().convertsTimes();
 			sum = Value.of(mayBeInstant ? "(" + sql + " || iif(" + time.sql() + " GLOB '*Z', 'Z', ''))" : sql,
 					Kind.TIMESTAMP);
 		}
-		if (!context.hasFunctions() || !interval.isConstant() || time.column() == null) {
+		if (!context.backend().checksValues() || !interval.isConstant() || time.column() == null) {
 			return sum;
 		}
-		return sum.derived("iif(" + time.sql() + " IS NULL, NULL, coalesce(" + sum.sql()
-				+ ", dqlite_fail('22008', 'A time with its interval is beyond the year 9999. Use an earlier one')))");
+		return sum.derived("iif(" + time.sql() + " IS NULL, NULL, "
+				+ context.backend()
+					.required(sum.sql(), SqlState.DATETIME_FIELD_OVERFLOW,
+							"A time with its interval is beyond the year 9999. Use an earlier one")
+				+ ")");
 	}
 
 	/**
@@ -251,7 +255,7 @@ public final class Intervals {
 	 * inner value is that number, {@code ''} if it is NULL, and NULL for real times.
 	 */
 	public static @Nullable String written(Context context, Value value, Function<Interval, String> form) {
-		if (value.interval() == null || !context.hasFunctions()) {
+		if (value.interval() == null || !context.backend().convertsTimes()) {
 			return null;
 		}
 		return orNumber(value, form.apply(value.interval()));
@@ -269,7 +273,7 @@ public final class Intervals {
 	public static @Nullable Value aggregate(Context context, String name, Value value, Aggregate call)
 			throws SQLException {
 		Interval interval = value.interval();
-		if (interval == null || interval.hasMonths() || !context.hasFunctions()
+		if (interval == null || interval.hasMonths() || !context.backend().convertsTimes()
 				|| !Set.of("SUM", "AVG", "MIN", "MAX").contains(name)) {
 			return null;
 		}
@@ -285,8 +289,11 @@ public final class Intervals {
 			return of(result);
 		}
 		String ofNumbers = call.of(name, "nullif(" + number.sql() + ", '')");
-		String check = "iif(" + ofNumbers + " IS NULL, 0, " + context.failure(SqlState.INVALID_DATETIME_FORMAT,
-				"The difference of two numbers is no interval. Convert them with to_timestamp") + ")";
+		String check = "iif(" + ofNumbers + " IS NULL, 0, "
+				+ context.backend()
+					.failure(SqlState.INVALID_DATETIME_FORMAT,
+							"The difference of two numbers is no interval. Convert them with to_timestamp")
+				+ ")";
 		return Value.of(call.of(name, value.sql()), result.plus(new Interval("0", check, check)))
 			.orNumber(ofNumbers, Form.DIFFERENCES);
 	}

@@ -163,7 +163,7 @@ public final class ArrayValues {
 
 	private static Value calculated(Context context, List<Value> items, List<Value> typed) throws SQLException {
 		Value first = typed.isEmpty() ? SqlLiterals.text("") : typed.get(0);
-		boolean spelled = context.hasFunctions() || first.is(Kind.TEXT) || first.is(Kind.INTEGER);
+		boolean spelled = context.backend().checksValues() || first.is(Kind.TEXT) || first.is(Kind.INTEGER);
 		if (!spelled || first.is(Kind.UNKNOWN) || !typed.stream().allMatch((item) -> item.is(first.kind()))) {
 			throw Unsupported.of("ARRAY[…] of these calculated values",
 					"Cast them to one type, or bind the whole array with setArray");
@@ -196,8 +196,9 @@ public final class ArrayValues {
 			return cast.withSql(overElements(value, "NULL",
 					"SELECT iif(count(*), %s, dqlite_left) FROM json_each(dqlite_left) WHERE atom NOT IN (%s)"
 						.formatted(
-								context.failure(SqlState.INVALID_TEXT_REPRESENTATION,
-										"An element of the array is no label of the enum in the cast"),
+								context.backend()
+									.failure(SqlState.INVALID_TEXT_REPRESENTATION,
+											"An element of the array is no label of the enum in the cast"),
 								String.join(", ", labels.stream().map(Quoting::literal).toList()))));
 		}
 		// a parameter can still be converted to the type of its column
@@ -230,7 +231,7 @@ public final class ArrayValues {
 		}
 		Kind target = type.elements().kind();
 		Kind source = value.is(Kind.ARRAY) ? type(value).elements().kind() : Kind.UNKNOWN;
-		if (value.column() == null && context.hasFunctions()
+		if (value.column() == null && context.backend().checksValues()
 				&& (source == Kind.TEXT && (target == source || target == Kind.UUID || target == Kind.INTEGER)
 						|| source == Kind.INTEGER && target == source)) {
 			Value element = element(type(value), "atom");

@@ -87,7 +87,7 @@ public final class Slots {
 	 * Return the SQL for the JVM's offset at the time of an execution, in the form that
 	 * {@code dqlite_shift} takes.
 	 */
-	public String currentOffset() {
+	String currentOffset() {
 		this.offsetSlot = (this.offsetSlot != null) ? this.offsetSlot
 				: add(new Slot(0, (none) -> Zones.table(offset()), null));
 		return this.offsetSlot;
@@ -109,13 +109,12 @@ public final class Slots {
 	}
 
 	/**
-	 * Return the SQL for the time at which the transaction or the statement began. The
-	 * driver gives it, or else the engine if there is no transaction.
+	 * Return the parameter for the time at which the transaction or the statement began.
 	 */
 	public String clock(boolean ofStatement) {
 		Slot slot = ofStatement ? STATEMENT_CLOCK : CLOCK;
 		int index = this.slots.indexOf(slot);
-		return "coalesce(" + ((index >= 0) ? "?" + (index + 1) : add(slot)) + ", dqlite_now())";
+		return (index >= 0) ? "?" + (index + 1) : add(slot);
 	}
 
 }

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.jdbc.internal.translation.backend;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * What SQL is translated for: a statement on the bundled engine, a statement on another
  * engine, or a part of the schema. For example, {@code lower(name)} becomes
@@ -37,10 +35,6 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
 		return new Target(this.use, this.strictness, option);
 	}
 
-	public boolean hasFunctions() {
-		return this.use == Use.STATEMENT || this.use == Use.INSERTED_DEFAULT;
-	}
-
 	/**
 	 * Return whether the SQL is a part of DDL. Its text must then depend neither on
 	 * parameters nor on what rows may hold.
@@ -66,15 +60,32 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
 	}
 
 	/**
-	 * Return the SQL for the current instant, if the schema keeps a full translation.
+	 * Return whether this is a query or write of a strict connection, or of a trigger
+	 * that one creates.
 	 */
-	public @Nullable String storedClock() {
+	public boolean isStrictStatement() {
+		return isStrict() && !isDefinition() || isStrictTrigger();
+	}
+
+	/**
+	 * Return whether stored SQL should refuse a row for which plain SQLite has no right
+	 * answer.
+	 */
+	public boolean failsClosed() {
+		return runsOnWrites() && this.strictness == Strictness.STRICT;
+	}
+
+	public boolean isStrictTrigger() {
+		return this.use == Use.TRIGGER && isStrict();
+	}
+
+	/**
+	 * Return whether the schema keeps a full translation.
+	 */
+	public boolean isStored() {
 		return switch (this.use) {
-			case VIEW, DEFAULT, TRIGGER -> "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')";
-			// SQLite allows no other clock here. The end of its second is not before any
-			// time that was just taken
-			case TABLE, INDEX -> "(CURRENT_TIMESTAMP || '.999999999Z')";
-			default -> null;
+			case VIEW, DEFAULT, TRIGGER, TABLE, INDEX -> true;
+			default -> false;
 		};
 	}
 

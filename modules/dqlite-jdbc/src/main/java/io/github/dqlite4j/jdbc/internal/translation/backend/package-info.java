@@ -1,6 +1,6 @@
 /**
- * Where translated SQL will run, and which parameters it takes there. {@link Target} is
- * the entry.
+ * Where translated SQL will run, and how things are spelled there. A {@link Target}
+ * chooses the {@link Backend}, once for a translation.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code AnswerRecordTests}.
  */

@@ -175,10 +175,8 @@ public final class DialectCalls {
 						: call.text(0) + ", " + call.text(1)) + ")"));
 		add("PG_SUBSTRING", DialectCalls::substring);
 		add("TRANSLATE", (call) -> call.result(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
-		add("INITCAP",
-				(call) -> call
-					.result(call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
-							: TextSql.initcap(call.text(0), "lower", "upper")));
+		add("INITCAP", (call) -> call.result(TextSql.initcap(call.text(0), call.context.backend().caseFunction(true),
+				call.context.backend().caseFunction(false))));
 		add("TO_HEX", (call) -> call.result("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
 			.formatted(call.sql(0), call.arguments.get(0).isInt() ? "0xffffffff" : "-1")));
 		add("MD5", DialectCalls::md5);
@@ -421,7 +419,7 @@ public final class DialectCalls {
 		if (!this.call.distinct()) {
 			return item;
 		}
-		boolean sorts = this.call.order().isEmpty() && this.context.hasFunctions()
+		boolean sorts = this.call.order().isEmpty() && this.context.backend().sortsInAggregates()
 				&& !this.arguments.get(0).is(Kind.JSON);
 		return "DISTINCT " + item + (sorts ? " ORDER BY " + Comparisons.order(this.context,
 				this.call.arguments().get(0), this.arguments.get(0).indexedAs(null), true) + " NULLS LAST" : "");
@@ -438,19 +436,21 @@ public final class DialectCalls {
 	 * leaves one of each key, so a comparison tells whether there is any.
 	 */
 	private Value jsonObject() throws SQLException {
-		boolean time = this.arguments.get(0).kind().isTemporal() && this.context.hasFunctions();
+		boolean time = this.arguments.get(0).kind().isTemporal() && this.context.backend().convertsTimes();
 		String key = "coalesce((" + (time ? jsonValue(this.arguments.get(0)) : text(0)) + ") || '', "
-				+ this.context.failure(SqlState.INVALID_PARAMETER_VALUE,
-						"A key of " + name() + " is NULL. Add FILTER (WHERE key IS NOT NULL)")
+				+ this.context.backend()
+					.failure(SqlState.INVALID_PARAMETER_VALUE,
+							"A key of " + name() + " is NULL. Add FILTER (WHERE key IS NOT NULL)")
 				+ ")";
 		if (this.call.distinct()) {
 			throw Unsupported.of("DISTINCT in " + name(), "Select the distinct rows in a subquery");
 		}
 		String keys = renamed("json_group_object", List.of(key, "0"));
 		String object = renamed("json_group_object", List.of(key, jsonValue(this.arguments.get(1))));
-		return result("iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), "
-				+ this.context.failure(SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE,
-						"A key occurs twice in " + name() + ". Select one row for each key first, as with DISTINCT ON")
+		return result("iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), " + this.context
+			.backend()
+			.failure(SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE,
+					"A key occurs twice in " + name() + ". Select one row for each key first, as with DISTINCT ON")
 				+ ")");
 	}
 
@@ -526,7 +526,7 @@ public final class DialectCalls {
 			return plainReplace();
 		}
 		catch (SQLException ex) {
-			if (!this.context.hasFunctions() || this.context.isDefinition()) {
+			if (!this.context.backend().hasTextFunctions() || this.context.isDefinition()) {
 				throw ex;
 			}
 			return regex().replace();
@@ -556,7 +556,7 @@ public final class DialectCalls {
 	}
 
 	private Value digest(String data) throws SQLException {
-		if (!this.context.hasFunctions()) {
+		if (!this.context.backend().hasTextFunctions()) {
 			throw Unsupported.of(name() + " in a definition or on this engine", "Calculate it in the application");
 		}
 		if (this.context.analysis().of(this.call).has(Facts.Trait.JSON_TEXT)) {

@@ -60,7 +60,7 @@ public record RegexCalls(Context context, String name, List<Value> arguments) {
 	}
 
 	private String program(String flags, boolean captures) throws SQLException {
-		if (!this.context.hasFunctions() || this.context.isDefinition()) {
+		if (!this.context.backend().hasTextFunctions() || this.context.isDefinition()) {
 			throw Unsupported.of(this.name + " in a definition or on this engine",
 					"Use split_part, or position with substring");
 		}

@@ -52,11 +52,10 @@ public record SequenceCalls(Context context) {
 			return Value.of(result(call, 0), Kind.INTEGER);
 		}
 		String sql = "(" + result(call, 0) + " + (" + number + " - 1) * " + result(call, 1) + ")";
-		return Value.of(!this.context.hasFunctions() ? sql
-				: "iif(" + number + " > " + result(call, 2)
-						+ ", dqlite_fail('0A500', 'The statement has more rows than "
-						+ "were counted for nextval. Remove OFFSET, and conditions with random values or the clock'), "
-						+ sql + ")",
+		return Value.of(this.context.backend()
+			.unless(number + " > " + result(call, 2), SqlState.NOT_SUPPORTED,
+					"The statement has more rows than were counted for nextval. Remove OFFSET, and conditions with random values or the clock",
+					sql),
 				Kind.INTEGER);
 	}
 

@@ -184,7 +184,7 @@ public final class SqliteCalls {
 		if (!this.context.checksOnNode() || this.context.indexes().has(this.call)) {
 			return result;
 		}
-		return result.derived(Arithmetic.orFailure("nullif(nullif(" + result.sql() + ", 9e999), -9e999)",
+		return result.derived(Arithmetic.orFailure(this.context, "nullif(nullif(" + result.sql() + ", 9e999), -9e999)",
 				this.arguments, SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 				name.toLowerCase(Locale.ROOT) + " has no result that a double holds. Check its arguments first"));
 	}
@@ -200,11 +200,11 @@ public final class SqliteCalls {
 			boolean decimal = value.isBigint() && this.context.isStrictStatement();
 			return Value.of(write(List.of(value.sql())), decimal ? SqlType.decimal(0) : SqlType.BIGINT, Form.STORED);
 		}
-		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.hasFunctions()) {
+		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.backend().hasExactDecimals()) {
 			return Value.of(write(List.of(value.sql())), Kind.DOUBLE).softIf(value.soft());
 		}
 		int scale = sums ? DecimalSql.scale(value) : -1;
-		if (!this.context.hasFunctions()) {
+		if (!this.context.backend().hasExactDecimals()) {
 			String sql = write(List.of(DecimalSql.number(this.context, value)));
 			return Value.of(sums ? DecimalSql.rounded(sql, scale) : sql, SqlType.decimal(scale), Form.STORED)
 				.softIf(value.soft());
@@ -308,9 +308,11 @@ public final class SqliteCalls {
 		Value value = first();
 		int count = this.arguments.size();
 		boolean tens = count == 2 && value.is(Kind.INTEGER);
-		if (value.is(Kind.DOUBLE) && count == 1 && name.equals("ROUND") && this.context.hasFunctions()) {
+		if (value.is(Kind.DOUBLE) && count == 1 && name.equals("ROUND")) {
 			// half to even
-			return Value.of(write(List.of("dqlite_convert(" + value.sql() + ", 'integer', 64, NULL)")), Kind.DOUBLE)
+			return Value
+				.of(write(List.of(this.context.backend().convert(value.sql(), "integer", Long.SIZE, null))),
+						Kind.DOUBLE)
 				.softIf(value.soft());
 		}
 		if (!value.is(Kind.DECIMAL) && !tens || count > 2
@@ -349,7 +351,7 @@ public final class SqliteCalls {
 			if (isText(index, "now") || time.is(Form.NOW)) {
 				sql.set(index + 1, this.context.slots().currentOffsetModifier());
 			}
-			else if (time.kind().isTemporal() && this.context.hasFunctions()) {
+			else if (time.kind().isTemporal() && this.context.backend().convertsTimes()) {
 				sql.set(index, "dqlite_shift(" + time.sql() + ", " + this.context.slots().zoneRules() + ", 'local')");
 				sql.set(index + 1, "'0 seconds'");
 			}

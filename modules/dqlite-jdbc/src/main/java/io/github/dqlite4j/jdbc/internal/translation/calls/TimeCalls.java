@@ -125,7 +125,7 @@ public final class TimeCalls {
 			return Value.of("CAST(" + sql + " AS INTEGER)", SqlType.decimal(0), Form.STORED);
 		}
 		// an epoch has more digits than a double is read with
-		return this.context.hasFunctions() ? DecimalSql
+		return this.context.backend().hasExactDecimals() ? DecimalSql
 			.calculate(this.context, Value.of("CAST(round(" + sql + " * 1e6) AS INTEGER)", Kind.INTEGER), "*",
 					SqlLiterals.number("0.000001", "0.000001"))
 			.softIf(false) : Value.of(sql, SqlType.decimal(MICROSECONDS), Form.STORED);
@@ -145,8 +145,9 @@ public final class TimeCalls {
 		for (String unit : TRUNCATED_UNITS) {
 			sql.append(" WHEN '").append(unit).append("' THEN ").append(truncate(unit).sql());
 		}
-		String failure = this.context.failure(SqlState.INVALID_PARAMETER_VALUE,
-				"date_trunc got an unknown unit. Use one of " + String.join(", ", TRUNCATED_UNITS));
+		String failure = this.context.backend()
+			.failure(SqlState.INVALID_PARAMETER_VALUE,
+					"date_trunc got an unknown unit. Use one of " + String.join(", ", TRUNCATED_UNITS));
 		return truncate("day").derived(sql + " ELSE " + failure + " END");
 	}
 
@@ -188,7 +189,7 @@ public final class TimeCalls {
 	}
 
 	private String rules(String zone) throws SQLException {
-		if (!this.context.hasFunctions()) {
+		if (!this.context.backend().convertsTimes()) {
 			throw Unsupported.of("AT TIME ZONE " + Quoting.literal(zone) + " in a definition or on this engine",
 					"Use 'UTC' there, or convert the time in the query");
 		}

@@ -106,10 +106,10 @@ public final class Casts {
 				String sql = (value.known() != null && !number) ? Coercions.known(context, value, type, CAST)
 						: (type.kind() == Kind.DOUBLE && (number || value.is(Kind.DOUBLE))) ? value.sql()
 								: Coercions.stored(context, value.derived(value.sql()), type, CAST);
-				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE) && !context.hasFunctions();
+				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE);
 				return StoredDecimals.castOf(context, value,
 						Value.of(
-								"CAST(" + (rounds ? "round(" + sql + ")" : sql)
+								"CAST(" + (rounds ? context.backend().rounded(sql) : sql)
 										+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"),
 								castType(type), Form.STORED));
 			}
@@ -154,7 +154,8 @@ public final class Casts {
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {
 		if (type.scale() < 0 && value.is(Kind.DECIMAL)) {
-			if (value.known() != null && value.known().literal() instanceof TypedText literal && context.hasFunctions()
+			if (value.known() != null && value.known().literal() instanceof TypedText literal
+					&& context.backend().hasExactDecimals()
 					&& Decimals.of(literal.text()).precision() > Decimals.DOUBLE_DIGITS) {
 				// the engine would read it as a double
 				return DecimalSql.digits(context, value).softIf(false);
@@ -165,7 +166,7 @@ public final class Casts {
 		if (type.scale() < 0 && value.is(Kind.INTEGER)) {
 			return Value.of(plain.of(value.sql()), SqlType.decimal(0), Form.STORED);
 		}
-		if (!context.hasFunctions()) {
+		if (!context.backend().hasExactDecimals()) {
 			Value number = StoredDecimals.apply(context, value) ? value
 					: Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
 			return DecimalSql.fit(context, number, type, "text", CAST);

@@ -14,7 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
@@ -129,7 +129,7 @@ public final class Coercions {
 					: DecimalSql.fit(context, value, type, "near", name).sql();
 		}
 		if (type.isWide()) {
-			return context.hasFunctions() ? DecimalSql.fit(context, value, type, "text", name).sql()
+			return context.backend().hasExactDecimals() ? DecimalSql.fit(context, value, type, "text", name).sql()
 					: StoredDecimals.stored(context, value, type);
 		}
 		boolean asText = type.keepsText();
@@ -138,22 +138,18 @@ public final class Coercions {
 			return value.sql();
 		}
 		String storage = asText ? "text" : (type.scale() >= 0 || context.isStrict()) ? "exact" : "near";
-		return (asText && !context.hasFunctions() && value.is(Form.DIGITS)) ? value.sql()
+		return (asText && !context.backend().hasExactDecimals() && value.is(Form.DIGITS)) ? value.sql()
 				: DecimalSql.fit(context, value, type, storage, name).sql();
 	}
 
 	static String checked(Context context, String sql, String kind, int size, @Nullable String name) {
-		return context.checksOnNode() ? call(sql, kind, size, name) : sql;
+		return context.isStrict() ? context.backend().convert(sql, kind, size, name) : sql;
 	}
 
 	static String converted(Context context, String sql, SqlType type, int size, String name) {
-		return context.hasFunctions() ? call(sql, type.kind().name().toLowerCase(Locale.ROOT), size,
-				(context.isStrict() && !type.copied()) ? name : null) : sql;
-	}
-
-	private static String call(String sql, String kind, int size, @Nullable String name) {
-		return "dqlite_convert(" + sql + ", '" + kind + "', " + size + ", "
-				+ ((name != null) ? Quoting.literal(name) : "NULL") + ")";
+		return context.backend()
+			.convert(sql, type.kind().name().toLowerCase(Locale.ROOT), size,
+					(context.isStrict() && !type.copied()) ? name : null);
 	}
 
 	static String time(Context context, Value value, SqlType type, String name, boolean casts) throws SQLException {
@@ -173,11 +169,10 @@ public final class Coercions {
 				&& type.kind() == Kind.DATE && value.column() == null && !value.type().copied()) {
 			return local;
 		}
-		if (type.kind() == Kind.TIMESTAMP && value.is(Kind.INSTANT) && value.is(Form.STORED)
-				&& context.hasFunctions()) {
-			return call(local, "wall", digits, null);
+		if (type.kind() == Kind.TIMESTAMP && value.is(Kind.INSTANT) && value.is(Form.STORED)) {
+			return context.backend().convert(local, TimeForm.LOCAL.conversion(), digits, null);
 		}
-		if (!context.hasFunctions() && (casts || value.kind().isTemporal())) {
+		if (!context.backend().convertsTimes() && (casts || value.kind().isTemporal())) {
 			return switch (type.kind()) {
 				case DATE -> value.is(Kind.DATE) && !casts ? local : "date(" + local + ")";
 				case TIME -> value.is(Kind.TIME) ? local : "strftime('%H:%M:%f000000', " + local + ")";

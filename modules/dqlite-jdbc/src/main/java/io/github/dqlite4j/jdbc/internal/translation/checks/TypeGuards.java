@@ -51,7 +51,7 @@ public final class TypeGuards {
 		if (guard == null || operand == null) {
 			return value;
 		}
-		String failure = this.context.failure(guard.state(), guard.message());
+		String failure = this.context.backend().failure(guard.state(), guard.message());
 		if (guard.operand() != expression) {
 			return comparison(value, operand, this.values.get(guard.beside()), guard, failure);
 		}
@@ -74,7 +74,7 @@ public final class TypeGuards {
 		}
 		return number.withSql("iif((SELECT typeof(min(%s)) FROM %s) = 'text' AND (%s) %s, %s, %3$s)".formatted(
 				Quoting.identifier(time.name()), Quoting.identifier(time.table()), number.sql(), offends(guard),
-				"(SELECT " + this.context.failure(guard.state(), guard.message()) + ")"));
+				"(SELECT " + this.context.backend().failure(guard.state(), guard.message()) + ")"));
 	}
 
 	private static String offends(Guard guard) {

@@ -115,7 +115,7 @@ public final class CommonType {
 			.allMatch((value) -> value.is(Kind.DECIMAL) || value.is(Kind.INTEGER) || !soft && value.isWidenedInteger());
 		int least = typed.stream().mapToInt(DecimalSql::scale).min().orElse(-1);
 		int most = typed.stream().mapToInt(DecimalSql::scale).max().orElse(-1);
-		boolean asDigits = exact && context.hasFunctions()
+		boolean asDigits = exact && context.backend().hasExactDecimals()
 				&& (typed.stream().anyMatch((value) -> value.is(Form.DIGITS)) || least != most && !soft);
 		boolean approximate = typed.stream().anyMatch((value) -> value.is(Kind.DOUBLE));
 		SqlType type = SqlType.decimal((least == most) ? least : -1).copiedIf(CopiedValues.occurIn(values));

@@ -126,7 +126,7 @@ public final class Comparisons {
 		}
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && value.column() != null);
 		boolean withKnown = operands.stream().anyMatch((value) -> value.known() != null);
-		boolean asDigits = (onlyDigits || comparesDigitsWithDigits(operands)) && context.hasFunctions();
+		boolean asDigits = (onlyDigits || comparesDigitsWithDigits(operands)) && context.backend().hasExactDecimals();
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
 			if (withText && value.known() != null) {
@@ -199,12 +199,12 @@ public final class Comparisons {
 		}
 		ArrayValues.requireOneSpelling(value);
 		if (value.is(Form.DIGITS)) {
-			return context.hasFunctions() ? DecimalSql.collated(context, value.sql())
+			return context.backend().hasExactDecimals() ? DecimalSql.collated(context, value.sql())
 					: DecimalSql.number(context, value);
 		}
 
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
-				&& !value.is(Form.NOW) && context.hasFunctions();
+				&& !value.is(Form.NOW) && context.backend().convertsTimes();
 		return spellings ? TimeSql.byValue(context, value.kind(), value.sql())
 				: JsonOperators.byValue(context, value).sql();
 	}
@@ -257,7 +257,7 @@ public final class Comparisons {
 			return TimeSql.stored(context, value);
 		}
 		String sql = group(context, value);
-		return context.hasFunctions() ? value.withSql(sql) : Value.of(sql, value.type(), Form.STORED);
+		return context.backend().hasExactDecimals() ? value.withSql(sql) : Value.of(sql, value.type(), Form.STORED);
 	}
 
 	/**
@@ -265,8 +265,8 @@ public final class Comparisons {
 	 */
 	public static @Nullable IndexKey indexKey(Context context, Value value) throws SQLException {
 		Table.Column column = value.column();
-		Table table = (column != null && value.isIndexedColumn() && value.is(Form.DIGITS) && context.hasFunctions())
-				? context.table(null, column.table()) : null;
+		Table table = (column != null && value.isIndexedColumn() && value.is(Form.DIGITS)
+				&& context.backend().hasExactDecimals()) ? context.table(null, column.table()) : null;
 		return (column != null && table != null && table.hasSortKey(column))
 				? new IndexKey(SortKeys.ofDecimal(value.sql()), Fit.DIGITS, true) : value.indexed();
 	}

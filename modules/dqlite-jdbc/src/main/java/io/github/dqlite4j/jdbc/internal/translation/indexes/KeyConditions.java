@@ -135,7 +135,7 @@ final class KeyConditions {
 		return switch (key.fit()) {
 			case DIGITS -> digits(rows, key, operator, value);
 			case NEAREST, NEAR, ROUNDED -> near(rows, key, operator, value);
-			case LOWER, UPPER -> !this.context.hasFunctions() ? null : operator.equals("=")
+			case LOWER, UPPER -> !this.context.backend().hasTextFunctions() ? null : operator.equals("=")
 					? folded(key, Texts.text(this.context, value)) : foldedRange(key, operator, value);
 			case SAME -> key.ofJson() ? jsonPart(key, operator, value) : same(rows, key, operator, value);
 			case DAY, YEAR -> null;

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
@@ -84,7 +85,9 @@ public final class KeySets {
 	}
 
 	private boolean hasIndex() {
-		return this.context.hasFunctions() && (this.key != null || this.rows.isIndexedColumn());
+		Backend backend = this.context.backend();
+		return backend.convertsTimes() && backend.hasExactDecimals() && backend.hasTextFunctions()
+				&& (this.key != null || this.rows.isIndexedColumn());
 	}
 
 	@Nullable String ofList(List<Value> items) throws SQLException {

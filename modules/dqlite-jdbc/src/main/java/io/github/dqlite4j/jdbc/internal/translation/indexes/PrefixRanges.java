@@ -43,7 +43,8 @@ public final class PrefixRanges {
 		boolean anyCase = !glob && !context.isStrict();
 		boolean byEngine = !anyCase && rows.column() != null && pattern.known() != null
 				&& (escape == null || escape.text() != null);
-		if (like.negated() || byEngine || !glob && !(like.operator().equals("LIKE") && context.hasFunctions())
+		if (like.negated() || byEngine
+				|| !glob && !(like.operator().equals("LIKE") && context.backend().hasTextFunctions())
 				|| escape != null && escape.known() == null || !applies(context, rows, like.pattern())) {
 			return null;
 		}
@@ -73,7 +74,8 @@ public final class PrefixRanges {
 	private static boolean applies(Context context, Value rows, Expression pattern) {
 		IndexKey key = rows.indexed();
 		boolean indexed = (key == null) ? rows.isIndexedColumn() && rows.is(Kind.TEXT) && rows.type().keepsText()
-				: key.isFolded() ? context.hasFunctions() && !key.ofJson() : rows.is(Kind.TEXT) || key.ofJson();
+				: key.isFolded() ? context.backend().hasTextFunctions() && !key.ofJson()
+						: rows.is(Kind.TEXT) || key.ofJson();
 		if (!indexed || Origin.isBoundToRows(pattern)
 				|| pattern.walk()
 					.stream()

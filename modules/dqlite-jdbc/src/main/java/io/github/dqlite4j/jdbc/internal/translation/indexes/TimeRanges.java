@@ -55,7 +55,7 @@ final class TimeRanges {
 			return nearby(new IndexKey(rows.sql(), Fit.SAME, false), operator, value);
 		}
 		if (dates ? !TimeComparison.mayHaveTime(rows) && !this.others.hasTimeOfDay(value) || value.column() != null
-				: !TimeComparison.isInHand(value) && !value.is(Kind.TEXT) && !this.context.hasFunctions()) {
+				: !TimeComparison.isInHand(value) && !value.is(Kind.TEXT) && !this.context.backend().convertsTimes()) {
 			return null;
 		}
 		List<String> firsts = edges(value, true);
@@ -215,12 +215,7 @@ final class TimeRanges {
 		if (this.times.form() == TimeForm.DATE) {
 			return first ? time : "(" + time + " || '~')";
 		}
-		if (this.context.hasFunctions()) {
-			return (first ? "dqlite_convert(%s, 'first', -1, NULL)"
-					: "iif(typeof(%1$s) = 'text', rtrim(rtrim(%1$s, '0'), '.') || 'Z', %1$s)")
-				.formatted(time);
-		}
-		return first ? "max(rtrim(" + time + ", '0:. '), substr(" + time + ", 1, 5))" : "(" + time + " || 'Z')";
+		return first ? this.context.backend().firstSpelling(time) : this.context.backend().lastSpelling(time);
 	}
 
 }

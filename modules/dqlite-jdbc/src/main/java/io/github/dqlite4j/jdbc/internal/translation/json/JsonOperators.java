@@ -75,8 +75,10 @@ public final class JsonOperators {
 	 * Return a document in the one spelling of its value, and any other value as it is.
 	 */
 	public static Value byValue(Context context, Value value) throws SQLException {
-		return (value.is(Kind.JSON) && context.isStrictStatement()) ? value.derived(CopiedValues.ifValid(value,
-				JsonSql.canonical(RepeatedOperands.inSubquery(value), context.hasFunctions()))) : value;
+		return (value.is(Kind.JSON) && context.isStrictStatement())
+				? value.derived(CopiedValues.ifValid(value,
+						JsonSql.canonical(RepeatedOperands.inSubquery(value), context.backend().hasExactDecimals())))
+				: value;
 	}
 
 	/**
@@ -101,8 +103,9 @@ public final class JsonOperators {
 		if (!operator.equals("-") || !left.is(Kind.JSON)) {
 			return null;
 		}
-		String failure = context.failure(SqlState.INVALID_PARAMETER_VALUE,
-				"The operator - removes a key from an object, or an item from an array. Ask jsonb_typeof first");
+		String failure = context.backend()
+			.failure(SqlState.INVALID_PARAMETER_VALUE,
+					"The operator - removes a key from an object, or an item from an array. Ask jsonb_typeof first");
 		if (right.is(Kind.INTEGER) && context.isStrict()) {
 			return Value.of(JsonSql.withoutItem(operand(left), operand(right), failure), Kind.JSON);
 		}
@@ -198,8 +201,8 @@ public final class JsonOperators {
 				|| !areDocuments(List.of(left, right)) || CopiedValues.occurIn(List.of(left, right))) {
 			return null;
 		}
-		return (operator.equals("=") ? "(" : "(NOT ") + JsonSql.equal(left.sql(), right.sql(), context.hasFunctions())
-				+ ")";
+		return (operator.equals("=") ? "(" : "(NOT ")
+				+ JsonSql.equal(left.sql(), right.sql(), context.backend().hasExactDecimals()) + ")";
 	}
 
 	private static boolean areDocuments(List<Value> operands) {
@@ -220,9 +223,11 @@ public final class JsonOperators {
 		if (!whole.is(Kind.JSON) && !part.is(Kind.JSON) && !ofParts) {
 			throw Unsupported.of("The operator @> or <@ on anything but JSON", "Cast a document with ::jsonb");
 		}
-		String failure = context.failure(SqlState.STATEMENT_TOO_COMPLEX, "The operator @> looks for at most "
-				+ JsonSql.DEEPEST + " levels of objects and arrays. Select a part with -> first");
-		return Value.of(JsonSql.contains(operand(whole), operand(part), failure, context.hasFunctions()), Kind.BOOLEAN);
+		String failure = context.backend()
+			.failure(SqlState.STATEMENT_TOO_COMPLEX, "The operator @> looks for at most " + JsonSql.DEEPEST
+					+ " levels of objects and arrays. Select a part with -> first");
+		return Value.of(JsonSql.contains(operand(whole), operand(part), failure, context.backend().hasExactDecimals()),
+				Kind.BOOLEAN);
 	}
 
 	/**
@@ -231,8 +236,9 @@ public final class JsonOperators {
 	public static Value length(Context context, String document) {
 		String length = "json_array_length(" + document + ")";
 		return Value.of(context.isStrictStatement() ? "iif(json_type(" + document + ") <> 'array', "
-				+ context.failure(SqlState.INVALID_PARAMETER_VALUE,
-						"jsonb_array_length got JSON that is no array. Ask jsonb_typeof first")
+				+ context.backend()
+					.failure(SqlState.INVALID_PARAMETER_VALUE,
+							"jsonb_array_length got JSON that is no array. Ask jsonb_typeof first")
 				+ ", " + length + ")" : length, SqlType.INTEGER, Form.STORED);
 	}
 
@@ -307,7 +313,7 @@ public final class JsonOperators {
 					+ ")";
 		}
 		if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
-			if (!context.hasFunctions()) {
+			if (!context.backend().convertsTimes()) {
 				throw Unsupported.of(user + " with a time in a definition or on this engine", "Format it with to_char");
 			}
 			Value time = ClockSql.precise(context, value);

@@ -64,8 +64,9 @@ public final class JsonPaths {
 		if (name.endsWith("array") && KEYS.equals(path.text())) {
 			return Value.of(JsonSql.test(RepeatedOperands.inSubquery(document), "1",
 					"iif(json_type(dqlite_left) = 'object', (SELECT json_group_array(key) FROM (SELECT key FROM json_each(dqlite_left) ORDER BY length(CAST(key AS BLOB)), key)), "
-							+ context.failure(SqlState.SQL_JSON_OBJECT_NOT_FOUND,
-									"keyvalue() got JSON that is no object. Ask jsonb_typeof first")
+							+ context.backend()
+								.failure(SqlState.SQL_JSON_OBJECT_NOT_FOUND,
+										"keyvalue() got JSON that is no object. Ask jsonb_typeof first")
 							+ ")"),
 					Kind.JSON);
 		}

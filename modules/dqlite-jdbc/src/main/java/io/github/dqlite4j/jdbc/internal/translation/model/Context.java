@@ -13,7 +13,7 @@ import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Slots;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +36,8 @@ public final class Context {
 	private final Arguments arguments;
 
 	private final Slots slots;
+
+	private final Backend backend;
 
 	private final SequenceUses sequences;
 
@@ -70,6 +72,7 @@ public final class Context {
 		this.target = target;
 		this.arguments = arguments;
 		this.slots = new Slots(arguments.count());
+		this.backend = Backend.of(target, this.slots);
 		this.sequences = new SequenceUses(arguments.count());
 		this.environment = environment.apply(this);
 		this.analysis = new Analysis(this.environment);
@@ -86,6 +89,10 @@ public final class Context {
 
 	public Slots slots() {
 		return this.slots;
+	}
+
+	public Backend backend() {
+		return this.backend;
 	}
 
 	public SequenceUses sequences() {
@@ -109,7 +116,7 @@ public final class Context {
 	}
 
 	public boolean isStored() {
-		return this.target.storedClock() != null;
+		return this.target.isStored();
 	}
 
 	/**
@@ -142,26 +149,23 @@ public final class Context {
 		return this.target.isStrict() || this.exact;
 	}
 
-	/**
-	 * Return whether this is a query or write of a strict connection, or of a trigger
-	 * that one creates.
-	 */
 	public boolean isStrictStatement() {
-		return this.target.isStrict() && !isDefinition() || isStrictTrigger();
+		return this.target.isStrictStatement();
 	}
 
-	/**
-	 * Return whether the node has the functions whose names begin with {@code dqlite_}.
-	 */
-	public boolean hasFunctions() {
-		return this.target.hasFunctions();
+	public boolean isStrictTrigger() {
+		return this.target.isStrictTrigger();
+	}
+
+	public boolean failsClosed() {
+		return this.target.failsClosed();
 	}
 
 	/**
 	 * Return whether the node can refuse invalid values, and should.
 	 */
 	public boolean checksOnNode() {
-		return isStrict() && hasFunctions();
+		return isStrict() && this.backend.checksValues();
 	}
 
 	public @Nullable Table table(@Nullable String schema, String name) throws SQLException {
@@ -226,31 +230,6 @@ public final class Context {
 
 	public void ascend(int levels) {
 		this.depth -= levels;
-	}
-
-	/**
-	 * Return the SQL that fails where the engine calculates it. Plain SQLite reports the
-	 * message as a bad path, which {@code EngineErrors} reads.
-	 */
-	public String failure(String state, String message) {
-		return hasFunctions() ? "dqlite_fail('" + state + "', " + Quoting.literal(message) + ")"
-				: plainFailure(state, message);
-	}
-
-	public static String plainFailure(String state, String message) {
-		return "json_extract('0', " + Quoting.literal("!" + state + " " + message) + ")";
-	}
-
-	/**
-	 * Return whether stored SQL should refuse a row for which plain SQLite has no right
-	 * answer.
-	 */
-	public boolean failsClosed() {
-		return this.target.runsOnWrites() && this.target.strictness() == Target.Strictness.STRICT;
-	}
-
-	public boolean isStrictTrigger() {
-		return this.target.use() == Target.Use.TRIGGER && this.target.isStrict();
 	}
 
 	/**

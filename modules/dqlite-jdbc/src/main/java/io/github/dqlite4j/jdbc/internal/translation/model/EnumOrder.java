@@ -12,6 +12,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.PlainSqlite;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -78,8 +79,8 @@ public record EnumOrder(List<String> labels, boolean past) {
 	 */
 	public String position(String label) {
 		String position = SortKeys.ofLabel(label, this.labels);
-		return !this.past ? position : "coalesce(" + position + ", iif((" + label + ") IS NULL, NULL, " + Context
-			.plainFailure(SqlState.INVALID_TEXT_REPRESENTATION,
+		return !this.past ? position : "coalesce(" + position + ", iif((" + label + ") IS NULL, NULL, " + PlainSqlite
+			.badPath(SqlState.INVALID_TEXT_REPRESENTATION,
 					"A label that the enum no longer has cannot be sorted. Cast the column to text, or read that version with AS OF")
 				+ "))";
 	}

@@ -22,17 +22,18 @@ import org.jspecify.annotations.Nullable;
  * @param interval its parts, if it is an interval
  * @param labels its order, if it is of a named enum
  * @param origin what it was translated from
+ * @param isClock whether it is just the current instant, as {@code now()} gives it
  */
 public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column,
 		@Nullable Known known, @Nullable Value inner, @Nullable IndexKey indexed, @Nullable Interval interval,
-		@Nullable EnumOrder labels, Origin origin) {
+		@Nullable EnumOrder labels, Origin origin, boolean isClock) {
 
 	public static Value of(String sql, Kind kind) {
 		return of(sql, SqlType.of(kind), Form.STORED);
 	}
 
 	public static Value of(String sql, SqlType type, Form form) {
-		return new Value(sql, type, form, false, null, null, null, null, null, null, Origin.NONE);
+		return new Value(sql, type, form, false, null, null, null, null, null, null, Origin.NONE, false);
 	}
 
 	public static Value ofInt(String sql) {
@@ -48,11 +49,22 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 		boolean untyped = column.type().kind() == Kind.UNKNOWN;
 		return new Value("", column.type(), digits ? Form.DIGITS : untyped ? Form.UNTYPED : Form.STORED, false, column,
 				null, null, null, null,
-				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column) : null, Origin.NONE);
+				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column) : null, Origin.NONE,
+				false);
 	}
 
 	public static Value of(String sql, Interval interval) {
-		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval, null, Origin.NONE);
+		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval, null, Origin.NONE,
+				false);
+	}
+
+	/**
+	 * Return the current instant.
+	 * @param sql how the back end spells it
+	 */
+	public static Value clock(String sql) {
+		return new Value(sql, SqlType.of(Kind.INSTANT), Form.STORED, false, null, null, null, null, null, null,
+				Origin.NONE, true);
 	}
 
 	public Kind kind() {
@@ -111,7 +123,7 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 	 */
 	public Value withSql(String text) {
 		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
-				this.interval, this.labels, this.origin);
+				this.interval, this.labels, this.origin, staysClock(text));
 	}
 
 	/**
@@ -123,8 +135,12 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 			case NOW -> Form.SPELLED;
 			default -> (this.known != null && is(Kind.INSTANT)) ? Form.SPELLED : Form.STORED;
 		};
-		return of(text, is(Kind.MOMENT) ? SqlType.of(Kind.TIMESTAMP) : this.type, kept).softIf(this.soft)
-			.from(this.origin);
+		return new Value(text, is(Kind.MOMENT) ? SqlType.of(Kind.TIMESTAMP) : this.type, kept, this.soft, null, null,
+				null, null, null, null, this.origin, staysClock(text));
+	}
+
+	private boolean staysClock(String text) {
+		return this.isClock && text.equals(this.sql);
 	}
 
 	/**
@@ -136,12 +152,12 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 
 	public Value from(Origin source) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
-				this.interval, this.labels, source);
+				this.interval, this.labels, source, this.isClock);
 	}
 
 	public Value sortedBy(@Nullable EnumOrder order) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
-				this.interval, order, this.origin);
+				this.interval, order, this.origin, this.isClock);
 	}
 
 	/**
@@ -155,18 +171,19 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 	 * Return this value where NULL may take its place, as in an outer join.
 	 */
 	public Value optional() {
-		return (this.column == null) ? this : new Value(this.sql, this.type, this.form, this.soft,
-				this.column.optional(), this.known, this.inner, this.indexed, this.interval, this.labels, this.origin);
+		return (this.column == null) ? this
+				: new Value(this.sql, this.type, this.form, this.soft, this.column.optional(), this.known, this.inner,
+						this.indexed, this.interval, this.labels, this.origin, this.isClock);
 	}
 
 	public Value withType(Kind kind) {
 		return new Value(this.sql, SqlType.of(kind), Form.STORED, false, this.column, null, null, null, null, null,
-				this.origin);
+				this.origin, this.isClock);
 	}
 
 	public Value softIf(boolean isSoft) {
 		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed,
-				this.interval, this.labels, this.origin);
+				this.interval, this.labels, this.origin, this.isClock);
 	}
 
 	/**
@@ -182,21 +199,22 @@ public record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nu
 	 */
 	public Value orNumber(String number, Form held) {
 		return new Value(this.sql, this.type, held, false, null, null, untyped(number), null, this.interval, null,
-				this.origin);
+				this.origin, this.isClock);
 	}
 
 	public Value knownAs(Known source) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null, null, this.origin);
+		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null, null, this.origin,
+				this.isClock);
 	}
 
 	public Value around(Value argument) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null, null,
-				this.origin);
+		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null, null, this.origin,
+				this.isClock);
 	}
 
 	public Value indexedAs(@Nullable IndexKey key) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, key,
-				this.interval, this.labels, this.origin);
+				this.interval, this.labels, this.origin, this.isClock);
 	}
 
 	/**

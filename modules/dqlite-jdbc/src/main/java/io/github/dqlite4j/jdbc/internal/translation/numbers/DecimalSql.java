@@ -56,7 +56,7 @@ public final class DecimalSql {
 		if (StoredDecimals.apply(context, value)) {
 			return StoredDecimals.number(context, value);
 		}
-		return context.hasFunctions() ? "dqlite_number(" + value.sql() + ")" : "CAST(" + value.sql() + " AS NUMERIC)";
+		return context.backend().number(value.sql());
 	}
 
 	/**
@@ -118,7 +118,7 @@ public final class DecimalSql {
 		int scale = (scale(left) < 0 || scale(right) < 0 || operator.equals("/")) ? -1
 				: operator.equals("*") ? scale(left) + scale(right) : Math.max(scale(left), scale(right));
 		boolean soft = isSoft(left) && isSoft(right);
-		if (context.hasFunctions()) {
+		if (context.backend().hasExactDecimals()) {
 			String second = Divisors.checked(context, left, operator, right, operand(context, right));
 			return result("dqlite_" + FUNCTIONS.get(operator) + "(" + operand(context, left) + ", "
 					+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")", scale, soft);
@@ -157,7 +157,7 @@ public final class DecimalSql {
 	 * @param mode {@code nearest}, {@code floor}, {@code ceiling} or {@code zero}
 	 */
 	public static Value round(Context context, Value value, String digits, int scale, String mode) throws SQLException {
-		if (context.hasFunctions()) {
+		if (context.backend().hasExactDecimals()) {
 			return result("dqlite_round(" + operand(context, value) + ", " + digits + ", '" + mode + "')", scale,
 					isSoft(value));
 		}
@@ -178,7 +178,7 @@ public final class DecimalSql {
 	 */
 	public static Value fit(Context context, Value value, SqlType type, String storage, String name)
 			throws SQLException {
-		if (!context.hasFunctions()) {
+		if (!context.backend().hasExactDecimals()) {
 			boolean fits = type.scale() < 0 || scale(value) >= 0 && scale(value) <= type.scale();
 			return fits ? Value.of(number(context, value), SqlType.decimal(type.scale()), Form.STORED)
 					: round(context, value, Integer.toString(type.scale()), type.scale(), "nearest").softIf(false);

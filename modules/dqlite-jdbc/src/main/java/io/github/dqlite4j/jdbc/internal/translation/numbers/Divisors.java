@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc.internal.translation.numbers;
 
 import java.sql.SQLException;
 
-import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -27,12 +26,7 @@ public final class Divisors {
 				|| literal != null && Decimals.of(TypedText.plain(literal)).signum() != 0) {
 			return sql;
 		}
-		if (!context.hasFunctions()) {
-			return "iif((" + sql + ") = 0 AND (" + left.sql() + ") NOTNULL, "
-					+ context.failure(SqlState.DIVISION_BY_ZERO, "Division by zero: use nullif(divisor, 0)") + ", "
-					+ sql + ")";
-		}
-		return "dqlite_divisor(iif((" + left.sql() + ") IS NULL, NULL, " + sql + "))";
+		return context.backend().divisor(left.sql(), sql);
 	}
 
 }

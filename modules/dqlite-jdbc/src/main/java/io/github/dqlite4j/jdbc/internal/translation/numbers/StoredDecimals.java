@@ -54,8 +54,9 @@ public final class StoredDecimals {
 			warn(context);
 		}
 		String name = (value.column() != null) ? " of " + value.column().fullName().replace("'", "") : "";
-		return !context.target().runsOnWrites() ? DecimalTexts.nearest(value.sql())
-				: DecimalTexts.number(value.sql(), context.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "A value" + name
+		return !context.target().runsOnWrites() ? DecimalTexts.nearest(value.sql()) : DecimalTexts
+			.number(value.sql(), context.backend()
+				.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "A value" + name
 						+ " has more than the 15 digits with which a CHECK, generated column or trigger calculates: "
 						+ "round it, or calculate in the statement"));
 	}
@@ -206,9 +207,9 @@ public final class StoredDecimals {
 	private static String unlessRounded(Context context, Value value, String text) {
 		int scale = DecimalSql.scale(value);
 		return (scale < 0 || scale > SCALE_OF_MONEY) ? text : DecimalTexts
-			.unlessRounded(text, value.sql(), "1e" + (Decimals.DOUBLE_DIGITS - scale), context.failure(
-					SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-					"A result has more than the 15 digits with which a generated column or trigger calculates: calculate in the statement"));
+			.unlessRounded(text, value.sql(), "1e" + (Decimals.DOUBLE_DIGITS - scale), context.backend()
+				.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+						"A result has more than the 15 digits with which a generated column or trigger calculates: calculate in the statement"));
 	}
 
 	private static String scaled(String text, int scale) {

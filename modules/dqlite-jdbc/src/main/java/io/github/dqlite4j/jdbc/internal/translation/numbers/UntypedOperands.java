@@ -90,8 +90,9 @@ public final class UntypedOperands {
 	}
 
 	private static String failure(Context context, Value value, String condition) {
-		return context.failure(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
-				problem(value) + ", unless " + condition + ". " + DialectAdvice.sentence(REMEDY));
+		return context.backend()
+			.failure(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
+					problem(value) + ", unless " + condition + ". " + DialectAdvice.sentence(REMEDY));
 	}
 
 	/**

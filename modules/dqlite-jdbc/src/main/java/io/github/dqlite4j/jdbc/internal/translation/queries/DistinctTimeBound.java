@@ -39,7 +39,7 @@ final class DistinctTimeBound {
 		Query.Select select = (Query.Select) query.parts().get(0);
 		Expression where = select.where();
 		Expression term = query.order().get(0);
-		SpellingLookup lookup = (time.kind().isTemporal() && !time.is(Kind.DATE) && context.hasFunctions())
+		SpellingLookup lookup = (time.kind().isTemporal() && !time.is(Kind.DATE) && context.backend().convertsTimes())
 				? SpellingLookup.of(context, time) : null;
 		// the engine takes a name with its table for the stored column, and reads the
 		// index anyway
@@ -66,7 +66,7 @@ final class DistinctTimeBound {
 				+ " ORDER BY " + time.sql() + Query.direction(term) + NullOrder.words(context, term, time)
 				+ " LIMIT iif(min(0, " + String.join(", ", counts) + ") = 0, " + String.join(" + ", counts) + ", -1))";
 		String range = Query.direction(term).contains("DESC")
-				? Ranges.between(time.sql(), bound(lower(time), "min", first), "x'ffff'")
+				? Ranges.between(time.sql(), bound(lower(context, time), "min", first), "x'ffff'")
 				: Ranges.between(time.sql(), "-9e999", bound(upper(time, lookup), "max", first));
 		String condition = NullOrder.isNeverNull(time) ? range : "(" + range + " OR " + time.sql()
 				+ " IS (SELECT iif(count(*) > count(dqlite_time), NULL, x'')" + first + "))";
@@ -86,9 +86,9 @@ final class DistinctTimeBound {
 	/**
 	 * An instant with an offset may be stored under the day before or after.
 	 */
-	private static String lower(Value time) {
+	private static String lower(Context context, Value time) {
 		return time.is(Kind.INSTANT) ? "ifnull(date(dqlite_time, '-1 days'), '')"
-				: "dqlite_convert(rtrim(dqlite_time, 'Z'), 'first', -1, NULL)";
+				: context.backend().firstSpelling("rtrim(dqlite_time, 'Z')");
 	}
 
 	private static String upper(Value time, SpellingLookup lookup) {

@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
@@ -145,8 +144,7 @@ final class HistoryViews {
 			if (this.leastScale != null) {
 				// 9 and '9.00' both become '9.00', and an earlier text such as 'none'
 				// stays
-				String digits = context.hasFunctions() ? "dqlite_decimal(" + name + ", " + this.leastScale + ")"
-						: DecimalTexts.ofNumber(name);
+				String digits = context.backend().digits(name, this.leastScale);
 				return "iif(%1$s = CAST(%1$s AS NUMERIC), %2$s, %1$s) AS %1$s".formatted(name, digits);
 			}
 			// the engine takes the type from the last part of a union

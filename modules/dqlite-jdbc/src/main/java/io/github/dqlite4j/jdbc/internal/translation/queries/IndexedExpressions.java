@@ -90,7 +90,7 @@ public final class IndexedExpressions {
 		}
 		boolean checked = expression instanceof Expression.Call || this.context.isStrict();
 		String same = isCalendarPart(expression) ? asInIndex(expression, this.scope)
-				: (checked && this.context.hasFunctions()) ? ofCast(expression, this.scope) : null;
+				: (checked && this.context.backend().checksValues()) ? ofCast(expression, this.scope) : null;
 		if (same != null && this.context.indexes().has(same)) {
 			return new IndexKey("(" + same + ")", Fit.SAME, true);
 		}

@@ -51,7 +51,7 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 	 */
 	public String key(Splice text, Expression term, Value value) throws SQLException {
 		warnOfDoubles(value);
-		if (!value.is(Kind.DECIMAL) || !this.context.hasFunctions()) {
+		if (!value.is(Kind.DECIMAL) || !this.context.backend().hasExactDecimals()) {
 			return DecimalSql.number(this.context, value);
 		}
 		int places = places(value);
@@ -62,9 +62,9 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 		Value units = (places == 0) ? value
 				: DecimalSql.calculate(this.context, value, "*", Value.ofInt("1" + "0".repeat(places)));
 		if (units.is(Value.Form.DIGITS) && (value.isWide() || value.type().scale() >= 0 && readsWide(term))) {
-			return DecimalTexts.number(DecimalTexts.trimmed(units.sql()), this.context.failure(
-					SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-					"A window with RANGE and an offset can't sort by a decimal with more than 15 digits. Round it, or cast it to float8"));
+			return DecimalTexts.number(DecimalTexts.trimmed(units.sql()), this.context.backend()
+				.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+						"A window with RANGE and an offset can't sort by a decimal with more than 15 digits. Round it, or cast it to float8"));
 		}
 		return DecimalSql.number(this.context, units);
 	}
@@ -73,7 +73,7 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 	 * Warn if the key is a decimal that is not counted in whole units.
 	 */
 	private void warnOfDoubles(Value key) {
-		int counted = this.context.hasFunctions() ? places(key) : 0;
+		int counted = this.context.backend().hasExactDecimals() ? places(key) : 0;
 		if (key.is(Kind.DECIMAL) && key.type().scale() != counted
 				&& (!this.context.isDefinition() || this.context.target().runsOnWrites())) {
 			Difference.RANGE_BOUNDS.appliesTo("A window with RANGE and an offset");

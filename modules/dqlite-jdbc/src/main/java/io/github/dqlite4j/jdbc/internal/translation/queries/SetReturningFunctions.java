@@ -125,11 +125,14 @@ final class SetReturningFunctions {
 		String type = this.function.contains("array") ? "array" : "object";
 		String members = (type.equals("object") && this.function.startsWith("jsonb")) ? JsonSql.sorted("dqlite_left")
 				: "dqlite_left";
-		return "json_each(" + JsonSql.test("json(" + this.argument.sql() + ")", "'" + type + "'",
-				"iif(json_type(dqlite_left) = dqlite_right, " + members + ", "
-						+ this.context.failure(SqlState.INVALID_PARAMETER_VALUE,
-								this.function + " got JSON that is no " + type + ". Ask jsonb_typeof first")
-						+ ")")
+		return "json_each("
+				+ JsonSql
+					.test("json(" + this.argument.sql() + ")", "'" + type + "'",
+							"iif(json_type(dqlite_left) = dqlite_right, " + members + ", "
+									+ this.context.backend()
+										.failure(SqlState.INVALID_PARAMETER_VALUE, this.function
+												+ " got JSON that is no " + type + ". Ask jsonb_typeof first")
+									+ ")")
 				+ ")";
 	}
 

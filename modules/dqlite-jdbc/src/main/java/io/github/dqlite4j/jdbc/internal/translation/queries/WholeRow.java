@@ -156,7 +156,8 @@ public final class WholeRow {
 			return argumentOf(call);
 		}
 		catch (SQLException ex) {
-			return Value.of(this.context.failure(SqlState.NOT_SUPPORTED, String.valueOf(ex.getMessage())), Kind.JSON);
+			return Value.of(this.context.backend().failure(SqlState.NOT_SUPPORTED, String.valueOf(ex.getMessage())),
+					Kind.JSON);
 		}
 	}
 

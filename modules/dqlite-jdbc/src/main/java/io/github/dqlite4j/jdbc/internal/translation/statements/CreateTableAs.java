@@ -80,7 +80,7 @@ public record CreateTableAs(String schema, String name, String definition, int q
 			boolean widens = context.checksOnNode() && WideDecimals.isNarrow(source.declared());
 			StoredType type = withoutLimit(widens ? StoredType.of(WideDecimals.widened(source.declared())) : source,
 					value, plainName);
-			if (context.hasFunctions() && SqlType.declared(type.declared()).isWide()) {
+			if (context.backend().hasExactDecimals() && SqlType.declared(type.declared()).isWide()) {
 				wide.add(names.size() - 1);
 			}
 			Table.Column column = value.column();

@@ -8,6 +8,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.translation.backend.PlainSqlite;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
@@ -42,7 +43,7 @@ public final class CaseFolding {
 	 */
 	public static Value of(Context context, boolean lower, Value argument, String builtIn) throws SQLException {
 		String text = Texts.text(context, argument);
-		String sql = context.hasFunctions() ? "dqlite_" + (lower ? "lower(" : "upper(") + text + ")"
+		String sql = context.backend().hasTextFunctions() ? context.backend().caseFunction(lower) + "(" + text + ")"
 				: context.failsClosed() ? stored(context, lower, argument.withSql(text)) : builtIn;
 		if (context.target().runsOnWrites() && !context.failsClosed()) {
 			Difference.STORED_CASE.appliesTo(lower ? "lower" : "upper");
@@ -86,8 +87,8 @@ public final class CaseFolding {
 	public static @Nullable String byPattern(Context context, Value rows, Value value) throws SQLException {
 		Value text = rows.inner();
 		Value given = value.inner();
-		if (context.hasFunctions() || !isFolded(rows) || value.form() != rows.form() || rows.indexed() != null
-				|| text == null || given == null || given.known() == null) {
+		if (context.backend().hasTextFunctions() || !isFolded(rows) || value.form() != rows.form()
+				|| rows.indexed() != null || text == null || given == null || given.known() == null) {
 			return null;
 		}
 		return "((" + text.sql() + ") GLOB " + context.derive(given, CaseFolding::pattern) + ")";
@@ -118,7 +119,7 @@ public final class CaseFolding {
 		String function = lower ? "lower" : "upper";
 		if (!context.isStrictTrigger() || value.origin().isBoundToRows()) {
 			return function + "(iif(" + missesLetter(lower, text) + ", "
-					+ context.failure(SqlState.NOT_SUPPORTED, MISSED) + ", " + text + "))";
+					+ context.backend().failure(SqlState.NOT_SUPPORTED, MISSED) + ", " + text + "))";
 		}
 		String letters = Cases.changedBeyondAscii(!lower);
 		return ("(WITH RECURSIVE dqlite_case(done, rest) AS (SELECT given, given FROM (SELECT %1$s(%2$s) AS given) UNION ALL "
@@ -135,7 +136,7 @@ public final class CaseFolding {
 	 * Warn if stored SQL can fail for the letters of a row.
 	 */
 	public static void warnOfGuards(String sql) {
-		if (PrintedSql.has(sql, Context.plainFailure(SqlState.NOT_SUPPORTED, MISSED))) {
+		if (PrintedSql.has(sql, PlainSqlite.badPath(SqlState.NOT_SUPPORTED, MISSED))) {
 			Difference.STORED_CASE.appliesTo("lower, upper or ILIKE");
 		}
 	}

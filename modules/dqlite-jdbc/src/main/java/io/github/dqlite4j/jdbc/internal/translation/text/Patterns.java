@@ -47,7 +47,7 @@ public final class Patterns {
 								? value.withSql(CaseFolding.among(context, value, List.of(pattern))) : value)
 				+ ")" + (like.negated() ? " NOT" : "");
 		if (like.operator().equals("ILIKE")) {
-			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
+			String fold = context.backend().caseFunction(true) + "(";
 			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
 			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
 			String literal = pattern.text();
@@ -72,7 +72,7 @@ public final class Patterns {
 		if (context.failsClosed()) {
 			context.findings().doubt(STORED_LIKE + " if its pattern is calculated", like.place(), REMEDY);
 		}
-		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
+		return !context.backend().hasTextFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
 				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
 	}
 

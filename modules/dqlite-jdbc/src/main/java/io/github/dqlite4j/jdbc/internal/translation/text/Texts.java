@@ -69,7 +69,7 @@ public final class Texts {
 			String other = (value.column() != null || value.type().copied()) ? " ELSE " + value.sql() : "";
 			return "CASE " + value.sql() + " WHEN 1 THEN 'true' WHEN 0 THEN 'false'" + other + " END";
 		}
-		if (!value.is(Kind.DECIMAL) || !context.hasFunctions()) {
+		if (!value.is(Kind.DECIMAL) || !context.backend().hasExactDecimals()) {
 			return value.sql();
 		}
 		String digits = DecimalSql.digits(context, value).sql();

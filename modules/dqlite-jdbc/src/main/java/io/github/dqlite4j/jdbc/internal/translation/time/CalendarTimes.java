@@ -20,26 +20,22 @@ public final class CalendarTimes {
 	 */
 	public static String wall(Context context, Value time) {
 		if (time.is(Kind.TIME)) {
-			return "('2000-01-01 ' || " + spelled(context, time.sql(), TimeForm.TIME) + ")";
+			return "('2000-01-01 ' || " + context.backend().checkedTime(time.sql(), TimeForm.TIME) + ")";
 		}
-		return spelled(context, TimeSql.local(context, ClockSql.precise(context, time)), TimeForm.LOCAL);
+		Value precise = ClockSql.precise(context, time);
+		return spelled(context, precise.withSql(TimeSql.local(context, precise)), TimeForm.LOCAL);
 	}
 
 	/**
 	 * Like {@link #wall}, in UTC.
 	 */
 	public static String utc(Context context, Value time) {
-		return spelled(context, TimeSql.utc(context, time.is(Kind.MOMENT) ? time.derived(time.sql()) : time),
-				TimeForm.UTC);
+		Value precise = time.is(Kind.MOMENT) ? time.derived(time.sql()) : ClockSql.precise(context, time);
+		return spelled(context, precise.withSql(TimeSql.utc(context, precise)), TimeForm.UTC);
 	}
 
-	private static String spelled(Context context, String sql, TimeForm form) {
-		if (sql.equals(ClockSql.now(context))) {
-			return ClockSql.withoutZone(sql);
-		}
-		return context.hasFunctions()
-				? "dqlite_convert(" + sql + ", '" + form.conversion() + "', -1, 'the calculation with times')"
-				: TimeSql.spelled(context, "(" + sql + ")", form);
+	private static String spelled(Context context, Value time, TimeForm form) {
+		return time.isClock() ? ClockSql.withoutZone(time.sql()) : context.backend().checkedTime(time.sql(), form);
 	}
 
 	/**
@@ -48,7 +44,7 @@ public final class CalendarTimes {
 	 */
 	public static Value instant(Context context, String wall, Value origin) {
 		String utc = origin.is(Form.SPELLED) ? wall : TimeSql.utc(context, Value.of(wall, Kind.TIMESTAMP));
-		boolean local = !context.hasFunctions() && !context.isStored() && origin.sql().equals(ClockSql.now(context))
+		boolean local = origin.isClock() && !context.backend().convertsTimes() && !context.isStored()
 				&& !context.slots().isInUtc();
 		return local ? Value.of(wall, Kind.TIMESTAMP)
 				: Value.of(utc.equals(wall) ? "(" + wall + " || 'Z')" : utc, Kind.INSTANT);

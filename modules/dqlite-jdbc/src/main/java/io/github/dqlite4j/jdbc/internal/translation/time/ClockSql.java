@@ -5,6 +5,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * parameter is the time of the transaction.
  */
 public final class ClockSql {
-
-	private static final String MILLISECONDS = "strftime('%Y-%m-%d %H:%M:%f', 'now'";
 
 	private ClockSql() {
 	}
@@ -45,28 +44,16 @@ public final class ClockSql {
 	 * Return the value of {@code now()}, which is an instant like any other.
 	 */
 	public static Value instantNow(Context context) {
-		return Value.of(now(context), Kind.INSTANT);
+		return Value.clock(now(context));
 	}
 
 	public static String now(Context context) {
-		String stored = context.target().storedClock();
-		if (stored != null) {
-			return stored;
-		}
-		if (context.isStrictStatement() && context.hasFunctions()) {
-			return context.slots().clock(false);
-		}
-		return context.hasFunctions() ? "dqlite_now()" : "(" + MILLISECONDS + ") || '000000Z')";
+		return context.backend().now(Backend.Moment.TRANSACTION);
 	}
 
 	static String localNow(Context context) {
 		TimeSql.warnOfStoredZone(context);
-		if (context.isStored()) {
-			return withoutZone(now(context));
-		}
-		return context.hasFunctions()
-				? "dqlite_shift(" + now(context) + ", " + context.slots().currentOffset() + ", 'local')"
-				: "(" + MILLISECONDS + ", " + context.slots().currentOffsetModifier() + ") || '000000')";
+		return context.backend().localNow();
 	}
 
 	/**
@@ -93,7 +80,7 @@ public final class ClockSql {
 	 * Return SQL with the time of the statement in place of that of its transaction.
 	 */
 	public static String ofStatement(Context context, String sql) {
-		return context.hasFunctions() ? PrintedSql.replace(sql, now(context), "dqlite_now()") : sql;
+		return PrintedSql.replace(sql, now(context), context.backend().now(Backend.Moment.EXECUTION));
 	}
 
 	/**
@@ -101,8 +88,7 @@ public final class ClockSql {
 	 * replay can store the same time.
 	 */
 	public static String ofRepeatableStatement(Context context, String sql) {
-		return (context.isStrictStatement() && context.hasFunctions())
-				? PrintedSql.replace(sql, now(context), context.slots().clock(true)) : ofStatement(context, sql);
+		return PrintedSql.replace(sql, now(context), context.backend().now(Backend.Moment.STATEMENT));
 	}
 
 	/**

@@ -109,8 +109,8 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 				&& !(this.subject != null && this.subject.is(Kind.TIMESTAMP) && this.subject.is(Form.SPELLED))) {
 			return isNowLocal() ? ClockSql.localNow(this.context) : utcNow();
 		}
-		return TimeSql.spelled(this.context, this.form == TimeForm.UTC ? TimeSql.utc(this.context, value) : value.sql(),
-				this.form);
+		return this.context.backend()
+			.time(this.form == TimeForm.UTC ? TimeSql.utc(this.context, value) : value.sql(), this.form);
 	}
 
 	/**

@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.translation.time;
 import java.util.Locale;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -24,28 +23,17 @@ public final class TimeSql {
 	}
 
 	/**
-	 * Return whether a value is an instant whose local time differs from its text.
-	 */
-	static boolean needsZone(Context context, Value value) {
-		return value.is(Kind.INSTANT) && !value.is(Form.SPELLED) && !value.is(Form.NOW) && context.hasFunctions()
-				&& !context.slots().isInUtc();
-	}
-
-	/**
 	 * Return the local time of an instant, and any other time as it is.
 	 */
 	public static String local(Context context, Value value) {
-		if (value.is(Kind.INSTANT)) {
-			warnOfStoredZone(context);
+		if (!value.is(Kind.INSTANT)) {
+			return value.sql();
 		}
-		if (!context.hasFunctions() && value.sql().equals(ClockSql.now(context)) && !context.isStored()) {
-			return ClockSql.localNow(context);
-		}
+		warnOfStoredZone(context);
 		if (value.is(Form.NOW)) {
 			return context.isStrict() ? ClockSql.localNow(context) : value.sql();
 		}
-		return needsZone(context, value)
-				? "dqlite_shift(" + value.sql() + ", " + context.slots().zoneRules() + ", 'local')" : value.sql();
+		return value.is(Form.SPELLED) ? value.sql() : context.backend().toLocal(value.sql(), value.isClock());
 	}
 
 	/**
@@ -60,29 +48,15 @@ public final class TimeSql {
 		if (local) {
 			warnOfStoredZone(context);
 		}
-		return (local && !value.is(Form.SPELLED) && context.hasFunctions() && !context.slots().isInUtc())
-				? "dqlite_shift(" + value.sql() + ", " + context.slots().zoneRules() + ", 'utc')" : value.sql();
-	}
-
-	/**
-	 * Return a time in one spelling, so that texts compare like times.
-	 */
-	static String spelled(Context context, String sql, TimeForm form) {
-		if (context.hasFunctions()) {
-			return "dqlite_convert(" + sql + ", '" + form.conversion() + "', -1, NULL)";
-		}
-		String text = (form == TimeForm.TIME) ? sql + " || substr('00:00:00.000000000', length(" + sql + ") + 1)"
-				: "substr(replace(" + sql + ", 'T', ' ') || substr('0000-01-01 00:00:00.000000000', length(" + sql
-						+ ") + 1), 1, " + TimeValue.TIMESTAMP_LENGTH + ")";
-		return "CASE typeof(" + sql + ") WHEN 'text' THEN " + text + " ELSE " + sql + " END";
+		return (local && !value.is(Form.SPELLED)) ? context.backend().toUtc(value.sql()) : value.sql();
 	}
 
 	/**
 	 * Return a stored time in the one spelling that its value has.
 	 */
 	public static String byValue(Context context, Kind kind, String sql) {
-		return spelled(context, sql,
-				(kind == Kind.TIME) ? TimeForm.TIME : (kind == Kind.INSTANT) ? TimeForm.UTC : TimeForm.LOCAL);
+		return context.backend()
+			.time(sql, (kind == Kind.TIME) ? TimeForm.TIME : (kind == Kind.INSTANT) ? TimeForm.UTC : TimeForm.LOCAL);
 	}
 
 	/**
@@ -91,12 +65,11 @@ public final class TimeSql {
 	 */
 	public static Value stored(Context context, Value value) {
 		String sql = value.sql();
-		if (!context.hasFunctions() || value.known() != null || value.is(Form.NOW) || value.is(Kind.DATE)
+		if (!context.backend().convertsTimes() || value.known() != null || value.is(Form.NOW) || value.is(Kind.DATE)
 				|| !value.kind().isTemporal()) {
 			return value;
 		}
-		String form = value.kind().name().toLowerCase(Locale.ROOT);
-		String converted = "dqlite_convert(" + sql + ", '" + form + "', -1, NULL)";
+		String converted = context.backend().convert(sql, value.kind().name().toLowerCase(Locale.ROOT), -1, null);
 		return value.optional()
 			.withSql((value.is(Kind.INSTANT) && value.column() != null)
 					? "iif(" + isLocalInstant(sql) + ", " + sql + ", " + converted + ")" : converted);
@@ -115,14 +88,15 @@ public final class TimeSql {
 	 * has no minutes.
 	 */
 	public static String text(Context context, Value value, String noMinutes) {
-		if (!context.hasFunctions() || value.is(Kind.DATE) || value.is(Form.NOW) || value.is(Form.SPELLED)) {
+		if (!context.backend().convertsTimes() || value.is(Kind.DATE) || value.is(Form.NOW) || value.is(Form.SPELLED)) {
 			return value.sql();
 		}
-		String local = spelled(context, local(context, value), value.is(Kind.TIME) ? TimeForm.TIME : TimeForm.LOCAL);
+		String local = context.backend()
+			.time(local(context, value), value.is(Kind.TIME) ? TimeForm.TIME : TimeForm.LOCAL);
 		String text = "rtrim(rtrim(" + local + ", '0'), '.')";
 		if (value.is(Kind.INSTANT)) {
 			String minutes = "((unixepoch(substr(" + local + ", 1, 19)) - unixepoch(substr("
-					+ spelled(context, value.sql(), TimeForm.UTC) + ", 1, 19))) / 60)";
+					+ context.backend().time(value.sql(), TimeForm.UTC) + ", 1, 19))) / 60)";
 			text += " || replace(printf('%s%02d:%02d', iif(" + minutes + " < 0, '-', '+'), abs(" + minutes
 					+ ") / 60, abs(" + minutes + ") % 60), ':00', '" + noMinutes + "')";
 		}

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
@@ -19,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -114,8 +114,7 @@ public final class Assignments {
 		if (value.is(Kind.NULL) && value.known() != null && value.known().parameter() == 0) {
 			throw Slot.nullInKey(column.fullName());
 		}
-		return !this.context.hasFunctions() ? sql : "coalesce(" + sql + ", dqlite_fail('23502', "
-				+ Quoting.literal(Slot.nullMessage(column.fullName())) + "))";
+		return this.context.backend().required(sql, SqlState.NOT_NULL_VIOLATION, Slot.nullMessage(column.fullName()));
 	}
 
 	private Slot.Conversion conversion(Table.Column column) {

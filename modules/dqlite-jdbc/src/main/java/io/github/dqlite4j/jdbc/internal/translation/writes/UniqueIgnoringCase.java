@@ -46,7 +46,7 @@ final class UniqueIgnoringCase {
 	UniqueIgnoringCase(Context context, @Nullable Table table) {
 		this.context = context;
 		this.table = table;
-		if (table != null && context.hasFunctions()) {
+		if (table != null && context.backend().hasTextFunctions()) {
 			for (Statement.Index index : table.indexes()) {
 				if (index.unique() && index.terms().stream().anyMatch((term) -> folded(term) != null)
 						&& index.terms()
