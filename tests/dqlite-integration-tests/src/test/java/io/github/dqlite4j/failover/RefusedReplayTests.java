@@ -61,6 +61,7 @@ class RefusedReplayTests extends ReplayCluster {
 			LOCK             | LOCK TABLE counter
 			LOCK             | BEGIN IMMEDIATE
 			DDL              | CREATE INDEX names ON part (name)
+			DDL              | SELECT n FROM counter FOR UPDATE; CREATE INDEX names ON part (name)
 			DDL              | SELECT setval('item_id_seq', 50)
 			DDL              | PRAGMA defer_foreign_keys = ON
 			DDL              | DELETE FROM item; PRAGMA user_version

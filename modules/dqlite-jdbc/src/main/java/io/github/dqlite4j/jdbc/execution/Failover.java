@@ -108,8 +108,7 @@ final class Failover {
 		}
 		boolean replayed = false;
 		try {
-			requireAllowed(lost);
-			replayOnNextLeader(new FailoverReplay(this.transaction.recording()), loss, backoff, deadline);
+			replayOnNextLeader(prepare(lost), loss, backoff, deadline);
 			replayed = true;
 			this.sessions.cluster().failovers().replayed();
 			logger.debug("A transaction was replayed after the loss of {}: {}", lost.node(), loss.getMessage());
@@ -138,8 +137,7 @@ final class Failover {
 		}
 		boolean replayed = false;
 		try {
-			requireAllowed(this.session);
-			FailoverReplay replay = new FailoverReplay(this.transaction.recording());
+			FailoverReplay replay = prepare(this.session);
 			if (replay.addsOnlyEvents()) {
 				this.needsRoom = true;
 				this.sessions.discard();
@@ -207,16 +205,12 @@ final class Failover {
 				&& !this.sessions.isClosed();
 	}
 
-	private void requireAllowed(Session lost) throws NotRepeatableException {
+	private FailoverReplay prepare(Session lost) throws NotRepeatableException {
 		ConnectionOptions options = this.sessions.cluster().options();
 		if (!options.replay()) {
 			throw new NotRepeatableException(Refusal.DISABLED, "the connection has replay=false");
 		}
 		requireEngine(lost);
-		if (this.transaction.recording().hasExplicitLock() && !options.replayLocked()) {
-			throw new NotRepeatableException(Refusal.LOCK, "it has taken a lock, which was free in between. "
-					+ "If your locks only guard what their own transactions read, set replayLocked=true");
-		}
 		if (this.sessions.threadUse().hasUsedOtherConnection() && !this.transaction.recording().ignoresQueries()) {
 			throw new NotRepeatableException(Refusal.OTHER_CONNECTION,
 					"its thread has used another connection meanwhile");
@@ -230,6 +224,13 @@ final class Failover {
 		if (this.sessions.state().mayDeferForeignKeys()) {
 			throw new NotRepeatableException(Refusal.DDL, "its session has deferred foreign keys");
 		}
+		FailoverReplay replay = new FailoverReplay(this.transaction.recording());
+		// last, so that the option is only advised where it would help
+		if (this.transaction.recording().hasExplicitLock() && !options.replayLocked()) {
+			throw new NotRepeatableException(Refusal.LOCK, "it has taken a lock, which was free in between. "
+					+ "If your locks only guard what their own transactions read, set replayLocked=true");
+		}
+		return replay;
 	}
 
 	private static void requireEngine(Session session) throws NotRepeatableException {
