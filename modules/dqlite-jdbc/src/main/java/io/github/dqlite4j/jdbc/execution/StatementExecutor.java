@@ -554,7 +554,7 @@ public final class StatementExecutor {
 				this.retry.run(true, deadline,
 						new CommitResolver(this.sessions, this.retry.fatalStatements()).commit(deadline));
 			}
-			this.transaction.tellEnd(true);
+			this.transaction.ends().committed();
 		}
 		catch (SQLException ex) {
 			throw this.explainCommit.apply(ex);

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.locks.Lock;
-import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.WriteQueue;
@@ -14,6 +13,7 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
+import io.github.dqlite4j.jdbc.internal.session.TransactionEnds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -83,18 +83,13 @@ public final class Transaction {
 
 	private final TransactionClock clock = new TransactionClock(this.recording);
 
-	private State state = State.NONE;
+	private final TransactionEnds ends = new TransactionEnds();
 
-	private long commits;
+	private State state = State.NONE;
 
 	private WriteQueue.@Nullable Permit permit;
 
 	private @Nullable SQLException failure;
-
-	private @Nullable Consumer<Boolean> atEnd;
-
-	private Consumer<Boolean> atEachEnd = (committed) -> {
-	};
 
 	/**
 	 * Whether it has failed with the write lock, and the application was not told.
@@ -122,33 +117,10 @@ public final class Transaction {
 	}
 
 	/**
-	 * Tell a listener once whether the open transaction is committed.
+	 * Return what tells of the end of this transaction, and of the later ones.
 	 */
-	public void atEnd(Consumer<Boolean> listener) {
-		this.atEnd = listener;
-	}
-
-	/**
-	 * Like {@link #atEnd}, for all transactions. After a commit, it is also told false.
-	 */
-	public void atEachEnd(Consumer<Boolean> listener) {
-		this.atEachEnd = listener;
-	}
-
-	/**
-	 * Return how many transactions the connection has committed.
-	 */
-	public long commits() {
-		return this.commits;
-	}
-
-	void tellEnd(boolean committed) {
-		this.commits += committed ? 1 : 0;
-		this.atEachEnd.accept(committed);
-		if (this.atEnd != null) {
-			this.atEnd.accept(committed);
-			this.atEnd = null;
-		}
+	public TransactionEnds ends() {
+		return this.ends;
 	}
 
 	TransactionClock clock() {
@@ -577,7 +549,7 @@ public final class Transaction {
 	 * Reset the state after a commit or rollback, or when the session was closed.
 	 */
 	public void ended() {
-		tellEnd(false);
+		this.ends.ended();
 		this.state = State.NONE;
 		this.failure = null;
 		this.untold = false;

@@ -7,6 +7,7 @@ import java.util.Locale;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.session.TransactionEnds.Outcome;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -52,7 +53,7 @@ public final class CaughtErrors {
 	CaughtErrors(StatementExecutor executor, boolean aborts) {
 		this.executor = executor;
 		this.aborts = aborts;
-		executor.transaction().atEachEnd(this::ended);
+		executor.transaction().ends().atEach(this::ended);
 	}
 
 	/**
@@ -190,12 +191,12 @@ public final class CaughtErrors {
 	 * Forget what the borrower of a pooled connection has left.
 	 */
 	public void reset() {
-		ended(false);
+		ended(Outcome.ROLLED_BACK);
 		this.ignoresQueries = false;
 	}
 
-	private void ended(boolean committed) {
-		if (committed && this.worked && this.failure != null) {
+	private void ended(Outcome outcome) {
+		if (outcome == Outcome.COMMITTED && this.worked && this.failure != null) {
 			SqlLog.once(this.failure.warning());
 		}
 		this.failure = null;

@@ -104,11 +104,11 @@ final class MigrationStatements {
 		List<DataAccess> accesses = List.copyOf(found);
 		boolean nested = this.running;
 		Transaction current = this.runner.executor().transaction();
-		if (!current.isActive() || current.commits() != this.transaction) {
+		if (!current.isActive() || current.ends().commits() != this.transaction) {
 			this.observer.committed();
 		}
 		return this.observer.observe(statement, accesses, nested, () -> {
-			this.transaction = current.commits();
+			this.transaction = current.ends().commits();
 			this.running = true;
 			try {
 				return action.run();

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaCommands;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaPlacement;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.session.TransactionEnds.Outcome;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
@@ -303,8 +304,8 @@ public final class SchemaScope {
 		if (executor.transaction().isActive() && !this.setInTransaction) {
 			List<String> before = this.lasting;
 			this.setInTransaction = true;
-			executor.transaction().atEnd((committed) -> {
-				this.lasting = committed ? this.lasting : before;
+			executor.transaction().ends().atNext((outcome) -> {
+				this.lasting = (outcome == Outcome.COMMITTED) ? this.lasting : before;
 				this.path = this.lasting;
 				this.setInTransaction = false;
 			});

@@ -31,7 +31,7 @@ record TextBatch(StatementExecutor executor, CaughtErrors errors, List<Action<Lo
 		long[] counts = new long[this.texts.size()];
 		int settled = 0;
 		for (int i = 0; i < counts.length; i++) {
-			long commits = transaction.commits();
+			long commits = transaction.ends().commits();
 			try {
 				counts[i] = this.texts.get(i).run();
 			}
@@ -42,13 +42,13 @@ record TextBatch(StatementExecutor executor, CaughtErrors errors, List<Action<Lo
 				boolean undone = commitFailed || this.errors.isAborted()
 						|| Atomically.isUndone(this.executor, ownTransaction);
 				if (undone) {
-					Arrays.fill(counts, (transaction.commits() > commits) ? i : settled, counts.length,
+					Arrays.fill(counts, (transaction.ends().commits() > commits) ? i : settled, counts.length,
 							Statement.EXECUTE_FAILED);
 				}
 				throw new BatchUpdateException("Statement " + (i + 1) + " of the batch failed: " + ex.getMessage(),
 						ex.getSQLState(), ex.getErrorCode(), undone ? counts : Arrays.copyOf(counts, i), ex);
 			}
-			if (transaction.commits() > commits || !transaction.isActive()) {
+			if (transaction.ends().commits() > commits || !transaction.isActive()) {
 				settled = i + 1;
 			}
 		}
