@@ -38,6 +38,7 @@
 	<modules>
 		<module>modules/dqlite-bom</module>
 		<module>tests/dqlite-test-support</module>
+		<module>modules/dqlite-sql</module>
 		<module>modules/dqlite-jdbc</module>
 		<module>modules/dqlite-native</module>
 		<module>modules/dqlite-node</module>

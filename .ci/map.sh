@@ -41,8 +41,9 @@ map_source() {
 	case $1 in
 		*/src/test/java/*/Abstract*) subject="module $module" ;;
 		*/src/test/java/*Tests.java) subject="class $1" ;;
-		*/src/test/record/*) subject=sql ;;
-		$driver/jdbc/execution/* | $driver/jdbc/internal/nesting/*) subject=transactions ;;
+		*/src/test/record/* | modules/dqlite-sql/src/main/*) subject=sql ;;
+		$driver/jdbc/internal/execution/* | $driver/jdbc/internal/transaction/*) subject=transactions ;;
+		$driver/jdbc/internal/session/* | $driver/jdbc/internal/replay/*) subject=transactions ;;
 		$driver/jdbc/*/*) subject=sql ;;
 		$driver/jdbc/*) subject=jdbc ;;
 		modules/dqlite-jdbc/src/main/*) subject=client ;;

@@ -16,6 +16,7 @@ cd "$(dirname "$0")/.."
 tests_of() {
 	case $1 in
 		sql)
+			echo 'dqlite-sql quick'
 			echo 'dqlite-jdbc quick ArchitectureTests,**/jdbc/*/**/*Tests'
 			echo 'dqlite-integration-tests quick **/alter/*Tests,**/definitions/*Tests,**/types/*Tests,**/functions/*Tests'
 			echo 'oracle-tests quick'

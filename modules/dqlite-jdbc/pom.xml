@@ -22,6 +22,14 @@
 
 	<dependencies>
 		<dependency>
+			<!-- its classes are packed into this jar, so nobody else needs it -->
+			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-sql</artifactId>
+			<version>${project.version}</version>
+			<scope>provided</scope>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.slf4j</groupId>
 			<artifactId>slf4j-api</artifactId>
 		</dependency>
@@ -74,6 +82,33 @@
 		</resources>
 		<plugins>
 			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-resources-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>pack-compiler</id>
+						<phase>process-resources</phase>
+						<goals>
+							<goal>copy-resources</goal>
+						</goals>
+						<configuration>
+							<outputDirectory>${project.build.outputDirectory}</outputDirectory>
+							<resources>
+								<resource>
+									<directory>../dqlite-sql/target/classes</directory>
+									<includes>
+										<include>**/*.class</include>
+									</includes>
+									<excludes>
+										<exclude>**/jdbc/type/package-info.class</exclude>
+									</excludes>
+								</resource>
+							</resources>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>exec-maven-plugin</artifactId>
 				<executions>
@@ -124,60 +159,27 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- mvn test -pl :dqlite-jdbc -am -Pfuzz: docs/project/tests.md -->
-			<id>fuzz</id>
-			<properties>
-				<fuzz.duration>2m</fuzz.duration>
-			</properties>
-			<dependencies>
-				<dependency>
-					<groupId>com.code-intelligence</groupId>
-					<artifactId>jazzer-junit</artifactId>
-					<version>0.30.0</version>
-					<scope>test</scope>
-				</dependency>
-			</dependencies>
+			<id>release</id>
 			<build>
 				<plugins>
 					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-compiler-plugin</artifactId>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>build-helper-maven-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>default-testCompile</id>
+								<!-- after the compilation, for the jars of the sources and the Javadoc -->
+								<id>document-compiler</id>
+								<phase>prepare-package</phase>
+								<goals>
+									<goal>add-source</goal>
+								</goals>
 								<configuration>
-									<compileSourceRoots>
-										<root>${project.basedir}/src/test/java</root>
-										<root>${project.basedir}/src/fuzz/java</root>
-									</compileSourceRoots>
+									<sources>
+										<source>../dqlite-sql/src/main/java</source>
+									</sources>
 								</configuration>
 							</execution>
 						</executions>
-					</plugin>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<test>SqlFuzzer</test>
-							<forkCount>1</forkCount>
-							<argLine>-Xmx1g</argLine>
-							<!-- Jazzer writes its corpus and its findings there -->
-							<workingDirectory>${project.build.directory}/fuzz</workingDirectory>
-							<environmentVariables>
-								<JAZZER_FUZZ>1</JAZZER_FUZZ>
-							</environmentVariables>
-							<systemPropertyVariables>
-								<jazzer.max_duration>${fuzz.duration}</jazzer.max_duration>
-								<jazzer.instrument>io.github.dqlite4j.jdbc.**</jazzer.instrument>
-								<!-- tracing each comparison of a scanner takes most of the time, and RandomSql knows the keywords -->
-								<jazzer.trace>cov</jazzer.trace>
-								<jazzer.disabled_hooks>com.code_intelligence.jazzer.runtime.TraceCmpHooks:com.code_intelligence.jazzer.sanitizers.RegexRoadblocks:com.code_intelligence.jazzer.sanitizers.RegexInjection</jazzer.disabled_hooks>
-								<junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
-								<!-- the limit is for Jazzer and one text; JUnit would apply it to the whole run -->
-								<junit.jupiter.execution.timeout.mode>disabled</junit.jupiter.execution.timeout.mode>
-								<junit.jupiter.execution.timeout.default>30s</junit.jupiter.execution.timeout.default>
-							</systemPropertyVariables>
-						</configuration>
 					</plugin>
 				</plugins>
 			</build>

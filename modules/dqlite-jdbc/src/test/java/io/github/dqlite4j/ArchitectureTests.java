@@ -18,8 +18,6 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
@@ -43,21 +41,13 @@ class ArchitectureTests {
 	/**
 	 * The packages that all others may use.
 	 */
-	private static final String SHARED = "internal.catalog";
-
-	private static final String TRANSLATION = "jdbc.internal.translation";
+	private static final String SHARED = "internal.catalog jdbc.internal";
 
 	/**
-	 * The packages that count as one together with those inside them.
+	 * The packages of {@code dqlite-sql}, which checks them itself.
 	 */
-	private static final List<String> DIVIDED = List.of(TRANSLATION, "jdbc.internal.definitions");
-
-	/**
-	 * The packages inside the translation, from the lowest to the highest.
-	 */
-	private static final List<String> TRANSLATION_LAYERS = List.of("backend", "model", "dialect", "access", "numbers",
-			"verbatim", "time", "text", "casts", "arithmetic", "arrays", "json", "spellings", "comparisons", "indexes",
-			"checks", "calls", "queries", "stored", "writes", "statements", "ddl");
+	private static final Pattern COMPILER = Pattern.compile(BASE + "\\.(internal\\.catalog|jdbc\\.(sql|internal"
+			+ "(\\.(text|values|syntax|schema|functions|analysis|translation|script|definitions).*)?))");
 
 	/**
 	 * An exception that has moved down extends its former class, which programs catch.
@@ -77,37 +67,16 @@ class ArchitectureTests {
 			Map.entry("client.internal", "protocol"),
 			Map.entry("client.backup", "protocol client.net client client.backup.internal"),
 			Map.entry("client.backup.internal", "protocol client.internal"),
-			Map.entry("jdbc.internal.backup", "jdbc.internal.text"), Map.entry("jdbc.internal.values", "jdbc.type"),
+			Map.entry("jdbc.internal.backup", "jdbc.internal.text"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader jdbc.internal.text"),
-			Map.entry("jdbc.internal.text", ""), Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
 			Map.entry("jdbc.metadata",
-					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql "
-							+ "jdbc.internal.text"),
+					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting",
-					"jdbc.internal.syntax protocol client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text"),
-			Map.entry("jdbc.internal.script",
-					"jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.syntax jdbc.internal.schema"),
-			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
-
-			Map.entry("jdbc.internal.schema",
-					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax"),
-			Map.entry("jdbc.internal.functions",
-					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.syntax jdbc.internal.schema"),
-			Map.entry("jdbc.internal.analysis",
-					"jdbc.internal.schema jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text "
-							+ "jdbc.internal.values jdbc.internal.syntax"),
-			Map.entry("jdbc.internal.translation",
-					"jdbc.internal.analysis jdbc.internal.schema jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text "
-							+ "jdbc.internal.values jdbc.internal.syntax"),
-
-			Map.entry("jdbc.internal", ""), Map.entry("internal.catalog", "jdbc.internal.text"),
+					"jdbc.internal.syntax protocol client.net client client.internal jdbc.type jdbc.sql "
+							+ "jdbc.internal.text"),
 			Map.entry("jdbc.internal.session", ""),
 			Map.entry("jdbc.internal.hook",
 					"jdbc.internal.session jdbc.internal.schema client jdbc.type jdbc.sql jdbc.internal.text"),
-			Map.entry("jdbc.internal.definitions",
-					"jdbc.internal.syntax jdbc.internal.schema jdbc.type jdbc.sql jdbc.internal.text "
-							+ "jdbc.internal.functions jdbc.internal.values"),
-
 			Map.entry("jdbc.execution",
 					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql "
 							+ "jdbc.internal.text jdbc.internal.nesting"),
@@ -115,23 +84,24 @@ class ArchitectureTests {
 					"jdbc.internal.syntax jdbc.internal.schema protocol client.net client jdbc.type jdbc.sql "
 							+ "jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.running",
-					"jdbc.internal.session protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
-							+ "jdbc.internal.nesting jdbc.internal.identity jdbc.internal.hook jdbc.internal.schema jdbc.internal.functions "
-							+ "jdbc.internal.syntax jdbc.internal.translation jdbc.internal.definitions jdbc.internal.values"),
+					"jdbc.internal.session protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata"
+							+ " jdbc.execution jdbc.internal.nesting jdbc.internal.identity jdbc.internal.hook jdbc.internal.schema"
+							+ " jdbc.internal.functions jdbc.internal.syntax jdbc.internal.translation jdbc.internal.definitions "
+							+ "jdbc.internal.values"),
 			Map.entry("jdbc",
-					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type "
-							+ "jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.session "
-							+ "jdbc.internal.hook jdbc.internal.schema jdbc.internal.translation jdbc.internal.nesting "
-							+ "jdbc.internal.running jdbc.internal.syntax"));
+					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type jdbc.sql "
+							+ "jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.session jdbc.internal.hook "
+							+ "jdbc.internal.schema jdbc.internal.translation jdbc.internal.nesting jdbc.internal.running "
+							+ "jdbc.internal.syntax"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {
 		ARROWS.forEach((name, below) -> {
 			String[] allowed = Stream.of((name + " " + SHARED + " " + below).split(" "))
-				.map(ArchitectureTests::withSubjects)
+				.map((each) -> BASE + "." + each + (each.matches(".*(translation|definitions)") ? ".." : ""))
 				.toArray(String[]::new);
 			noClasses().that()
-				.resideInAPackage(withSubjects(name))
+				.resideInAPackage(BASE + "." + name)
 				.should()
 				.dependOnClassesThat(
 						resideInAPackage(BASE + "..").and(resideOutsideOfPackages(allowed)).and(not(FORMER_NAME)))
@@ -139,9 +109,6 @@ class ArchitectureTests {
 		});
 	}
 
-	/**
-	 * {@code EngineErrors} names the table in its advice to users.
-	 */
 	@ArchTest
 	void onlyTheCatalogNamesTheSchemaTable(JavaClasses classes) throws IOException {
 		Pattern schemaTable = Pattern.compile("(?im)^(?!\\s*+(\\*|//)).*sqlite_(temp_)?(schema|master)");
@@ -149,42 +116,25 @@ class ArchitectureTests {
 		List<String> others = new ArrayList<>();
 		try (Stream<Path> files = Files.walk(sources)) {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
-				if (!file.startsWith(sources.resolve("internal/catalog"))
-						&& schemaTable.matcher(Files.readString(file)).find()) {
+				if (schemaTable.matcher(Files.readString(file)).find()) {
 					others.add(file.getFileName().toString());
 				}
 			}
 		}
-		assertThat(others).as("queries of sqlite_schema belong in internal.catalog")
-			.containsExactly("EngineErrors.java");
-	}
-
-	@ArchTest
-	void layersOfTheTranslationOnlyUseLowerOnes(JavaClasses classes) {
-		String root = BASE + "." + TRANSLATION;
-		List<String> layers = Stream
-			.concat(TRANSLATION_LAYERS.stream().map((name) -> root + "." + name), Stream.of(root))
-			.toList();
-		assertThat(classes.stream().map(JavaClass::getPackageName).filter((name) -> name.startsWith(root)).distinct())
-			.containsExactlyInAnyOrderElementsOf(layers);
-		for (int i = 1; i < layers.size(); i++) {
-			noClasses().that()
-				.resideInAnyPackage(layers.subList(0, i).toArray(String[]::new))
-				.should()
-				.dependOnClassesThat()
-				.resideInAPackage(layers.get(i))
-				.check(classes);
-		}
+		assertThat(others).as("queries of sqlite_schema belong in internal.catalog").isEmpty();
 	}
 
 	@ArchTest
 	void packagesAreKnown(JavaClasses classes) {
-		assertThat(classes.stream().map(ArchitectureTests::layerOf).distinct())
+		assertThat(
+				classes.stream().map(JavaClass::getPackageName).filter(COMPILER.asMatchPredicate().negate()).distinct())
 			.containsExactlyInAnyOrderElementsOf(ARROWS.keySet().stream().map((name) -> BASE + "." + name).toList());
 	}
 
 	@ArchTest
-	static final ArchRule packagesHaveNoCycles = slices().assignedFrom(new Layers())
+	static final ArchRule packagesHaveNoCycles = slices().matching(BASE + ".(**)")
+		.that(describe("are not of the compiler",
+				(slice) -> !COMPILER.matcher(BASE + "." + slice.getNamePart(1)).matches()))
 		.should()
 		.beFreeOfCycles()
 		.ignoreDependency(alwaysTrue(), FORMER_NAME);
@@ -219,32 +169,6 @@ class ArchitectureTests {
 	@ArchTest
 	void locksDoNotPinVirtualThreads(JavaClasses classes) {
 		noMethods().should().haveModifier(JavaModifier.SYNCHRONIZED).check(classes);
-	}
-
-	private static String withSubjects(String name) {
-		return BASE + "." + name + (DIVIDED.contains(name) ? ".." : "");
-	}
-
-	private static String layerOf(JavaClass type) {
-		return DIVIDED.stream()
-			.map((name) -> BASE + "." + name)
-			.filter((layer) -> type.getName().startsWith(layer + "."))
-			.findFirst()
-			.orElse(type.getPackageName());
-	}
-
-	private static final class Layers implements SliceAssignment {
-
-		@Override
-		public SliceIdentifier getIdentifierOf(JavaClass type) {
-			return type.getName().startsWith(BASE) ? SliceIdentifier.of(layerOf(type)) : SliceIdentifier.ignore();
-		}
-
-		@Override
-		public String getDescription() {
-			return "the layers of the driver";
-		}
-
 	}
 
 	/**

@@ -504,7 +504,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	public String nativeSQL(String sql) throws SQLException {
 		requireOpen();
 		return JdbcEscapes.replace((this.hooked != null) ? HookedStatements.withoutCallEscape(sql) : sql,
-				options().database());
+				options().database().withoutPrefix());
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.ValueType;
@@ -67,7 +68,7 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 		// calculated decimals, and those with many digits, arrive as text
 		boolean digits = origin != null && origin.type() == CatalogType.NUMERIC && value == ValueType.TEXT
 				&& (origin.table().isEmpty() || origin.typeName().matches("(?i)decimal_text|numeric"));
-		return (origin != null && (digits || origin.type().mayHold(value))) ? origin : null;
+		return (origin != null && (digits || mayHold(origin.type(), value))) ? origin : null;
 	}
 
 	@Override
@@ -99,7 +100,7 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 	 */
 	private CatalogType type(int column) throws SQLException {
 		CatalogColumn declared = declaration(column);
-		return (declared != null) ? declared.type() : CatalogType.of(this.types[column - 1]);
+		return (declared != null) ? declared.type() : undeclared(this.types[column - 1]);
 	}
 
 	@Override
@@ -230,6 +231,34 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 	public boolean isDefinitelyWritable(int column) throws SQLException {
 		index(column);
 		return false;
+	}
+
+	/**
+	 * Return the type of a value without a declaration.
+	 */
+	private static CatalogType undeclared(ValueType value) {
+		return switch (value) {
+			case INTEGER -> CatalogType.BIGINT;
+			case FLOAT -> CatalogType.DOUBLE;
+			case TEXT -> CatalogType.VARCHAR;
+			case BLOB -> CatalogType.VARBINARY;
+			case NULL -> CatalogType.OTHER;
+			case UNIXTIME, ISO8601 -> CatalogType.TIMESTAMP;
+			case BOOLEAN -> CatalogType.BOOLEAN;
+		};
+	}
+
+	private static boolean mayHold(CatalogType type, ValueType value) {
+		return switch (value) {
+			case NULL -> true;
+			case INTEGER -> type.isInteger() || type.isExact() || type.kind() == SqlType.Kind.BOOLEAN;
+			case FLOAT -> type.isExact() || type.kind() == SqlType.Kind.DOUBLE;
+			case TEXT ->
+				type.isCharacter() || type.isTemporal() || type == CatalogType.UUID || type == CatalogType.ARRAY;
+			case BLOB -> type.isBinary();
+			case ISO8601, UNIXTIME -> type.isTemporal();
+			case BOOLEAN -> type == CatalogType.BOOLEAN;
+		};
 	}
 
 	/**

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.UUID;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
@@ -118,7 +119,7 @@ final class TypedValues {
 		ArrayType array = (type != null) ? type.array() : null;
 		if (text != null && array == null) {
 			throw SqlExceptions.data(
-					"The value '" + ColumnReader.shorten(text)
+					"The value '" + SqlErrors.shorten(text)
 							+ "' is not an array: declare its column with brackets, like text[]",
 					SqlState.DATATYPE_MISMATCH);
 		}

@@ -114,8 +114,10 @@ class CiSelectionTests {
 	@Test
 	void engineAndDriverAreInputsOfAllThatUseThem() throws Exception {
 		assertThat(run("write modules/dqlite-native/src/build/c/pulse.c; commit; list"))
-			.isEqualTo(allJobs.stream().filter((job) -> !job.equals("driver")).toList());
+			.isEqualTo(allJobs.stream().filter((job) -> !job.matches("driver|sql")).toList());
 		assertThat(run("write modules/dqlite-jdbc/src/main/A.java; commit; list"))
+			.isEqualTo(allJobs.stream().filter((job) -> !job.matches("engine-suite|sql")).toList());
+		assertThat(run("write modules/dqlite-sql/src/main/A.java; commit; list"))
 			.isEqualTo(allJobs.stream().filter((job) -> !job.equals("engine-suite")).toList());
 	}
 

@@ -34,7 +34,7 @@ class ErrorsPageTests {
 
 	@BeforeAll
 	static void readSourcesAndPage() throws IOException, ReflectiveOperationException {
-		for (String module : List.of("dqlite-jdbc", "dqlite-r2dbc", "dqlite-versions")) {
+		for (String module : List.of("dqlite-sql", "dqlite-jdbc", "dqlite-r2dbc", "dqlite-versions")) {
 			try (Stream<Path> files = Files.walk(Path.of("../../modules", module, "src/main/java"))) {
 				for (Path file : files.filter(Files::isRegularFile).toList()) {
 					String source = file.endsWith("SqlState.java") ? "" : Files.readString(file);

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Locale;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -79,7 +80,7 @@ public final class ColumnReader {
 		return switch (text.trim().toLowerCase(Locale.ROOT)) {
 			case "true", "1", "t", "y", "yes", "on" -> true;
 			case "false", "0", "f", "n", "no", "off", "" -> false;
-			default -> throw SqlExceptions.data("The text '" + shorten(text) + "' is not a boolean",
+			default -> throw SqlExceptions.data("The text '" + SqlErrors.shorten(text) + "' is not a boolean",
 					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		};
 	}
@@ -160,7 +161,7 @@ public final class ColumnReader {
 					return new BigDecimal(text);
 				}
 				catch (NumberFormatException ex) {
-					throw SqlExceptions.data("The text '" + shorten(text) + "' is not a number",
+					throw SqlExceptions.data("The text '" + SqlErrors.shorten(text) + "' is not a number",
 							SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 				}
 			}
@@ -185,10 +186,6 @@ public final class ColumnReader {
 
 	private static SQLException outOfRange(@Nullable Object value, String type) {
 		return SqlExceptions.data("The number " + value + " does not fit " + type, SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
-	}
-
-	public static String shorten(String text) {
-		return (text.length() > 100) ? text.substring(0, 100) + "…" : text;
 	}
 
 }

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -137,7 +138,7 @@ public final class ObjectReader {
 			return UUID.fromString(text);
 		}
 		catch (IllegalArgumentException ex) {
-			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not a UUID",
+			throw SqlExceptions.data("The text '" + SqlErrors.shorten(text) + "' is not a UUID",
 					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		}
 	}
@@ -150,14 +151,14 @@ public final class ObjectReader {
 			}
 		}
 		List<String> names = Arrays.stream(constants).map((constant) -> ((Enum<?>) constant).name()).toList();
-		throw SqlExceptions.data("The text '" + ColumnReader.shorten(name) + "' is not a constant of " + type.getName()
+		throw SqlExceptions.data("The text '" + SqlErrors.shorten(name) + "' is not a constant of " + type.getName()
 				+ ", which has " + names, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 	}
 
 	private static char character(String text) throws SQLException {
 		if (text.length() != 1) {
 			throw SqlExceptions.data(
-					"The text '" + ColumnReader.shorten(text) + "' is not one character: read it as a String",
+					"The text '" + SqlErrors.shorten(text) + "' is not one character: read it as a String",
 					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		}
 		return text.charAt(0);
@@ -186,7 +187,7 @@ public final class ObjectReader {
 			return parser.apply(text);
 		}
 		catch (DateTimeException ex) {
-			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not " + expected,
+			throw SqlExceptions.data("The text '" + SqlErrors.shorten(text) + "' is not " + expected,
 					SqlState.INVALID_DATETIME_FORMAT);
 		}
 	}

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLNonTransientException;
@@ -23,6 +22,7 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.client.tls.TlsException;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Creates the exceptions of this driver. Frameworks translate them by class and SQLState.
  * The vendor code is the extended result code of the engine.
  */
-public final class SqlExceptions {
+public final class SqlExceptions extends SqlErrors {
 
 	/**
 	 * The SQLState of a statement that has ended several nodes.
@@ -55,11 +55,6 @@ public final class SqlExceptions {
 	 * The SQLState of a database that does not exist, and that a reader can't create.
 	 */
 	public static final String NO_DATABASE = SqlState.INVALID_CATALOG_NAME;
-
-	/**
-	 * The vendor code of an error that a trigger or a block raises.
-	 */
-	public static final int RAISED = 1811;
 
 	/**
 	 * The engine's message for a foreign key. With RESTRICT, it has the code
@@ -192,30 +187,8 @@ public final class SqlExceptions {
 		};
 	}
 
-	/**
-	 * Return the exception for RAISE EXCEPTION.
-	 */
-	public static SQLException raised(String message, String state) {
-		return switch (state.substring(0, 2)) {
-			case "22" -> new SQLDataException(message, state, RAISED);
-			case "23" -> violation(message, state, RAISED);
-			default -> new SQLNonTransientException(message,
-					state.equals(SqlState.FEATURE_NOT_SUPPORTED) ? NOT_SUPPORTED : state, RAISED);
-		};
-	}
-
 	private static SQLException violation(String message, String state, int code) {
 		return new SQLIntegrityConstraintViolationException(message, state, code);
-	}
-
-	/**
-	 * Give an unknown column the SQLState that it has in PostgreSQL.
-	 * @param ex an error of the engine
-	 * @return the error to report
-	 */
-	public static SQLSyntaxErrorException precise(SQLSyntaxErrorException ex) {
-		return String.valueOf(ex.getMessage()).contains("no such column") ? new SQLSyntaxErrorException(ex.getMessage(),
-				SqlState.UNDEFINED_COLUMN, ex.getErrorCode(), ex.getCause()) : ex;
 	}
 
 	/**
@@ -338,27 +311,6 @@ public final class SqlExceptions {
 	}
 
 	/**
-	 * Return the exception for a value that can't be sent, read or converted.
-	 */
-	public static SQLException data(String message, String state) {
-		return new SQLDataException(message, state);
-	}
-
-	/**
-	 * Return the exception for a statement that the driver rejects.
-	 */
-	public static SQLException syntax(String message, String state) {
-		return new SQLSyntaxErrorException(message, state);
-	}
-
-	/**
-	 * Return the exception for a call that is not allowed in the current state.
-	 */
-	public static SQLException state(String message, String state) {
-		return new SQLNonTransientException(message, state);
-	}
-
-	/**
 	 * Return the exception for a reader's statement that would seem to succeed, because
 	 * the node hears nothing of it to deny.
 	 */
@@ -366,14 +318,6 @@ public final class SqlExceptions {
 		return state(
 				"permission denied: a reader can only query. To write, lock or administer, connect with the secret of the cluster",
 				DENIED);
-	}
-
-	/**
-	 * Return the exception for an unsupported feature. Its SQLState is null, because
-	 * connection pools close a connection after 0A000.
-	 */
-	public static SQLException unsupported(String what) {
-		return new SQLFeatureNotSupportedException(what + " is not supported by the dqlite driver");
 	}
 
 	private static String detail(Exception cause) {

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.function.Function;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -49,7 +50,7 @@ public final class TemporalReader {
 		}
 		catch (DateTimeException ex) {
 			String value = (row.type(column) == ValueType.UNIXTIME) ? Long.toString(row.getLong(column))
-					: ColumnReader.shorten(row.getText(column));
+					: SqlErrors.shorten(row.getText(column));
 			throw SqlExceptions.data("The value '" + value + "' of the column " + row.columnNames().get(column)
 					+ " can't be read as " + type + ": " + ex.getMessage(), SqlState.INVALID_DATETIME_FORMAT);
 		}

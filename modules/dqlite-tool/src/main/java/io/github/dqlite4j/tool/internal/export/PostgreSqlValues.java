@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -25,7 +26,6 @@ import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
-import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +111,7 @@ final class PostgreSqlValues {
 		TemporalText.Parts parts = TimeValue.parse(text);
 		if (parts == null) {
 			throw new SQLDataException(
-					"'" + ColumnReader.shorten(text) + "' is not a date or time. Write it like 2026-11-21 14:30:00");
+					"'" + SqlErrors.shorten(text) + "' is not a date or time. Write it like 2026-11-21 14:30:00");
 		}
 		LocalDate date = parts.date();
 		LocalTime time = parts.time();

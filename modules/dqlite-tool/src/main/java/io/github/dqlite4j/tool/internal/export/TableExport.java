@@ -19,12 +19,12 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.tool.backup.SourceFile;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
@@ -170,7 +170,7 @@ final class TableExport {
 		StringJoiner key = new StringJoiner(", ").setEmptyValue("row " + number);
 		for (String column : this.model.key(null)) {
 			Object value = row.getObject(column);
-			key.add(column + " = " + ColumnReader.shorten(
+			key.add(column + " = " + SqlErrors.shorten(
 					(value instanceof byte[] bytes) ? "\\x" + HexFormat.of().formatHex(bytes) : String.valueOf(value)));
 		}
 		return key.toString();

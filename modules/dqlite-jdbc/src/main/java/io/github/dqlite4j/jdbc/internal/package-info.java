@@ -1,8 +1,0 @@
-/**
- * The names of SQLStates, for all parts of the driver and the modules that build on it.
- * Not for applications.
- */
-@NullMarked
-package io.github.dqlite4j.jdbc.internal;
-
-import org.jspecify.annotations.NullMarked;

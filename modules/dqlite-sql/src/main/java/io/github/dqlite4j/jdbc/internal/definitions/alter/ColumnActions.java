@@ -1,0 +1,412 @@
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
+
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds, changes and drops columns.
+ * <p>
+ * {@code ALTER b SET NOT NULL} becomes SQLite's {@code ALTER COLUMN "b" SET NOT NULL}.
+ * SQLite has nothing like {@code ALTER c TYPE bigint}, so that becomes a {@link Rebuild}.
+ */
+final class ColumnActions {
+
+	private static final Pattern BROKEN_VIEW = Pattern.compile("error in view (.*?) after drop column", Pattern.DOTALL);
+
+	private ColumnActions() {
+	}
+
+	/**
+	 * Add a column.
+	 */
+	static void add(TableAlteration alteration, TableAction.AddColumn action) throws SQLException {
+		TableDefinition.Column definition = Objects.requireNonNull(action.item().column());
+		String name = definition.name();
+		if (action.conditional() && alteration.draft().find(name) != null) {
+			return;
+		}
+		if (alteration.draft().find(name) != null) {
+			throw SqlErrors.syntax("duplicate column name: " + name + " in " + alteration.name(),
+					SqlState.DUPLICATE_COLUMN);
+		}
+		if (definition.has(Kind.PRIMARY_KEY)) {
+			ConstraintActions.requireNoPrimaryKey(alteration);
+			Identities.moveToSequence(alteration);
+		}
+		ColumnDraft column = alteration.translateColumn(action.item(), null);
+		TableDraft draft = alteration.draft();
+		draft.add((action.position() != null) ? index(action.position(), draft) : draft.columns().size(), column);
+		alteration.added(column);
+		if (column.has(Kind.PRIMARY_KEY)) {
+			column.setNotNull();
+		}
+		if (column.has(Kind.NOT_NULL) && !hasValue(column)
+				&& alteration.catalog().hasRows(alteration.table().object())) {
+			throw ExistingRowErrors.hasNulls(alteration.name(), name);
+		}
+		if (isAddable(column) && draft.columns().indexOf(column) == draft.columns().size() - 1) {
+			alteration.shortcut("ADD COLUMN " + column,
+					() -> ExistingRowErrors.ofCheck(alteration.name(), column.toString()));
+		}
+		else {
+			alteration.needsRebuild();
+		}
+		checkKeys(alteration, column, hasValue(column));
+	}
+
+	private static boolean hasValue(ColumnDraft column) {
+		String value = column.defaultValue();
+		return value != null && !value.equalsIgnoreCase("NULL") || column.isGenerated() || column.has(Kind.PRIMARY_KEY);
+	}
+
+	/**
+	 * Return whether SQLite can add a column to a table with rows.
+	 */
+	private static boolean isAddable(ColumnDraft column) {
+		if (column.clauses().stream().anyMatch(Clause::isKey) || column.isGenerated()) {
+			Clause generated = column.clause(Kind.GENERATED);
+			return generated != null && !generated.node().has(Constraint.Option.Kind.STORED)
+					&& column.clauses().stream().noneMatch(Clause::isKey);
+		}
+		return !hasValue(column) || column.isConstantByDefault() && !column.has(Kind.FOREIGN_KEY);
+	}
+
+	private static void checkKeys(TableAlteration alteration, ColumnDraft column, boolean hasValues)
+			throws SQLException {
+		ParentKeys parents = new ParentKeys(alteration.catalog());
+		for (ForeignKey key : alteration.draft().references()) {
+			if (column.clauses().contains(key.clause())) {
+				alteration.afterwards((session) -> {
+					parents.checkDeclared(key);
+					if (hasValues) {
+						parents.requireRows(key, 0);
+					}
+				});
+			}
+		}
+	}
+
+	/**
+	 * Drop a column with the constraints and indexes that use it. SQLite does the last
+	 * step, because it knows whether a view or trigger needs the column.
+	 */
+	static void drop(TableAlteration alteration, String name, boolean cascade) throws SQLException {
+		dropGeneratedFrom(alteration, name, cascade);
+		ColumnDraft column = alteration.column(name);
+		TableDraft draft = alteration.draft();
+		if (draft.columns().size() == 1) {
+			throw Refusals.unsupported("Dropping the last column of " + alteration.name(),
+					"a table needs a column: add the new one first, or drop the table");
+		}
+		for (Clause clause : draft.clauses()) {
+			boolean goesWithIt = column.clauses().contains(clause) && !clause.isKey()
+					&& !ConstraintNames.numbersOthers(draft, column, clause);
+			if (clause.uses(name) && !goesWithIt) {
+				draft.remove(clause);
+				alteration.needsRebuild();
+			}
+		}
+		alteration.indexes().removeIf((index) -> StoredIndex.of(index).uses(name));
+		if (cascade) {
+			alteration.cascade();
+		}
+		alteration.apply();
+		dropTimeTriggers(alteration, name, true);
+		dropItself(alteration, column, cascade);
+		dropViewsThatQuote(alteration, column.name(), cascade);
+		Identities.dropSequence(alteration, column);
+	}
+
+	private static void dropGeneratedFrom(TableAlteration alteration, String name, boolean cascade)
+			throws SQLException {
+		for (Clause clause : alteration.draft().clauses()) {
+			Expression value = clause.is(Kind.GENERATED) ? clause.node().expression() : null;
+			String other = (value != null && value.uses(name)) ? clause.columns().get(0) : name;
+			if (!other.equalsIgnoreCase(name) && alteration.draft().find(other) != null) {
+				if (!cascade) {
+					throw SqlErrors.syntax(
+							"The column " + other + " is generated from " + name + ". Drop that first, or add CASCADE",
+							SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
+				}
+				drop(alteration, other, true);
+			}
+		}
+	}
+
+	private static void dropItself(TableAlteration alteration, ColumnDraft column, boolean cascade)
+			throws SQLException {
+		try {
+			alteration.applyAnd("DROP COLUMN " + Quoting.name(column.name()));
+		}
+		catch (SQLSyntaxErrorException ex) {
+			Matcher broken = BROKEN_VIEW.matcher(String.valueOf(ex.getMessage()));
+			SchemaObject view = broken.find() ? alteration.catalog().named(new ObjectName("", broken.group(1))) : null;
+			if (view == null) {
+				throw ex;
+			}
+			dropView(alteration, view, cascade, ex);
+			dropItself(alteration, column, true);
+		}
+	}
+
+	private static void dropView(TableAlteration alteration, SchemaObject view, boolean cascade, SQLException failure)
+			throws SQLException {
+		if (!cascade) {
+			throw new SQLSyntaxErrorException(failure.getMessage() + ". Drop the view first, or add CASCADE",
+					SqlState.DEPENDENT_OBJECTS_STILL_EXIST, failure);
+		}
+		Set<SchemaObject> views = alteration.catalog().viewsOf(view.name());
+		views.add(view);
+		alteration.session().executeStored(views.stream().map(SchemaObject::drop).toList());
+	}
+
+	/**
+	 * A view may have the name of a dropped column in double quotes, as after RENAME
+	 * COLUMN. The engine accepts that, and takes it for a text from then on.
+	 */
+	private static void dropViewsThatQuote(TableAlteration alteration, String column, boolean cascade)
+			throws SQLException {
+		for (SchemaObject view : alteration.catalog().viewsOf(alteration.name())) {
+			if (view.sql().toLowerCase(Locale.ROOT).contains(Quoting.name(column).toLowerCase(Locale.ROOT))
+					&& alteration.catalog().named(new ObjectName(view.schema(), view.name())) != null
+					&& StatementParser.parse(view.sql()) instanceof Statement.Derived tree) {
+				try {
+					alteration.session()
+						.rows("SELECT 1 FROM (" + Placeholders.numbered(tree.query().place().text(), true)
+								+ ") WHERE 0");
+				}
+				catch (SQLSyntaxErrorException ex) {
+					if (String.valueOf(ex.getMessage())
+						.toLowerCase(Locale.ROOT)
+						.startsWith("no such column: " + column.toLowerCase(Locale.ROOT) + " ")) {
+						dropView(alteration, view, cascade,
+								new SQLException("The view " + view.name() + " needs the column " + column, ex));
+					}
+				}
+			}
+		}
+	}
+
+	/**
+	 * Drop the triggers that set a column to the current time.
+	 * @param all whether also those that the application has created by name
+	 */
+	private static void dropTimeTriggers(TableAlteration alteration, String column, boolean all) throws SQLException {
+		for (SchemaObject trigger : alteration.table().triggers()) {
+			TimeTrigger time = TimeTrigger.parse(trigger.sql());
+			if (time != null && time.column().equalsIgnoreCase(column) && (all || time.isOfColumn())) {
+				alteration.afterwards((session) -> session.executeStored(List.of(trigger.drop())));
+			}
+		}
+	}
+
+	/**
+	 * Change the type of a column, and keep its clauses.
+	 */
+	static void setType(TableAlteration alteration, String name, TableAction.SetType change) throws SQLException {
+		ColumnDraft column = alteration.columnToConvert(name);
+		String value = column.defaultValue();
+		if (value != null && SqlType.declared(column.type()).kind() == SqlType.Kind.BOOLEAN
+				&& TypeConversion.isText(change.type().text())) {
+			value = value.matches("(?i)true|1") ? "'true'" : value.matches("(?i)false|0") ? "'false'" : value;
+		}
+		if (value != null && SqlType.declared(column.type()).isWide()) {
+			value = value.replaceFirst("^'(-?[\\d.]+)'$", "$1");
+		}
+		ColumnDraft translated = alteration.translateColumn(column,
+				change.type().text() + ((value != null) ? " DEFAULT " + value : ""));
+		if (translated.has(Kind.DEFAULT)) {
+			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
+		}
+		keepCollation(column, translated, change.collated());
+		takeType(alteration, column, translated, (change.using() != null) ? change.using().place().text() : null);
+	}
+
+	/**
+	 * A text keeps its collation unless the new type names one. In MySQL, it is that of
+	 * the table.
+	 */
+	private static void keepCollation(ColumnDraft column, ColumnDraft translated, boolean collated) {
+		if (!translated.has(Kind.COLLATE) && !collated && !column.type().equalsIgnoreCase("citext")
+				&& TypeConversion.isText(translated.type())) {
+			translated.set(Kind.COLLATE, column.clause(Kind.COLLATE));
+		}
+	}
+
+	/**
+	 * Give all texts a collation, as MySQL's CONVERT TO does.
+	 * @param collation the clause
+	 */
+	static void setCollations(TableAlteration alteration, Constraint.Collation collation) throws SQLException {
+		String clause = Collations.stored(collation);
+		for (ColumnDraft column : alteration.draft().columns()) {
+			if (TypeConversion.isText(column.type()) && (!clause.isEmpty() || column.has(Kind.COLLATE))) {
+				column.set(Kind.COLLATE, clause.isEmpty() ? null : Clause.of(column.name(), clause));
+				alteration.needsRebuild();
+			}
+		}
+	}
+
+	private static void takeType(TableAlteration alteration, ColumnDraft column, ColumnDraft translated,
+			@Nullable String using) throws SQLException {
+		boolean staysRowid = column == alteration.draft().rowidAlias()
+				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
+		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type());
+		if (converts && SqlType.declared(column.type()).isWide()) {
+			// both come back if the new type needs them
+			alteration.draft()
+				.constraints()
+				.removeIf((clause) -> WideDecimals.isTrimCheck(clause.node(), column.name()));
+			alteration.indexes().removeIf(SortIndexes::isSortIndex);
+		}
+		Retranslation dependents = Retranslation.before(alteration, column, translated.type());
+		if (converts && !column.isGenerated()) {
+			alteration.convert(column, (using != null) ? using : TypeConversion.value(column, translated.type()));
+		}
+		if (!staysRowid) {
+			if (column == alteration.draft().rowidAlias()) {
+				column.setNotNull();
+			}
+			Identities.drop(alteration, column);
+			column.takeType(translated);
+			dependents.run();
+			alteration.needsRebuild();
+		}
+	}
+
+	/**
+	 * Give a column another definition. Its keys and checks stay.
+	 */
+	static void redefine(TableAlteration alteration, String name, TableAction.Redefine change) throws SQLException {
+		ColumnDraft column = alteration.columnToConvert(name);
+		dropTimeTriggers(alteration, name, false);
+		TableDraft draft = alteration.draft();
+		TableDefinition.Column definition = change.definition();
+		String rest = definition.place().part(definition.type().place().start(), definition.place().end()).text();
+		boolean addsKey = definition.has(Kind.PRIMARY_KEY);
+		boolean isKey = ObjectName.areSame(draft.primaryColumns(), List.of(name));
+		if (addsKey && !isKey) {
+			ConstraintActions.requireNoPrimaryKey(alteration);
+		}
+		ColumnDraft translated = alteration.translateColumn(column, rest + ((isKey && !addsKey) ? " PRIMARY KEY" : ""));
+		boolean notNull = translated.has(Kind.NOT_NULL) || addsKey || ObjectName.isAmong(name, draft.primaryColumns())
+				|| change.keepsNotNull() && column.has(Kind.NOT_NULL) && !translated.has(Kind.NULL);
+		if (translated.isIdentity()) {
+			Identities.count(draft, column, translated);
+			if (!isKey) {
+				Objects.requireNonNull(draft.primaryKey()).rename("");
+			}
+		}
+		else {
+			Identities.drop(alteration, column);
+			keepCollation(column, translated, definition.has(Kind.COLLATE));
+			takeType(alteration, column, translated, null);
+			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
+			column.set(Kind.GENERATED, translated.clause(Kind.GENERATED));
+			if (definition.identity() != null) {
+				Identities.passRows(alteration, column);
+			}
+		}
+		column.set(Kind.NOT_NULL, null);
+		if (notNull) {
+			column.setNotNull();
+		}
+		translated.clauses().stream().filter((clause) -> isNew(clause, draft)).forEach(column::add);
+		checkKeys(alteration, translated, true);
+		if (change.position() != null) {
+			draft.columns().remove(column);
+			draft.columns().add(index(change.position(), draft), column);
+		}
+		alteration.needsRebuild();
+	}
+
+	private static boolean isNew(Clause clause, TableDraft draft) {
+		return clause.is(Kind.CHECK) && !clause.isOfEnum() || clause.is(Kind.FOREIGN_KEY)
+				|| clause.is(Kind.PRIMARY_KEY) && draft.primaryKey() == null
+				|| clause.is(Kind.UNIQUE) && !draft.hasKey(clause.columns(), List.of());
+	}
+
+	/**
+	 * Set or drop the default of a column. That of a serial column is its counter.
+	 */
+	static void setDefault(TableAlteration alteration, String name, @Nullable Expression value) throws SQLException {
+		ColumnDraft column = alteration.column(name);
+		Identities.release(alteration, column);
+		Clause clause = (value == null) ? null
+				: alteration
+					.translateColumn(column, TypeConversion.plainType(column) + " DEFAULT " + value.place().text())
+					.clause(Kind.DEFAULT);
+		if (clause != null || column.has(Kind.DEFAULT)) {
+			column.set(Kind.DEFAULT, clause);
+			alteration.needsRebuild();
+		}
+	}
+
+	/**
+	 * Make a column NOT NULL.
+	 * @param conflict SQLite's conflict clause, or an empty text
+	 */
+	static void setNotNull(TableAlteration alteration, String name, String conflict) throws SQLException {
+		ColumnDraft column = alteration.column(name);
+		if (!column.has(Kind.NOT_NULL) || !conflict.isEmpty()) {
+			column.set(Kind.NULL, null);
+			column.set(Kind.NOT_NULL, Clause.of(name, "NOT NULL " + conflict));
+			alteration.shortcut("ALTER COLUMN " + Quoting.name(column.name()) + " SET NOT NULL " + conflict,
+					() -> ExistingRowErrors.hasNulls(alteration.name(), name));
+		}
+	}
+
+	static void dropNotNull(TableAlteration alteration, String name) throws SQLException {
+		ColumnDraft column = alteration.column(name);
+		if (alteration.session().isStrict() && ObjectName.isAmong(name, alteration.draft().primaryColumns())) {
+			throw SqlErrors.syntax("The column " + name + " must stay NOT NULL, because it is in the primary key of "
+					+ alteration.name(), SqlState.INVALID_TABLE_DEFINITION);
+		}
+		if (column.has(Kind.NOT_NULL)) {
+			column.set(Kind.NOT_NULL, null);
+			alteration.shortcut("ALTER COLUMN " + Quoting.name(column.name()) + " DROP NOT NULL", null);
+		}
+	}
+
+	private static int index(TableAction.Position position, TableDraft draft) throws SQLException {
+		return position.other().isEmpty() ? 0
+				: draft.columns().indexOf(draft.column(position.other())) + (position.behind() ? 1 : 0);
+	}
+
+}

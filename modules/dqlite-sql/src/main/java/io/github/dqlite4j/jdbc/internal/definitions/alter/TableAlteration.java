@@ -1,0 +1,452 @@
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
+
+import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
+import io.github.dqlite4j.jdbc.internal.definitions.create.CreateTable;
+import io.github.dqlite4j.jdbc.internal.definitions.create.DialectTable;
+import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.DecimalKeys;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One ALTER TABLE while it runs. Its actions change a draft, which is then applied with
+ * one rebuild, or with SQLite's own statements if there is one for each action.
+ */
+public final class TableAlteration {
+
+	/**
+	 * The first SQLite that can add and drop NOT NULL and CHECK.
+	 */
+	private static final int ALTERS_CONSTRAINTS = 3_053;
+
+	private final StoredSchema catalog;
+
+	private final List<Shortcut> shortcuts = new ArrayList<>();
+
+	private final Map<ColumnDraft, String> conversions = new LinkedHashMap<>();
+
+	private final List<ColumnDraft> added = new ArrayList<>();
+
+	private final List<SchemaChange> afterwards = new ArrayList<>();
+
+	private final List<DeferredAction> lastActions = new ArrayList<>();
+
+	private StoredTable table;
+
+	private TableDraft draft;
+
+	private List<SchemaObject> indexes;
+
+	private boolean rebuilds;
+
+	private boolean cascades;
+
+	private boolean outdated;
+
+	private boolean empty;
+
+	public TableAlteration(StoredSchema catalog, StoredTable table) {
+		this.catalog = catalog;
+		this.table = table;
+		this.draft = new TableDraft(table.object());
+		this.indexes = new ArrayList<>(table.indexes());
+	}
+
+	public StoredSchema catalog() {
+		return this.catalog;
+	}
+
+	public SchemaSession session() {
+		return this.catalog.session();
+	}
+
+	/**
+	 * Return the table as it was before the changes that are not applied yet.
+	 */
+	public StoredTable table() throws SQLException {
+		if (this.outdated) {
+			this.table = this.catalog.get(this.table.fullName());
+			this.draft = new TableDraft(this.table.object());
+			this.indexes = new ArrayList<>(this.table.indexes());
+			this.outdated = false;
+		}
+		return this.table;
+	}
+
+	public String name() {
+		return this.table.name();
+	}
+
+	/**
+	 * Return the draft, which is another one after {@link #apply()}.
+	 */
+	public TableDraft draft() throws SQLException {
+		table();
+		return this.draft;
+	}
+
+	/**
+	 * Return the indexes that the table will have, which the caller may change.
+	 */
+	public List<SchemaObject> indexes() throws SQLException {
+		table();
+		return this.indexes;
+	}
+
+	/**
+	 * Return a column to change. If it is new, the rows first get its present default.
+	 */
+	public ColumnDraft column(String name) throws SQLException {
+		if (this.added.contains(draft().column(name))) {
+			apply();
+		}
+		return draft().column(name);
+	}
+
+	/**
+	 * Return a column whose values are to be converted.
+	 */
+	ColumnDraft columnToConvert(String name) throws SQLException {
+		if (this.conversions.containsKey(draft().column(name))) {
+			apply();
+		}
+		return column(name);
+	}
+
+	/**
+	 * Note a change of the draft that SQLite has no statement for.
+	 */
+	public void needsRebuild() {
+		this.rebuilds = true;
+	}
+
+	/**
+	 * Note the statement of SQLite for a change of the draft.
+	 * @param action what follows the name of the table
+	 * @param violation the error if rows stand in the way, or {@code null} for the
+	 * engine's
+	 */
+	void shortcut(String action, @Nullable Supplier<SQLException> violation) {
+		this.shortcuts.add(new Shortcut(action, violation));
+	}
+
+	/**
+	 * Return whether the rows have the columns and values that the draft gives them.
+	 */
+	boolean hasStoredColumns() {
+		return this.added.isEmpty() && this.conversions.isEmpty();
+	}
+
+	/**
+	 * Return whether a rebuild has found no rows, so that there are none to check.
+	 */
+	boolean isKnownEmpty() {
+		return this.empty;
+	}
+
+	void added(ColumnDraft column) {
+		this.added.add(column);
+	}
+
+	/**
+	 * Give a column new values.
+	 * @param expression the value, from the row as it is now
+	 */
+	void convert(ColumnDraft column, String expression) {
+		this.conversions.put(column, expression);
+		needsRebuild();
+	}
+
+	/**
+	 * Drop the foreign keys that lose their target, instead of refusing the change.
+	 */
+	public void cascade() {
+		this.cascades = true;
+	}
+
+	/**
+	 * Run steps when the draft has been applied.
+	 */
+	public void afterwards(SchemaChange steps) {
+		this.afterwards.add(steps);
+	}
+
+	/**
+	 * Run an action after all others of the statement.
+	 */
+	void finallyRun(DeferredAction action) {
+		this.lastActions.add(action);
+	}
+
+	/**
+	 * End the statement.
+	 */
+	public void finish() throws SQLException {
+		for (DeferredAction action : this.lastActions) {
+			action.run(this);
+		}
+		apply();
+		SortIndexes.align(this.catalog, this.table.fullName());
+	}
+
+	/**
+	 * Apply the draft, and then run a statement of SQLite on the table.
+	 * @param action what follows the name of the table
+	 */
+	void applyAnd(String action) throws SQLException {
+		apply();
+		this.outdated = true;
+		Views.alterBesideBroken(this.catalog, this.table, action);
+	}
+
+	/**
+	 * Continue with the table under another name.
+	 */
+	void renamed(String newName) throws SQLException {
+		this.table = this.catalog.get(new ObjectName(this.table.schema(), newName));
+		this.outdated = true;
+	}
+
+	/**
+	 * Make the table what the draft says.
+	 */
+	public void apply() throws SQLException {
+		if (!this.outdated) {
+			dropDependentKeys();
+			if (this.rebuilds || !hasShortcuts()) {
+				rebuild();
+			}
+			else {
+				session().executeStored(without(this.table.indexes(), this.indexes).map(SchemaObject::drop).toList());
+				takeShortcuts();
+				createIndexes();
+				new DecimalKeys(this.catalog).align(addedKeys());
+			}
+		}
+		List<SchemaChange> steps = List.copyOf(this.afterwards);
+		this.afterwards.clear();
+		this.shortcuts.clear();
+		this.conversions.clear();
+		this.added.clear();
+		this.rebuilds = false;
+		this.cascades = false;
+		this.outdated = true;
+		for (SchemaChange step : steps) {
+			step.run(session());
+		}
+	}
+
+	private static Stream<SchemaObject> without(List<SchemaObject> objects, List<SchemaObject> others) {
+		return objects.stream().filter((object) -> !others.contains(object));
+	}
+
+	private void createIndexes() throws SQLException {
+		try {
+			session().executeStored(without(this.indexes, this.table.indexes()).map(SchemaObject::create).toList());
+		}
+		catch (SQLIntegrityConstraintViolationException ex) {
+			throw ExistingRowErrors.byRows(name(), ex);
+		}
+	}
+
+	private boolean hasShortcuts() throws SQLException {
+		if (this.shortcuts.size() == this.added.size()) {
+			return true;
+		}
+		String[] version = session().texts("SELECT sqlite_version()").get(0).split("\\.");
+		return Integer.parseInt(version[0]) * 1000 + Integer.parseInt(version[1]) >= ALTERS_CONSTRAINTS;
+	}
+
+	private void takeShortcuts() throws SQLException {
+		for (Shortcut shortcut : this.shortcuts) {
+			try {
+				session().executeStored(List.of("ALTER TABLE " + this.table.qualified() + " " + shortcut.action()));
+			}
+			catch (SQLIntegrityConstraintViolationException | SQLSyntaxErrorException ex) {
+				Supplier<SQLException> violation = shortcut.violation();
+				// for a new column, the engine reports it as a mistake in the statement
+				boolean violated = ex instanceof SQLIntegrityConstraintViolationException
+						|| String.valueOf(ex.getMessage()).startsWith("CHECK constraint failed");
+				throw (violation != null && violated) ? violation.get() : ex;
+			}
+		}
+	}
+
+	/**
+	 * Rebuild the table. Converted values must still fit the foreign keys.
+	 */
+	private void rebuild() throws SQLException {
+		ParentKeys parents = new ParentKeys(this.catalog);
+		Map<ForeignKey, Long> orphans = new LinkedHashMap<>();
+		for (ForeignKey key : convertedKeys()) {
+			orphans.put(key, parents.orphans(key));
+		}
+		this.empty = !new Rebuild(this.catalog, this.table, this.draft, this.indexes, this.conversions).run();
+		new DecimalKeys(this.catalog).align(Stream.concat(addedKeys().stream(), orphans.keySet().stream()).toList());
+		for (Map.Entry<ForeignKey, Long> key : orphans.entrySet()) {
+			parents.requireRows(key.getKey(), key.getValue());
+		}
+	}
+
+	private List<ForeignKey> addedKeys() throws SQLException {
+		List<String> old = new TableDraft(this.table.object()).references()
+			.stream()
+			.map((key) -> key.columns() + key.clause().body())
+			.toList();
+		return this.draft.references()
+			.stream()
+			.filter((key) -> !old.contains(key.columns() + key.clause().body()))
+			.toList();
+	}
+
+	private List<ForeignKey> convertedKeys() throws SQLException {
+		if (this.conversions.isEmpty()) {
+			return List.of();
+		}
+		List<String> converted = this.conversions.keySet().stream().map(ColumnDraft::name).toList();
+		Predicate<List<String>> hit = (columns) -> columns.stream()
+			.anyMatch((name) -> ObjectName.isAmong(name, converted));
+		TableDraft old = new TableDraft(this.table.object());
+		return Stream
+			.concat(this.draft.references()
+				.stream()
+				.filter((key) -> hit.test(key.columns()))
+				.filter((key) -> key.columns().stream().allMatch((name) -> old.find(name) != null)),
+					incomingKeys().stream().filter((key) -> hit.test(key.targets(old))))
+			.toList();
+	}
+
+	/**
+	 * Return the foreign keys that will refer to the table.
+	 */
+	private List<ForeignKey> incomingKeys() throws SQLException {
+		return Stream
+			.concat(this.catalog.referencesTo(this.table).stream().filter((key) -> !key.belongsTo(this.table)),
+					this.draft.references().stream().filter((key) -> key.refersTo(this.table)))
+			.toList();
+	}
+
+	/**
+	 * Refuse or drop the foreign keys whose target is no longer a key.
+	 */
+	private void dropDependentKeys() throws SQLException {
+		TableDraft old = new TableDraft(this.table.object());
+		boolean keepsKeys = this.indexes.containsAll(this.table.indexes())
+				&& old.clauses()
+					.stream()
+					.filter(Clause::isKey)
+					.allMatch((key) -> this.draft.hasKey(key.columns(), this.indexes))
+				&& (old.primaryKey() == null || old.primaryColumns().equals(this.draft.primaryColumns()));
+		if (keepsKeys) {
+			return;
+		}
+		for (ForeignKey key : incomingKeys()) {
+			List<String> targets = key.targets(old);
+			boolean stays = this.draft.hasKey(targets, this.indexes)
+					&& ObjectName.areSame(targets, key.targets(this.draft));
+			if (stays || !old.hasKey(targets, this.table.indexes())) {
+				continue;
+			}
+			if (!this.cascades) {
+				throw SqlErrors.state(
+						"The key (" + String.join(", ", targets) + ") of " + name()
+								+ " can't be dropped, because the foreign key " + key
+								+ " refers to it. Drop that first, or add CASCADE",
+						SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
+			}
+			if (key.belongsTo(this.table)) {
+				this.draft.remove(key.clause());
+				needsRebuild();
+			}
+			else {
+				dropKeys(this.catalog, key.childName(),
+						(other) -> other.clause().toString().equals(key.clause().toString())
+								&& other.columns().equals(key.columns()));
+			}
+		}
+	}
+
+	/**
+	 * Drop foreign keys of a table.
+	 */
+	public static void dropKeys(StoredSchema catalog, ObjectName child, Predicate<ForeignKey> condition)
+			throws SQLException {
+		TableAlteration alteration = new TableAlteration(catalog, catalog.get(child));
+		for (ForeignKey key : alteration.draft.references().stream().filter(condition).toList()) {
+			alteration.draft.remove(key.clause());
+			alteration.needsRebuild();
+		}
+		alteration.apply();
+	}
+
+	/**
+	 * Translate a column or constraint as CREATE TABLE does, and create what it needs.
+	 * @param item the column or constraint
+	 * @param replaced the column whose place it takes, or {@code null}
+	 * @return what is stored, which is empty for an index
+	 */
+	TableDefinition.Item translate(TableDefinition.Item item, @Nullable ColumnDraft replaced) throws SQLException {
+		DialectTable translated = DialectTable.of(name(), item, SchemaLookup.of(session()));
+		for (String statement : translated.before()) {
+			session().execute(statement);
+		}
+		translated.after().forEach((statement) -> afterwards((steps) -> steps.execute(statement)));
+		Map<String, String> types = new LinkedHashMap<>();
+		draft().columns()
+			.stream()
+			.filter((column) -> column != replaced)
+			.forEach((column) -> types.put(column.name(), TypeConversion.plainType(column)));
+		return TableDefinition.Item.parse(
+				session().translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())), types));
+	}
+
+	/**
+	 * Translate a column as if CREATE TABLE had it.
+	 */
+	ColumnDraft translateColumn(TableDefinition.Item item, @Nullable ColumnDraft replaced) throws SQLException {
+		ColumnDraft column = new ColumnDraft(Objects.requireNonNull(translate(item, replaced).column()));
+		CreateTable.requireUsableDefault(column, session());
+		return column;
+	}
+
+	/**
+	 * Translate a column that has the name of an existing one.
+	 * @param definition its type and clauses, of which some are written and some stored
+	 */
+	public ColumnDraft translateColumn(ColumnDraft replaced, String definition) throws SQLException {
+		return translateColumn(TableDefinition.Item.read(Quoting.name(replaced.name()) + " " + definition), replaced);
+	}
+
+	private record Shortcut(String action, @Nullable Supplier<SQLException> violation) {
+
+	}
+
+}

@@ -1,0 +1,152 @@
+package io.github.dqlite4j.jdbc.internal.definitions.constraints;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks foreign keys against the tables that they refer to.
+ *
+ * @param catalog the tables
+ */
+public record ParentKeys(StoredSchema catalog) {
+
+	private static final Logger logger = LoggerFactory.getLogger(ParentKeys.class);
+
+	/**
+	 * Return why a key can't work, or {@code null} if it can.
+	 */
+	private static @Nullable SQLException fault(ForeignKey key, @Nullable TableDraft parent,
+			List<SchemaObject> indexes) {
+		String start = "The foreign key " + key + " refers to " + key.parent();
+		if (parent == null) {
+			return SqlErrors.syntax(
+					start + ", but there is no such table. Correct the name, or create that table first",
+					SqlState.UNDEFINED_TABLE);
+		}
+		List<String> targets = key.targets(parent);
+		for (String target : targets) {
+			if (parent.find(target) == null) {
+				return SqlErrors.syntax(start + ", which has no column " + target, SqlState.UNDEFINED_COLUMN);
+			}
+		}
+		if (targets.isEmpty()) {
+			return SqlErrors.syntax(start + ", which has no primary key. Add one, or name unique columns",
+					SqlState.UNDEFINED_OBJECT);
+		}
+		start += " (" + String.join(", ", targets) + ")";
+		if (targets.size() != key.columns().size()) {
+			return SqlErrors.syntax(start + ", which is another number of columns", SqlState.INVALID_FOREIGN_KEY);
+		}
+		return parent.hasKey(targets, indexes) ? null
+				: SqlErrors.syntax(start + ", which is not unique. Add a primary key or a unique constraint first",
+						SqlState.INVALID_FOREIGN_KEY);
+	}
+
+	private @Nullable SQLException fault(ForeignKey key) throws SQLException {
+		StoredTable parent = this.catalog.find(key.parentName());
+		return (parent != null && parent.object().isPlainTable())
+				? fault(key, new TableDraft(parent.object()), parent.indexes()) : fault(key, null, List.of());
+	}
+
+	/**
+	 * Refuse a key that can't work.
+	 * @param own the table that has it, as it will be
+	 * @param indexes the indexes of that table
+	 */
+	public void require(ForeignKey key, TableDraft own, List<SchemaObject> indexes) throws SQLException {
+		warnOfFullMatch(key, own);
+		SQLException fault = key.parent().equalsIgnoreCase(own.table().name()) ? fault(key, own, indexes) : fault(key);
+		if (fault != null) {
+			throw fault;
+		}
+	}
+
+	/**
+	 * Check a key that was declared with its table or column. SQLite lets the parent come
+	 * later, so only a strict connection refuses that.
+	 */
+	public void checkDeclared(ForeignKey key) throws SQLException {
+		warnOfFullMatch(key, new TableDraft(key.child()));
+		SQLException fault = fault(key);
+		if (fault != null
+				&& (this.catalog.session().isStrict() || SqlState.UNDEFINED_COLUMN.equals(fault.getSQLState()))) {
+			throw fault;
+		}
+		if (fault != null) {
+			logger.warn("{}. Until then, {} takes no rows", fault.getMessage(), key.child().name());
+		}
+	}
+
+	/**
+	 * Return whether all foreign keys from and to a table can work.
+	 */
+	public boolean allWork(StoredTable table) throws SQLException {
+		List<ForeignKey> keys = new ArrayList<>(this.catalog.referencesTo(table));
+		keys.addAll(new TableDraft(table.object()).references());
+		for (ForeignKey key : keys) {
+			if (fault(key) != null) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Count the rows whose parent is missing.
+	 */
+	public long orphans(ForeignKey key) throws SQLException {
+		StoredTable table = this.catalog.find(key.parentName());
+		TableDraft parent = (table != null) ? new TableDraft(table.object()) : null;
+		return (parent != null && key.fits(parent))
+				? Long.parseLong(this.catalog.session().texts("SELECT count(*)" + key.rows(parent, false)).get(0)) : 0;
+	}
+
+	/**
+	 * Refuse rows whose parent is missing.
+	 * @param tolerated how many there were before the change
+	 */
+	public void requireRows(ForeignKey key, long tolerated) throws SQLException {
+		long orphans = orphans(key);
+		if (orphans > tolerated) {
+			String values = key.columns()
+				.stream()
+				.map((column) -> "quote(c." + Quoting.identifier(column) + ")")
+				.collect(Collectors.joining(", "));
+			TableDraft parent = new TableDraft(this.catalog.get(key.parentName()).object());
+			List<String> example = this.catalog.session()
+				.rows("SELECT " + values + key.rows(parent, false) + " LIMIT 1")
+				.get(0);
+			throw ExistingRowErrors.ofForeignKey(orphans + " rows of " + key.child().name()
+					+ " refer to missing rows of " + key.parent() + ", such as (" + String.join(", ", key.columns())
+					+ ") = (" + String.join(", ", example) + "). Change or delete them first");
+		}
+	}
+
+	private static void warnOfFullMatch(ForeignKey key, TableDraft child) {
+		if (key.columns().size() > 1 && key.clause().node().reference().matchesFully()
+				&& !key.columns()
+					.stream()
+					.map(child::find)
+					.allMatch((column) -> column != null && column.has(Constraint.Kind.NOT_NULL))) {
+			Refusals.warn("MATCH FULL in the foreign key " + key,
+					"a key with one NULL is never checked: remove MATCH FULL, and add CHECK ((a IS NULL) = (b IS NULL))");
+		}
+	}
+
+}

@@ -1,0 +1,283 @@
+package io.github.dqlite4j.jdbc.internal.definitions.sequences;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.TableAlteration;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Columns whose values are generated. SQLite only counts for a primary key of one column,
+ * so any other column gets a sequence.
+ * <p>
+ * In a table {@code n} with another key, {@code no serial} becomes
+ * {@code no integer NOT NULL DEFAULT (nextval('n_no_seq'))}.
+ */
+public final class Identities {
+
+	/**
+	 * The name of a primary key that is only there to count. A dump declares an identity
+	 * long before it declares the key.
+	 */
+	private static final String PROVISIONAL = "until a primary key is added";
+
+	private Identities() {
+	}
+
+	public static boolean isProvisional(Clause clause) {
+		return clause.name().equals(PROVISIONAL);
+	}
+
+	/**
+	 * Let the counter of a table continue with an id, unless it is beyond it.
+	 */
+	public static void raise(SchemaSession session, StoredTable table, long next) throws SQLException {
+		if (next > 1) {
+			String counters = table.schema() + ".sqlite_sequence";
+			String name = Quoting.literal(table.name());
+			session
+				.executeStored(List.of("DELETE FROM " + counters + " WHERE name = " + name + " AND seq < " + (next - 1),
+						"INSERT INTO " + counters + " SELECT " + name + ", " + (next - 1)
+								+ " WHERE NOT EXISTS (SELECT 1 FROM " + counters + " WHERE name = " + name + ")"));
+		}
+	}
+
+	/**
+	 * Let the ids of an empty table start again.
+	 */
+	public static void reset(SchemaSession session, StoredTable table) throws SQLException {
+		TableDefinition definition = table.definition();
+		if (definition.hasCounter()) {
+			session.executeStored(List.of("DELETE FROM " + table.schema() + ".sqlite_sequence WHERE name = "
+					+ Quoting.literal(table.name())));
+			raise(session, table, StoredIdentity.firstId(definition));
+		}
+		for (String sequence : OwnedSequences.ownedBy(session, table.name())) {
+			session.execute("ALTER SEQUENCE " + Quoting.name(sequence) + " RESTART");
+		}
+	}
+
+	/**
+	 * Return the name of the sequence that PostgreSQL has for a column.
+	 */
+	static String sequenceName(String table, ColumnDraft column) {
+		return ConstraintNames.shortened(table, column.name(), "seq");
+	}
+
+	/**
+	 * Return the sequence that the default of a column takes its values from, or
+	 * {@code null}.
+	 */
+	private static @Nullable String sequenceOf(ColumnDraft column) {
+		Clause clause = column.clause(Kind.DEFAULT);
+		Expression value = (clause != null) ? clause.node().expression() : null;
+		while (value != null && value.bare() instanceof Expression.Binary calculation) {
+			value = calculation.left();
+		}
+		return (value != null) ? Defaults.sequence(value.bare()) : null;
+	}
+
+	/**
+	 * Return the name by which ALTER SEQUENCE knows what generates the values of a
+	 * column, or {@code null} if nothing does.
+	 */
+	private static @Nullable String generator(TableAlteration alteration, ColumnDraft column) {
+		return column.isIdentity() ? sequenceName(alteration.name(), column) : sequenceOf(column);
+	}
+
+	/**
+	 * Drop the sequence of a column that no longer uses it, if the table owns it.
+	 */
+	public static void dropSequence(TableAlteration alteration, ColumnDraft column) throws SQLException {
+		String sequence = sequenceOf(column);
+		if (sequence != null) {
+			OwnedSequences.columnDropped(alteration.session(), alteration.name(), sequence);
+		}
+	}
+
+	/**
+	 * Let a column generate its values.
+	 * @param clause such as {@code GENERATED ALWAYS AS IDENTITY (START WITH 5)}
+	 */
+	public static void add(TableAlteration alteration, String name, String clause) throws SQLException {
+		remove(alteration, name);
+		ColumnDraft column = alteration.column(name);
+		if (SqlType.declared(column.type()).kind() != SqlType.Kind.INTEGER) {
+			throw SqlErrors.syntax(
+					"The column " + alteration.name() + "." + name + " can't be an identity, because " + "its type is "
+							+ column.type() + ". Change it to a type of whole numbers first",
+					SqlState.DATATYPE_MISMATCH);
+		}
+		TableDraft draft = alteration.draft();
+		String definition = "BIGINT " + clause;
+		alteration.needsRebuild();
+		column.setNotNull();
+		if (draft.primaryKey() == null || ObjectName.areSame(draft.primaryColumns(), List.of(name))) {
+			count(draft, column, alteration.translateColumn(column, definition + " PRIMARY KEY"));
+		}
+		else {
+			column.set(Kind.DEFAULT, alteration.translateColumn(column, definition).clause(Kind.DEFAULT));
+			passRows(alteration, column);
+		}
+	}
+
+	/**
+	 * Make a column the counting key of its table, which has no other.
+	 * @param translated the column as CREATE TABLE would store it
+	 */
+	public static void count(TableDraft draft, ColumnDraft column, ColumnDraft translated) {
+		Clause old = draft.primaryKey();
+		Clause key = Clause.of(column.name(), "PRIMARY KEY AUTOINCREMENT");
+		key.rename((old != null) ? old.name() : PROVISIONAL);
+		if (old != null) {
+			draft.remove(old);
+		}
+		column.takeType(translated);
+		column.set(Kind.DEFAULT, null);
+		column.add(key);
+	}
+
+	/**
+	 * Let the new sequence of a column, if it has one, start behind the values that the
+	 * rows have.
+	 */
+	public static void passRows(TableAlteration alteration, ColumnDraft column) {
+		String sequence = sequenceOf(column);
+		if (sequence != null) {
+			alteration.afterwards((session) -> {
+				for (String next : session.texts("SELECT highest + 1 FROM (SELECT max("
+						+ Quoting.identifier(column.name()) + ") AS highest FROM " + alteration.table().qualified()
+						+ "), dqlite_sequence " + "WHERE name = ? AND highest >= start_value", sequence)) {
+					session.execute("ALTER SEQUENCE " + Quoting.name(sequence) + " RESTART WITH " + next);
+				}
+			});
+		}
+	}
+
+	/**
+	 * Run MySQL's {@code AUTO_INCREMENT = next}, which never goes below the rows.
+	 */
+	public static void raise(TableAlteration alteration, long next) throws SQLException {
+		alteration.apply();
+		for (ColumnDraft column : alteration.draft().columns()) {
+			if (generator(alteration, column) != null) {
+				alter(alteration, column.name(),
+						" RESTART WITH (SELECT max(coalesce(max(" + Quoting.identifier(column.name()) + "), 0) + 1, "
+								+ next + ") FROM " + alteration.table().qualified() + ")");
+			}
+		}
+	}
+
+	/**
+	 * Change the options of an identity.
+	 * @param options those of ALTER SEQUENCE, behind a space; empty for none
+	 */
+	public static void alter(TableAlteration alteration, String name, String options) throws SQLException {
+		ColumnDraft column = alteration.column(name);
+		String sequence = generator(alteration, column);
+		if (sequence == null) {
+			throw SqlErrors.state("The column " + alteration.name() + "." + name + " is not an identity",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+		}
+		if (!options.isEmpty()) {
+			alteration.apply();
+			alteration.session().execute("ALTER SEQUENCE " + Quoting.name(sequence) + options);
+		}
+	}
+
+	/**
+	 * Stop generating the values of a column, and drop its own sequence.
+	 */
+	public static void remove(TableAlteration alteration, String name) throws SQLException {
+		ColumnDraft column = alteration.column(name);
+		String sequence = sequenceOf(column);
+		drop(alteration, column);
+		if (sequence != null) {
+			column.set(Kind.DEFAULT, null);
+			alteration.needsRebuild();
+			alteration.apply();
+			OwnedSequences.columnDropped(alteration.session(), alteration.name(), sequence);
+		}
+	}
+
+	/**
+	 * Take the engine's counter from a serial column whose default changes. As in
+	 * PostgreSQL, a sequence of its name stays.
+	 */
+	public static void release(TableAlteration alteration, ColumnDraft column) throws SQLException {
+		if (column.isIdentity()) {
+			alteration.session()
+				.execute("CREATE SEQUENCE IF NOT EXISTS " + Quoting.name(sequenceName(alteration.name(), column))
+						+ " START WITH " + alteration.catalog().content(alteration.table()).nextId() + " OWNED BY "
+						+ Quoting.name(alteration.name()) + ".rowid");
+			drop(alteration, column);
+		}
+	}
+
+	/**
+	 * Take the engine's counter from a column, if it has one.
+	 */
+	public static void drop(TableAlteration alteration, ColumnDraft column) throws SQLException {
+		Clause key = column.clause(Kind.PRIMARY_KEY);
+		if (key != null && column.isIdentity()) {
+			// an INTEGER key would still get values
+			column.setType("BIGINT");
+			column.setNotNull();
+			key.dropCounter();
+			if (isProvisional(key)) {
+				alteration.draft().remove(key);
+			}
+			alteration.needsRebuild();
+		}
+	}
+
+	/**
+	 * Keep a counting column without its being the primary key, until the statement ends
+	 * or adds a key.
+	 */
+	public static void makeProvisional(Clause key) {
+		key.rename(PROVISIONAL);
+	}
+
+	/**
+	 * Replace a provisional key by a sequence that continues its counter.
+	 */
+	public static void moveToSequence(TableAlteration alteration) throws SQLException {
+		Clause key = alteration.draft().primaryKey();
+		if (key == null || !isProvisional(key)) {
+			return;
+		}
+		String name = key.columns().get(0);
+		ColumnDraft column = alteration.column(name);
+		long next = Math.max(alteration.catalog().content(alteration.table()).nextId(),
+				StoredIdentity.firstId(TableDefinition.parse(alteration.draft().toString())));
+		drop(alteration, column);
+		add(alteration, column, next);
+	}
+
+	private static void add(TableAlteration alteration, ColumnDraft column, long next) throws SQLException {
+		String definition = "BIGINT GENERATED BY DEFAULT AS IDENTITY";
+		column.set(Kind.DEFAULT, alteration.translateColumn(column, definition).clause(Kind.DEFAULT));
+		alteration.session()
+			.execute("ALTER SEQUENCE " + Quoting.name(Objects.requireNonNull(sequenceOf(column))) + " RESTART WITH "
+					+ next);
+	}
+
+}

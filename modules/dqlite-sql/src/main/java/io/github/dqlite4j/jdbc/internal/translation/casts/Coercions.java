@@ -1,0 +1,185 @@
+package io.github.dqlite4j.jdbc.internal.translation.casts;
+
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a value that is no array to the form in which a type stores it.
+ * <p>
+ * For a {@code NUMERIC(9,2)}, {@code a / 3} is stored as {@code dqlite_fit(…, 9, 2, …)},
+ * which rounds it.
+ */
+public final class Coercions {
+
+	static final String CAST = "the cast";
+
+	private static final long EXACT_IN_A_DOUBLE = 1L << 53;
+
+	private Coercions() {
+	}
+
+	/**
+	 * Convert a parameter or literal in the driver.
+	 */
+	public static String known(Context context, Value value, SqlType type, String name) throws SQLException {
+		Object literal = Objects.requireNonNull(value.known()).literal();
+		if (literal instanceof String text && (type.kind() == Kind.BINARY || type.kind() == Kind.BYTEA)) {
+			return context.derive(value, (given) -> StoredValues.bytes(text, type.kind()));
+		}
+		StoredValues stored = new StoredValues(type, name, context.isStrict());
+		if (literal instanceof TypedText number && !type.keepsText()) {
+			// as it is written, unless the column changes it
+			boolean free = type.kind() == Kind.DECIMAL && type.scale() < 0 && !context.isStrict();
+			Object converted = free ? number.text() : stored.apply(number);
+			// the engine reads a literal with a point as a double
+			boolean changes = converted instanceof Long whole && Math.abs(whole) > EXACT_IN_A_DOUBLE;
+			return (changes || converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0)
+					? SqlLiterals.of(converted) : value.sql();
+		}
+		return context.derive(value, (literal != null || name.equals(CAST)) ? stored : stored::ofParameter);
+	}
+
+	/**
+	 * Return the SQL that stores a value as a type.
+	 */
+	public static String stored(Context context, Value given, SqlType type, String name) throws SQLException {
+		if (given.is(Kind.ARRAY) || type.kind() == Kind.ARRAY) {
+			throw ArrayType.notAnArray(name);
+		}
+		if (type.isWide() || given.isWide()) {
+			context.findings().note(Feature.WIDE_DECIMAL);
+		}
+		Value value = withoutTimeWord(context, given, type);
+		if (value.known() != null) {
+			return known(context, value, type, name);
+		}
+		if (value.column() != null && value.type().equals(type)) {
+			return value.sql();
+		}
+		String refusing = type.copied() ? null : name;
+		return switch (type.kind()) {
+			case DECIMAL -> {
+				String number = decimal(context, value, type, name);
+				number = type.isTrimmed() ? DecimalTexts.trimmed(number) : number;
+				yield (type.copied() && (value.type().copied() || value.is(Form.UNTYPED)))
+						? CopiedValues.ifNumber(value, number) : number;
+			}
+			case INTEGER -> checked(
+					context, value.is(Kind.DECIMAL)
+							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
+					"integer", type.size(), refusing);
+			case TEXT -> (type.size() > 0) ? checked(context, Texts.stored(context, value), "text", type.size(), name)
+					: Texts.stored(context, value);
+			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
+			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
+					: converted(context, DecimalSql.number(context, value), type, -1, name);
+			case JSON -> checked(context, value.sql(), "json", -1, refusing);
+			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
+			default -> DecimalSql.loose(context, value);
+		};
+	}
+
+	/**
+	 * PostgreSQL reads some words as times, which could not be read again here.
+	 */
+	static Value withoutTimeWord(Context context, Value value, SqlType type) throws SQLException {
+		String text = type.kind().isTemporal() ? value.text() : null;
+		String word = (text != null) ? text.strip().toLowerCase(Locale.ROOT) : "";
+		if (!type.copied()
+				&& Set.of("infinity", "-infinity", "epoch", "today", "tomorrow", "yesterday").contains(word)) {
+			throw SqlErrors.data(
+					"The time '" + word + "' is not supported. Use current_date, or a date in the years 0000 to 9999",
+					SqlState.INVALID_DATETIME_FORMAT);
+		}
+		return (word.equals("now") || word.equals("now()")) ? ClockSql.instantNow(context)
+				: (text != null) ? TimeLiterals.standard(value) : value;
+	}
+
+	private static String decimal(Context context, Value value, SqlType type, String name) throws SQLException {
+		if (type.isCopiedNumeric() || type.copied() && value.is(Kind.TEXT)) {
+			return (type.scale() < 0 || value.is(Kind.TEXT)) ? DecimalSql.loose(context, value)
+					: DecimalSql.fit(context, value, type, "near", name).sql();
+		}
+		if (type.isWide()) {
+			return context.backend().hasExactDecimals() ? DecimalSql.fit(context, value, type, "text", name).sql()
+					: StoredDecimals.stored(context, value, type);
+		}
+		boolean asText = type.keepsText();
+		if (!context.isStrict() && (value.is(Kind.TEXT)
+				|| !asText && (value.is(Kind.INTEGER) || type.scale() < 0 && !value.is(Form.DIGITS)))) {
+			return value.sql();
+		}
+		String storage = asText ? "text" : (type.scale() >= 0 || context.isStrict()) ? "exact" : "near";
+		return (asText && !context.backend().hasExactDecimals() && value.is(Form.DIGITS)) ? value.sql()
+				: DecimalSql.fit(context, value, type, storage, name).sql();
+	}
+
+	static String checked(Context context, String sql, String kind, int size, @Nullable String name) {
+		return context.isStrict() ? context.backend().convert(sql, kind, size, name) : sql;
+	}
+
+	static String converted(Context context, String sql, SqlType type, int size, String name) {
+		return context.backend()
+			.convert(sql, type.kind().name().toLowerCase(Locale.ROOT), size,
+					(context.isStrict() && !type.copied()) ? name : null);
+	}
+
+	static String time(Context context, Value value, SqlType type, String name, boolean casts) throws SQLException {
+		int digits = StoredValues.digits(type, context.isStrict());
+		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
+				|| context.isStrictTrigger() && !value.is(Kind.INSTANT) && value.origin()
+					.hasPart((part) -> part instanceof Expression.Literal word && word.value().equals("now"));
+		if (context.isStrictTrigger() && !casts && shifts && !value.is(Form.SPELLED)) {
+			TimeSql.warnOfStoredZone(context);
+		}
+		if (type.kind() == Kind.INSTANT) {
+			String utc = TimeSql.utc(context, value);
+			return (value.is(Form.NOW) && digits < 0) ? utc : converted(context, utc, type, digits, name);
+		}
+		String local = TimeSql.local(context, value);
+		if (value.is(Form.NOW) && type.kind() == Kind.TIMESTAMP && digits < 0 && !casts || value.is(Kind.DATE)
+				&& type.kind() == Kind.DATE && value.column() == null && !value.type().copied()) {
+			return local;
+		}
+		if (type.kind() == Kind.TIMESTAMP && value.is(Kind.INSTANT) && value.is(Form.STORED)) {
+			return context.backend().convert(local, TimeForm.LOCAL.conversion(), digits, null);
+		}
+		if (!context.backend().convertsTimes() && (casts || value.kind().isTemporal())) {
+			return switch (type.kind()) {
+				case DATE -> value.is(Kind.DATE) && !casts ? local : "date(" + local + ")";
+				case TIME -> value.is(Kind.TIME) ? local : "strftime('%H:%M:%f000000', " + local + ")";
+				default -> local;
+			};
+		}
+		return converted(context, DecimalSql.number(context, value.withSql(local)), type, digits, name);
+	}
+
+}

@@ -1,0 +1,539 @@
+package io.github.dqlite4j.jdbc.internal.translation.queries;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
+import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.NullOrder;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.SequenceUses;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
+import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A translated query whose result columns are not written yet, because their form depends
+ * on where they go.
+ * <p>
+ * In {@code SELECT due FROM t UNION SELECT made FROM t}, the date {@code due} meets a
+ * timestamp, and becomes {@code dqlite_convert(… due, 'timestamp' …)}.
+ */
+public final class TranslatedQuery {
+
+	private static final int LEVELS_OF_A_QUERY = 2;
+
+	private static final Set<String> AGGREGATES = Set.of("COUNT", "SUM", "AVG", "MIN", "MAX");
+
+	/**
+	 * Of a stored column in a result column. Ordinary views stay below, and so are merged
+	 * and use the indexes of their tables.
+	 */
+	private static final int MOST_COPIES = 64;
+
+	private final Context context;
+
+	private final Query query;
+
+	private final Splice text;
+
+	private final int mark;
+
+	private final List<SelectList> parts = new ArrayList<>();
+
+	private Relation relation = Relation.UNKNOWN;
+
+	private final Map<Integer, Integer> copies = new HashMap<>();
+
+	private boolean random;
+
+	private boolean multiplies;
+
+	/**
+	 * Whether an index may give the order of the first terms, but not of a later one.
+	 */
+	private boolean sortsRest;
+
+	private TranslatedQuery(Context context, Query query) {
+		this.context = context;
+		this.query = query;
+		this.text = new Splice(query.place());
+		this.mark = context.origins().mark();
+	}
+
+	public static TranslatedQuery of(Context context, Query query, Scope outer) throws SQLException {
+		return of(context, query, outer, (first) -> {
+		});
+	}
+
+	/**
+	 * Translate a query.
+	 * @param afterFirst gets the columns of the first part before the others are read
+	 */
+	static TranslatedQuery of(Context context, Query query, Scope outer, Consumer<Relation> afterFirst)
+			throws SQLException {
+		context.descend(LEVELS_OF_A_QUERY);
+		new SemanticDifferences(context).inQuery(query);
+		TranslatedQuery rows = new TranslatedQuery(context, query);
+		SequenceUses.Numbering numbering = context.sequences().number(null);
+		int randomValues = context.findings().count(Feature.RANDOM_VALUE);
+		Scope scope = new Sources(context, rows.text).with(query.with(), context.analysis().of(query).names(), outer);
+		for (Query.Part part : query.parts()) {
+			if (part instanceof Query.Select select) {
+				rows.select(select, scope);
+			}
+			else {
+				rows.values((Query.Values) part, scope);
+			}
+			if (part == query.parts().get(0)) {
+				afterFirst.accept(rows.parts.get(0).relation());
+			}
+		}
+		rows.combine();
+		for (Expression limit : query.limit()) {
+			Value count = new Expressions(context, scope).of(limit);
+			context.analysis().types().limit(limit);
+			boolean rounds = (count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL)) && !context.isDefinition();
+			String sql = DecimalSql.number(context, rounds ? Casts.exactCast(context, count, "bigint") : count);
+			// NULL is no limit, which the engine writes as -1
+			boolean mayBeNull = count.is(Kind.NULL) || count.known() == null;
+			// the engine would rather read all rows than sort the rest for a small limit
+			// that it knows
+			boolean hidden = mayBeNull || rows.sortsRest;
+			rows.text.put(limit, (hidden && !context.isDefinition()) ? "coalesce(" + sql + ", -1)" : sql);
+		}
+		context.sequences().number(numbering);
+		rows.random = context.findings().count(Feature.RANDOM_VALUE) > randomValues;
+		if (!rows.isKeptApart()) {
+			rows.relation = rows.relation.withCopies((i) -> Math.max(1, rows.copies.getOrDefault(i, 1)));
+		}
+		context.ascend(LEVELS_OF_A_QUERY);
+		return rows;
+	}
+
+	private void values(Query.Values values, Scope scope) throws SQLException {
+		Expressions expressions = new Expressions(this.context, scope);
+		this.context.sequences().number(scope.hasRows() ? null : SequenceUses.ONCE);
+		for (Expression.Group row : values.rows()) {
+			List<Query.Item> items = new ArrayList<>();
+			for (Expression item : row.items()) {
+				items.add(new Query.Item(item.place(), item, "column" + (items.size() + 1)));
+			}
+			this.parts.add(new SelectList(expressions, scope, items, false));
+		}
+		this.context.sequences().number(null);
+	}
+
+	private void select(Query.Select select, Scope outer) throws SQLException {
+		Scope scope = outer.enter(this.context.analysis().of(select).names());
+		Expressions expressions = new Expressions(this.context, scope);
+		new Sources(this.context, this.text).from(select, scope);
+		if (this.query.order().isEmpty()) {
+			scope.findOnlyExtreme(select, this.context.analysis());
+		}
+		else if (!this.query.limit().isEmpty()) {
+			scope.takeFirstBy(select.meant(this.query.order().get(0)));
+		}
+		SetReturningFunctions.inColumns(this.context, this.text, select, scope);
+		this.context.sequences().number(numbering(select, outer, expressions));
+		SelectList results = new SelectList(expressions, scope, select.items(), true);
+		this.context.sequences().number(null);
+		scope.declare(results.values());
+		if (select.distinct()) {
+			results.values().forEach((value) -> PaddedTexts.noteUnseenValues(value.column()));
+		}
+		expressions.putFilter(this.text, select.where());
+		for (Expression term : select.groups()) {
+			Value item = item(term, scope);
+			Value value = (item != null) ? item : expressions.orArray(term);
+			boolean named = item != null && !(term instanceof Expression.Name name && scope.tables().hides(name));
+			this.text.put(term, key(term, value, named, Comparisons.group(this.context, value)));
+		}
+		expressions.putFilter(this.text, select.having());
+		for (Expression.Window window : select.windows()) {
+			expressions.put(this.text, window, RangeFrame.mayExtend(window, select, this.query));
+		}
+		boolean indexed = false;
+		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
+			Value item = item(term, scope);
+			Value value = (item != null) ? item : expressions.orArray(term);
+			new SemanticDifferences(this.context).ordered(select.meant(term), value);
+			boolean last = term == this.query.order().get(this.query.order().size() - 1);
+			String collation = new TextOrder(this.context).ofTerm(term, value);
+			this.text.put(term, (item != null && !collation.isEmpty())
+					? new TextOrder(this.context).apply(collation, term.place().text()) : roughly(term, value)
+							+ key(term, value, item != null, Comparisons.order(this.context, term, value, last)));
+			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()
+					&& results.values().stream().allMatch((each) -> each.column() != null)) {
+				DistinctTimeBound.put(this.context, this.text, this.query, scope, value, origin());
+			}
+			NullOrder.put(this.context, this.text, term, value);
+			this.sortsRest |= indexed;
+			indexed |= value.isIndexedColumn() || value.indexed() != null;
+		}
+		if (select.distinct()) {
+			distinct(select, results);
+		}
+		this.parts.add(results);
+		for (int i = 0; i < results.values().size(); i++) {
+			countCopies(i, results.values().get(i), scope);
+		}
+	}
+
+	/**
+	 * Return the term to put before one of ORDER BY, if an index has all of its order but
+	 * the last digits.
+	 */
+	private String roughly(Expression term, Value value) throws SQLException {
+		IndexKey key = Comparisons.indexKey(this.context, value);
+		if (key == null || key.fit() != Fit.NEAREST) {
+			return "";
+		}
+		this.sortsRest = true;
+		return key.sql() + Query.direction(term) + NullOrder.words(this.context, term, value) + ", ";
+	}
+
+	private void countCopies(int index, Value value, Scope scope) {
+		Map<String, Integer> uses = (value.column() == null) ? PrintedSql.names(value.sql()) : Map.of();
+		uses.forEach((name, count) -> {
+			int each = scope.tables()
+				.named(name)
+				.stream()
+				.mapToInt((column) -> scope.output(column).copies())
+				.max()
+				.orElse(0);
+			int all = (int) Math.min((long) count * each, MOST_COPIES + 1);
+			this.copies.merge(index, all, Math::max);
+			this.multiplies |= count > 1 && each > 1 && all > MOST_COPIES;
+		});
+	}
+
+	private SequenceUses.@Nullable Numbering numbering(Query.Select select, Scope outer, Expressions expressions) {
+		boolean main = this.context.sequences().isMain(this.query);
+		if (select.from().sources().isEmpty() && (select.where() == null || !main)) {
+			return outer.hasRows() ? null : SequenceUses.ONCE;
+		}
+		return main ? () -> this.context.origins()
+			.add(Addition.ROW_NUMBER, "row_number() OVER (" + windowOrder(select, expressions) + ")") : null;
+	}
+
+	/**
+	 * Return ORDER BY for a window, which knows neither aliases nor positions.
+	 */
+	private String windowOrder(Query.Select select, Expressions expressions) throws SQLException {
+		List<String> terms = new ArrayList<>();
+		for (Expression term : this.query.order()) {
+			Value value = expressions.of(select.meant(term));
+			terms.add(Comparisons.order(this.context, select.meant(term), value, false) + Query.direction(term)
+					+ NullOrder.words(this.context, term, value));
+		}
+		return terms.isEmpty() ? "" : "ORDER BY " + String.join(", ", terms);
+	}
+
+	/**
+	 * Return the result column that a term names by its position or its alias.
+	 */
+	private @Nullable Value item(Expression term, Scope scope) {
+		return (this.context.analysis().binding(term) instanceof Binding.ResultColumn result
+				&& result.query() == scope.names()) ? scope.result(result) : null;
+	}
+
+	/**
+	 * A term that names a result column goes on naming it, where that is enough.
+	 */
+	private static String key(Expression term, Value item, boolean isResult, String key) {
+		if (!isResult) {
+			return Comparisons.noPosition(term, item, key);
+		}
+		return key.equals(item.sql()) ? term.place().text()
+				: key.equals(item.sql() + DecimalSql.COLLATION) ? term.place().text() + DecimalSql.COLLATION : key;
+	}
+
+	private void distinct(Query.Select select, SelectList results) throws SQLException {
+		List<Value> values = results.values();
+		for (int i = 0; i < values.size(); i++) {
+			Value value = Comparisons.distinct(this.context, values.get(i));
+			values.set(i, (value.is(Kind.JSON) && isBesideItsKey(i, select, values)) ? value
+					: JsonOperators.byValue(this.context, value));
+		}
+	}
+
+	/**
+	 * Return whether the primary key of a column is selected too, as for an entity. Equal
+	 * rows then have the same text in it.
+	 */
+	private boolean isBesideItsKey(int index, Query.Select select, List<Value> values) throws SQLException {
+		Table.Column column = values.get(index).column();
+		Table table = (column != null
+				&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase(column.table())))
+						? this.context.table(null, column.table()) : null;
+		List<String> sources = sources(select);
+		return table != null && !table.key(null).isEmpty()
+				&& table.key(null)
+					.stream()
+					.allMatch((name) -> IntStream.range(0, values.size())
+						.filter((i) -> sources.get(i).equals(sources.get(index)))
+						.mapToObj(values::get)
+						.anyMatch((other) -> other.column() != null
+								&& other.column().fullName().equalsIgnoreCase(table.name() + "." + name)));
+	}
+
+	/**
+	 * Return the table or alias of each result column; empty for a calculated one.
+	 */
+	private List<String> sources(Query.Select select) {
+		Analysis analysis = this.context.analysis();
+		return select.items()
+			.stream()
+			.flatMap((item) -> (item.expression() != null) ? Stream.of(analysis.binding(item.expression().bare()))
+					: analysis.of(select).names().star(item.name()).columns().stream())
+			.map((binding) -> (binding instanceof Binding.Column column) ? column.table().name() : "")
+			.toList();
+	}
+
+	/**
+	 * Give each column one type in all parts.
+	 */
+	private void combine() throws SQLException {
+		int width = this.parts.get(0).values().size();
+		boolean aligned = this.parts.stream().allMatch((part) -> part.isComplete() && part.values().size() == width);
+		for (int i = 0; this.parts.size() > 1 && aligned && i < width; i++) {
+			List<Value> column = new ArrayList<>();
+			for (SelectList part : this.parts) {
+				column.add(part.values().get(i));
+			}
+			List<Value> unified = CommonType.unify(this.context, column);
+			boolean compared = this.query.comparesRows() || !this.query.order().isEmpty();
+			for (int part = 0; part < unified.size(); part++) {
+				Value typed = unified.get(part).from(column.get(part).origin());
+				Value value = this.query.comparesRows() ? JsonOperators.byValue(this.context, typed) : typed;
+				this.parts.get(part).values().set(i, compared ? Comparisons.distinct(this.context, value) : value);
+			}
+		}
+		for (SelectList part : (this.parts.size() > 1 && !aligned) ? this.parts : List.<SelectList>of()) {
+			for (int i = 0; i < part.values().size(); i++) {
+				ArrayValues.refuse(part.values().get(i), "A UNION of unknown columns with");
+				part.values().set(i, Value.untyped(DecimalSql.number(this.context, part.values().get(i))));
+			}
+		}
+		this.relation = this.parts.get(0).relation();
+		if (this.query.parts().size() > 1) {
+			refuseOrderByEnum();
+			orderByPosition();
+			placeNulls(aligned);
+			this.relation = this.relation.optional();
+		}
+	}
+
+	/**
+	 * A column of a compound query is never NULL only if it is so in each part.
+	 */
+	private void placeNulls(boolean aligned) {
+		List<String> names = this.relation.columns().stream().map(Relation.Output::name).toList();
+		for (Expression term : this.query.order()) {
+			int index = (term instanceof Expression.Name name && name.qualifier() == null) ? names.indexOf(name.name())
+					: Query.position(term);
+			boolean required = aligned && index >= 0 && index < names.size()
+					&& this.parts.stream().allMatch((part) -> NullOrder.isNeverNull(part.values().get(index)));
+			if (!required) {
+				NullOrder.put(this.context, this.text, term, Value.untyped(""));
+			}
+		}
+	}
+
+	/**
+	 * The engine sorts a compound query only by its columns as they are.
+	 */
+	private void refuseOrderByEnum() throws SQLException {
+		for (Expression term : this.query.order()) {
+			Value value = (term instanceof Expression.Name name) ? this.relation.find(name.name())
+					: (Query.position(term) >= 0) ? this.relation.at(Query.position(term)) : null;
+			if ((value != null) ? value.is(Kind.ARRAY) : ArrayValues.occurIn(firstValues())) {
+				throw ArrayValues.refusal("Sorting by an array, or by an expression in a UNION with arrays,");
+			}
+			if (value != null) {
+				new SemanticDifferences(this.context).ordered(term, value);
+			}
+			if (value != null && value.labels() != null) {
+				throw SqlErrors.state(
+						"ORDER BY " + term.place().text() + " can't sort the enum of a UNION, INTERSECT "
+								+ "or EXCEPT: write SELECT * FROM (…) AS u ORDER BY " + term.place().text(),
+						SqlState.NOT_SUPPORTED);
+			}
+		}
+	}
+
+	/**
+	 * A term of a compound query must match a result column, whose text may have changed.
+	 */
+	private void orderByPosition() {
+		TextOrder order = new TextOrder(this.context);
+		for (Expression term : this.query.order()) {
+			int named = Query.position(term);
+			for (int i = 0; named < 0 && i < this.relation.columns().size(); i++) {
+				if (term instanceof Expression.Name name && name.qualifier() == null
+						&& name.name().equalsIgnoreCase(this.relation.columns().get(i).name())) {
+					named = i;
+				}
+			}
+			int index = (named >= 0) ? named : repeatedItem(term);
+			String key = order.apply(order.ofCompound(this.query, this.relation, term, index),
+					(index == named) ? term.place().text() : Integer.toString(index + 1));
+			if (!key.equals(term.place().text())) {
+				this.text.put(term, key);
+			}
+		}
+	}
+
+	/**
+	 * Return the position of the result column that is written like a term, or -1.
+	 */
+	private int repeatedItem(Expression term) {
+		List<Query.Item> items = (this.query.parts().get(0) instanceof Query.Select first) ? first.items() : List.of();
+		boolean listed = items.stream().allMatch((item) -> item.expression() != null);
+		for (int i = 0; listed && i < items.size(); i++) {
+			if (Objects.requireNonNull(items.get(i).expression())
+				.place()
+				.text()
+				.equalsIgnoreCase(term.place().text())) {
+				return i;
+			}
+		}
+		return -1;
+	}
+
+	/**
+	 * Add the keys of indexed result columns behind them, so that an outer query can
+	 * search by them.
+	 * @return the names of the added columns
+	 */
+	List<String> exposeKeys() {
+		List<Relation.Output> columns = new ArrayList<>(this.relation.columns());
+		if (!hasOnePart() || !(this.query.parts().get(0) instanceof Query.Select select) || select.distinct()
+				|| !select.groups().isEmpty() || !this.relation.complete()
+				|| columns.stream().map((column) -> column.name().toLowerCase(Locale.ROOT)).distinct().count() < columns
+					.size()) {
+			return List.of();
+		}
+		List<String> names = new ArrayList<>();
+		int end = select.items().get(select.items().size() - 1).place().end();
+		for (int i = 0; i < columns.size(); i++) {
+			IndexKey key = firstValues().get(i).indexed();
+			if (key != null) {
+				String name = this.context.newColumnName();
+				names.add(name);
+				this.text.put(this.query.place().part(end, end), ", " + key.sql() + " AS " + name);
+				Relation.Output column = columns.get(i);
+				columns.set(i, new Relation.Output(column.name(), column.value().indexedAs(key.named(name)),
+						column.copies(), column.label()));
+			}
+		}
+		this.relation = new Relation(columns, true);
+		return names;
+	}
+
+	public Origin origin() {
+		return this.context.origins().of(this.query, this.mark);
+	}
+
+	public Relation relation() {
+		return this.relation;
+	}
+
+	/**
+	 * Return the values of the first part, with all that is known of them.
+	 */
+	public List<Value> firstValues() {
+		return this.parts.get(0).values();
+	}
+
+	public boolean hasOnePart() {
+		return this.parts.size() == 1;
+	}
+
+	public boolean removesDuplicates() {
+		return this.query.comparesRows() || this.query.parts()
+			.stream()
+			.anyMatch((part) -> part instanceof Query.Select select && select.distinct());
+	}
+
+	boolean mayBeSeveral() {
+		if (this.query.limit().size() == 1 && this.query.limit().get(0).place().text().equals("1")) {
+			return false;
+		}
+		if (this.parts.size() > 1 || !(this.query.parts().get(0) instanceof Query.Select select)) {
+			return this.parts.size() > 1;
+		}
+		boolean aggregate = select.items().get(0).expression() instanceof Expression.Call call && call.window() == null
+				&& call.arguments().size() < 2 && AGGREGATES.contains(call.name());
+		return !select.from().sources().isEmpty() && !(aggregate && select.groups().isEmpty());
+	}
+
+	/**
+	 * Return the text of the query. It can only be written once.
+	 */
+	public String write(SelectList.Delivery delivery) throws SQLException {
+		for (SelectList part : this.parts) {
+			part.write(this.text, delivery);
+		}
+		return this.text.text();
+	}
+
+	/**
+	 * Like {@link #write}, for a view or a query in FROM or WITH.
+	 */
+	String writeAsTable(SelectList.Delivery delivery) throws SQLException {
+		return write(delivery) + (isKeptApart() ? " LIMIT -1 OFFSET 0" : "");
+	}
+
+	/**
+	 * The engine would merge this query into the outer one, and copy a result column to
+	 * wherever that uses it. A random value would differ there, and a chain of queries
+	 * that repeat a column would double with each step.
+	 */
+	private boolean isKeptApart() {
+		return (this.random || this.multiplies) && this.query.limit().isEmpty()
+				&& this.query.parts().get(this.query.parts().size() - 1) instanceof Query.Select;
+	}
+
+	/**
+	 * Return a part of the text that was written.
+	 */
+	public String written(int start, int end) throws SQLException {
+		return this.text.text(new Place(this.query.place().sql(), start, end));
+	}
+
+}

@@ -1,0 +1,368 @@
+package io.github.dqlite4j.jdbc.internal.translation.stored;
+
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Use;
+import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
+import io.github.dqlite4j.jdbc.internal.translation.calls.SequenceCalls;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
+import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
+import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the expressions that a schema keeps. The result has only the functions that
+ * any SQLite has. Most that have no spelling of another database stay as they are, and
+ * are only checked for a {@link #doubt()}.
+ * <p>
+ * For a {@code NUMERIC(9,2)}, {@code GENERATED ALWAYS AS (p * 2)} becomes
+ * {@code GENERATED ALWAYS AS (round((p) * (2), 2))}.
+ */
+public final class StoredSql {
+
+	private final Catalog catalog;
+
+	private final boolean strict;
+
+	private @Nullable Doubt doubt;
+
+	public StoredSql(Catalog catalog, boolean strict) {
+		this.catalog = catalog;
+		this.strict = strict;
+	}
+
+	/**
+	 * Return the first part that may not give PostgreSQL's answer.
+	 */
+	public @Nullable Doubt doubt() {
+		return this.doubt;
+	}
+
+	/**
+	 * Note the doubt of a rule. Its place may be in a respelled copy of a part.
+	 */
+	public void note(Context context, Place part) {
+		note(context.findings().firstDoubt(), part);
+	}
+
+	public void note(@Nullable Doubt found, Place part) {
+		if (this.doubt == null && found != null) {
+			int offset = found.place().sql().equals(part.text()) ? found.place().start() : 0;
+			this.doubt = new Doubt(found.problem(), part.part(part.start() + offset, part.end()), found.remedy());
+		}
+	}
+
+	/**
+	 * Note a comparison of a boolean with a text that an index keeps as it is.
+	 */
+	public void noteBooleanAsText(Expression part, Table table) throws SQLException {
+		this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
+	}
+
+	public void forgetDoubt() {
+		this.doubt = null;
+	}
+
+	public static boolean isForeign(String sql, String respelled) {
+		return !respelled.equals(sql) || DialectCalls.occurIn(sql);
+	}
+
+	/**
+	 * Translate a CHECK or a generated column. Those of SQLite get exact decimals and the
+	 * stored spellings of literals.
+	 * @param column the generated column, or {@code null}
+	 */
+	public String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
+		String sql = Placeholders.numbered(written.place().text(), this.strict);
+		checkTypes(sql, table);
+		String exact = exact(context(Use.TABLE), sql, written.place(), table, column);
+		if (exact != null) {
+			return exact;
+		}
+		String foreign = foreign(context(Use.TABLE), sql, written.place(), scope(table), column);
+		Expression expression = foreign.equals(sql) ? StatementParser.expression(sql) : null;
+		if (expression == null) {
+			return foreign;
+		}
+		Context context = context(Use.SQLITE_TABLE);
+		Value value = new Expressions(context, scope(table.name(), decimalsAndSpellings(table))).of(expression);
+		if (column != null && column.type().array() != null) {
+			return ArrayValues.stored(context, value, column.type(), column.fullName());
+		}
+		boolean rounds = column != null && column.type().kind() == SqlType.Kind.INTEGER
+				&& value.is(SqlType.Kind.DECIMAL);
+		if (rounds && !this.strict) {
+			context.findings()
+				.doubt("A generated column of whole numbers keeps a fraction", expression.place(), "round the value");
+		}
+		String translated = (column != null && (column.type().kind() == SqlType.Kind.DECIMAL || rounds && this.strict)
+				&& (value.is(SqlType.Kind.DECIMAL) || column.type().isWide()))
+						? ArrayValues.stored(context, value, column.type(), column.fullName()) : value.sql();
+		note(context, written.place());
+		CaseFolding.warnOfGuards(translated);
+		return context.slots().isEmpty()
+				? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text() : sql;
+	}
+
+	/**
+	 * Translate an expression that SQLite would calculate in another way. Programs
+	 * without {@code strict} may rely on that way, so for them it is only a doubt.
+	 * @return {@code null} if it is left to the other rules
+	 */
+	private @Nullable String exact(Context context, String sql, Place part, Table table, Table.@Nullable Column column)
+			throws SQLException {
+		String respelled = DialectRewriter.expression(sql);
+		Expression expression = StatementParser.expression(respelled);
+		Doubt difference = (expression != null) ? new StoredMeaning(table).in(expression) : null;
+		boolean foreign = isForeign(sql, respelled);
+		if (expression == null || difference == null
+				|| foreign && expression.walk().stream().noneMatch(Expression.Like.class::isInstance)) {
+			return null;
+		}
+		if (!this.strict) {
+			note(difference, part);
+			return null;
+		}
+		Value value = context.strictly(() -> new Expressions(context, scope(table)).of(expression));
+		return stored(context, value, part, column);
+	}
+
+	/**
+	 * Warn of operands of the wrong type, as in {@code CHECK (made > 1900000000)}.
+	 */
+	public void checkTypes(String sql, Table table) throws SQLException {
+		Expression expression = this.strict ? StatementParser.expression(DialectRewriter.expression(sql)) : null;
+		if (expression != null) {
+			context(Use.TABLE).analysis().add(expression, Namespace.of(RowType.of(table), table.name()));
+		}
+	}
+
+	/**
+	 * Without the node's functions, the comparison of two times would be a long text.
+	 */
+	private static RowType decimalsAndSpellings(Table table) {
+		return RowType.of(table).only((type) -> !type.kind().isTemporal());
+	}
+
+	/**
+	 * Return the scope of an expression on one row of a table.
+	 */
+	public static Scope scope(Table table) {
+		return scope(table.name(), RowType.of(table));
+	}
+
+	private static Scope scope(String name, RowType columns) {
+		return new Scope(Namespace.of(columns, name));
+	}
+
+	/**
+	 * Translate an expression if it has a spelling or a function of another database.
+	 */
+	private String foreign(Context context, String sql, Place part, Scope scope, Table.@Nullable Column column)
+			throws SQLException {
+		String respelled = DialectRewriter.expression(sql);
+		Expression expression = isForeign(sql, respelled) ? StatementParser.expression(respelled) : null;
+		if (expression == null) {
+			return sql;
+		}
+		return stored(context, new Expressions(context, scope).orArray(expression), part, column);
+	}
+
+	private String stored(Context context, Value value, Place part, Table.@Nullable Column column) throws SQLException {
+		String translated = (column != null) ? ArrayValues.stored(context, value, column.type(), column.fullName())
+				: value.sql();
+		note(context, part);
+		return checked(context, translated);
+	}
+
+	public static String checked(Context context, String sql) throws SQLException {
+		Intervals.requireNoneLeft(sql);
+		CaseFolding.warnOfGuards(sql);
+		if (!context.slots().isEmpty()) {
+			throw Unsupported.of("The time zone of the application in a view, trigger, index or CHECK",
+					"Calculate the time in the query");
+		}
+		return sql;
+	}
+
+	/**
+	 * Translate a default. The driver adds one that is calculated to each INSERT as it
+	 * was meant. If SQLite can't calculate it, other programs fail unless they give a
+	 * value.
+	 */
+	public String defaultValue(Expression value, Table.Column column) throws SQLException {
+		String sql = value.place().text();
+		if (value instanceof Expression.Literal literal) {
+			// ADD COLUMN gives it to the rows that are there
+			String converted = ArrayValues.stored(context(Use.LITERAL_DEFAULT), SqlLiterals.value(literal),
+					column.type(), column.fullName());
+			// 'now' is no constant, and each INSERT translates it
+			return literal.value().strip().matches("(?i)now(\\(\\))?") ? sql : converted;
+		}
+		if (column.type().isWide() && value instanceof Expression.Unary sign
+				&& sign.operand() instanceof Expression.Literal && Decimals.parse(sql) != null) {
+			return ArrayValues.stored(context(Use.LITERAL_DEFAULT), SqlLiterals.text(sql), column.type(),
+					column.fullName());
+		}
+		String meant = DialectRewriter.expression(sql);
+		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
+		if (array != null) {
+			Context context = StatementEnvironment.newStoredContext(
+					new ElementLabels(ArrayValues.type(Value.of(column)).labels()), Use.DEFAULT, this.strict);
+			Value given = new Expressions(context, new Scope()).orArray(array);
+			return "(" + ArrayValues.stored(context, given, column.type(), column.fullName()) + ")";
+		}
+		if (StoredDefault.original(sql) != null || !isForeign(sql, meant)) {
+			return sql;
+		}
+		Expression expression = StatementParser.expression(meant);
+		if (expression == null || SequenceCalls.isIn(meant)) {
+			return meant;
+		}
+		// what no INSERT could use is refused now
+		Intervals.requireNoneLeft(new Expressions(context(Use.INSERTED_DEFAULT), new Scope()).of(expression).sql());
+		String portable = portableDefault(meant, value.place(), column);
+		return (meant.contains("*/") || meant.contains("/*")) ? "(" + portable + ")"
+				: StoredDefault.of(meant, portable);
+	}
+
+	private String portableDefault(String meant, Place part, Table.Column column) throws SQLException {
+		try {
+			String sql = foreign(context(Use.DEFAULT), meant, part, new Scope(), column);
+			return PrintedSql.has(sql, "SELECT") ? meant : sql;
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			return meant;
+		}
+	}
+
+	public String ofIndex(Expression expression, Table table, boolean unique, boolean isCondition) throws SQLException {
+		String written = expression.place().text();
+		Expression wide = ((unique || isCondition) && StoredDecimals.occurIn(expression, table))
+				? StatementParser.expression(DialectRewriter.expression(written)) : null;
+		if (wide != null) {
+			Context context = context(Use.INDEX);
+			Value value = new Expressions(context, scope(table)).of(wide);
+			return stored(context, value.isWide() ? value.withSql(DecimalTexts.trimmed(value.sql())) : value,
+					expression.place(), null);
+		}
+		StoredMeaning meaning = new StoredMeaning(table);
+		// what is translated as a whole gets its booleans that way
+		boolean whole = isForeign(written, DialectRewriter.expression(written))
+				|| unique && this.strict && meaning.in(expression) != null;
+		String sql = whole ? written : meaning.withBooleans(expression);
+		Place part = sql.equals(written) ? expression.place() : new Place(sql, 0, sql.length());
+		String exact = unique ? exact(context(Use.INDEX), part.text(), part, table, null) : null;
+		return (exact != null) ? exact : condition(context(Use.INDEX), part, scope(table));
+	}
+
+	/**
+	 * Translate an expression of an index or a trigger if it is foreign, and check it if
+	 * not.
+	 */
+	public String condition(Context context, Place part, Scope scope) throws SQLException {
+		String sql = part.text();
+		if (isForeign(sql, DialectRewriter.expression(sql))) {
+			return foreign(context, sql, part, scope, null);
+		}
+		Expression expression = StatementParser.expression(sql);
+		if (expression != null) {
+			boolean needed = check(context, part, () -> new Expressions(context, scope).of(expression));
+			if (needed && context.target().runsOnWrites()
+					|| context.isStrictTrigger() && context.findings().firstDoubt() == null) {
+				return stored(context, new Expressions(context, scope).of(expression), part, null);
+			}
+		}
+		return sql;
+	}
+
+	/**
+	 * Apply the rules to a part in the spelling of SQLite, and note their doubts. What a
+	 * rule refuses is one too.
+	 * @return whether the result must be stored even with a doubt, because SQLite would
+	 * take wide decimals for texts
+	 */
+	public boolean check(Context context, Place part, Trial rules) throws SQLException {
+		boolean needed = false;
+		context.findings().leaveAsWritten();
+		try {
+			rules.run();
+			needed = context.findings().has(Feature.WIDE_DECIMAL) && context.slots().isEmpty();
+		}
+		catch (SQLException ex) {
+			context.findings()
+				.doubt("A query would be refused for this (" + ex.getMessage() + ")", part,
+						"write it as a query would need it");
+		}
+		Doubt found = context.findings().firstDoubt();
+		if (found != null && context.findings().has(Feature.ARRAY)) {
+			// as it is written, it would run on their JSON
+			throw SqlErrors.state(found.problem() + ": " + found.remedy(), SqlState.NOT_SUPPORTED);
+		}
+		note(context, part);
+		return needed;
+	}
+
+	public Context context(Use use) {
+		boolean readsTables = use == Use.VIEW || use == Use.TRIGGER;
+		return StatementEnvironment.newStoredContext(readsTables ? this.catalog : Catalog.NONE, use, this.strict);
+	}
+
+	/**
+	 * Applies the rules to a part.
+	 */
+	@FunctionalInterface
+	public interface Trial {
+
+		void run() throws SQLException;
+
+	}
+
+	/**
+	 * The catalog for a default such as {@code '{ok}'::mood[]}, whose cast can only name
+	 * the enum of its column.
+	 */
+	private record ElementLabels(List<String> ofColumn) implements Catalog {
+
+		@Override
+		public @Nullable Table table(@Nullable String schema, String name) {
+			return null;
+		}
+
+		@Override
+		public List<String> labels(String type) {
+			return this.ofColumn;
+		}
+
+	}
+
+}
