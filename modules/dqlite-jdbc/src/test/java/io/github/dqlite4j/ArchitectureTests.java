@@ -70,29 +70,46 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.backup", "jdbc.internal.text"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader jdbc.internal.text"),
 			Map.entry("jdbc.metadata",
-					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),
-			Map.entry("jdbc.internal.nesting",
-					"jdbc.internal.syntax protocol client.net client client.internal jdbc.type jdbc.sql "
+					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql "
 							+ "jdbc.internal.text"),
-			Map.entry("jdbc.internal.session", ""),
 			Map.entry("jdbc.internal.hook",
 					"jdbc.internal.session jdbc.internal.schema client jdbc.type jdbc.sql jdbc.internal.text"),
-			Map.entry("jdbc.execution",
-					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql "
-							+ "jdbc.internal.text jdbc.internal.nesting"),
+			Map.entry("jdbc.internal.replay",
+					"client client.internal client.net jdbc.internal.syntax jdbc.internal.text jdbc.sql jdbc.type "
+							+ "protocol"),
+			Map.entry("jdbc.internal.replay.failover",
+					"client client.internal client.net jdbc.internal.replay jdbc.internal.syntax jdbc.internal.text "
+							+ "jdbc.sql protocol"),
+			Map.entry("jdbc.internal.replay.suspension",
+					"client.net jdbc.internal.replay jdbc.internal.text jdbc.sql protocol"),
+			Map.entry("jdbc.internal.session",
+					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover jdbc.sql "
+							+ "jdbc.type protocol"),
+			Map.entry("jdbc.internal.transaction",
+					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover "
+							+ "jdbc.internal.replay.suspension jdbc.internal.session jdbc.internal.text jdbc.sql jdbc.type "
+							+ "protocol"),
+			Map.entry("jdbc.internal.execution",
+					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover jdbc.internal.session "
+							+ "jdbc.internal.transaction jdbc.internal.translation jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.identity",
-					"jdbc.internal.syntax jdbc.internal.schema protocol client.net client jdbc.type jdbc.sql "
-							+ "jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
-			Map.entry("jdbc.internal.running",
-					"jdbc.internal.session protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata"
-							+ " jdbc.execution jdbc.internal.nesting jdbc.internal.identity jdbc.internal.hook jdbc.internal.schema"
-							+ " jdbc.internal.functions jdbc.internal.syntax jdbc.internal.translation jdbc.internal.definitions "
-							+ "jdbc.internal.values"),
+					"client client.net jdbc.internal.execution jdbc.internal.schema jdbc.internal.syntax "
+							+ "jdbc.internal.text jdbc.internal.transaction jdbc.sql jdbc.type protocol"),
+			Map.entry("jdbc.internal.sequences",
+					"client client.net jdbc.internal.definitions jdbc.internal.execution jdbc.internal.identity "
+							+ "jdbc.internal.session jdbc.internal.syntax jdbc.internal.text jdbc.internal.transaction "
+							+ "jdbc.internal.translation jdbc.sql jdbc.type protocol"),
+			Map.entry("jdbc.internal.dispatch",
+					"client client.internal client.net jdbc.internal.definitions jdbc.internal.execution "
+							+ "jdbc.internal.functions jdbc.internal.hook jdbc.internal.replay jdbc.internal.schema "
+							+ "jdbc.internal.sequences jdbc.internal.session jdbc.internal.syntax jdbc.internal.text "
+							+ "jdbc.internal.transaction jdbc.internal.translation jdbc.internal.values jdbc.metadata jdbc.sql"
+							+ " jdbc.type protocol"),
 			Map.entry("jdbc",
-					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type jdbc.sql "
-							+ "jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.session jdbc.internal.hook "
-							+ "jdbc.internal.schema jdbc.internal.translation jdbc.internal.nesting jdbc.internal.running "
-							+ "jdbc.internal.syntax"));
+					"client client.internal client.net client.tls jdbc.internal.dispatch jdbc.internal.execution "
+							+ "jdbc.internal.functions jdbc.internal.hook jdbc.internal.schema jdbc.internal.session "
+							+ "jdbc.internal.syntax jdbc.internal.text jdbc.internal.transaction jdbc.internal.translation "
+							+ "jdbc.metadata jdbc.sql jdbc.type protocol"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

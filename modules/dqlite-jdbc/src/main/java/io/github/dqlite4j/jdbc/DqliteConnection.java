@@ -34,28 +34,28 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.execution.Reading;
-import io.github.dqlite4j.jdbc.execution.SessionHolder;
-import io.github.dqlite4j.jdbc.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.dispatch.GeneratedKeys;
+import io.github.dqlite4j.jdbc.internal.dispatch.HookedStatements;
+import io.github.dqlite4j.jdbc.internal.dispatch.PendingWrites;
+import io.github.dqlite4j.jdbc.internal.dispatch.Preview;
+import io.github.dqlite4j.jdbc.internal.dispatch.Runner;
+import io.github.dqlite4j.jdbc.internal.execution.Action;
+import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.OtherClients;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
-import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
-import io.github.dqlite4j.jdbc.internal.running.Action;
-import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
-import io.github.dqlite4j.jdbc.internal.running.HookedStatements;
-import io.github.dqlite4j.jdbc.internal.running.PendingWrites;
-import io.github.dqlite4j.jdbc.internal.running.Preview;
-import io.github.dqlite4j.jdbc.internal.running.Runner;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.session.Reading;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
+import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
+import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
+import io.github.dqlite4j.jdbc.internal.transaction.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -543,7 +543,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			if (!this.runner.takeRolledBackText()) {
 				requireManualCommit("rollback");
 			}
-			this.loan.endTransaction(() -> this.executor.transaction().rollBackAsAsked(Deadline.NEVER));
+			this.loan.endTransaction(() -> this.executor.transaction().rollback().asAsked(Deadline.NEVER));
 			return true;
 		});
 	}
@@ -640,7 +640,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		try {
 			if (transaction.isUnconfirmed()) {
 				this.statements.forEach(DqliteStatement::interrupt);
-				transaction.rollBackToClose();
+				transaction.rollback().toClose();
 			}
 		}
 		finally {
@@ -698,7 +698,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			return false;
 		}
 		Deadline deadline = Deadline.after(Duration.ofSeconds(seconds))
-			.earlier(Deadline.after(this.sessions.readTimeout()));
+			.earlier(Deadline.after(this.sessions.timeouts().read()));
 		return locked(() -> this.sessions.isValid(deadline, !this.executor.transaction().isBegun()));
 	}
 
@@ -773,13 +773,13 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			throw SqlExceptions.state("The network timeout " + milliseconds + " is negative",
 					SqlState.INVALID_ATTRIBUTE_VALUE);
 		}
-		this.sessions.setReadTimeout(Duration.ofMillis(milliseconds));
+		this.sessions.timeouts().setRead(Duration.ofMillis(milliseconds));
 	}
 
 	@Override
 	public int getNetworkTimeout() throws SQLException {
 		requireOpen();
-		return Math.toIntExact(this.sessions.readTimeout().toMillis());
+		return Math.toIntExact(this.sessions.timeouts().read().toMillis());
 	}
 
 	@Override

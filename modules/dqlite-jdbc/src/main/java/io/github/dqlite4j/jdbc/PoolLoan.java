@@ -8,10 +8,10 @@ import java.util.Set;
 
 import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.execution.SessionHolder;
-import io.github.dqlite4j.jdbc.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,7 +113,7 @@ final class PoolLoan {
 		closeResults();
 		try {
 			if (this.executor.transaction().isActive()) {
-				this.executor.transaction().rollBackAsAsked(Deadline.NEVER);
+				this.executor.transaction().rollback().asAsked(Deadline.NEVER);
 			}
 		}
 		finally {

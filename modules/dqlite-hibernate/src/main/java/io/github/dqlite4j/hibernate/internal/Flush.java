@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.DqlitePreparedStatement;
-import io.github.dqlite4j.jdbc.internal.running.PendingWrites;
+import io.github.dqlite4j.jdbc.internal.dispatch.PendingWrites;
 import org.hibernate.engine.jdbc.batch.spi.Batch;
 import org.hibernate.engine.jdbc.mutation.group.PreparedStatementDetails;
 import org.hibernate.engine.jdbc.spi.JdbcCoordinator;

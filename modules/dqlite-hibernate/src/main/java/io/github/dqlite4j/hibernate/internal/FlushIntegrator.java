@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.hibernate.id.DqliteSequenceSupport;
-import io.github.dqlite4j.jdbc.internal.running.PendingWrites;
+import io.github.dqlite4j.jdbc.internal.dispatch.PendingWrites;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;

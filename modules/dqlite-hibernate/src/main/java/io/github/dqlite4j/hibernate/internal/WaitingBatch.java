@@ -1,6 +1,6 @@
 package io.github.dqlite4j.hibernate.internal;
 
-import io.github.dqlite4j.jdbc.internal.running.PendingWrites;
+import io.github.dqlite4j.jdbc.internal.dispatch.PendingWrites;
 import org.hibernate.engine.jdbc.batch.spi.Batch;
 import org.hibernate.engine.jdbc.batch.spi.BatchKey;
 import org.hibernate.engine.jdbc.batch.spi.BatchObserver;

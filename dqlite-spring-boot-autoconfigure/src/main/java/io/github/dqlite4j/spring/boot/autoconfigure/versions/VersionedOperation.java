@@ -4,8 +4,8 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
-import io.github.dqlite4j.jdbc.internal.nesting.RepeatableAction;
-import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
+import io.github.dqlite4j.jdbc.internal.replay.RepeatableAction;
+import io.github.dqlite4j.jdbc.internal.transaction.TransactionActions;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Versions;

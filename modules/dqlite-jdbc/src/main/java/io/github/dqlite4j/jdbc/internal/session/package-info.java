@@ -1,6 +1,6 @@
 /**
- * What sessions ask their connection, and what they share with others. Not for
- * applications.
+ * The session of a connection on the leader, its timeouts, and what it shares with
+ * others. The entry is {@code SessionHolder}. Not for applications.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.session;

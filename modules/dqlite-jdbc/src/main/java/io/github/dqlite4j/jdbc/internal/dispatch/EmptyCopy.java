@@ -1,0 +1,108 @@
+package io.github.dqlite4j.jdbc.internal.dispatch;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
+import io.github.dqlite4j.jdbc.internal.execution.Atomically;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+
+/**
+ * The schema of a connection without its rows, on another node. What runs there neither
+ * changes nor locks the original.
+ */
+final class EmptyCopy implements AutoCloseable {
+
+	/**
+	 * The tables whose rows are definitions.
+	 */
+	private static final List<String> DEFINING_TABLES = List.of("dqlite_definition", "dqlite_sequence");
+
+	private final Runner original;
+
+	private final Runner runner;
+
+	EmptyCopy(Runner original, String node) {
+		this.original = original;
+		ConnectionOptions options = original.options();
+		this.runner = new Runner(new Cluster(ConnectionOptions.builder()
+			.nodes(NodeAddress.parseList(node))
+			.database("copy")
+			.strict(options.strict())
+			.declaredTypeGuard(options.declaredTypeGuard())
+			.maxMessageSize(options.maxMessageSize())
+			.build()), new ReentrantLock());
+	}
+
+	Runner runner() {
+		return this.runner;
+	}
+
+	/**
+	 * Copy the schema, and the settings that steps depend on.
+	 * @param hooked whether a hook removes the triggers of versions before a change
+	 */
+	void fill(boolean hooked) throws SQLException {
+		List<String> script = new ArrayList<>();
+		script.add("PRAGMA foreign_keys = " + rows("SELECT * FROM pragma_foreign_keys").get(0).get(0));
+		for (String schema : List.of("main", "temp")) {
+			for (List<String> object : rows(ObjectQueries.inOrderOfCreation(schema))) {
+				String type = object.get(0);
+				String name = object.get(1);
+				if (schema.equals("temp")) {
+					script.add(object.get(2).replaceFirst("^CREATE (?=TABLE|VIEW|TRIGGER)", "CREATE TEMP "));
+				}
+				else if (!(hooked && type.equals("trigger") && name.startsWith("vc_"))) {
+					script.add(object.get(2));
+				}
+				if (schema.equals("main") && DEFINING_TABLES.contains(name)) {
+					script.addAll(inserts(name));
+				}
+			}
+		}
+		this.runner.sessions().session(Deadline.NEVER);
+		new SchemaStatements(this.runner, Deadline.NEVER).executeStored(script);
+		this.runner.executor().setAutoCommit(Atomically.isAlone(this.original.executor()));
+	}
+
+	private List<String> inserts(String table) throws SQLException {
+		String values = rows("SELECT name FROM pragma_table_info('" + table + "', 'main')").stream()
+			.map((column) -> "quote(" + Quoting.identifier(column.get(0)) + ")")
+			.collect(Collectors.joining(", "));
+		return rows("SELECT " + values + " FROM main." + table).stream()
+			.map((row) -> "INSERT INTO main." + table + " VALUES (" + String.join(", ", row) + ")")
+			.toList();
+	}
+
+	private List<List<String>> rows(String query) throws SQLException {
+		return SchemaStatements.rows(this.original.executor(), Deadline.NEVER, query);
+	}
+
+	/**
+	 * Run a statement.
+	 * @return the statements that it has sent, without its queries
+	 */
+	List<String> run(SqlStatement statement) throws SQLException {
+		List<String> sent = new ArrayList<>();
+		this.runner.watch(sent::add);
+		this.runner.dispatch(statement,
+				Call.ofStep(Call.Origin.STEP, Deadline.NEVER).with(new Object[statement.parameterCount()]));
+		return sent;
+	}
+
+	@Override
+	public void close() {
+		this.runner.sessions().end();
+		this.runner.executor().transaction().ended();
+		this.runner.closed();
+	}
+
+}

@@ -1,0 +1,87 @@
+package io.github.dqlite4j.jdbc.internal.dispatch;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
+import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs what statements become, and warns of those that a strict connection would refuse.
+ */
+final class SqlLog {
+
+	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.sql");
+
+	private static final int MOST = 1000;
+
+	private static final int LONGEST = 500;
+
+	private static final List<String> OF_ACCESS = List.of("GRANT", "REVOKE", "CREATE USER", "CREATE ROLE", "ALTER USER",
+			"ALTER ROLE");
+
+	private static final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+	private SqlLog() {
+	}
+
+	static String warning(Doubt doubt, SqlStatement statement) {
+		String sql = SqlTokens.withoutValues(statement.sql());
+		return doubt.problem() + ". " + DialectAdvice.sentence(doubt.remedy())
+				+ (Translator.isStored(statement) ? ". This definition follows the rules of SQLite: "
+						: ". The statement ran by the rules of SQLite, which strict=true prevents: ")
+				+ ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);
+	}
+
+	static void translated(String original, String sent) {
+		if (logger.isDebugEnabled()) {
+			logger.debug("{} {}", original, original.equals(sent) ? "needs no translation" : "becomes " + sent);
+		}
+	}
+
+	/**
+	 * Warn if a statement seems to restrict access. Its text can hold a password.
+	 * @return the warning, or {@code null} for another statement
+	 */
+	static @Nullable String withoutEffect(SqlStatement statement) {
+		String start = String.join(" ", statement.words());
+		for (String command : OF_ACCESS) {
+			if (start.startsWith(command)) {
+				String warning = command + " has no effect: dqlite has no users. To protect a cluster, set a secret"
+						+ " (spring.datasource.dqlite.secret, or DQLITE_SECRET). For read-only access, see 'dqlite reader'";
+				once(warning);
+				return warning;
+			}
+		}
+		return null;
+	}
+
+	static void ignoredClauses(SqlStatement statement) {
+		if (statement.has(SqlStatement.Trait.ASKS_NOT_TO_WAIT)) {
+			Difference.LOCK_WAIT.appliesTo("NOWAIT or SKIP LOCKED");
+		}
+	}
+
+	static void step(String sql) {
+		logger.debug("A step of a change of the schema: {}", sql);
+	}
+
+	/**
+	 * Statements that differ only in their values have the same warning.
+	 */
+	static void once(@Nullable String warning) {
+		if (warning != null && logged.size() < MOST && logged.add(warning)) {
+			logger.warn("{}{}", warning,
+					(logged.size() < MOST) ? "" : ". Further statements of this kind are not logged");
+		}
+	}
+
+}

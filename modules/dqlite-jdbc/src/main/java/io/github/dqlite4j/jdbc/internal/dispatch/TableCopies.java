@@ -1,0 +1,42 @@
+package io.github.dqlite4j.jdbc.internal.dispatch;
+
+import java.sql.SQLException;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.execution.Translated;
+import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.protocol.Parameters;
+
+/**
+ * Runs the steps of a {@link CreateTableAs}: both, or none.
+ */
+final class TableCopies {
+
+	private TableCopies() {
+	}
+
+	static Result run(Runner runner, SqlStatement statement, Call call) throws SQLException {
+		SchemaStatements.run(runner, statement, (session) -> {
+			// the first step changes the version of the schema, so the node can't check
+			// it
+			runner.translations().checkSchema(call.deadline());
+			Translated translated = runner.translations().of(statement, call.arguments(), call.deadline());
+			CreateTableAs copy = translated.translation().copy();
+			if (copy == null
+					|| !session.rows("SELECT 1 FROM pragma_table_info(?, ?)", copy.name(), copy.schema()).isEmpty()) {
+				runner.bindAndSend(translated, call);
+				return;
+			}
+			Parameters parameters = runner.sequenceValues()
+				.bind(new Translated(translated.translation(), statement, false, -1, null), call.arguments(),
+						call.deadline());
+			session.executeStored(List.of(copy.definition()));
+			SqlStatement insert = copy.insert(translated.statement());
+			runner.sending(insert);
+			runner.executor().execute(insert, parameters, call.deadline());
+		}, call.deadline());
+		return Result.NO_CHANGES;
+	}
+
+}

@@ -1,0 +1,469 @@
+package io.github.dqlite4j.jdbc.internal.dispatch;
+
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.sql.SQLTransactionRollbackException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.execution.Action;
+import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.execution.Translated;
+import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
+import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Strictness;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the statements of one connection, and keeps the results until the schema
+ * changes.
+ */
+final class Translations {
+
+	private static final int MAX_CACHED = 500;
+
+	private static final int MAX_CACHED_LENGTH = 20_000;
+
+	/**
+	 * The most translations of one text for different types of parameters.
+	 */
+	private static final int MAX_VARIANTS = 4;
+
+	private static final int ATTEMPTS_WITHOUT_PAUSE = 2;
+
+	private static final long PAUSE_MILLIS = 5;
+
+	private final SessionHolder sessions;
+
+	private final KnownTables tables;
+
+	private final Map<String, List<Translated>> cache = new HashMap<>();
+
+	private final SchemaScope schemas;
+
+	private List<String> path = List.of();
+
+	private long generation;
+
+	private boolean functions;
+
+	/**
+	 * Create the translations of a connection.
+	 * @param executor reads the schema
+	 * @param sessions tells what the node offers
+	 * @param schemas checks the schemas in names
+	 * @param shared returns the state of the present database
+	 */
+	Translations(StatementExecutor executor, SessionHolder sessions, SchemaScope schemas,
+			Supplier<SharedState> shared) {
+		this.schemas = schemas;
+		this.sessions = sessions;
+		this.tables = new KnownTables(executor, sessions, shared);
+	}
+
+	/**
+	 * Refuse a query or write whose tables are in other schemas than it says. This is for
+	 * one that is sent in another form, so the node can't report that the check is
+	 * outdated.
+	 */
+	void checkSchemas(SqlStatement statement, Deadline deadline) throws SQLException {
+		if (this.schemas.affects(statement)) {
+			this.tables.check(deadline);
+			this.tables.hasChanged(deadline);
+			checkKnownSchemas(statement, deadline);
+		}
+	}
+
+	private void checkKnownSchemas(SqlStatement statement, Deadline deadline) throws SQLException {
+		// a generation only has a version of the schema once a table was looked up
+		this.tables.find("main", "dqlite_definition", deadline);
+		this.schemas.check(statement, this.tables.generation(), deadline);
+	}
+
+	/**
+	 * Translate a statement and run it. If the schema has changed in between, nothing was
+	 * executed, and both are repeated.
+	 * @param strictly whether values are checked as on a strict connection
+	 */
+	<T> T run(SqlStatement statement, @Nullable Object[] arguments, boolean strictly, Deadline deadline,
+			Execution<T> execution) throws SQLException {
+		return run(statement, () -> strictly ? strictly(statement, deadline) : of(statement, arguments, deadline),
+				execution);
+	}
+
+	/**
+	 * Run a part of a WITH that writes. Its translation has the rows of earlier parts,
+	 * and is not kept.
+	 */
+	<T> T runPart(SqlStatement part, Call call, EarlierCtes earlier, Execution<T> execution) throws SQLException {
+		return run(part, () -> {
+			refresh(call.deadline());
+			Reading catalog = new Reading(this.tables, call.deadline());
+			catalog.earlier = earlier;
+			Translation translation = this.schemas.dateStyle()
+				.translate(translator(catalog), part, call.arguments(), null);
+			Doubt doubt = translation.doubt();
+			if (doubt != null) {
+				throw doubt.refusal();
+			}
+			return accept(translation, part, -1);
+		}, execution);
+	}
+
+	/**
+	 * Forget the tables if the schema has changed. It stays as it is while the caller has
+	 * the write lock.
+	 */
+	void checkSchema(Deadline deadline) throws SQLException {
+		this.tables.readVersion(deadline);
+	}
+
+	/**
+	 * Return whether the node runs a statement only under a schema in which nothing ends
+	 * a transaction.
+	 */
+	boolean neverRollsBack(Translated translated, Deadline deadline) throws SQLException {
+		return translated.schemaVersion() >= 0 && translated.schemaVersion() == this.tables.version()
+				&& !this.tables.mayRollBack(deadline);
+	}
+
+	/**
+	 * Return what is known of the schema, if the node refuses the statement under any
+	 * other version of it. Until the transaction has begun, it can move to a node that
+	 * does not check.
+	 */
+	@Nullable KnownTables checkedSchema(Translated translated) {
+		return (this.sessions.hasFunctions() && translated.schemaVersion() >= 0
+				&& translated.schemaVersion() == this.tables.version()) ? this.tables : null;
+	}
+
+	/**
+	 * Return the tables as a translation would find them.
+	 */
+	Catalog catalog(Deadline deadline) throws SQLException {
+		refresh(deadline);
+		return new Reading(this.tables, deadline);
+	}
+
+	/**
+	 * Forget the translations, because a setting has changed.
+	 */
+	void forget() {
+		this.cache.clear();
+	}
+
+	long generation() {
+		return this.generation;
+	}
+
+	@Nullable Table table(Query.Source source, Deadline deadline) throws SQLException {
+		return table(source.schema(), source.name(), deadline);
+	}
+
+	@Nullable Table table(@Nullable String schema, String name, Deadline deadline) throws SQLException {
+		return this.tables.find(schema, name, deadline);
+	}
+
+	private <T> T run(SqlStatement statement, Action<Translated> translation, Execution<T> execution)
+			throws SQLException {
+		for (int attempts = 1;; attempts++) {
+			Translated translated = null;
+			try {
+				translated = translation.run();
+				T result = execution.run(translated);
+				SqlLog.once(translated.warning());
+				return result;
+			}
+			catch (SQLException ex) {
+				if (!recover(ex, translated, attempts)) {
+					Doubt doubt = (translated != null) ? translated.translation().doubt() : null;
+					String message = String.valueOf(ex.getMessage());
+					if (doubt != null && (message.startsWith("no such column: " + doubt.place().text() + " ")
+							|| message.startsWith("near \"*\"") && doubt.place().text().endsWith("*"))) {
+						throw doubt.refusal();
+					}
+					throw EngineErrors.explain(ex, statement);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Translate a statement.
+	 * @param statement the statement
+	 * @param arguments the values of its parameters
+	 * @param deadline when to give up reading the schema
+	 * @return the statement to run
+	 * @throws SQLException if it has no right answer, or the schema can't be read
+	 */
+	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
+		if (!Translator.concerns(statement)) {
+			return new Translated(Translation.none(statement, arguments.length), statement, false, -1, null);
+		}
+		refresh(deadline);
+		List<Translated> variants = this.cache.getOrDefault(statement.sql(), List.of());
+		for (int i = 0; i < variants.size(); i++) {
+			Translated known = variants.get(i);
+			if ((known.original() == statement || known.original().equals(statement))
+					&& known.translation().fits(arguments)) {
+				return known;
+			}
+		}
+		if (this.schemas.affects(statement)) {
+			checkKnownSchemas(statement, deadline);
+		}
+		Translated translated = translate(statement, arguments, variants, deadline);
+		// another table may have been read from a newer schema than the first one
+		return (this.generation == this.tables.generation() && this.functions == this.sessions.hasFunctions())
+				? translated : of(statement, arguments, deadline);
+	}
+
+	/**
+	 * Translate a statement that is not sent, so that the node can't report an outdated
+	 * schema.
+	 */
+	Translated ofCurrentSchema(SqlStatement statement) throws SQLException {
+		this.tables.outdated();
+		return of(statement, new Object[statement.parameterCount()], Deadline.NEVER);
+	}
+
+	/**
+	 * Translate a statement without parameters as a strict connection would. The caller
+	 * has the write lock, so the schema does not change.
+	 */
+	private Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
+		this.tables.outdated();
+		this.tables.check(deadline);
+		boolean strict = this.sessions.cluster().options().strict();
+		Translator translator = new Translator(new Reading(this.tables, deadline),
+				Target.ofStatements(this.sessions.hasFunctions(), strict ? Strictness.STRICT : Strictness.EXACT)
+					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()));
+		Translation translation = translator.translate(statement, new Object[0], null);
+		Doubt doubt = translation.doubt();
+		if (doubt != null && strict) {
+			throw doubt.refusal();
+		}
+		return accept(translation, statement, -1);
+	}
+
+	/**
+	 * Return the text to store for a column or constraint that a step adds.
+	 */
+	String ofPart(TableDefinition part, Map<String, String> others) throws SQLException {
+		SqlStatement written = new SqlStatement(part.place().text(), StatementKind.DEFINITION, List.of("ALTER"), null,
+				0, Set.of());
+		Translated translated = accept(translator((schema, name) -> null).translate(written, part, others), written,
+				-1);
+		SqlLog.once(translated.warning());
+		return translated.statement().sql();
+	}
+
+	private void refresh(Deadline deadline) throws SQLException {
+		this.tables.check(deadline);
+		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()
+				|| !this.path.equals(this.schemas.names())) {
+			this.cache.clear();
+			this.path = this.schemas.names();
+			this.generation = this.tables.generation();
+			this.functions = this.sessions.hasFunctions();
+		}
+	}
+
+	private Translator translator(Catalog catalog) {
+		ConnectionOptions options = this.sessions.cluster().options();
+		return new Translator(catalog, Target.ofStatements(this.functions, Strictness.of(options.strict()))
+			.withUnicodeOrder(options.unicodeOrder()), options.declaredTypeGuard());
+	}
+
+	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
+			Deadline deadline) throws SQLException {
+		Reading catalog = new Reading(this.tables, deadline);
+		SqlStatement answered = this.schemas.withCatalog(statement, deadline);
+		Translation translation = this.schemas.dateStyle()
+			.translate(translator(catalog), answered, arguments,
+					earlier.isEmpty() ? null : earlier.get(0).translation());
+		warnOfDefinitions(statement, catalog.found, deadline);
+		Translated translated = accept(translation, statement,
+				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
+		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
+				&& arguments.length == statement.parameterCount() && answered == statement && catalog.cacheable) {
+			if (this.cache.size() >= MAX_CACHED) {
+				this.cache.clear();
+			}
+			this.cache.put(statement.sql(),
+					Stream.concat(Stream.of(translated), earlier.stream()).limit(MAX_VARIANTS).toList());
+		}
+		return translated;
+	}
+
+	private void warnOfDefinitions(SqlStatement statement, Set<Table> used, Deadline deadline) throws SQLException {
+		Reading catalog = new Reading(this.tables, deadline);
+		try {
+			Table target = used.isEmpty() ? TextualDefinitions.target(statement, catalog) : null;
+			for (Table table : (target != null) ? Set.of(target) : used) {
+				new TextualDefinitions(this.tables.checkedDefinitions(), catalog).check(table,
+						statement.has(SqlStatement.Trait.VERBATIM));
+			}
+		}
+		catch (SQLException ex) {
+			if (!VerbatimDecimals.isNotUnderstood(ex)) {
+				throw ex;
+			}
+		}
+	}
+
+	/**
+	 * Refuse a translation with a doubt if the connection is strict. A definition only
+	 * gets a warning: a release has accepted it, and an applied script can't be edited.
+	 */
+	private Translated accept(Translation translation, SqlStatement original, int schemaVersion) throws SQLException {
+		Doubt doubt = translation.doubt();
+		if (doubt != null && this.sessions.cluster().options().strict() && !Translator.isStored(original)) {
+			throw doubt.refusal();
+		}
+		SqlStatement sent = translation.statement();
+		SqlLog.translated(original.sql(), sent.sql());
+
+		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion,
+				(doubt != null) ? SqlLog.warning(doubt, original) : null);
+	}
+
+	/**
+	 * Prepare for another attempt after a failure, if the statement was translated for
+	 * another schema or node. It was then not executed.
+	 * @return whether to make the attempt
+	 */
+	private boolean recover(SQLException failure, @Nullable Translated used, int attempts) throws SQLException {
+		if (failure instanceof BatchUpdateException batch
+				&& Arrays.stream(batch.getLargeUpdateCounts()).anyMatch((count) -> count >= 0)) {
+			return false;
+		}
+		boolean outdated = used != null && used.schemaVersion() >= 0
+				&& failure.getErrorCode() == FailureKind.SCHEMA_CHANGED_CODE;
+		if (outdated) {
+			this.tables.outdated();
+			pause(failure, attempts);
+			return true;
+		}
+		boolean lacksFunction = used != null && this.functions && !this.sessions.hasFunctions()
+				&& failure.getErrorCode() == 1 && String.valueOf(failure.getMessage()).contains(": dqlite_");
+		// the driver itself may have refused a value for a column that has changed
+		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0
+				&& (isRefusal(failure) || used == null && failure instanceof SQLSyntaxErrorException)
+				&& this.tables.hasChanged(Deadline.NEVER);
+		return lacksFunction || refusedHere;
+	}
+
+	private static boolean isRefusal(SQLException failure) {
+		String state = String.valueOf(failure.getSQLState());
+		return !(failure instanceof BatchUpdateException) && (state.startsWith("22") || state.startsWith("23")
+				|| state.equals(SqlState.UNDEFINED_FUNCTION) || state.equals(SqlState.UNDEFINED_TABLE));
+	}
+
+	/**
+	 * A writer sees a definition of another one before it is durable, and a reader only
+	 * afterwards.
+	 */
+	private void pause(SQLException failure, int attempts) throws SQLException {
+		if (attempts <= ATTEMPTS_WITHOUT_PAUSE) {
+			return;
+		}
+		if ((attempts - ATTEMPTS_WITHOUT_PAUSE)
+				* PAUSE_MILLIS > this.sessions.cluster().options().leaderTimeout().toMillis()) {
+			throw new SQLTransactionRollbackException(
+					"The schema was changed again and again while the "
+							+ "statement was prepared; nothing was executed. Repeat it",
+					SqlState.SERIALIZATION_FAILURE, failure);
+		}
+		try {
+			Thread.sleep(PAUSE_MILLIS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw SqlExceptions.timedOut("The thread was interrupted while it waited for a change of the schema", ex);
+		}
+	}
+
+	@FunctionalInterface
+	interface Execution<T> {
+
+		T run(Translated translated) throws SQLException;
+
+	}
+
+	/**
+	 * The schema as one translation reads it.
+	 */
+	private static final class Reading implements Catalog {
+
+		private final KnownTables tables;
+
+		private final Deadline deadline;
+
+		private final Set<Table> found = new HashSet<>();
+
+		private boolean used;
+
+		private boolean cacheable = true;
+
+		private @Nullable EarlierCtes earlier;
+
+		Reading(KnownTables tables, Deadline deadline) {
+			this.tables = tables;
+			this.deadline = deadline;
+		}
+
+		@Override
+		public @Nullable Table table(@Nullable String schema, String name) throws SQLException {
+			this.used = true;
+			Table table = this.tables.find(schema, name, this.deadline);
+			if (table != null) {
+				this.found.add(table);
+			}
+			return table;
+		}
+
+		@Override
+		public List<String> labels(String type) throws SQLException {
+			this.used = true;
+			List<String> labels = this.tables.labels(type, this.deadline);
+			if (labels.isEmpty()) {
+				labels = this.tables.labelsWithoutColumn(type, this.deadline);
+				this.cacheable &= labels.isEmpty();
+			}
+			return labels;
+		}
+
+		@Override
+		public @Nullable EarlierCtes earlierParts() {
+			return this.earlier;
+		}
+
+	}
+
+}

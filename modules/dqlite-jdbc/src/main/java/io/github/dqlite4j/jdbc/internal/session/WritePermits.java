@@ -1,0 +1,131 @@
+package io.github.dqlite4j.jdbc.internal.session;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.GroupedWrite;
+import io.github.dqlite4j.client.WriteQueue;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for the write permit of a connection.
+ */
+public final class WritePermits {
+
+	private final SessionHolder sessions;
+
+	public WritePermits(SessionHolder sessions) {
+		this.sessions = sessions;
+	}
+
+	/**
+	 * Wait for the write permit.
+	 * @param deadline when to give up
+	 * @return the permit, which the caller closes
+	 * @throws SQLException if the wait exceeds the busy timeout
+	 */
+	public WriteQueue.Permit acquire(Deadline deadline) throws SQLException {
+		return Objects.requireNonNull(acquire(null, deadline));
+	}
+
+	/**
+	 * Wait for the write permit, or until another thread has run the write in a group.
+	 * @param write the write that may run in a group, or {@code null}
+	 * @param deadline when to give up
+	 * @return the permit, which the caller closes, or {@code null} if the write was
+	 * settled
+	 * @throws SQLException if the wait exceeds the busy timeout
+	 */
+	public WriteQueue.@Nullable Permit acquire(@Nullable GroupedWrite write, Deadline deadline) throws SQLException {
+		requireNotCancelled();
+		long start = System.nanoTime();
+		try {
+			return this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireAtOnce()
+					: await(write, deadline);
+		}
+		catch (WriteQueue.SelfDeadlockException ex) {
+			throw SqlExceptions.state("Can't begin a second write transaction: " + ex.getMessage(),
+					SqlState.ACTIVE_SQL_TRANSACTION);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw SqlExceptions.timedOut("The thread was interrupted while it waited in the write queue", ex);
+		}
+		catch (CancellationException ex) {
+			this.sessions.discard();
+			throw this.sessions.isCancelled()
+					? SqlExceptions.timedOut("The statement timed out or was cancelled in the write queue", ex)
+					: SqlExceptions.connectionLost("The connection was closed while it waited in the write queue",
+							new UnsentException("nothing was sent"));
+		}
+		finally {
+			this.sessions.lockWaitEnded(start);
+		}
+	}
+
+	private void requireNotCancelled() throws SQLException {
+		if (this.sessions.isCancelled()) {
+			throw SqlExceptions.timedOut("The statement was cancelled", new UnsentException("nothing was written"));
+		}
+	}
+
+	/**
+	 * Wait in the write queue. While there is no leader, all writers wait for a new one,
+	 * so that the leader timeout applies instead of the busy timeout.
+	 */
+	private WriteQueue.@Nullable Permit await(@Nullable GroupedWrite write, Deadline deadline)
+			throws SQLException, InterruptedException, WriteQueue.SelfDeadlockException {
+		Cluster cluster = this.sessions.cluster();
+		long start = System.nanoTime();
+		Deadline leader = this.sessions.timeouts().ofLeaderSearch(deadline);
+		try {
+			WriteQueue.Permit permit = cluster.writeQueue()
+				.acquire(this.sessions, this.sessions.timeouts().ofLockWait(deadline), write);
+			if (permit != null && !cluster.isSuspectedSince(start)) {
+				this.sessions.timeouts().waitedForWriters(Duration.ofNanos(System.nanoTime() - start));
+			}
+			return permit;
+		}
+		catch (TimeoutException ex) {
+			if (deadline.isOver()) {
+				throw queryTimeout(ex);
+			}
+			boolean leaderLost = cluster.isSuspectedSince(start) || cluster.isLookingForLeader();
+			if (!leaderLost && cluster.writeQueue().nodeNamesHolder()) {
+				// let the node refuse it, because the holder may be in another process
+				this.sessions.timeouts().waitedForWriters(this.sessions.timeouts().busy());
+				return cluster.writeQueue().acquireAtOnce();
+			}
+			if (!leaderLost || leader.isOver()) {
+				throw SqlExceptions.locked(this.sessions.timeouts().busy().toMillis(), ex);
+			}
+		}
+		try {
+			return cluster.writeQueue().acquire(this.sessions, leader, write);
+		}
+		catch (TimeoutException ex) {
+			if (deadline.isOver()) {
+				throw queryTimeout(ex);
+			}
+			throw SqlExceptions.connectionLost(
+					"The write waited for a leader, and for other writers of this process, for longer than the "
+							+ "leaderTimeout of " + cluster.options().leaderTimeout().toMillis()
+							+ " ms; nothing was executed",
+					ex);
+		}
+	}
+
+	private static SQLException queryTimeout(TimeoutException cause) {
+		return SqlExceptions.timedOut(
+				"The query timeout ended while the statement waited for the write lock; nothing was executed", cause);
+	}
+
+}

@@ -1,0 +1,397 @@
+package io.github.dqlite4j.jdbc.internal.transaction;
+
+import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransactionRollbackException;
+import java.util.concurrent.locks.Lock;
+
+import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.WriteQueue;
+import io.github.dqlite4j.jdbc.internal.replay.Recording;
+import io.github.dqlite4j.jdbc.internal.session.RowCounters;
+import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.jdbc.internal.session.TransactionEnds;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transaction of one connection: whether it has begun on the server, whether it may
+ * write, and whether it survives a failure.
+ */
+public final class Transaction {
+
+	/**
+	 * The state of a transaction.
+	 */
+	private enum State {
+
+		/**
+		 * There is no transaction.
+		 */
+		NONE,
+
+		/**
+		 * The transaction has not begun on the server. Each statement reads the latest
+		 * committed data.
+		 */
+		OPEN,
+
+		/**
+		 * Like {@link #OPEN}, but the first statement takes a snapshot.
+		 */
+		BEFORE_SNAPSHOT,
+
+		/**
+		 * The transaction has a snapshot but no write lock.
+		 */
+		READING,
+
+		/**
+		 * The transaction has the write lock.
+		 */
+		WRITING,
+
+		/**
+		 * The transaction has written, and has given up the write lock for another one of
+		 * its thread. It is repeated when it is next used.
+		 */
+		ASIDE,
+
+		/**
+		 * The engine has ended the transaction, or it must be ended. Only a rollback is
+		 * allowed, so that nothing is committed by accident.
+		 */
+		BROKEN
+
+	}
+
+	private final SessionHolder sessions;
+
+	private final EarlySavepoints savepoints = new EarlySavepoints();
+
+	private final Recording recording = new Recording();
+
+	private final Nesting nesting;
+
+	private final Failover failover;
+
+	private final Failures failures;
+
+	private final Rollback rollback;
+
+	private final PlacedActions actions;
+
+	private final TransactionClock clock = new TransactionClock(this.recording);
+
+	private final TransactionEnds ends = new TransactionEnds();
+
+	private State state = State.NONE;
+
+	private WriteQueue.@Nullable Permit permit;
+
+	private @Nullable SQLException failure;
+
+	/**
+	 * Whether it has failed with the write lock, and the application was not told.
+	 */
+	private boolean untold;
+
+	private Runnable beforeWriting = () -> {
+	};
+
+	/**
+	 * The session on which it may have seen {@link PendingCommits}, until they are
+	 * confirmed or the application knows that they may be lost.
+	 */
+	private @Nullable Session unconfirmed;
+
+	public Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
+		this.sessions = sessions;
+		this.actions = new PlacedActions(sessions, this);
+		this.failover = new Failover(sessions, this);
+		this.failures = new Failures(sessions, this);
+		this.rollback = new Rollback(sessions, this);
+		this.nesting = new Nesting(sessions, this, counters, connectionLock);
+	}
+
+	public Recording recording() {
+		return this.recording;
+	}
+
+	/**
+	 * Return what tells of the end of this transaction, and of the later ones.
+	 */
+	public TransactionEnds ends() {
+		return this.ends;
+	}
+
+	public TransactionClock clock() {
+		return this.clock;
+	}
+
+	public Nesting nesting() {
+		return this.nesting;
+	}
+
+	Failover failover() {
+		return this.failover;
+	}
+
+	public Failures failures() {
+		return this.failures;
+	}
+
+	public Rollback rollback() {
+		return this.rollback;
+	}
+
+	public PlacedActions actions() {
+		return this.actions;
+	}
+
+	/**
+	 * Return the means to act between the statements of the transaction.
+	 */
+	public TransactionActions betweenStatements() {
+		return this.actions;
+	}
+
+	public boolean isAside() {
+		return this.state == State.ASIDE;
+	}
+
+	/**
+	 * Release the write permit of a transaction that has ended on the server, but goes on
+	 * for the application.
+	 */
+	void steppedAside() {
+		this.state = State.ASIDE;
+		this.unconfirmed = null;
+		release();
+	}
+
+	/**
+	 * Let writes fail where another transaction of the thread would step aside for them.
+	 */
+	public void forbidNesting() {
+		nesting().forbid();
+	}
+
+	public boolean isActive() {
+		return this.state != State.NONE;
+	}
+
+	/**
+	 * Return whether the transaction has begun on the server, and would be lost with its
+	 * session.
+	 */
+	public boolean isBegun() {
+		return switch (this.state) {
+			case NONE, OPEN, BEFORE_SNAPSHOT, ASIDE -> false;
+			case READING, WRITING, BROKEN -> true;
+		};
+	}
+
+	boolean isWriting() {
+		return this.state == State.WRITING;
+	}
+
+	/**
+	 * Return whether the transaction has neither written, nor locked, nor failed.
+	 */
+	public boolean hasOnlyRead() {
+		return this.permit == null
+				&& (this.state == State.OPEN || this.state == State.BEFORE_SNAPSHOT || this.state == State.READING);
+	}
+
+	/**
+	 * Return whether the next statement needs a BEGIN.
+	 */
+	public boolean needsBegin() {
+		return this.state == State.BEFORE_SNAPSHOT || (this.state == State.OPEN || isAside()) && this.permit != null;
+	}
+
+	/**
+	 * Return whether statements may run: there is no transaction, or it has not failed.
+	 */
+	public boolean isUsable() {
+		return this.state != State.BROKEN;
+	}
+
+	/**
+	 * Reject statements in a transaction that can only be rolled back.
+	 */
+	public void requireUsable() throws SQLException {
+		if (this.state == State.BROKEN) {
+			this.untold = false;
+			this.nesting.forget();
+			throw SqlExceptions.inFailedTransaction(this.failure);
+		}
+	}
+
+	/**
+	 * Return whether the application may rely on commits that are not durable. The holder
+	 * of the write lock sees them, and only its own end confirms them.
+	 */
+	public boolean isUnconfirmed() {
+		return this.untold || this.unconfirmed != null;
+	}
+
+	@Nullable Session unconfirmedOn() {
+		return this.unconfirmed;
+	}
+
+	boolean hasFailedInSilence() {
+		return this.untold;
+	}
+
+	/**
+	 * Note that a failure was kept from the application, so that a rollback reports it.
+	 * @param unconfirmed what {@link #isUnconfirmed()} returned before the failure
+	 */
+	public void failedInSilence(boolean unconfirmed) {
+		this.untold = unconfirmed;
+		if (unconfirmed && this.failure != null) {
+			this.nesting.lostInSilence(this.failure);
+		}
+	}
+
+	/**
+	 * Return whether the transaction has failed in a way that repeating it can mend.
+	 */
+	public boolean mustRestart() {
+		return this.failure instanceof SQLTransactionRollbackException;
+	}
+
+	/**
+	 * Open a transaction. Nothing is sent to the server.
+	 * @param snapshot whether all statements read the snapshot of the first one
+	 */
+	public void open(boolean snapshot) {
+		this.clock.start();
+		this.state = snapshot ? State.BEFORE_SNAPSHOT : State.OPEN;
+	}
+
+	/**
+	 * Set what to call each time before a transaction asks for the write lock.
+	 */
+	public void beforeWriting(Runnable listener) {
+		this.beforeWriting = listener;
+	}
+
+	/**
+	 * Return whether the transaction writes, or may do so on its snapshot.
+	 */
+	boolean mayWrite() {
+		return hasPermit() || this.state != State.OPEN && this.recording.isStarted();
+	}
+
+	public boolean hasPermit() {
+		return this.permit != null;
+	}
+
+	/**
+	 * Allow the transaction to write, because it has the write permit.
+	 */
+	public void permit(WriteQueue.Permit permit) {
+		this.permit = permit;
+		this.nesting.permitted();
+		this.beforeWriting.run();
+		if (this.state == State.READING) {
+			this.state = State.WRITING;
+		}
+	}
+
+	/**
+	 * Update the state if the session has begun the transaction.
+	 */
+	void updateFrom(Session session) {
+		if (session.isInTransaction() && !isBegun()) {
+			this.state = (this.permit != null) ? State.WRITING : State.READING;
+			this.failover.begun(session);
+		}
+		if (this.state == State.WRITING && session.tenure() != null) {
+			this.unconfirmed = session;
+		}
+	}
+
+	/**
+	 * Release the write permit if the transaction could not begin to write.
+	 */
+	public void releaseUnlessBegun() {
+		if (!isBegun()) {
+			release();
+		}
+	}
+
+	void release() {
+		WriteQueue.Permit held = this.permit;
+		this.permit = null;
+		if (held != null) {
+			this.nesting.released();
+			held.close();
+		}
+	}
+
+	/**
+	 * Set, release or roll back to a savepoint before the first write.
+	 * @param statement SAVEPOINT, RELEASE or ROLLBACK TO
+	 * @return whether the statement was handled; if not, it must be sent
+	 * @throws SQLException if the savepoint does not exist
+	 */
+	public boolean runEarlySavepoint(SqlStatement statement) throws SQLException {
+		if (this.state != State.OPEN) {
+			return false;
+		}
+		this.savepoints.run(statement);
+		return true;
+	}
+
+	public EarlySavepoints earlySavepoints() {
+		return this.savepoints;
+	}
+
+	/**
+	 * Allow only a rollback from now on. If the session is lost, the write permit is
+	 * released at once, so that other writers need not wait until a pool has closed the
+	 * connection.
+	 * @param cause the reason
+	 * @return the cause
+	 */
+	public SQLException broken(SQLException cause) {
+		this.state = State.BROKEN;
+		this.failure = cause;
+		if (cause instanceof SQLTransactionRollbackException || cause instanceof SQLRecoverableException
+				|| SqlExceptions.ENDS_NODES.equals(cause.getSQLState()) && this.sessions.current() == null) {
+			// these say that it must be repeated, or that its node is lost
+			this.unconfirmed = null;
+		}
+		if (this.sessions.current() == null) {
+			release();
+		}
+		return cause;
+	}
+
+	public @Nullable SQLException failure() {
+		return this.failure;
+	}
+
+	/**
+	 * Reset the state after a commit or rollback, or when the session was closed.
+	 */
+	public void ended() {
+		this.ends.ended();
+		this.state = State.NONE;
+		this.failure = null;
+		this.untold = false;
+		this.unconfirmed = null;
+		this.savepoints.clear();
+		this.nesting.setAdvisoryLock(false);
+		this.recording.end();
+		this.sessions.state().transactionEnded();
+		this.nesting.ended();
+		release();
+	}
+
+}
