@@ -1,5 +1,6 @@
 package io.github.dqlite4j.versions.internal.branches;
 
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Scratch;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
 import org.jspecify.annotations.Nullable;
@@ -108,11 +110,27 @@ public record BranchChanges(Branches branches, String branch) {
 	}
 
 	/**
+	 * Change the branch with any number of rows. The result must not need them.
+	 */
+	<T> T rewrite(Database.SqlFunction<Repository, T> change) throws SQLException {
+		return change((repository) -> {
+			Scratch scratch = new Scratch();
+			try (scratch) {
+				repository.database().use(scratch);
+				return change.apply(repository);
+			}
+			catch (UncheckedIOException ex) {
+				throw scratch.failure(ex);
+			}
+		});
+	}
+
+	/**
 	 * Reset the branch to a commit.
 	 * @param forced whether to undo even scripts that have {@link LastingChanges}
 	 */
 	public void reset(String hash, boolean forced) throws SQLException {
-		change((repository) -> {
+		rewrite((repository) -> {
 			LastingChanges lasting = new LastingChanges(repository.database(),
 					forced ? List.of() : scriptsAfter(repository, hash));
 			new MergeState(repository.database()).clear();
@@ -153,6 +171,7 @@ public record BranchChanges(Branches branches, String branch) {
 			return;
 		}
 		this.branches.read(branchWith(hash), (theirs) -> {
+			theirs.database().use(ours.database().scratch());
 			try (States states = new States(this.branches, theirs, ours)) {
 				MergedHistory.reset(ours, new BranchMerge(ours, theirs, states, hash).base());
 				new VirtualTables(ours.database()).addIndexesOf(new VirtualTables(theirs.database()));
@@ -166,7 +185,7 @@ public record BranchChanges(Branches branches, String branch) {
 	 * Discard the uncommitted changes of some tables.
 	 */
 	public void restore(Collection<String> tables) throws SQLException {
-		change((repository) -> {
+		rewrite((repository) -> {
 			repository.alterations().discardOutdated();
 			List<MigrationRecord> scripts = new ArrayList<>(repository.alterations().uncommittedMigrations());
 			for (String table : tables) {
@@ -186,7 +205,7 @@ public record BranchChanges(Branches branches, String branch) {
 	 * Move the branch to a commit, and keep its rows as uncommitted changes.
 	 */
 	public void resetSoft(String hash) throws SQLException {
-		change((repository) -> {
+		rewrite((repository) -> {
 			PendingMerge merge = new MergeState(repository.database()).pending();
 			if (merge != null) {
 				throw new SQLException("Nothing was changed: the " + merge.operation().noun() + " of '" + merge.source()
@@ -240,7 +259,7 @@ public record BranchChanges(Branches branches, String branch) {
 	 * @return the last new commit, with what all have discarded
 	 */
 	MergeResult apply(List<Step> steps, @Nullable ConflictResolver resolver) throws SQLException {
-		return change((repository) -> {
+		return rewrite((repository) -> {
 			Commit made = repository.log().find(steps.get(steps.size() - 1).draft().hash());
 			if (made != null) {
 				return new MergeResult(made, MergeResult.Kind.MERGED);
@@ -323,7 +342,7 @@ public record BranchChanges(Branches branches, String branch) {
 	 * Merge the commit of a merge, or the last one of its source if it has none.
 	 */
 	MergeResult merge(PendingMerge merge, Draft draft) throws SQLException {
-		return change((ours) -> {
+		return rewrite((ours) -> {
 			if (!merge.options().dryRun()) {
 				return merge(ours, merge, draft);
 			}
@@ -355,6 +374,7 @@ public record BranchChanges(Branches branches, String branch) {
 		String commit = merge.commit();
 		String other = merge.source().equals(commit) ? branchWith(merge.source()) : merge.source();
 		return this.branches.read(other, (theirs) -> {
+			theirs.database().use(ours.database().scratch());
 			mergeVirtualTables(ours, theirs, other);
 			try (States states = new States(this.branches, theirs, ours)) {
 				return use.apply(new BranchMerge(ours, theirs, states, commit));
@@ -398,7 +418,7 @@ public record BranchChanges(Branches branches, String branch) {
 	 */
 	MergePreview preview(PendingMerge merge, Draft draft, Database.Work<List<RowChange>> theirChanges)
 			throws SQLException {
-		return change((ours) -> WorkingStates.rolledBack(ours.database(), () -> withSource(ours, merge, (prepared) -> {
+		return rewrite((ours) -> WorkingStates.rolledBack(ours.database(), () -> withSource(ours, merge, (prepared) -> {
 			// a merge may make two attempts
 			Set<Conflict> conflicts = new LinkedHashSet<>();
 			MergeOptions options = merge.options().withResolver((conflict) -> {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.jdbc.internal.nesting.IdentityGaps;
+import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.IdCounters;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,10 +12,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Versions;
+import io.github.dqlite4j.versions.internal.branches.TakenRows.Taken;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
 import io.github.dqlite4j.versions.internal.merging.Sides;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.MergedCommits;
 import io.github.dqlite4j.versions.internal.storage.MergedTable;
 import io.github.dqlite4j.versions.internal.storage.Origins;
+import io.github.dqlite4j.versions.internal.storage.Parts;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
@@ -207,23 +209,16 @@ record MergedHistory(Repository ours, States states) {
 		for (String name : names) {
 			MergedTable table = source.history().change(name, from, to, difference.rows().get(name));
 			if (origins) {
-				table.origins()
-					.putAll(new State(source, to, List.of()).origins(name, remaining(table.changes()), Map.of()));
-				table.origins().values().removeIf(hash::equals);
+				LastChanges last = new LastChanges(new State(source, to, List.of()), name, Map.of());
+				for (List<Taken> some : Parts.of(TakenRows.remaining(table.changes()))) {
+					Map<List<@Nullable Object>, String> found = last.of(TakenRows.byKey(some));
+					found.values().removeIf(hash::equals);
+					table.origins().putAll(found);
+				}
 			}
 			changes.put(name, table);
 		}
 		return changes;
-	}
-
-	private static Map<List<@Nullable Object>, Map<String, @Nullable Object>> remaining(RowChanges changes) {
-		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = new LinkedHashMap<>();
-		changes.rows().forEach((key, change) -> {
-			if (change.to() != null) {
-				rows.put(key, change.to());
-			}
-		});
-		return rows;
 	}
 
 	/**
@@ -237,38 +232,40 @@ record MergedHistory(Repository ours, States states) {
 			Collection<Map<String, MergedTable>> passed) throws SQLException {
 		Map<String, RowChanges> applied = this.ours.history().changes(point - 1, point, History.ALL_TABLES);
 		for (SchemaObject table : this.ours.history().tables(point).values()) {
-			List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-			List<List<@Nullable Object>> keys = new ArrayList<>();
-			Map<List<@Nullable Object>, Map<String, @Nullable Object>> theirs = new HashMap<>();
+			List<Iterable<Taken>> taken = new ArrayList<>();
 			RowChanges own = applied.get(table.name());
 			RowChanges offered = difference.rows().get(table.name());
 			if (own != null && offered != null) {
-				TakenRows.match(own, offered, (row, key, their) -> {
-					rows.add(row);
-					keys.add(key);
-					theirs.put(key, their);
-				});
+				taken.add(TakenRows.match(own, offered));
 			}
 			for (Map<String, MergedTable> commit : passed) {
 				MergedTable changed = commit.get(table.name());
 				if (changed != null && changed.changes().hasKey()
 						&& !changed.changes().key().contains(TableShape.ROWID)) {
-					remaining(changed.changes()).forEach((key, row) -> {
-						if (theirs.putIfAbsent(key, row) == null) {
-							rows.add(row);
-							keys.add(key);
-						}
-					});
+					taken.add(TakenRows.remaining(changed.changes()));
 				}
 			}
-			if (!rows.isEmpty() && table.history() > 0) {
-				Map<List<@Nullable Object>, String> origins = source.origins(table.name(), theirs, line);
-				String hash = source.path().isEmpty() ? source.repository().log().hashAt(source.point())
-						: source.path().get(source.path().size() - 1);
-				List<String> hashes = keys.stream().map((key) -> origins.getOrDefault(key, hash)).toList();
-				addCommits(source, hashes);
-				new Origins(this.ours.database()).add(table, point, rows, hashes);
+			if (!taken.isEmpty() && table.history() > 0) {
+				LastChanges last = new LastChanges(source, table.name(), line);
+				for (Iterable<Taken> rows : taken) {
+					attribute(table, point, source, last, rows);
+				}
 			}
+		}
+	}
+
+	/**
+	 * Store the origins of some rows. One that has an origin at the point keeps it.
+	 */
+	private void attribute(SchemaObject table, long point, State source, LastChanges last, Iterable<Taken> rows)
+			throws SQLException {
+		for (List<Taken> some : Parts.of(rows)) {
+			Map<List<@Nullable Object>, String> origins = last.of(TakenRows.byKey(some));
+			String hash = source.path().isEmpty() ? source.repository().log().hashAt(source.point())
+					: source.path().get(source.path().size() - 1);
+			List<String> hashes = some.stream().map((row) -> origins.getOrDefault(row.key(), hash)).toList();
+			addCommits(source, hashes);
+			new Origins(this.ours.database()).add(table, point, some.stream().map(Taken::row).toList(), hashes);
 		}
 	}
 
@@ -277,7 +274,7 @@ record MergedHistory(Repository ours, States states) {
 	 */
 	private void addCommits(State source, Collection<String> hashes) throws SQLException {
 		if (source.repository() != this.ours && !hashes.isEmpty()) {
-			this.ours.log().addAll(source.repository().log(), new HashSet<>(hashes));
+			this.ours.log().addAll(source.repository().log(), hashes.stream().collect(Collectors.toSet()));
 		}
 	}
 
@@ -309,10 +306,11 @@ record MergedHistory(Repository ours, States states) {
 			SchemaObject object = table.origins().isEmpty() ? null
 					: repository.history().tables(point).get(table.changes().table());
 			if (object != null) {
-				Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = remaining(table.changes());
-				rows.keySet().retainAll(table.origins().keySet());
-				new Origins(repository.database()).add(object, point, new ArrayList<>(rows.values()),
-						rows.keySet().stream().map(table.origins()::get).toList());
+				for (List<Taken> some : Parts.of(TakenRows.remaining(table.changes()))) {
+					some.removeIf((row) -> !table.origins().containsKey(row.key()));
+					new Origins(repository.database()).add(object, point, some.stream().map(Taken::row).toList(),
+							some.stream().map((row) -> table.origins().get(row.key())).toList());
+				}
 			}
 		}
 	}

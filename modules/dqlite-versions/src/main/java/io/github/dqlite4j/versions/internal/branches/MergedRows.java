@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.merging.TableContent;
 import io.github.dqlite4j.versions.internal.storage.Database;
@@ -20,7 +18,9 @@ import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.MergedTable;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import io.github.dqlite4j.versions.internal.storage.Scratch;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The query for the rows of a table at a merged commit: those of the base, except for the
@@ -48,10 +48,14 @@ final class MergedRows {
 	/**
 	 * All rows, once a change can't be found by a key.
 	 */
-	private final List<List<@Nullable Object>> byValue = new ArrayList<>();
+	private List<List<@Nullable Object>> byValue;
+
+	private final Scratch scratch;
 
 	private MergedRows(State state) {
 		this.state = state;
+		this.scratch = state.repository().database().scratch();
+		this.byValue = this.scratch.list();
 	}
 
 	/**
@@ -146,22 +150,20 @@ final class MergedRows {
 	}
 
 	private void applyByValue(MergedTable change) {
-		Map<List<@Nullable Object>, Integer> removed = new HashMap<>();
+		Map<List<@Nullable Object>, Integer> removed = this.scratch.map();
 		for (RowChange row : change.changes().rows().values()) {
 			if (row.from() != null) {
 				removed.merge(TableContent.comparable(values(row.from(), change.before())), 1, Integer::sum);
 			}
 		}
-		List<List<@Nullable Object>> kept = new ArrayList<>();
-		for (List<@Nullable Object> row : this.byValue) {
-			if (removed.merge(TableContent.comparable(row), -1, Integer::sum) < 0) {
-				kept.add(row);
-			}
-		}
 		List<String> former = redefine(change);
-		this.byValue.clear();
-		for (List<@Nullable Object> row : kept) {
-			this.byValue.add(rearranged(row, former, change));
+		List<List<@Nullable Object>> before = this.byValue;
+		this.byValue = this.scratch.list();
+		for (List<@Nullable Object> row : before) {
+			Integer left = removed.computeIfPresent(TableContent.comparable(row), (same, count) -> count - 1);
+			if (left == null || left < 0) {
+				this.byValue.add(rearranged(row, former, change));
+			}
 		}
 		for (RowChange row : change.changes().rows().values()) {
 			if (row.to() != null) {

@@ -258,7 +258,7 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 		Step step = new Step(merge.at(source), Objects.requireNonNullElse(given, usual.draft()), usual.from(),
 				usual.to());
 		boolean sameSource = source.equals(merge.commit());
-		return keepingFailure(step.merge(), () -> this.changes.change((ours) -> {
+		return keepingFailure(step.merge(), () -> this.changes.rewrite((ours) -> {
 			Commit made = ours.log().find(step.draft().hash());
 			return (made != null) ? made : finish(ours, merge, step, staging, sameSource);
 		}));

@@ -3,8 +3,6 @@ package io.github.dqlite4j.versions.internal.branches;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,12 +13,10 @@ import java.util.function.Predicate;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.MergedTable;
-import io.github.dqlite4j.versions.internal.storage.Origins;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
-import io.github.dqlite4j.versions.internal.storage.TableShape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,53 +135,6 @@ record State(Repository repository, long point, List<String> path) {
 			difference = difference.followedBy(next, new RenamedColumns(other.repository.database()));
 		}
 		return difference;
-	}
-
-	/**
-	 * Return the commits that have last changed some rows of a table.
-	 * @param line the changes of the last commits, newest first, if the caller has read
-	 * them. They count while their keys are those of this state
-	 * @param table the name of the table
-	 * @param rows the rows by key
-	 * @return the hashes by key
-	 */
-	Map<List<@Nullable Object>, String> origins(String table,
-			Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows, Map<String, Map<String, MergedTable>> line)
-			throws SQLException {
-		Map<List<@Nullable Object>, String> origins = new HashMap<>();
-		for (Map.Entry<String, Map<String, MergedTable>> commit : line.entrySet()) {
-			MergedTable changed = commit.getValue().get(table);
-			if (changed != null && (changed.redefined() || changed.changes().key().contains(TableShape.ROWID))) {
-				break;
-			}
-			addOrigins(commit.getKey(), changed, rows.keySet(), origins);
-		}
-		for (int i = this.path.size() - 1; i >= 0 && origins.size() < rows.size(); i--) {
-			String hash = this.path.get(i);
-			addOrigins(hash, this.repository.merged().changes(hash).get(table), rows.keySet(), origins);
-		}
-		List<List<@Nullable Object>> keys = new ArrayList<>(rows.keySet());
-		keys.removeIf(origins::containsKey);
-		SchemaObject object = this.repository.history().tables(this.point).get(table);
-		if (object != null && object.history() > 0 && !keys.isEmpty()) {
-			List<Map<String, @Nullable Object>> others = new ArrayList<>();
-			keys.forEach((key) -> others.add(rows.get(key)));
-			Iterator<String> hashes = new Origins(this.repository.database()).at(object, this.point, others).iterator();
-			keys.forEach((key) -> origins.put(key, hashes.next()));
-		}
-		return origins;
-	}
-
-	private static void addOrigins(String hash, @Nullable MergedTable changed, Set<List<@Nullable Object>> keys,
-			Map<List<@Nullable Object>, String> origins) {
-		if (changed != null) {
-			changed.changes()
-				.rows()
-				.keySet()
-				.stream()
-				.filter(keys::contains)
-				.forEach((key) -> origins.putIfAbsent(key, changed.origins().getOrDefault(key, hash)));
-		}
 	}
 
 }

@@ -115,6 +115,7 @@ final class States implements AutoCloseable {
 						Connection connection = this.branches.connect(name);
 						this.opened.add(connection);
 						Database database = new Database(connection);
+						database.use(this.known.get(0).database().scratch());
 						if (Repository.isInitialized(database)) {
 							this.known.add(new Repository(database));
 						}

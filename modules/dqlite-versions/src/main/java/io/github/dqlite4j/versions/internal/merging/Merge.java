@@ -3,7 +3,6 @@ package io.github.dqlite4j.versions.internal.merging;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -297,17 +296,21 @@ public final class Merge {
 		List<String> columns = new ArrayList<>(this.ours.history().columns(table.name(), this.last));
 		columns.remove(TableShape.ROWID);
 		Map<String, String> names = new RenamedColumns(this.database).in(table.name(), columns);
-		Map<List<@Nullable Object>, Integer> counts = new HashMap<>();
+		Map<List<@Nullable Object>, Integer> counts = dropped.scratch().map();
 		for (RowChange change : dropped.renamed(names).rows().values()) {
 			if (change.from() != null) {
 				counts.merge(RowChanges.values(columns, change.from()), 1, Integer::sum);
 			}
 		}
-		this.database.query(
+		this.database.forEach(
 				(row) -> counts.merge(RowChanges.values(columns, Row.read(row, columns, 1)), -1, Integer::sum),
 				History.rows(table, columns, this.last));
-		counts.values().removeIf((count) -> count == 0);
-		return counts.isEmpty() ? null : RowText.of(TableContent.named(columns, counts.keySet().iterator().next()));
+		for (Map.Entry<List<@Nullable Object>, Integer> count : counts.entrySet()) {
+			if (count.getValue() != 0) {
+				return RowText.of(TableContent.named(columns, count.getKey()));
+			}
+		}
+		return null;
 	}
 
 	/**

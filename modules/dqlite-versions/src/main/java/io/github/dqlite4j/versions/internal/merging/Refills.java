@@ -150,6 +150,7 @@ final class Refills {
 			this.taken.put(name, theirs);
 		}
 		else if (theirs != null && base != null && own != null) {
+			TableContent.requireHeap(name, base, own, theirs);
 			this.migrated.put(table, new ConvertedRows(name, base, ourColumns, own, theirColumns, theirs));
 		}
 		else if (movesValues(ourColumns) || movesValues(theirColumns) || isRenamed(nameIn(this.baseTables, name))) {

@@ -58,7 +58,7 @@ final class RehearsedRuns {
 			TableContent right = timeline.tables(other.commit).read(table);
 			TableContent base = (left != null && right != null && left.sql().equals(right.sql())
 					&& hasRowsOf(left, first.get(table)) && hasRowsOf(right, second.get(table))
-					&& left.columns().equals(result.getValue().columns())) ? base(left, right, result.getValue())
+					&& left.columns().equals(result.getValue().columns())) ? base(table, left, right, result.getValue())
 							: null;
 			if (base != null) {
 				this.bases.put(table, base);
@@ -86,7 +86,7 @@ final class RehearsedRuns {
 		for (String table : tables) {
 			List<String> columns = state.columns(table);
 			if (!columns.isEmpty()) {
-				List<List<@Nullable Object>> rows = new ArrayList<>();
+				List<List<@Nullable Object>> rows = state.scratch().list();
 				state.forEach((row) -> rows.add(TableContent.values(columns, Row.read(row, columns, 1))),
 						"SELECT " + Database.quote(columns) + " FROM " + Database.quote(table));
 				contents.put(table, new TableContent("", columns, rows));
@@ -100,7 +100,9 @@ final class RehearsedRuns {
 				&& committed.isLike(new TableContent(committed.sql(), repeated.columns(), repeated.rows()));
 	}
 
-	private static @Nullable TableContent base(TableContent left, TableContent right, TableContent result) {
+	private static @Nullable TableContent base(String table, TableContent left, TableContent right, TableContent result)
+			throws SQLException {
+		TableContent.requireHeap(table, left, right, result);
 		List<String> key = TableDefinition.parse(left.sql()).primaryColumns();
 		Map<List<@Nullable Object>, List<@Nullable Object>> lefts = numbered(left, key);
 		Map<List<@Nullable Object>, List<@Nullable Object>> rights = numbered(right, key);

@@ -1,17 +1,14 @@
 package io.github.dqlite4j.versions.internal.merging;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of a table without a primary key: how many copies of each row are added, or
@@ -19,11 +16,13 @@ import io.github.dqlite4j.versions.internal.storage.TableShape;
  */
 final class RowCounts {
 
-	private final Map<List<@Nullable Object>, Integer> counts = new LinkedHashMap<>();
+	private final Map<List<@Nullable Object>, Integer> counts;
 
-	private final Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = new HashMap<>();
+	private final Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows;
 
 	RowCounts(RowChanges... changes) {
+		this.counts = changes[0].scratch().map();
+		this.rows = changes[0].scratch().map();
 		for (RowChanges some : changes) {
 			for (RowChange change : some.rows().values()) {
 				count(change.from(), -1);

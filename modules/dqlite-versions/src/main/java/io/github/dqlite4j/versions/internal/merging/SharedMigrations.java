@@ -249,6 +249,7 @@ final class SharedMigrations {
 			.anyMatch((keys) -> keys.size() > 1 || Unknown.among(keys.get(0)) != null)) {
 			return null;
 		}
+		TableContent.requireHeap(table, migrated);
 		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = migrated.byKey(key);
 		TableContent other = edits.stream().anyMatch((edit) -> (edit.diverged || edit.to == null) && edit.from != null)
 				? prevailing().content(table) : null;

@@ -1,13 +1,16 @@
 package io.github.dqlite4j.versions.internal.merging;
 
 import java.nio.ByteBuffer;
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.versions.internal.storage.Footprint;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.RowsDigest;
@@ -26,12 +29,22 @@ public record TableContent(String sql, List<String> columns, List<List<@Nullable
 	 * Return whether another table has the same definition and rows.
 	 */
 	boolean isLike(TableContent other) {
-		if (!this.sql.equals(other.sql) || this.rows.size() != other.rows.size()) {
-			return false;
+		return this.sql.equals(other.sql) && this.rows.size() == other.rows.size() && digest().equals(other.digest());
+	}
+
+	/**
+	 * Refuse to compare states of a table in the heap, if they can't fit it.
+	 */
+	static void requireHeap(String table, TableContent... states) throws SQLException {
+		long needed = Stream.of(states).mapToLong((state) -> Footprint.of(state.rows)).sum();
+		long heap = Runtime.getRuntime().maxMemory();
+		if (needed > heap / 4 * 3) {
+			throw new SQLException("Nothing was changed: because of a migration, all rows of table " + table
+					+ " have to be compared in this client's heap. They take at least " + (needed >> 20)
+					+ " MB, and it has " + (heap >> 20) + " MB. Try again in a client with -Xmx" + (4 * needed >> 20)
+					+ "m, or run the migration on main and make the other changes on a new branch",
+					SqlState.PROGRAM_LIMIT_EXCEEDED);
 		}
-		Map<List<@Nullable Object>, Integer> counts = new HashMap<>();
-		this.rows.forEach((row) -> counts.merge(comparable(row), 1, Integer::sum));
-		return other.rows.stream().allMatch((row) -> counts.merge(comparable(row), -1, Integer::sum) >= 0);
 	}
 
 	String digest() {

@@ -17,6 +17,7 @@ import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Parts;
 import io.github.dqlite4j.versions.internal.storage.RefusedChangeException;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
@@ -99,28 +100,33 @@ final class TableMerge {
 			return rows.applyByValue(theirs, violations);
 		}
 		theirs = theirs.by(List.copyOf(this.shape.key().keySet()));
-		int updated = (this.unknown.isEmpty() && !(resolver instanceof Decisions))
-				? rows.updateUnchanged(theirs.rows().values()) : 0;
-		if (updated == theirs.rows().size()) {
-			return updated > 0;
-		}
-		boolean changed = updated > 0;
-		for (List<List<@Nullable Object>> some : TableRows.parts(theirs.rows().keySet())) {
-			Map<List<@Nullable Object>, Row> present = rows.find(some);
-			Map<List<@Nullable Object>, @Nullable Map<String, @Nullable Object>> merged = new HashMap<>();
-			for (List<@Nullable Object> key : some) {
-				Row own = present.get(key);
-				RowMerge result = decide(Objects.requireNonNull(theirs.rows().get(key)), own, resolver, conflicts);
-				if (!result.keeps(own)) {
-					merged.put(key, result.row());
-				}
-			}
-			rows.replace(merged, present);
-			changed |= !merged.isEmpty();
+		boolean changed = false;
+		for (List<Map.Entry<List<@Nullable Object>, RowChange>> some : Parts.of(theirs.rows().entrySet())) {
+			changed |= apply(some, rows, resolver, conflicts);
 		}
 		rows.finish(violations);
 		finish();
 		return changed;
+	}
+
+	private boolean apply(List<Map.Entry<List<@Nullable Object>, RowChange>> changes, TableRows rows,
+			@Nullable ConflictResolver resolver, List<Conflict> conflicts) throws SQLException {
+		int updated = (this.unknown.isEmpty() && !(resolver instanceof Decisions))
+				? rows.updateUnchanged(changes.stream().map(Map.Entry::getValue).toList()) : 0;
+		if (updated == changes.size()) {
+			return true;
+		}
+		Map<List<@Nullable Object>, Row> present = rows.find(changes.stream().map(Map.Entry::getKey).toList());
+		Map<List<@Nullable Object>, @Nullable Map<String, @Nullable Object>> merged = new HashMap<>();
+		for (Map.Entry<List<@Nullable Object>, RowChange> change : changes) {
+			Row own = present.get(change.getKey());
+			RowMerge result = decide(change.getValue(), own, resolver, conflicts);
+			if (!result.keeps(own)) {
+				merged.put(change.getKey(), result.row());
+			}
+		}
+		rows.replace(merged, present);
+		return updated > 0 || !merged.isEmpty();
 	}
 
 	/**

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Literals;
+import io.github.dqlite4j.versions.internal.storage.Parts;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
@@ -27,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes rows of a table by their keys, many at a time.
  */
 final class TableRows {
-
-	private static final int KEYS_PER_STATEMENT = 3000;
 
 	private final Database database;
 
@@ -45,7 +44,7 @@ final class TableRows {
 	 */
 	private final Set<String> unique;
 
-	private final List<List<@Nullable Object>> removed = new ArrayList<>();
+	private final List<List<@Nullable Object>> removed;
 
 	private final Map<List<String>, List<Collection<@Nullable Object>>> inserted = new LinkedHashMap<>();
 
@@ -54,6 +53,7 @@ final class TableRows {
 		this.name = table;
 		this.table = Database.quote(table);
 		this.shape = shape;
+		this.removed = database.scratch().list();
 		this.key = List.copyOf(shape.key().keySet());
 		this.unique = new HashSet<>(shape.conditional() ? shape.columns() : this.key);
 		shape.unique().forEach((index) -> this.unique.addAll(index.keySet()));
@@ -125,7 +125,7 @@ final class TableRows {
 				}
 				known.putAll(row);
 				known.keySet().retainAll(this.shape.columns());
-				this.inserted.computeIfAbsent(List.copyOf(known.keySet()), (columns) -> new ArrayList<>())
+				this.inserted.computeIfAbsent(List.copyOf(known.keySet()), (columns) -> this.database.scratch().list())
 					.add(known.values());
 			}
 		});
@@ -169,7 +169,7 @@ final class TableRows {
 	 * of unique columns.
 	 */
 	void finish(Violations violations) throws SQLException {
-		for (List<List<@Nullable Object>> some : parts(this.removed)) {
+		for (List<List<@Nullable Object>> some : Parts.of(this.removed)) {
 			this.database.update("DELETE FROM " + this.table + " WHERE " + isAmong(some), values(some));
 		}
 		for (Map.Entry<List<String>, List<Collection<@Nullable Object>>> some : this.inserted.entrySet()) {
@@ -216,12 +216,14 @@ final class TableRows {
 			List<@Nullable Object> values = new ArrayList<>();
 			columns.forEach((column) -> values.add(row.get(column)));
 			if (count < 0) {
-				List<List<@Nullable Object>> same = deleted.computeIfAbsent(columns, (known) -> new ArrayList<>());
+				List<List<@Nullable Object>> same = deleted.computeIfAbsent(columns,
+						(known) -> changes.scratch().list());
 				values.addAll(0, List.of(same.size(), -count));
 				same.add(values);
 			}
 			else if (count > 0) {
-				added.computeIfAbsent(columns, (known) -> new ArrayList<>()).addAll(Collections.nCopies(count, values));
+				added.computeIfAbsent(columns, (known) -> changes.scratch().list())
+					.addAll(Collections.nCopies(count, values));
 			}
 		});
 		int changed = 0;
@@ -262,18 +264,6 @@ final class TableRows {
 			.flatMap(List::stream)
 			.map((value) -> (value instanceof ByteBuffer bytes) ? bytes.array() : value)
 			.toArray();
-	}
-
-	/**
-	 * Split keys into parts that fit into a statement.
-	 */
-	static List<List<List<@Nullable Object>>> parts(Collection<List<@Nullable Object>> keys) {
-		List<List<@Nullable Object>> all = new ArrayList<>(keys);
-		List<List<List<@Nullable Object>>> parts = new ArrayList<>();
-		for (int i = 0; i < all.size(); i += KEYS_PER_STATEMENT) {
-			parts.add(all.subList(i, Math.min(i + KEYS_PER_STATEMENT, all.size())));
-		}
-		return parts;
 	}
 
 }

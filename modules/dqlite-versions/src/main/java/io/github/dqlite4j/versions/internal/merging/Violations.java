@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Parts;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import io.github.dqlite4j.versions.internal.text.RowText;
@@ -58,8 +59,10 @@ public final class Violations {
 	void insert(String table, List<String> columns, List<? extends Collection<@Nullable Object>> rows)
 			throws SQLException {
 		int most = Math.max(1, PARAMETERS / columns.size());
-		for (int i = 0; i < rows.size(); i += most) {
-			insertOrSplit(table, columns, rows.subList(i, Math.min(i + most, rows.size())));
+		for (List<Collection<@Nullable Object>> some : Parts.<Collection<@Nullable Object>>of(rows)) {
+			for (int i = 0; i < some.size(); i += most) {
+				insertOrSplit(table, columns, some.subList(i, Math.min(i + most, some.size())));
+			}
 		}
 	}
 

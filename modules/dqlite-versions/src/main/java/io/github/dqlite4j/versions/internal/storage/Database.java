@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
-import io.github.dqlite4j.jdbc.internal.nesting.Bookkeeping;
+import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -34,11 +34,27 @@ public final class Database {
 
 	private final Connection connection;
 
+	private Scratch scratch = Scratch.HEAP;
+
 	/**
 	 * Create an instance for a connection, which the caller closes.
 	 */
 	public Database(Connection connection) {
 		this.connection = connection;
+	}
+
+	/**
+	 * Return where the rows are kept that are read from here.
+	 */
+	public Scratch scratch() {
+		return this.scratch;
+	}
+
+	/**
+	 * Keep these rows in another place than the heap.
+	 */
+	public void use(Scratch scratch) {
+		this.scratch = scratch;
 	}
 
 	/**

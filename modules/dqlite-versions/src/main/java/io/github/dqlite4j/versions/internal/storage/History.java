@@ -194,7 +194,8 @@ public final class History {
 		TableShape key = key((after != null) ? after : Objects.requireNonNull(before));
 		boolean sameKey = before == null || after == null || before.history() == after.history()
 				|| key.hasKeyOf(key(before));
-		RowChanges changes = new RowChanges(table, sameKey ? List.copyOf(key.key().keySet()) : List.of());
+		RowChanges changes = new RowChanges(table, sameKey ? List.copyOf(key.key().keySet()) : List.of(),
+				this.database.scratch());
 		List<String> names = new ArrayList<>(first.equals(last) ? first : renamed(table, first, last));
 		boolean sameHistory = before != null && after != null && before.history() == after.history();
 		if (sameHistory) {
@@ -209,10 +210,10 @@ public final class History {
 			return changes;
 		}
 		if (before != null) {
-			this.database.query((row) -> changes.add(Row.read(row, names, 1), null), rows(before, first, from));
+			this.database.forEach((row) -> changes.add(Row.read(row, names, 1), null), rows(before, first, from));
 		}
 		if (after != null) {
-			this.database.query((row) -> changes.add(null, Row.read(row, last, 1)), rows(after, last, to));
+			this.database.forEach((row) -> changes.add(null, Row.read(row, last, 1)), rows(after, last, to));
 		}
 		return changes;
 	}
@@ -232,7 +233,8 @@ public final class History {
 	RowChanges uncommitted(SchemaObject table) throws SQLException {
 		List<String> columns = new ArrayList<>(TableShape.of(this.database, table.name()).columns());
 		columns.retainAll(new HistoryColumns(this.database, table.history()).names());
-		RowChanges changes = new RowChanges(table.name(), List.copyOf(key(table).key().keySet()));
+		RowChanges changes = new RowChanges(table.name(), List.copyOf(key(table).key().keySet()),
+				this.database.scratch());
 		addChanges(changes, columns, columns, "vc_u_" + table.history());
 		return changes;
 	}
@@ -261,8 +263,8 @@ public final class History {
 	 */
 	public MergedTable change(String name, long from, long to, @Nullable RowChanges changed) throws SQLException {
 		SchemaObject table = tables(to).get(name);
-		RowChanges rows = (changed != null) ? changed
-				: new RowChanges(name, (table != null) ? List.copyOf(key(table).key().keySet()) : List.of());
+		RowChanges rows = (changed != null) ? changed : new RowChanges(name,
+				(table != null) ? List.copyOf(key(table).key().keySet()) : List.of(), this.database.scratch());
 		Set<SchemaObject> before = definitions(name, from);
 		Set<SchemaObject> after = definitions(name, to);
 		Map<String, String> last = new LinkedHashMap<>(definedColumns(name, to));
@@ -279,7 +281,7 @@ public final class History {
 			this.database.forEach((row) -> values.putAll(Row.read(row, added, 1)), rows(table, added, to) + unchanged,
 					from, to);
 		}
-		return new MergedTable(after, !before.equals(after), first, last, values, rows, new HashMap<>());
+		return new MergedTable(after, !before.equals(after), first, last, values, rows, rows.scratch().map());
 	}
 
 	private Set<SchemaObject> definitions(String table, long point) throws SQLException {
@@ -295,7 +297,7 @@ public final class History {
 		first.forEach((column) -> cells.add("from_" + column));
 		cells.add("vc_to");
 		last.forEach((column) -> cells.add("to_" + column));
-		this.database.query((row) -> changes.add(side(row, first, 1), side(row, last, first.size() + 2)),
+		this.database.forEach((row) -> changes.add(side(row, first, 1), side(row, last, first.size() + 2)),
 				"SELECT " + Database.quote(cells) + " FROM " + source);
 	}
 

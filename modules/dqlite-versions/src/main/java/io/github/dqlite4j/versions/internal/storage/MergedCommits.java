@@ -1,9 +1,7 @@
 package io.github.dqlite4j.versions.internal.storage;
 
-import java.io.ByteArrayOutputStream;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param database the database of the branch
  */
 public record MergedCommits(Database database) {
-
-	private static final int PART = 1 << 20;
 
 	/**
 	 * Return whether a commit is stored.
@@ -62,20 +58,20 @@ public record MergedCommits(Database database) {
 	 * Return what a stored commit has changed, by table.
 	 */
 	public Map<String, MergedTable> changes(String hash) throws SQLException {
-		Map<String, ByteArrayOutputStream> contents = new LinkedHashMap<>();
+		Scratch scratch = this.database.scratch();
+		Map<String, List<byte[]>> contents = new LinkedHashMap<>();
 		Set<String> redefined = new HashSet<>();
 		this.database.forEach((row) -> {
-			contents.computeIfAbsent(row.getString(1), (name) -> new ByteArrayOutputStream())
-				.writeBytes(row.getBytes(3));
+			contents.computeIfAbsent(row.getString(1), (name) -> scratch.list()).add(row.getBytes(3));
 			if (row.getBoolean(2)) {
 				redefined.add(row.getString(1));
 			}
 		}, "SELECT name, definition, content FROM vc_merged JOIN vc_merged_table USING (seq) WHERE hash = ? ORDER BY name, part",
 				hash);
 		Map<String, MergedTable> tables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-		for (Map.Entry<String, ByteArrayOutputStream> table : contents.entrySet()) {
+		for (Map.Entry<String, List<byte[]>> table : contents.entrySet()) {
 			String name = table.getKey();
-			tables.put(name, MergedTableCodec.decode(name, redefined.contains(name), table.getValue().toByteArray()));
+			tables.put(name, MergedTableCodec.decode(name, redefined.contains(name), table.getValue(), scratch));
 		}
 		return tables;
 	}
@@ -105,11 +101,10 @@ public record MergedCommits(Database database) {
 		}
 		this.database.update("INSERT INTO vc_merged VALUES (?, ?, ?, ?, 1)", seq, hash, run, point);
 		for (MergedTable table : tables) {
-			byte[] content = MergedTableCodec.encode(table);
-			for (int start = 0; start < content.length; start += PART) {
+			int part = 0;
+			for (byte[] content : MergedTableCodec.encode(table)) {
 				this.database.update("INSERT INTO vc_merged_table VALUES (?, ?, ?, ?, ?, ?)", seq,
-						table.changes().table(), start / PART, !table.changes().rows().isEmpty(), table.redefined(),
-						Arrays.copyOfRange(content, start, Math.min(content.length, start + PART)));
+						table.changes().table(), part++, !table.changes().rows().isEmpty(), table.redefined(), content);
 			}
 			shown.add(run, seq, table.changes());
 		}
@@ -210,9 +205,16 @@ public record MergedCommits(Database database) {
 			List<String> key = List.copyOf(shape.key().keySet());
 			Set<String> known = new HashSet<>(shape.types().keySet());
 			known.remove("vc_old");
-			Map<List<String>, List<List<@Nullable Object>>> rows = new LinkedHashMap<>();
 			RowChanges changes = all.renamed(new RenamedColumns(this.database).in(table.name(), known)).by(key);
-			for (RowChange change : changes.rows().values()) {
+			for (List<RowChange> some : Parts.of(changes.rows().values())) {
+				insert(table, run, seq, key, known, some);
+			}
+		}
+
+		private void insert(SchemaObject table, long run, long seq, List<String> key, Set<String> known,
+				List<RowChange> changes) throws SQLException {
+			Map<List<String>, List<List<@Nullable Object>>> rows = new LinkedHashMap<>();
+			for (RowChange change : changes) {
 				Map<String, @Nullable Object> either = Objects
 					.requireNonNull((change.from() != null) ? change.from() : change.to());
 				if (key.stream().map(either::get).anyMatch(Objects::isNull)) {

@@ -7,12 +7,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MergedTableCodec {
 
+	private static final int PART = 1 << 20;
+
 	private static final int NULL = 0;
 
 	private static final int INTEGER = 1;
@@ -54,8 +58,11 @@ final class MergedTableCodec {
 	private MergedTableCodec() {
 	}
 
-	static byte[] encode(MergedTable table) {
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+	/**
+	 * Return the stored form, in parts of at most 1 MB.
+	 */
+	static List<byte[]> encode(MergedTable table) {
+		PartedOutput bytes = new PartedOutput(table.changes().scratch().list());
 		Deflater deflater = new Deflater(Deflater.BEST_SPEED);
 		try (DataOutputStream out = new DataOutputStream(
 				new BufferedOutputStream(new DeflaterOutputStream(bytes, deflater)))) {
@@ -83,7 +90,7 @@ final class MergedTableCodec {
 		finally {
 			deflater.end();
 		}
-		return bytes.toByteArray();
+		return bytes.parts;
 	}
 
 	private static void writeRow(DataOutputStream out, @Nullable Map<String, @Nullable Object> row,
@@ -133,9 +140,24 @@ final class MergedTableCodec {
 		}
 	}
 
-	static MergedTable decode(String name, boolean redefined, byte[] bytes) throws SQLException {
-		try (DataInputStream in = new DataInputStream(
-				new BufferedInputStream(new InflaterInputStream(new ByteArrayInputStream(bytes))))) {
+	static MergedTable decode(String name, boolean redefined, List<byte[]> content, Scratch scratch)
+			throws SQLException {
+		InputStream bytes = new SequenceInputStream(new Enumeration<InputStream>() {
+
+			private final Iterator<byte[]> rest = content.iterator();
+
+			@Override
+			public boolean hasMoreElements() {
+				return this.rest.hasNext();
+			}
+
+			@Override
+			public InputStream nextElement() {
+				return new ByteArrayInputStream(this.rest.next());
+			}
+
+		});
+		try (DataInputStream in = new DataInputStream(new BufferedInputStream(new InflaterInputStream(bytes)))) {
 			Set<SchemaObject> definitions = new LinkedHashSet<>();
 			for (int i = in.readInt(); i > 0; i--) {
 				List<String> parts = readTexts(in);
@@ -146,8 +168,8 @@ final class MergedTableCodec {
 			List<String> columns = readTexts(in);
 			in.readInt();
 			Map<String, @Nullable Object> added = readValues(in, columns);
-			RowChanges changes = new RowChanges(name, readTexts(in));
-			Map<List<@Nullable Object>, String> origins = new HashMap<>();
+			RowChanges changes = new RowChanges(name, readTexts(in), scratch);
+			Map<List<@Nullable Object>, String> origins = scratch.map();
 			readChanges(in, changes, origins);
 			return new MergedTable(definitions, redefined, before, after, added, changes, origins);
 		}
@@ -217,6 +239,35 @@ final class MergedTableCodec {
 			case BLOB -> in.readNBytes(in.readInt());
 			default -> throw new IOException("Unknown type " + type);
 		};
+	}
+
+	/**
+	 * Collects bytes as a list of parts.
+	 */
+	private static final class PartedOutput extends ByteArrayOutputStream {
+
+		private final List<byte[]> parts;
+
+		PartedOutput(List<byte[]> parts) {
+			this.parts = parts;
+		}
+
+		@Override
+		public void write(byte[] bytes, int offset, int length) {
+			if (size() + length > PART) {
+				close();
+			}
+			super.write(bytes, offset, length);
+		}
+
+		@Override
+		public void close() {
+			if (size() > 0) {
+				this.parts.add(toByteArray());
+				reset();
+			}
+		}
+
 	}
 
 }

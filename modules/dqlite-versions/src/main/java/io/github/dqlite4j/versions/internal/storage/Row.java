@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.DqliteResultSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a row by column. The rows of a result share the list of columns, so that
@@ -51,7 +50,7 @@ public final class Row extends AbstractMap<String, @Nullable Object> {
 	 * Return a row of a table that a merge redefines. Its conflict is shown while the
 	 * table still has its former types.
 	 */
-	public static Row converted(String definition, List<String> columns, List<@Nullable Object> values) {
+	public static Row converted(@Nullable String definition, List<String> columns, List<@Nullable Object> values) {
 		return new Row(columns, values.toArray(), definition);
 	}
 

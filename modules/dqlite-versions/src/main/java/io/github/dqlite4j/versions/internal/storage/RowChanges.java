@@ -9,9 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.RowChange;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a table that differ between two states, by key. If the table had different
@@ -23,11 +22,22 @@ public final class RowChanges {
 
 	private final List<String> key;
 
-	private final Map<List<@Nullable Object>, RowChange> rows = new LinkedHashMap<>();
+	private final Scratch scratch;
 
-	RowChanges(String table, List<String> key) {
+	private final Map<List<@Nullable Object>, RowChange> rows;
+
+	RowChanges(String table, List<String> key, Scratch scratch) {
 		this.table = table;
 		this.key = key;
+		this.scratch = scratch;
+		this.rows = scratch.map();
+	}
+
+	/**
+	 * Return where the rows are kept, which also has room for what is made of them.
+	 */
+	public Scratch scratch() {
+		return this.scratch;
 	}
 
 	/**
@@ -52,7 +62,8 @@ public final class RowChanges {
 	}
 
 	/**
-	 * Return the changes by key, which the caller may modify.
+	 * Return the changes by key, to which the caller may put and from which it may
+	 * remove.
 	 */
 	public Map<List<@Nullable Object>, RowChange> rows() {
 		return this.rows;
@@ -65,7 +76,7 @@ public final class RowChanges {
 		if (other.equals(this.key)) {
 			return this;
 		}
-		RowChanges changes = new RowChanges(this.table, other);
+		RowChanges changes = new RowChanges(this.table, other, this.scratch);
 		this.rows.values().forEach((change) -> changes.add(change.from(), null));
 		this.rows.values().forEach((change) -> changes.add(null, change.to()));
 		return changes;
@@ -136,7 +147,7 @@ public final class RowChanges {
 			return this;
 		}
 		RowChanges renamed = new RowChanges(this.table,
-				this.key.stream().map((column) -> names.getOrDefault(column, column)).toList());
+				this.key.stream().map((column) -> names.getOrDefault(column, column)).toList(), this.scratch);
 		this.rows.forEach((key, change) -> renamed.rows.put(key,
 				new RowChange(this.table, renamed(change.from(), names), renamed(change.to(), names))));
 		return renamed;
@@ -156,7 +167,7 @@ public final class RowChanges {
 	 * Return an instance for the same table and key, without changes.
 	 */
 	public RowChanges emptied() {
-		return new RowChanges(this.table, this.key);
+		return new RowChanges(this.table, this.key, this.scratch);
 	}
 
 	/**
