@@ -3,9 +3,11 @@ package io.github.dqlite4j.versions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.testing.IdleLimitNode;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,9 +52,13 @@ class LargeMergeTests {
 	}
 
 	@Test
-	void revertBringsBackDeletedRows() throws Exception {
+	void revertBringsBackDeletedRowsOnceItsFileHasRoom() throws Exception {
 		Connection main = filled("PRIMARY KEY");
 		run(main, "DELETE FROM item", "CALL dolt_commit('-Am', 'oops')");
+		assertThat(
+				inSmallHeap(List.of("sh", "-c", "ulimit -f 4000; exec \"$@\"", "sh"), main, "CALL dolt_revert('HEAD')"))
+			.contains("53100 Nothing was changed", System.getProperty("java.io.tmpdir"), "Make room there");
+		assertThat(query(main, "SELECT count(*) FROM item")).containsExactly("0");
 		assertThat(inSmallHeap(main, "CALL dolt_revert('HEAD')")).contains("done, 0 open files");
 		assertThat(query(main, TOTALS)).containsExactly(ROWS + " " + ROWS + " " + 2000 * ROWS);
 	}
@@ -72,6 +78,22 @@ class LargeMergeTests {
 		assertThat(query(main, "SELECT sum(stock) FROM item")).containsExactly("" + 100 * (ROWS + 6));
 	}
 
+	@Test
+	void mergeKeepsTheWriteLockWhileItsClientWorks() throws Exception {
+		try (IdleLimitNode impatient = new IdleLimitNode(this.directory);
+				Connection main = DriverManager.getConnection(impatient.url() + "?versions=true")) {
+			run(main, "CREATE TABLE item (id INTEGER PRIMARY KEY, stock INTEGER)", "INSERT INTO item VALUES (1, 1)",
+					"CALL dolt_commit('-Am', 'first')", "CALL dolt_checkout('-b', 'f')", "UPDATE item SET stock = 2",
+					"CALL dolt_commit('-Am', 'two')", "CALL dolt_checkout('main')", "UPDATE item SET stock = 3",
+					"CALL dolt_commit('-Am', 'three')");
+			main.unwrap(Versions.class).merge("f", MergeOptions.DEFAULT.withResolver((conflict) -> {
+				impatient.waitForTheLockInVain();
+				return conflict.theirs();
+			}));
+			assertThat(query(main, "SELECT stock FROM item")).containsExactly("2");
+		}
+	}
+
 	private static Connection filled(String key) throws SQLException {
 		Connection main = node.connect();
 		run(main, "CREATE TABLE item (id INTEGER " + key + ", stock INTEGER, text TEXT)",
@@ -82,7 +104,11 @@ class LargeMergeTests {
 	}
 
 	private String inSmallHeap(Connection connection, String sql) throws Exception {
-		try (JavaProcess client = JavaProcess.start(Files.createTempFile(this.directory, "client", ".log"), List.of(),
+		return inSmallHeap(List.of(), connection, sql);
+	}
+
+	private String inSmallHeap(List<String> wrapper, Connection connection, String sql) throws Exception {
+		try (JavaProcess client = JavaProcess.start(Files.createTempFile(this.directory, "client", ".log"), wrapper,
 				List.of("-Xmx32m", "-cp", System.getProperty("java.class.path"), StatementMain.class.getName(),
 						connection.getMetaData().getURL(), sql))) {
 			return client.awaitEnd();

@@ -1,6 +1,5 @@
 package io.github.dqlite4j.versions.internal.branches;
 
-import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -45,6 +44,7 @@ import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Scratch;
+import io.github.dqlite4j.versions.internal.storage.ScratchException;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
 import org.jspecify.annotations.Nullable;
@@ -110,17 +110,18 @@ public record BranchChanges(Branches branches, String branch) {
 	}
 
 	/**
-	 * Change the branch with any number of rows. The result must not need them.
+	 * Change the branch with any number of rows. The result must not need them. The node
+	 * can't tell this client's work on them from idling, so it is exempt from that limit.
 	 */
 	<T> T rewrite(Database.SqlFunction<Repository, T> change) throws SQLException {
 		return change((repository) -> {
-			Scratch scratch = new Scratch();
-			try (scratch) {
+			try (Scratch scratch = new Scratch()) {
 				repository.database().use(scratch);
+				repository.database().allowIdling();
 				return change.apply(repository);
 			}
-			catch (UncheckedIOException ex) {
-				throw scratch.failure(ex);
+			catch (ScratchException ex) {
+				throw new SQLException(ex.getMessage(), SqlState.DISK_FULL, ex.getCause());
 			}
 		});
 	}

@@ -297,6 +297,14 @@ public final class Database {
 		}
 	}
 
+	/**
+	 * Let the transactions of this connection keep the write lock while they send
+	 * nothing.
+	 */
+	public void allowIdling() throws SQLException {
+		this.connection.setClientInfo(DqliteConnection.MAY_IDLE, "true");
+	}
+
 	boolean isReadOnly() throws SQLException {
 		return this.connection.isReadOnly();
 	}

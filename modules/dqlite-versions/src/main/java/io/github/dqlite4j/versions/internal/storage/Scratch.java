@@ -1,9 +1,7 @@
 package io.github.dqlite4j.versions.internal.storage;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * they have taken an eighth of it, and then move to one private temporary file.
  * <p>
  * What is read from them may be a copy, so a caller must not rely on changing it. They
- * throw an {@link UncheckedIOException} if the file fails.
+ * throw a {@link ScratchException} if the file fails.
  */
 public final class Scratch implements AutoCloseable {
 
@@ -85,17 +82,6 @@ public final class Scratch implements AutoCloseable {
 			}
 		}
 		return this.file;
-	}
-
-	/**
-	 * Return the error for a failure of the file.
-	 */
-	public SQLException failure(UncheckedIOException ex) {
-		return new SQLException(
-				"Nothing was changed: the changed rows do not fit the heap, and their temporary file in "
-						+ this.directory + " has failed: " + ex.getCause()
-						+ ". Make room there, or set java.io.tmpdir to another directory",
-				SqlState.DISK_FULL, ex);
 	}
 
 	@Override

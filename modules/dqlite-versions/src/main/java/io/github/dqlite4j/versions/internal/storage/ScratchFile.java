@@ -1,7 +1,6 @@
 package io.github.dqlite4j.versions.internal.storage;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -14,6 +13,8 @@ import java.nio.file.StandardOpenOption;
  */
 final class ScratchFile {
 
+	private final Path directory;
+
 	private final FileChannel channel;
 
 	private final ScratchCodec codec = new ScratchCodec();
@@ -24,6 +25,7 @@ final class ScratchFile {
 	private long end = 1;
 
 	ScratchFile(Path directory) throws IOException {
+		this.directory = directory;
 		this.channel = FileChannel.open(Files.createTempFile(directory, "dqlite-merge-", null), StandardOpenOption.READ,
 				StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
 	}
@@ -51,7 +53,7 @@ final class ScratchFile {
 			return bytes.clear();
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
+			throw new ScratchException(this.directory, ex);
 		}
 	}
 
@@ -66,7 +68,7 @@ final class ScratchFile {
 			}
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
+			throw new ScratchException(this.directory, ex);
 		}
 	}
 

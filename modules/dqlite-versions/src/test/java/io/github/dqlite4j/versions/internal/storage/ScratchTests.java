@@ -1,6 +1,5 @@
 package io.github.dqlite4j.versions.internal.storage;
 
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link Scratch}, against the collections of the JDK.
@@ -63,17 +61,6 @@ class ScratchTests {
 			list.addAll(List.of("a", "b", "a"));
 			assertThat(list).containsExactly("a", "b", "a");
 		}
-	}
-
-	@Test
-	void failureOfTheFileNamesTheDirectoryAndTheRemedy() {
-		Scratch scratch = new Scratch(0, this.directory);
-		List<String> list = scratch.list();
-		list.add("a");
-		scratch.close();
-		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> list.add("b"))
-			.satisfies((ex) -> assertThat((Throwable) scratch.failure(ex))
-				.hasMessageContainingAll("Nothing was changed", this.directory.toString(), "java.io.tmpdir"));
 	}
 
 	private static Map<String, Object> row(Random random) {
