@@ -106,11 +106,25 @@ class TranslatorTests {
 		assertThat(EngineErrors.explain(failure, statement).getMessage()).contains("unicodeOrder", "upgrade all nodes");
 	}
 
+	@Test
+	void comparisonOfTimesGetsAWiderConditionForAnIndex() throws SQLException {
+		String query = "select id from item where created <= '2024-03-01 10:00:00'";
+		Target strict = new Target(Target.Use.STATEMENT, Target.Strictness.STRICT);
+		String test = translate(strict, List.of(), query).statement().sql().split(" where ", 2)[1];
+		assertThat(translate(strict, List.of("CREATE INDEX made ON item (created)"), query).statement().sql())
+			.contains(test, "created <= ");
+		assertThat(test).doesNotContain("created <= ");
+	}
+
 	private static Translation translate(String sql, Object... values) throws SQLException {
+		return translate(new Target(Target.Use.STATEMENT, Target.Strictness.LENIENT), List.of(), sql, values);
+	}
+
+	private static Translation translate(Target target, List<String> indexes, String sql, Object... values)
+			throws SQLException {
 		SqlStatement statement = SqlParser.parse(sql).get(0);
-		Table item = new Table(ITEM, List.of());
-		return new Translator((schema, name) -> name.equalsIgnoreCase("item") ? item : null,
-				new Target(Target.Use.STATEMENT, Target.Strictness.LENIENT))
+		Table item = new Table(ITEM, indexes);
+		return new Translator((schema, name) -> name.equalsIgnoreCase("item") ? item : null, target)
 			.translate(statement, Arrays.copyOf(values, statement.parameterCount()), null);
 	}
 

@@ -30,7 +30,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
-import io.github.dqlite4j.jdbc.internal.translation.spellings.OtherTimes;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
@@ -74,7 +74,7 @@ public final class Comparisons {
 		List<Value> converted = UnconvertedDates.converted(context, operands, orders);
 		TimeComparison times = TimeComparison.of(context, converted, orders);
 		if (times != null) {
-			return new OtherTimes(times).forms(converted);
+			return new TimeOperands(times).forms(converted);
 		}
 		if (operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
 			return decimals(context, operands, orders);

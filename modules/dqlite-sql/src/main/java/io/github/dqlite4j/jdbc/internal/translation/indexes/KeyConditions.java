@@ -26,8 +26,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
-import io.github.dqlite4j.jdbc.internal.translation.spellings.OtherTimes;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.SpellingLookup;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
@@ -122,7 +122,7 @@ final class KeyConditions {
 			return this.bounds.containsKey(List.of(rows.sql(), ">=")) ? withNumbers : bound;
 		}
 		return (range != null) ? range + " OR " + rows.sql() + " = " + value.sql()
-				: rows.sql() + " IN (" + new OtherTimes(times).spelled(value).get(0) + ", " + value.sql() + ")";
+				: rows.sql() + " IN (" + new TimeOperands(times).spelled(value).get(0) + ", " + value.sql() + ")";
 	}
 
 	private @Nullable String ofKey(Value rows, IndexKey key, String operator, Value value) throws SQLException {

@@ -19,8 +19,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.spellings.OtherTimes;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.SpellingLookup;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
@@ -105,7 +105,7 @@ public final class KeySets {
 			if (form == null || item.origin().isBoundToRows()) {
 				return null;
 			}
-			forms.addAll((times != null) ? new OtherTimes(times).spelled(item) : List.of(form));
+			forms.addAll((times != null) ? new TimeOperands(times).spelled(item) : List.of(form));
 		}
 		String query = "VALUES (" + String.join("), (", forms) + ")";
 		if (decimals && this.key == null && items.size() <= MOST_LOOKED_UP) {

@@ -19,7 +19,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
-import io.github.dqlite4j.jdbc.internal.translation.spellings.OtherTimes;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +35,13 @@ final class TimeRanges {
 
 	private final TimeComparison times;
 
-	private final OtherTimes others;
+	private final TimeOperands others;
 
 	private final Context context;
 
 	TimeRanges(TimeComparison times) {
 		this.times = times;
-		this.others = new OtherTimes(times);
+		this.others = new TimeOperands(times);
 		this.context = times.context();
 	}
 
@@ -126,7 +126,7 @@ final class TimeRanges {
 	private boolean mayHaveOffset(Value value) {
 		String literal = value.text();
 		return mayHaveT() && value.is(Kind.TEXT) && value.known() != null
-				&& (literal == null || OtherTimes.hasOffset(literal));
+				&& (literal == null || TimeOperands.hasOffset(literal));
 	}
 
 	/**

@@ -1,7 +1,8 @@
 /**
  * Finds and keeps values that are stored in another spelling than the driver's, as by an
- * earlier release or a program for SQLite. {@link EqualSpellings}, {@link OtherTimes} and
- * {@link UnconvertedDates} serve comparisons, and {@link KeptSpellings} serves writes.
+ * earlier release or a program for SQLite. {@link EqualSpellings}, {@link TimeOperands}
+ * and {@link UnconvertedDates} serve comparisons, and {@link KeptSpellings} serves
+ * writes.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: {@code SpellingTests}.
  */

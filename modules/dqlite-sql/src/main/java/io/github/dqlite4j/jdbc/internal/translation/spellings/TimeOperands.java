@@ -20,15 +20,16 @@ import io.github.dqlite4j.jdbc.type.TemporalText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a {@link TimeComparison} find the rows that are not of their column's kind:
- * epochs, times in a column of dates, and instants among local times or the reverse.
- * Earlier releases, Hibernate and programs for SQLite store those.
+ * Writes the operands of each {@link TimeComparison}, so that it also finds the rows that
+ * are not of their column's kind: epochs, times in a column of dates, and instants among
+ * local times or the reverse. Earlier releases, Hibernate and programs for SQLite store
+ * those.
  * <p>
  * In Berlin, a {@code Timestamp} beside the local time {@code made} becomes
  * {@code CASE WHEN substr(made, -1) = 'Z' THEN ?2 ELSE ?1 END}, with its time in UTC as
  * the second parameter.
  */
-public final class OtherTimes {
+public final class TimeOperands {
 
 	private final TimeComparison times;
 
@@ -36,7 +37,7 @@ public final class OtherTimes {
 
 	private final @Nullable Value subject;
 
-	public OtherTimes(TimeComparison times) {
+	public TimeOperands(TimeComparison times) {
 		this.times = times;
 		this.context = times.context();
 		this.subject = times.subject();
