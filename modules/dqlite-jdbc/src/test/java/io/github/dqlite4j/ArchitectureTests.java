@@ -81,7 +81,7 @@ class ArchitectureTests {
 					"client client.internal client.net jdbc.internal.replay jdbc.internal.syntax jdbc.internal.text "
 							+ "jdbc.sql protocol"),
 			Map.entry("jdbc.internal.replay.suspension",
-					"client.net jdbc.internal.replay jdbc.internal.text jdbc.sql protocol"),
+					"client client.net jdbc.internal.replay jdbc.internal.text jdbc.sql protocol"),
 			Map.entry("jdbc.internal.session",
 					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover jdbc.sql "
 							+ "jdbc.type protocol"),
