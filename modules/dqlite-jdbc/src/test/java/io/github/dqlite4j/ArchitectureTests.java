@@ -97,8 +97,8 @@ class ArchitectureTests {
 							+ "jdbc.internal.text jdbc.internal.transaction jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.sequences",
 					"client client.net jdbc.internal.definitions jdbc.internal.execution jdbc.internal.identity "
-							+ "jdbc.internal.session jdbc.internal.syntax jdbc.internal.text jdbc.internal.transaction "
-							+ "jdbc.internal.translation jdbc.sql jdbc.type protocol"),
+							+ "jdbc.internal.schema jdbc.internal.session jdbc.internal.syntax jdbc.internal.text "
+							+ "jdbc.internal.transaction jdbc.internal.translation jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.dispatch",
 					"client client.internal client.net jdbc.internal.definitions jdbc.internal.execution "
 							+ "jdbc.internal.functions jdbc.internal.hook jdbc.internal.replay jdbc.internal.schema "
