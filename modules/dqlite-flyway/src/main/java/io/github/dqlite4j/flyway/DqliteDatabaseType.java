@@ -10,6 +10,7 @@ import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.callback.CallbackExecutor;
 import org.flywaydb.core.internal.database.base.BaseDatabaseType;
 import org.flywaydb.core.internal.exception.FlywaySqlException;
+import org.flywaydb.core.internal.jdbc.ExecutionTemplate;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
@@ -81,6 +82,13 @@ public class DqliteDatabaseType extends BaseDatabaseType {
 	public DqliteDatabase createDatabase(Configuration configuration, JdbcConnectionFactory jdbcConnectionFactory,
 			@Nullable StatementInterceptor statementInterceptor) {
 		return new DqliteDatabase(configuration, jdbcConnectionFactory, statementInterceptor);
+	}
+
+	@Override
+	public ExecutionTemplate createTransactionalExecutionTemplate(Connection connection, boolean rollbackOnException) {
+		ExecutionTemplate transaction = super.createTransactionalExecutionTemplate(connection, rollbackOnException);
+		return (SharedConnection.interceptorOf(connection) instanceof MigrationConnection transactions)
+				? transactions.watch(transaction) : transaction;
 	}
 
 	@Override

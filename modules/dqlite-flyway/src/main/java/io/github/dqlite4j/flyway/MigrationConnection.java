@@ -2,7 +2,10 @@ package io.github.dqlite4j.flyway;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.Callable;
 
+import io.github.dqlite4j.flyway.internal.NotAppliedNote;
+import org.flywaydb.core.internal.jdbc.ExecutionTemplate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +26,9 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 
 	private @Nullable Pragmas pragmas;
 
-	private int commits;
+	private boolean hasLockedHistory;
+
+	private boolean hasCommittedPart;
 
 	MigrationConnection(Connection target, LockRetries retries) {
 		this.target = target;
@@ -39,10 +44,45 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 	}
 
 	/**
-	 * Return how many calls of {@code commit} have succeeded.
+	 * Record that a step begins with the lock of the history, such as a migration.
 	 */
-	int commits() {
-		return this.commits;
+	void beginStep() {
+		this.hasLockedHistory = true;
+		this.hasCommittedPart = false;
+	}
+
+	/**
+	 * Return whether a migration has committed by itself, and has not reached its end.
+	 */
+	boolean hasCommittedPart() {
+		return this.hasCommittedPart;
+	}
+
+	/**
+	 * Follow a transaction that Flyway begins and commits. One before the first
+	 * migration, such as the validation, tells when it was not applied.
+	 * {@link MigrationLock} does so for migrations. What comes after them are callbacks,
+	 * which a second run may skip.
+	 */
+	ExecutionTemplate watch(ExecutionTemplate transaction) {
+		return new ExecutionTemplate() {
+
+			@Override
+			public <T> T execute(Callable<T> work) {
+				try {
+					T result = transaction.execute(work);
+					MigrationConnection.this.hasCommittedPart = false;
+					return result;
+				}
+				catch (RuntimeException ex) {
+					if (!MigrationConnection.this.hasLockedHistory) {
+						NotAppliedNote.addTo(ex);
+					}
+					throw ex;
+				}
+			}
+
+		};
 	}
 
 	@Override
@@ -64,7 +104,7 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 			case "commit" -> {
 				this.writeLock.released();
 				this.target.commit();
-				this.commits++;
+				this.hasCommittedPart = true;
 				return true;
 			}
 			case "rollback" -> {

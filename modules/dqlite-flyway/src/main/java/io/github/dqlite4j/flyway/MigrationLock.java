@@ -58,13 +58,13 @@ final class MigrationLock {
 				return callable.call();
 			}
 			MigrationLease lease = new MigrationLease(this.connection, this.database, history);
-			int commits = this.transactions.commits();
+			this.transactions.beginStep();
 			try {
 				acquire(history, lease);
 				return executeLocked(callable, lease);
 			}
 			catch (SQLException | RuntimeException ex) {
-				if (!lease.wasTaken() && this.transactions.commits() == commits) {
+				if (!lease.wasTaken() && !this.transactions.hasCommittedPart()) {
 					NotAppliedNote.addTo(ex);
 				}
 				throw ex;

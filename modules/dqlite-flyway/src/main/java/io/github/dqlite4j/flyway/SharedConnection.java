@@ -51,6 +51,15 @@ final class SharedConnection implements InvocationHandler {
 		});
 	}
 
+	/**
+	 * Return what intercepts a connection, or {@code null} if it is not one of ours.
+	 */
+	static @Nullable Interceptor interceptorOf(Connection connection) {
+		return (Proxy.isProxyClass(connection.getClass())
+				&& Proxy.getInvocationHandler(connection) instanceof SharedConnection shared) ? shared.interceptor
+						: null;
+	}
+
 	private static Connection proxy(Connection target, Interceptor interceptor) {
 		return (Connection) Proxy.newProxyInstance(SharedConnection.class.getClassLoader(),
 				new Class<?>[] { Connection.class }, new SharedConnection(target, interceptor));

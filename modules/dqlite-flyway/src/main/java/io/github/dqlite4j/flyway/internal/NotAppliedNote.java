@@ -7,22 +7,21 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.FailureOutcome;
 
 /**
- * Says that a failure of Flyway came from the cluster, and has left nothing of its
- * migration behind. It travels as a suppressed exception, because callers catch the types
- * of Flyway.
+ * Says that a failure of Flyway came from the cluster, and has left nothing half done. It
+ * travels as a suppressed exception, because callers catch the types of Flyway.
  */
 public final class NotAppliedNote extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
 	private NotAppliedNote() {
-		super("The cluster has interrupted the migration, and nothing of it was applied. Run Flyway again", null, false,
+		super("The cluster has interrupted a transaction, and nothing of it was applied. Run Flyway again", null, false,
 				false);
 	}
 
 	/**
 	 * Add the note, if the driver says that the last transaction was not applied.
-	 * @param failure the failure of a migration that has committed nothing before
+	 * @param failure the failure of a step that has committed nothing before
 	 */
 	public static void addTo(Throwable failure) {
 		if (causes(failure)

@@ -13,9 +13,9 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer;
 
 /**
- * Runs Flyway a second time if the leader was lost during a migration. A failed start
- * would stop this instance's node too, and so take the majority from a cluster of three.
- * There is no third run, because the migration may be what crashes the nodes.
+ * Runs Flyway a second time if the leader was lost before or during a migration. A failed
+ * start would stop this instance's node too, and so take the majority from a cluster of
+ * three. There is no third run, because the migration may be what crashes the nodes.
  * <p>
  * It calls Boot's initializer in place of Spring, as the processor of
  * {@code @PostConstruct} does, and also comes after all ordinary processors. A strategy
@@ -49,7 +49,7 @@ final class MigrationRepeater implements MergedBeanDefinitionPostProcessor {
 				if (!NotAppliedNote.isOn(ex)) {
 					throw ex;
 				}
-				logger.warn("The dqlite cluster has interrupted a migration, and nothing of it was applied."
+				logger.warn("The dqlite cluster has interrupted a transaction of Flyway, and nothing of it was applied."
 						+ " Flyway runs once more");
 				logger.debug("The first run has failed", ex);
 				migrate(initializer);

@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.flyway;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,6 +11,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.flywaydb.core.api.callback.BaseCallback;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
@@ -25,16 +27,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a start whose leader is killed during a migration.
+ * Tests for a start whose leader is killed while Flyway runs.
  */
 @Tag("slow")
 class InterruptedMigrationTests {
@@ -74,6 +81,45 @@ class InterruptedMigrationTests {
 		killing(event, 1).withPropertyValues("spring.flyway.group=" + group)
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(this.runs).hasValue(2);
+		assertThat(entries()).containsExactly("first", "last");
+	}
+
+	@Test
+	void startSurvivesTheLossOfTheLeaderAtEachCommit() throws Exception {
+		int commit = 0;
+		do {
+			commit++;
+			this.runs.set(0);
+			writeScripts();
+			killingBeforeCommit(commit).run((context) -> assertThat(context).hasNotFailed());
+			assertThat(entries()).as("commit %d", commit).containsExactly("first", "last");
+		}
+		while (this.runs.get() >= commit);
+		assertThat(commit).as("the validation, the history and two scripts").isGreaterThan(4);
+	}
+
+	@Test
+	void callbackThatWouldNotRunAgainFailsTheStart() throws Exception {
+		application().withBean(Callback.class, () -> new BaseCallback() {
+
+			@Override
+			public boolean supports(Event event, Context context) {
+				return event == Event.AFTER_MIGRATE_APPLIED;
+			}
+
+			@Override
+			public void handle(Event event, Context context) {
+				new JdbcTemplate(new SingleConnectionDataSource(context.getConnection(), true))
+					.execute("INSERT INTO log VALUES ('lost')");
+				replaceLeader();
+			}
+
+			@Override
+			public String getCallbackName() {
+				return "killer";
+			}
+
+		}).run((context) -> assertThat(context).hasFailed());
 		assertThat(entries()).containsExactly("first", "last");
 	}
 
@@ -136,6 +182,30 @@ class InterruptedMigrationTests {
 			}
 
 		});
+	}
+
+	/**
+	 * Return an application that kills the leader before one commit of Flyway, and counts
+	 * them all.
+	 */
+	private ApplicationContextRunner killingBeforeCommit(int number) {
+		MethodInterceptor killer = (call) -> {
+			if (call.getMethod().getName().equals("commit") && this.runs.incrementAndGet() == number) {
+				replaceLeader();
+			}
+			return call.proceed();
+		};
+		return application().withBean(FlywayConfigurationCustomizer.class,
+				() -> (flyway) -> flyway.dataSource(new DelegatingDataSource(flyway.getDataSource()) {
+
+					@Override
+					public Connection getConnection() throws SQLException {
+						ProxyFactory connection = new ProxyFactory(Connection.class, killer);
+						connection.setTarget(super.getConnection());
+						return (Connection) connection.getProxy();
+					}
+
+				}));
 	}
 
 	private ApplicationContextRunner application() {
