@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Timeout(120)
 class UnreservedLockTests {
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.jdbc.internal.transaction.Nesting");
+	private final Logger logger = (Logger) LoggerFactory
+		.getLogger("io.github.dqlite4j.jdbc.internal.transaction.Nesting");
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
