@@ -101,6 +101,7 @@ final class ArchiveSource {
 			replayed.warnings().forEach((warning) -> output.err().println("Warning: " + warning));
 			ReplayedBackup backup = new ReplayedBackup(replayed);
 			String name = choose(backup.databases(), replayed.reached());
+			progress.showTime("checksum " + name);
 			backup.write(new DatabaseName(name), work.path(), target);
 			Map<String, Object> origin = new LinkedHashMap<>();
 			origin.put("from", name);
