@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -87,7 +88,7 @@ public enum MemberState {
 	 * Return a warning if the cluster can't lose another voter.
 	 * @param members all members
 	 * @param hadThreeVoters whether the cluster is known to have had three voters; two
-	 * are no warning otherwise
+	 * are no warning otherwise, unless a third member is on its way
 	 * @return the warning, or {@code null}
 	 */
 	public static @Nullable String warning(Map<NodeInfo, MemberState> members, boolean hadThreeVoters) {
@@ -95,16 +96,17 @@ public enum MemberState {
 		List<NodeInfo> failed = voters.stream().filter((voter) -> members.get(voter) != OK).toList();
 		int working = voters.size() - failed.size();
 		int quorum = voters.size() / 2 + 1;
-		if (working > quorum || voters.size() < (hadThreeVoters ? 2 : 3)) {
+		Optional<NodeInfo> nextVoter = members.keySet()
+			.stream()
+			.filter((member) -> member.role() != NodeRole.VOTER && members.get(member) == BEHIND)
+			.findFirst();
+		if (working > quorum || voters.size() < ((hadThreeVoters || nextVoter.isPresent()) ? 2 : 3)) {
 			return null;
 		}
 		if (failed.isEmpty()) {
-			return "The next failure stops the dqlite cluster: only 2 voters are left. " + members.keySet()
-				.stream()
-				.filter((member) -> members.get(member) == BEHIND)
-				.findFirst()
-				.map((next) -> "Stop no node until " + next.address() + " has the data and votes.")
-				.orElse("Add a third node.");
+			return "The next failure stops the dqlite cluster: only 2 voters are left. "
+					+ nextVoter.map((next) -> "Stop no node until " + next.address() + " has the data and votes.")
+						.orElse("Add a third node.");
 		}
 		return ((working == quorum) ? "The next failure stops the dqlite cluster: " : "The dqlite cluster may stop: ")
 				+ working + " of " + voters.size() + " voters work, and it needs " + quorum + ". "

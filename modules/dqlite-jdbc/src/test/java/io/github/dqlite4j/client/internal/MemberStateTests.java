@@ -53,12 +53,13 @@ class MemberStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "GONE, Add a third node.", "BEHIND, Stop no node until db3:9001 has the data and votes." })
-	void adviceForTwoVoters(MemberState third, String advice) {
+	@CsvSource({ "GONE, true, Add a third node.", "BEHIND, true, Stop no node until db3:9001 has the data and votes.",
+			"BEHIND, false, Stop no node until db3:9001 has the data and votes." })
+	void adviceForTwoVoters(MemberState third, boolean hadThreeVoters, String advice) {
 		Map<NodeInfo, MemberState> members = Map.of(new NodeInfo(1, "db1:9001", NodeRole.VOTER), MemberState.OK,
 				new NodeInfo(2, "db2:9001", NodeRole.VOTER), MemberState.OK,
 				new NodeInfo(3, "db3:9001", NodeRole.STANDBY), third);
-		assertThat(MemberState.warning(members, true)).endsWith(advice);
+		assertThat(MemberState.warning(members, hadThreeVoters)).endsWith(advice);
 	}
 
 }
