@@ -63,7 +63,8 @@ final class WriteLock {
 			if (!this.waiting) {
 				this.waiting = true;
 				LOG.info("Waiting for the write lock of " + this.connection.getMetaData().getURL()
-						+ ": another instance is migrating or writing (" + ex.getMessage() + ")");
+						+ ": another instance is migrating or writing. Flyway keeps trying beyond the busy timeout ("
+						+ ex.getMessage() + ")");
 			}
 			return false;
 		}
