@@ -199,6 +199,16 @@
 							</execution>
 						</executions>
 					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-javadoc-plugin</artifactId>
+						<configuration>
+							<!-- both modules have this package, and Javadoc refuses two descriptions -->
+							<sourceFileExcludes combine.children="append">
+								<sourceFileExclude>**/jdbc/type/package-info.java</sourceFileExclude>
+							</sourceFileExcludes>
+						</configuration>
+					</plugin>
 				</plugins>
 			</build>
 		</profile>
