@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * avg(made)   avg(iif(typeof(made) IN ('text', 'blob'), dqlite_fail(…), made))
- * made = 17   iif(typeof(made) = 'text' AND (17) <> 0, dqlite_fail(…), made = 17)
+ * made = 17   iif(typeof(made) = 'text' AND (17) &lt;&gt; 0, dqlite_fail(…), made = 17)
  * </pre>
  */
 public final class TypeGuards {
