@@ -181,7 +181,7 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "applied_index", 0, raft_last_applied(raft));
 	add_value(&table, "stalled_ms", 0, node_watch_stalled(node_of(g)));
 	add_value(&table, "write_ahead_bytes", 0, page_counts_update(&node_of(g)->vfs).wal + g->config->workspace.old_generations);
-	add_value(&table, "log_format", 0, log_format_of(node_of(g)));
+	add_value(&table, "log_format", 0, workspace_follow_log_format(node_of(g)));
 	add_value(&table, "newest_log_format", 0, NEWEST_LOG_FORMAT);
 	add_value(&table, "lock_waits", 0, locks->waits);
 	add_value(&table, "lock_wait_us", 0, locks->wait_ns / 1000);

@@ -114,6 +114,15 @@ void workspace_divide(struct dqlite_node *node)
 	}
 	const uint64_t by_memory = whole_megabytes(spare / COPIES_IN_COMMIT);
 	config->workspace.transaction_limit = limits->transaction_size_is_default != 0 ? by_memory : 0;
-	const bool has_parts = log_format_of(node) >= LOG_WITH_PARTS && (smallest == 0 || !member_memory_holds_data(&node->raft));
+	config->workspace.log_format = log_format_of(node);
+	const bool has_parts = config->workspace.log_format >= LOG_WITH_PARTS && (smallest == 0 || !member_memory_holds_data(&node->raft));
 	config->workspace.largest_entry = has_parts ? whole_megabytes(within(within(AMPLE, limits->log_size), by_memory)) : 0;
+}
+
+uint64_t workspace_follow_log_format(struct dqlite_node *node)
+{
+	if (node->config.workspace.log_format != log_format_of(node)) {
+		workspace_divide(node);
+	}
+	return node->config.workspace.log_format;
 }

@@ -20,12 +20,16 @@ struct dqlite_node;
 struct workspace {
 	uint64_t largest_database;              /* of those that are open */
 	uint64_t old_generations;
+	uint64_t log_format;
 	atomic_uint_fast64_t transaction_limit; /* without parts; 0 unless it follows the memory */
 	atomic_uint_fast64_t largest_entry;     /* a larger transaction is sent in parts; 0 if there are none */
 };
 
 /* Sets the limits of statements, temporary files and transactions by what is spare now. */
 void workspace_divide(struct dqlite_node *node);
+
+/* Returns the format of the log, and lets the limits follow at once if it is new. */
+uint64_t workspace_follow_log_format(struct dqlite_node *node);
 
 /* The bytes for the cache and the tables of pages. Any thread may ask. */
 uint64_t workspace_for_pages(uint64_t workspace);

@@ -169,11 +169,11 @@ class ShortageTests {
 	@Tag("cost")
 	void commitInPartsThatGetsNoMemoryIsNotApplied() throws Exception {
 		NodeClient node = new NodeClient(TcpAddress.resolve(start(1, true).address()), Awaiting.DEADLINE);
-		Awaiting.until("the log takes parts", () -> node.logFormat().current() == LogFormat.BUNDLED);
 		String insert = "INSERT INTO t SELECT -1, randomblob(100000) FROM (WITH RECURSIVE n(i) AS"
 				+ " (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 40) SELECT i FROM n)";
 		try (Connection connection = DriverManager.getConnection(url())) {
 			connection.setAutoCommit(false);
+			Awaiting.until("the log takes parts", () -> node.logFormat().current() == LogFormat.BUNDLED);
 			Sql.execute(connection, insert);
 			order(LEAST_SIZE, 1_000_000);
 			assertThatExceptionOfType(SQLException.class).isThrownBy(connection::commit)
