@@ -1,5 +1,7 @@
 #include "shared_commit.h"
 
+#include <uv.h>
+
 #include "../command.h"
 #include "../gateway.h"
 #include "../utils.h"
@@ -10,6 +12,9 @@
 
 /* A larger commit gets an entry of its own, so that it does not delay earlier ones. */
 enum { MOST_PAGES = 256 };
+
+/* While other writers wait for the lock, an entry waits until it has so many commits, but no longer than this. */
+enum { FULL_ENTRY = 8, FILLING_MILLISECONDS = 2 };
 
 static struct exec *first_of(queue *waiting)
 {
@@ -44,12 +49,45 @@ void shared_commit_init(struct shared_commit *commit)
 
 static void proceed(struct raft_timer *timer);
 
-/* Raft must not be called from its callbacks, so answers and the next entry follow in the next round of the loop. */
+static bool has_next_entry(const struct shared_commit *commit)
+{
+	return queue_empty(&commit->sent) && !queue_empty(&commit->gathered);
+}
+
+/* The milliseconds for which the next entry still waits for more commits */
+static uint64_t time_to_fill(struct shared_commit *commit)
+{
+	const struct db *db = CONTAINER_OF(commit, struct db, commit);
+	if (queue_empty(&db->pending_queue) || raft_state(commit->raft) != RAFT_LEADER) {
+		return 0;
+	}
+	unsigned commits = 0;
+	queue *link;
+	QUEUE_FOREACH(link, &commit->gathered)
+	{
+		const struct exec *exec = QUEUE_DATA(link, struct exec, commit.link);
+		if (!exec->commit.has_pages || exec->commit.keeps_lock || ++commits == FULL_ENTRY) {
+			return 0;
+		}
+	}
+	const uint64_t waited = (uv_hrtime() - commit->filling_since_ns) / 1000000;
+	return waited < FILLING_MILLISECONDS ? FILLING_MILLISECONDS - waited : 0;
+}
+
+/* Raft must not be called from its callbacks, so answers and the next entry follow in a later round of the loop. */
 void shared_commit_proceed_soon(struct shared_commit *commit)
 {
-	const bool has_work = !queue_empty(&commit->settled) || (queue_empty(&commit->sent) && !queue_empty(&commit->gathered));
-	if (has_work && commit->timer.handle == NULL) {
-		raft_timer_start(commit->raft, &commit->timer, 0, 0, proceed);
+	if (queue_empty(&commit->settled) && !has_next_entry(commit)) {
+		return;
+	}
+	const uint64_t delay = queue_empty(&commit->settled) ? time_to_fill(commit) : 0;
+	/* A node that stops can't start a timer. */
+	if (commit->is_filling && delay == 0 && raft_state(commit->raft) == RAFT_LEADER) {
+		raft_timer_stop(commit->raft, &commit->timer);
+	}
+	if (commit->timer.handle == NULL) {
+		commit->is_filling = delay > 0;
+		raft_timer_start(commit->raft, &commit->timer, delay, 0, proceed);
 	}
 }
 
@@ -77,6 +115,7 @@ static void entry_ended(struct raft_apply *apply, int status)
 	struct db *db = CONTAINER_OF(apply, struct db, commit.apply);
 	if (status == RAFT_OK) {
 		db->read_index = apply->index;
+		db->commit.filling_since_ns = uv_hrtime();
 		db->commit.seen = db->commit.seen == &db->commit.sent ? NULL : db->commit.seen;
 	} else {
 		fail_all(&db->commit, status);
@@ -155,7 +194,9 @@ static void proceed(struct raft_timer *timer)
 	struct db *db = CONTAINER_OF(timer, struct db, commit.timer);
 	struct shared_commit *commit = &db->commit;
 	raft_timer_stop(commit->raft, timer);
-	if (queue_empty(&commit->sent) && !queue_empty(&commit->gathered)) {
+	const bool is_due = has_next_entry(commit) && (commit->is_filling || time_to_fill(commit) == 0);
+	commit->is_filling = false;
+	if (is_due) {
 		send_gathered(db);
 	}
 
@@ -163,6 +204,7 @@ static void proceed(struct raft_timer *timer)
 	queue settled;
 	queue_init(&settled);
 	move_all(&commit->settled, &settled);
+	shared_commit_proceed_soon(commit);
 	if (!queue_empty(&settled) && db->active_leader != NULL && pending_are_abandoned(file_of_first(&settled))) {
 		gateway__close_leader(db->active_leader->data);
 	}
@@ -236,6 +278,7 @@ bool shared_commit_holds_back(struct exec *exec, void (*resume)(struct exec *exe
 	}
 	*wait = (struct commit_wait){ .state = COMMIT_HOLDS_BACK, .resume = resume };
 	queue_insert_tail(seen, &wait->link);
+	shared_commit_proceed_soon(&leader->db->commit);
 	return true;
 }
 
@@ -278,15 +321,16 @@ enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exe
 
 	wait->state = COMMIT_WAITS;
 	wait->resume = resume;
+	/* The statements of one request are not mixed with others. */
+	wait->keeps_lock = !has_ended || (new.pages > 0 && !wait->has_pages) || (exec->tail != NULL && exec->tail[0] != '\0');
 	if (wait->has_pages && queue_empty(&commit->gathered)) {
 		commit->raft = leader->raft;
 		commit->term = leader->raft->current_term;
+		commit->filling_since_ns = uv_hrtime();
 	}
 	queue_insert_tail(wait->has_pages ? &commit->gathered : newest_waiting(commit), &wait->link);
 	shared_commit_proceed_soon(commit);
-	/* The statements of one request are not mixed with others. */
-	const bool keeps_lock = !has_ended || (new.pages > 0 && !wait->has_pages) || (exec->tail != NULL && exec->tail[0] != '\0');
-	return keeps_lock ? COMMIT_WAIT : COMMIT_WAIT_WITHOUT_LOCK;
+	return wait->keeps_lock ? COMMIT_WAIT : COMMIT_WAIT_WITHOUT_LOCK;
 }
 
 bool shared_commit_apply(struct db *db)

@@ -3,7 +3,8 @@
 
 /*
  * Lets transactions share an entry of the log. A commit becomes pending (pending_commits.h), and the write lock passes on.
- * One entry of a database is on its way at a time, and what gathers meanwhile becomes the next one.
+ * One entry of a database is on its way at a time, and what gathers meanwhile becomes the next one. While other writers wait
+ * for the lock, that one is held back briefly for their commits, unless anything but a commit waits for it.
  *
  * Whoever had the write lock has seen the pending commits. Its transaction ends, or its statement fails, only when they are
  * durable. If they are lost, it fails with them, and its database is closed. Once it has been told something about them, new
@@ -29,7 +30,9 @@ struct shared_commit {
 	queue *seen;    /* the last of the first two with commits that an open transaction was told about, or NULL */
 	struct raft_apply apply;
 	struct pending_end end; /* of the entry */
+	uint64_t filling_since_ns; /* when the next entry could have been sent */
 	struct raft_timer timer;
+	bool is_filling; /* whether the timer waits for more commits */
 };
 
 /* Of a statement */
@@ -37,6 +40,7 @@ struct commit_wait {
 	queue link;
 	enum { COMMIT_NOT_REACHED, COMMIT_HOLDS_BACK, COMMIT_WAITS, COMMIT_SETTLED } state;
 	bool has_pages; /* among the pending ones */
+	bool keeps_lock;
 	int status;
 	void (*resume)(struct exec *exec);
 };

@@ -84,6 +84,38 @@ class SharedCommitTests {
 		assertThat(this.node.number("SELECT v FROM t")).isEqualTo(20);
 	}
 
+	/**
+	 * The others only join if they are quick, so this tries until they are. Without the
+	 * wait, the first commit always has an entry of its own.
+	 */
+	@Test
+	void entryWaitsForThoseWhoWaitForTheLock() throws Exception {
+		gate.open();
+		RawClient first = client();
+		RawClient second = client();
+		Awaiting.until("both share an entry", () -> {
+			assertThat(first.exec("BEGIN; UPDATE t SET v = v + 1")).isEqualTo(DONE);
+			second.sendExec("UPDATE t SET v = v + 1");
+			this.node.awaitState("client 1", "waiting for lock");
+			long entries = this.node.status("last_index");
+			assertThat(List.of(first.exec("COMMIT"), second.receive())).containsOnly(DONE);
+			return this.node.status("last_index") == entries + 1;
+		});
+	}
+
+	@Test
+	void entryDoesNotWaitForASlowWriter() throws Exception {
+		gate.open();
+		RawClient first = client();
+		assertThat(first.exec("BEGIN; UPDATE t SET v = 1")).isEqualTo(DONE);
+		client().sendExec("UPDATE t SET v = " + WatchedNode.ENDLESS);
+		this.node.awaitState("client 1", "waiting for lock");
+		client().sendExec("INSERT INTO t VALUES (2, 0)");
+		this.node.awaitState("client 2", "waiting for lock");
+		assertThat(first.exec("COMMIT")).isEqualTo(DONE);
+		assertThat(this.node.connection("client 2").orElseThrow().state()).isEqualTo("waiting for lock");
+	}
+
 	@Test
 	void readersDoNotSeePendingCommits() throws Exception {
 		RawClient sent = committing("UPDATE t SET v = 1");
