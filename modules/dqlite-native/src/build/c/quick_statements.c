@@ -123,17 +123,21 @@ int timed_query_work(struct raft_io_async_work *work)
 	return run(g, query_or_roll_back, ON_THREAD);
 }
 
+static bool is_quick_write(const struct gateway *g)
+{
+	return is_quick(g) && !cold_reads_are_recent();
+}
+
+/* A write is only broken off if it is to be compiled again, so before it has begun. Its parameters stay bound. */
 bool try_quick_exec(struct gateway *g, struct exec *exec)
 {
 	/* A query that is sent as a write could loop. */
-	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(g, exec)
-							     : is_quick(g) && !cold_reads_are_recent();
+	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(g, exec) : is_quick_write(g);
 	if (!quick) {
 		return false;
 	}
 	run(g, exec_work, WRITE_ON_LOOP);
 	if (g->client.run.broken_off) {
-		/* It was to be compiled again, so it has not begun. Its parameters stay bound. */
 		sqlite3_reset(exec->stmt);
 		exec->status = RAFT_OK;
 		return false;
@@ -143,15 +147,17 @@ bool try_quick_exec(struct gateway *g, struct exec *exec)
 
 int try_quick_query(struct gateway *g, struct exec *exec)
 {
-	if (!is_quick(g) || !sqlite3_stmt_readonly(exec->stmt)) {
+	const bool writes = !sqlite3_stmt_readonly(exec->stmt);
+	if (writes ? !is_quick_write(g) : !is_quick(g)) {
 		return SQLITE_INTERRUPT;
 	}
 	sqlite3 *conn = exec->leader->conn;
 	const size_t offset = g->req->buffer->offset;
-	const int longest = sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, QUICK_BYTES);
-	const int rv = run(g, query_work, QUERY_ON_LOOP);
+	/* A write can't be repeated, so it keeps its limit. */
+	const int longest = sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, writes ? -1 : QUICK_BYTES);
+	const int rv = run(g, query_or_roll_back, writes ? WRITE_ON_LOOP : QUERY_ON_LOOP);
 	sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, longest);
-	if (g->client.run.broken_off || rv == SQLITE_TOOBIG) {
+	if (g->client.run.broken_off || (rv == SQLITE_TOOBIG && !writes)) {
 		sqlite3_reset(exec->stmt);
 		g->req->buffer->offset = offset;
 		g->query->pace.was_quick = false;

@@ -38,6 +38,8 @@ static bool has_only_simple_steps(sqlite3_stmt *program, bool may_loop)
 	uint64_t temporary_cursors = 0;
 	/* Nor does the loop in the prologue, to which the first step jumps. It finds the counter of AUTOINCREMENT in sqlite_sequence. */
 	int prologue = 0;
+	/* Nor does that over the rows of RETURNING, which the write has collected. Its table is only opened in the prologue. */
+	bool follows_result = false;
 	int rv;
 	while ((rv = sqlite3_step(program)) == SQLITE_ROW) {
 		const unsigned char *opcode = sqlite3_column_text(program, OPCODE);
@@ -52,7 +54,8 @@ static bool has_only_simple_steps(sqlite3_stmt *program, bool may_loop)
 		if (lists(" OpenEphemeral ", opcode)) {
 			temporary_cursors |= bit;
 		}
-		const bool is_short = lists(" Next ", opcode) && ((temporary_cursors & bit) != 0 || address >= prologue);
+		const bool is_short = lists(" Next ", opcode) && ((temporary_cursors & bit) != 0 || address >= prologue || follows_result);
+		follows_result = lists(" ResultRow ", opcode);
 		if (opcode == NULL || lists(slow_steps, opcode) || (!may_loop && !is_short && lists(loops, opcode)) ||
 		    (lists(calls, opcode) && !lists(cheap_functions, sqlite3_column_text(program, FUNCTION)))) {
 			return false;

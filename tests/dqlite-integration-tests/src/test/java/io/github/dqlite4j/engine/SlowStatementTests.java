@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.engine.WatchedNode.ENDLESS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,11 +49,12 @@ class SlowStatementTests {
 		this.node = new WatchedNode(process);
 	}
 
-	@Test
-	void writeThatHasGotASlowTrigger() throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "", " RETURNING id" })
+	void writeThatHasGotASlowTrigger(String returning) throws Exception {
 		Sql.execute(this.node.url(), "CREATE VIEW slow AS SELECT " + ENDLESS);
 		try (Connection connection = DriverManager.getConnection(this.node.url());
-				PreparedStatement insert = connection.prepareStatement("INSERT INTO t (v) VALUES (?)")) {
+				PreparedStatement insert = connection.prepareStatement("INSERT INTO t (v) VALUES (?)" + returning)) {
 			insert.setInt(1, 1);
 			repeat(insert);
 			Sql.execute(this.node.url(), "CREATE TRIGGER slower AFTER INSERT ON t BEGIN SELECT * FROM slow; END");
@@ -77,6 +80,33 @@ class SlowStatementTests {
 					assertThat(rows.getInt(1)).isEqualTo(round * 2 * (OFTEN + 1));
 				}
 			}
+		}
+	}
+
+	@Test
+	void quickWriteWithReturningRunsOnceWhateverItMeets() throws Exception {
+		try (Connection connection = DriverManager.getConnection(this.node.url());
+				PreparedStatement update = connection
+					.prepareStatement("UPDATE t SET v = v || 'a' WHERE id = ? RETURNING v")) {
+			Sql.execute(connection, "INSERT INTO t VALUES (2, ''), (3, hex(zeroblob(500000)))");
+			for (int round = 1; round <= 3; round++) {
+				update.setInt(1, 1);
+				repeat(update);
+				Sql.execute(this.node.url(), "CREATE TABLE other" + round + " (a)");
+				assertThat(lengthAfter(update, 2)).isEqualTo(round);
+				update.setInt(1, 1);
+				repeat(update);
+				assertThat(lengthAfter(update, 3)).isEqualTo(1_000_000 + round);
+			}
+		}
+		assertThat(this.node.number("SELECT length(v) FROM t WHERE id = 1")).isEqualTo(1 + 6 * OFTEN);
+	}
+
+	private static int lengthAfter(PreparedStatement update, int id) throws SQLException {
+		update.setInt(1, id);
+		try (ResultSet rows = update.executeQuery()) {
+			assertThat(rows.next()).isTrue();
+			return rows.getString(1).length();
 		}
 	}
 
