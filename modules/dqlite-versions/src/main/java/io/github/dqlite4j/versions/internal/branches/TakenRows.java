@@ -23,8 +23,7 @@ final class TakenRows {
 	}
 
 	/**
-	 * Return each row whose new values all come from the other branch. They can be read
-	 * once.
+	 * Return each row whose new values all come from the other branch.
 	 * @param applied the changes that the merge has made
 	 * @param offered the changes of the other branch
 	 */
@@ -98,13 +97,16 @@ final class TakenRows {
 		columns.remove(TableShape.ROWID);
 		Map<List<@Nullable Object>, List<@Nullable Object>> keys = offered.scratch().map();
 		Map<List<@Nullable Object>, Integer> theirCopies = offered.scratch().map();
-		Map<List<@Nullable Object>, Integer> ourCopies = offered.scratch().map();
 		remaining(offered).forEach((row) -> keys.put(numbered(columns, row.row(), theirCopies), row.key()));
-		return select(applied, (own) -> {
-			List<@Nullable Object> key = keys.get(numbered(columns, own.row(), ourCopies));
-			return (key == null) ? null : new Taken(own.row(), key,
-					Objects.requireNonNull(Objects.requireNonNull(offered.rows().get(key)).to()));
-		});
+		return () -> {
+			// each pass counts from the beginning
+			Map<List<@Nullable Object>, Integer> ourCopies = offered.scratch().map();
+			return select(applied, (own) -> {
+				List<@Nullable Object> key = keys.get(numbered(columns, own.row(), ourCopies));
+				return (key == null) ? null : new Taken(own.row(), key,
+						Objects.requireNonNull(Objects.requireNonNull(offered.rows().get(key)).to()));
+			}).iterator();
+		};
 	}
 
 	/**

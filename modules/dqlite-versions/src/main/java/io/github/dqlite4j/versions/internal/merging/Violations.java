@@ -58,11 +58,9 @@ public final class Violations {
 	 */
 	void insert(String table, List<String> columns, List<? extends Collection<@Nullable Object>> rows)
 			throws SQLException {
-		int most = Math.max(1, PARAMETERS / columns.size());
-		for (List<Collection<@Nullable Object>> some : Parts.<Collection<@Nullable Object>>of(rows)) {
-			for (int i = 0; i < some.size(); i += most) {
-				insertOrSplit(table, columns, some.subList(i, Math.min(i + most, some.size())));
-			}
+		for (List<Collection<@Nullable Object>> some : Parts.<Collection<@Nullable Object>>of(rows,
+				PARAMETERS / columns.size())) {
+			insertOrSplit(table, columns, some);
 		}
 	}
 

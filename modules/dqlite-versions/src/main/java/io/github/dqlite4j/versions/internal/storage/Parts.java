@@ -17,15 +17,25 @@ public final class Parts<T> implements Iterator<List<T>> {
 
 	private final Iterator<? extends T> rows;
 
-	private Parts(Iterator<? extends T> rows) {
+	private final int most;
+
+	private Parts(Iterator<? extends T> rows, int most) {
 		this.rows = rows;
+		this.most = most;
 	}
 
 	/**
 	 * Return the parts of some rows, in their order.
 	 */
 	public static <T> Iterable<List<T>> of(Iterable<? extends T> rows) {
-		return () -> new Parts<>(rows.iterator());
+		return of(rows, ROWS);
+	}
+
+	/**
+	 * Return parts with at most so many rows, but at least one.
+	 */
+	public static <T> Iterable<List<T>> of(Iterable<? extends T> rows, int most) {
+		return () -> new Parts<>(rows.iterator(), Math.min(most, ROWS));
 	}
 
 	@Override
@@ -42,7 +52,7 @@ public final class Parts<T> implements Iterator<List<T>> {
 			part.add(row);
 			bytes += Footprint.of(row);
 		}
-		while (part.size() < ROWS && bytes < BYTES && this.rows.hasNext());
+		while (part.size() < this.most && bytes < BYTES && this.rows.hasNext());
 		return part;
 	}
 
