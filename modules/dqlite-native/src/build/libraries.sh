@@ -14,7 +14,7 @@ libuv_for_linux="async core dl epoll fs getaddrinfo getnameinfo linux-core linux
 # Prints the directory of the cache for $platform.
 cached_libraries() {
 	echo "$cache/libraries-$platform-$({
-		cat "$here/libraries.sh"
+		cat "$here/libraries.sh" "$here"/libuv-edits/*
 		compiler_flags
 		"$platform-cc" --version
 		for part in sqlite3 libuv1 lz4; do
@@ -28,6 +28,8 @@ unpack_libraries() {
 	for part in sqlite3 libuv1 lz4; do
 		unpack "$part" "$work/$part"
 	done
+	perl "$here/edit.pl" "$work/libuv1" "$here/libuv-edits" >/dev/null ||
+		fail "The engine is not built from libuv $(version_of libuv1) without its edit. Change the edit so that it fits."
 	(cd "$work/sqlite3" && CC="$own-cc" CC_FOR_BUILD="$own-cc" ./configure --disable-tcl --disable-readline --update-limit &&
 		make sqlite3.c) >"$work/sqlite3.log" 2>&1 ||
 		fail "The source of SQLite could not be prepared:$(printf '\n' && tail -n 20 "$work/sqlite3.log")"

@@ -4,9 +4,9 @@
 /* Implements peer_link.h. It becomes a part of raft/uv_send.c, because only there the fields of a client are known. */
 
 #include <stddef.h>
-#include <sys/socket.h>
 
 #include "peer_link.h"
+#include "tls_link.h"
 
 uv_stream_t *peer_link(struct raft_io *io, raft_id id, const char *address)
 {
@@ -42,7 +42,7 @@ void peer_link_send_next_byte(uv_stream_t *link)
 	uv_write_t *oldest = (uv_write_t *)(void *)(first_item - offsetof(uv_write_t, queue));
 	uv_buf_t *rest = &oldest->bufs[oldest->write_index];
 	/* The last byte is left to libuv, which completes the write. */
-	if (rest->len > 1 && send(link->io_watcher.fd, rest->base, 1, MSG_DONTWAIT | MSG_NOSIGNAL) == 1) {
+	if (rest->len > 1 && tls_link_write_bytes(link->io_watcher.fd, rest->base, 1) == 1) {
 		rest->base++;
 		rest->len--;
 		link->write_queue_size--;

@@ -85,6 +85,12 @@ static int authorize(void *unused, int action, const char *name, const char *val
 	return allows_compiling(action, name, value) ? rv : SQLITE_DENY;
 }
 
+void reader_restrict(struct gateway *g, const char *name)
+{
+	text_as_line(g->client.reader, sizeof g->client.reader, name);
+	reader_introduced(g, "no name");
+}
+
 int handle_reader(struct gateway *g, struct handle *req)
 {
 	struct request_reader request = { 0 };
@@ -92,11 +98,10 @@ int handle_reader(struct gateway *g, struct handle *req)
 	if (rv != 0) {
 		return rv;
 	}
-	text_as_line(g->client.reader, sizeof g->client.reader, request.name);
+	reader_restrict(g, request.name);
 	if (!is_reader(g) || g->leader != NULL) {
 		return DQLITE_MISUSE;
 	}
-	reader_introduced(g, "no name");
 	respond_empty(req);
 	return 0;
 }

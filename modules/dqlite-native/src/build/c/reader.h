@@ -12,7 +12,10 @@ struct handle;
 /* The engine's function. An edit makes it visible. */
 int vfsAuthorizer(void *unused, int action, const char *name, const char *value, const char *schema, const char *trigger);
 
-/* Makes the connection a reader's for good. The JVM sends this request before the client's first byte. */
+/* Makes a new connection a reader's for good. */
+void reader_restrict(struct gateway *g, const char *name);
+
+/* The same for a connection that the JVM relays. It sends this request before the client's first byte. */
 int handle_reader(struct gateway *g, struct handle *req);
 
 bool is_reader(const struct gateway *g);

@@ -81,6 +81,7 @@ final class NodeLauncher {
 				limitConnections(node);
 				setCluster(node, directory, identity);
 				node.setFailureDomain(this.settings.failureDomainNumber());
+				this.transport.serve(node);
 				node.connectBy(new PeerDialer(this.transport.dialer()));
 				bind(node, listen);
 				start(node, listen);

@@ -15,6 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.client.tls.TlsContext;
+import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.tls.NodeCertificates;
 import io.github.dqlite4j.node.transport.LocalAddress;
 import io.github.dqlite4j.node.transport.NodeClient;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +58,7 @@ class TlsIsolationTests {
 	@Test
 	void engineOnlyAcceptsThisProcess() throws Exception {
 		List<String> before = localSockets();
-		try (DqliteNode node = start()) {
+		try (DqliteNode node = start(certificates.options("node", "root"))) {
 			List<String> added = localSockets();
 			added.removeAll(before);
 			assertThat(added).hasSize(1);
@@ -101,15 +105,17 @@ class TlsIsolationTests {
 		}
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
 	@Tag("slow")
-	void closedConnectionsLeakNoThreadsOrDescriptors() throws Exception {
-		try (DqliteNode node = start()) {
-			connect(node, AT_ONCE);
+	void closedConnectionsLeakNoThreadsOrDescriptors(boolean relayed) throws Exception {
+		TlsOptions files = certificates.options("node", "root");
+		try (DqliteNode node = start(relayed ? TlsOptions.of(new TlsContext(files).get()) : files)) {
+			connect(node, relayed);
 			awaitEndOfLinks();
 			long descriptors = count("fd");
 			for (int i = 0; i < CONNECTIONS / AT_ONCE; i++) {
-				connect(node, AT_ONCE);
+				connect(node, relayed);
 			}
 			awaitEndOfLinks();
 			Awaiting.until("no more than " + descriptors + " descriptors, but for the JVM's own",
@@ -118,13 +124,13 @@ class TlsIsolationTests {
 		Awaiting.until("all threads have ended", () -> threads("dqlite-tls-").isEmpty());
 	}
 
-	private static void connect(DqliteNode node, int count) throws Exception {
+	private static void connect(DqliteNode node, boolean relayed) throws Exception {
 		List<Connection> connections = new ArrayList<>();
-		for (int i = 0; i < count; i++) {
+		for (int i = 0; i < AT_ONCE; i++) {
 			connections.add(DriverManager
 				.getConnection("jdbc:dqlite://" + node.address() + "/app" + certificates.url("node", "root")));
 		}
-		assertThat(threads("dqlite-tls-from-")).hasSizeGreaterThanOrEqualTo(count);
+		assertThat(threads("dqlite-tls-to-").size() >= AT_ONCE).isEqualTo(relayed);
 		for (Connection connection : connections) {
 			connection.close();
 		}
@@ -150,8 +156,8 @@ class TlsIsolationTests {
 		return names.length;
 	}
 
-	private DqliteNode start() throws Exception {
-		return DqliteNode.builder(this.directory.resolve("node")).tls(certificates.options("node", "root")).start();
+	private DqliteNode start(TlsOptions tls) throws Exception {
+		return DqliteNode.builder(this.directory.resolve("node")).tls(tls).start();
 	}
 
 }

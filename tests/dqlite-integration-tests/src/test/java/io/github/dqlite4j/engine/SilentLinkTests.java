@@ -6,10 +6,10 @@ import java.sql.ResultSet;
 import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.internal.LocalNodes;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.protocol.NodeRole;
@@ -20,6 +20,8 @@ import io.github.dqlite4j.testing.PowerLoss;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,16 +36,17 @@ class SilentLinkTests {
 	@TempDir
 	private Path directory;
 
-	@Test
-	void leaderReplacesALinkWhoseDataIsNotAcknowledged() throws Exception {
-		try (ClosedNode leader = ClosedNode.start(builder("leader"), this.secret);
-				ClosedNode follower = ClosedNode.start(builder("follower").join(List.of(leader.node().address())),
-						this.secret)) {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void leaderReplacesALinkWhoseDataIsNotAcknowledged(boolean relayed) throws Exception {
+		try (ClosedNode leader = start(builder("leader"), relayed);
+				ClosedNode follower = start(builder("follower").join(List.of(leader.node().address())), relayed)) {
 			NodeAddress address = NodeAddress.parse(follower.node().address());
 			ClusterAdministration cluster = leader.administration();
 			Awaiting.until("the follower gets the log",
 					() -> cluster.members().stream().noneMatch((member) -> member.role() == NodeRole.SPARE));
-			Awaiting.until("the leader has a link", () -> threadsOf(address.toString()).size() == 2);
+			int threads = relayed ? 2 : 0;
+			Awaiting.until("the leader has a link", () -> threadsOf(address.toString()).size() == threads);
 			List<Thread> link = threadsOf(address.toString());
 			PowerLoss loss = PowerLoss.ofClientsOf(address.port());
 			try (loss) {
@@ -52,14 +55,14 @@ class SilentLinkTests {
 				long committed = cluster.status(cluster.leader()).orElseThrow().committed();
 				Awaiting.until("the follower catches up",
 						() -> cluster.status(address).orElseThrow().applied() >= committed);
-				assertThat(threadsOf(address.toString())).hasSize(2).doesNotContainAnyElementsOf(link);
+				assertThat(threadsOf(address.toString())).hasSize(threads).noneMatch(link::contains);
 			}
 		}
 	}
 
 	@Test
 	void disconnectFreesTheThreadsOfAClientThatDoesNotRead() throws Exception {
-		try (ClosedNode node = startForRemoteClients();
+		try (ClosedNode node = start(builder("node"), true);
 				Connection connection = node.connect("app", this.secret.text())) {
 			ResultSet rows = connection.createStatement()
 				.executeQuery(
@@ -74,11 +77,14 @@ class SilentLinkTests {
 		}
 	}
 
-	private ClosedNode startForRemoteClients() throws Exception {
-		ClosedNode node = ClosedNode.start(builder("node"), this.secret);
-		// so that the clients use TLS, like those of another process
-		LocalNodes.onPort(NodeAddress.parse(node.node().address()).port()).forEach(LocalNodes::remove);
-		return node;
+	/**
+	 * With an application's context, all connections are relayed, also those of this
+	 * process.
+	 */
+	private ClosedNode start(DqliteNode.Builder builder, boolean relayed) throws Exception {
+		TlsOptions own = this.secret.forNode(null);
+		TlsOptions tls = relayed ? TlsOptions.of(own.sslContext().get()) : own;
+		return new ClosedNode(builder.diskReserve(0).tls(tls).start(), this.secret);
 	}
 
 	private static OpenConnection clientOf(ClusterAdministration operator) throws Exception {

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
+import javax.net.ssl.SSLSocket;
+
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,8 @@ public final class RawClient implements AutoCloseable {
 
 	private static final long MORE = 0xeeeeeeeeeeeeeeeeL;
 
+	private final Socket plain = new Socket();
+
 	private final Socket socket;
 
 	private int mark;
@@ -45,9 +49,8 @@ public final class RawClient implements AutoCloseable {
 
 	public RawClient(String address, @Nullable ClientTls tls) throws IOException {
 		NodeAddress node = NodeAddress.parse(address);
-		Socket plain = new Socket();
-		plain.connect(new InetSocketAddress(node.host(), node.port()), TIMEOUT_MILLIS);
-		this.socket = (tls != null) ? tls.secure(plain, node.host(), node.port()) : plain;
+		this.plain.connect(new InetSocketAddress(node.host(), node.port()), TIMEOUT_MILLIS);
+		this.socket = (tls != null) ? tls.secure(this.plain, node.host(), node.port()) : this.plain;
 		this.socket.setTcpNoDelay(true);
 		this.socket.setSoTimeout(TIMEOUT_MILLIS);
 		this.socket.getOutputStream().write(words(1));
@@ -222,6 +225,20 @@ public final class RawClient implements AutoCloseable {
 	 */
 	public void sendBytes(byte[] bytes) throws IOException {
 		this.socket.getOutputStream().write(bytes);
+	}
+
+	/**
+	 * Send bytes past the encryption.
+	 */
+	public void sendRecord(byte[] bytes) throws IOException {
+		this.plain.getOutputStream().write(bytes);
+	}
+
+	/**
+	 * Change the keys of TLS, and ask the node to change its own.
+	 */
+	public void renewKeys() throws IOException {
+		((SSLSocket) this.socket).startHandshake();
 	}
 
 	/**

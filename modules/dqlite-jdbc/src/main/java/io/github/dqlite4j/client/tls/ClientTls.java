@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -102,18 +103,48 @@ public final class ClientTls {
 	 * @throws IOException if the socket is not connected
 	 */
 	public SSLSocket secure(Socket socket, String host, int port) throws IOException {
-		// certificates do not contain the trailing dot of an absolute name
-		String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
-		SSLSocket secured = (SSLSocket) this.context.get().getSocketFactory().createSocket(socket, name, port, true);
-		if (this.secret != null) {
-			this.secret.configureClient(secured);
-		}
-		else if (this.verifyHostName) {
-			SSLParameters parameters = secured.getSSLParameters();
-			parameters.setEndpointIdentificationAlgorithm("HTTPS");
-			secured.setSSLParameters(parameters);
+		SSLSocket secured = (SSLSocket) this.context.get()
+			.getSocketFactory()
+			.createSocket(socket, certifiedName(host), port, true);
+		if (this.secret != null || this.verifyHostName) {
+			secured.setSSLParameters(configure(secured.getSSLParameters()));
 		}
 		return secured;
+	}
+
+	/**
+	 * Create the TLS of a connection whose socket the caller reads and writes.
+	 * @param host the host name used to connect, which the certificate must contain
+	 * @param port the port used to connect
+	 * @return {@code null} unless the context {@linkplain TlsContext#suitsEngines() suits
+	 * engines}
+	 * @throws TlsException if the certificates can't be used
+	 */
+	public @Nullable SSLEngine newEngine(String host, int port) throws TlsException {
+		if (!this.context.suitsEngines()) {
+			return null;
+		}
+		SSLEngine engine = this.context.get().createSSLEngine(certifiedName(host), port);
+		engine.setUseClientMode(true);
+		engine.setSSLParameters(configure(engine.getSSLParameters()));
+		return engine;
+	}
+
+	private SSLParameters configure(SSLParameters parameters) {
+		if (this.secret != null) {
+			this.secret.configureClient(parameters);
+		}
+		else if (this.verifyHostName) {
+			parameters.setEndpointIdentificationAlgorithm("HTTPS");
+		}
+		return parameters;
+	}
+
+	/**
+	 * Certificates do not contain the trailing dot of an absolute name.
+	 */
+	private static String certifiedName(String host) {
+		return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
 	}
 
 }

@@ -12,7 +12,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 import org.jspecify.annotations.Nullable;
@@ -49,11 +48,9 @@ abstract sealed class KeyContext implements Supplier<SSLContext> permits SecretC
 		return HexFormat.of().formatHex(nameBytes()) + ".dqlite.invalid";
 	}
 
-	final void configureClient(SSLSocket socket) {
-		SSLParameters parameters = socket.getSSLParameters();
+	final void configureClient(SSLParameters parameters) {
 		parameters.setProtocols(new String[] { "TLSv1.3" });
 		parameters.setServerNames(List.of(new SNIHostName(name())));
-		socket.setSSLParameters(parameters);
 	}
 
 	@Override

@@ -6,7 +6,8 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 
-import javax.net.ssl.X509KeyManager;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Key manager with a single certificate. Those of the JDK need a key store, which can't
  * hold a key that stays on its device (PKCS#11).
  */
-final class OwnKey implements X509KeyManager {
+final class OwnKey extends X509ExtendedKeyManager {
 
 	private static final String ALIAS = "own";
 
@@ -34,6 +35,18 @@ final class OwnKey implements X509KeyManager {
 	@Override
 	public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
 		return chooseClientAlias(new String[] { keyType }, issuers, socket);
+	}
+
+	@Override
+	public @Nullable String chooseEngineClientAlias(String[] keyTypes, Principal @Nullable [] issuers,
+			@Nullable SSLEngine engine) {
+		return chooseClientAlias(keyTypes, issuers, null);
+	}
+
+	@Override
+	public @Nullable String chooseEngineServerAlias(String keyType, Principal @Nullable [] issuers,
+			@Nullable SSLEngine engine) {
+		return chooseServerAlias(keyType, issuers, null);
 	}
 
 	@Override

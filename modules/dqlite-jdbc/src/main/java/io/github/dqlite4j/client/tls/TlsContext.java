@@ -53,6 +53,18 @@ public final class TlsContext {
 		return current.context();
 	}
 
+	/**
+	 * Return whether an {@code SSLEngine} decides like a socket. That is not known for an
+	 * application's context: its key and trust managers have other methods for engines,
+	 * which may be missing or check less.
+	 * @return {@code true} for secrets, tokens, files and bundles
+	 */
+	public boolean suitsEngines() {
+		Object source = this.options.sslContext();
+		return (source == null) ? !this.options.files().isEmpty()
+				: source instanceof KeyContext || source instanceof OfNode || source instanceof RenewableSslContext;
+	}
+
 	private SSLContext load(@Nullable Loaded before) throws TlsException {
 		try {
 			return this.options.load();

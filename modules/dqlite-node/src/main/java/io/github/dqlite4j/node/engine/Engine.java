@@ -48,12 +48,15 @@ public final class Engine {
 
 	private final @Nullable EnginePages pages;
 
+	private final @Nullable EngineTls tls;
+
 	private final String version;
 
 	private final String origin;
 
 	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, @Nullable EngineFaults faults,
-			@Nullable EnginePages pages, String version, String origin) {
+			@Nullable EnginePages pages, @Nullable EngineTls tls, String version, String origin) {
+		this.tls = tls;
 		this.pages = pages;
 		this.faults = faults;
 		this.library = library;
@@ -84,7 +87,8 @@ public final class Engine {
 				"A node with the engine {} does not restart by itself after an error of its disk.");
 		EnginePages pages = ifPresent(handle, name, EnginePages.class, "dqlite_node_export_snapshot",
 				"A node with the engine {} keeps all data in memory.");
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, version,
+		EngineTls tls = ifPresent(handle, name, EngineTls.class, "dqlite_tls_attach", null);
+		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, tls, version,
 				origin);
 	}
 
@@ -92,13 +96,15 @@ public final class Engine {
 	 * Return a group of functions, or warn if the library lacks the given one of them.
 	 */
 	private static <T extends Library> @Nullable T ifPresent(NativeLibrary handle, String name, Class<T> functions,
-			String function, String warning) {
+			String function, @Nullable String warning) {
 		try {
 			handle.getFunction(function);
 			return Native.load(name, functions, LOAD_OPTIONS);
 		}
 		catch (UnsatisfiedLinkError ex) {
-			logger.warn(warning, name);
+			if (warning != null) {
+				logger.warn(warning, name);
+			}
 			return null;
 		}
 	}
@@ -155,6 +161,10 @@ public final class Engine {
 
 	@Nullable EnginePages pages() {
 		return this.pages;
+	}
+
+	@Nullable EngineTls tls() {
+		return this.tls;
 	}
 
 	@Nullable EngineFaults faults() {

@@ -40,6 +40,8 @@ public interface LibC extends Library {
 
 	int shutdown(int socket, int how);
 
+	int fcntl(int descriptor, int command, int argument);
+
 	int close(int descriptor);
 
 	int open(String path, int flags);

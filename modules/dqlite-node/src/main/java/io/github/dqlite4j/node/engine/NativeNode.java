@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
@@ -62,6 +64,11 @@ public final class NativeNode implements AutoCloseable {
 	 * Keeps the function reachable while the engine may call it.
 	 */
 	private EngineLibrary.@Nullable ConnectFunction connector;
+
+	/**
+	 * Keeps the cipher and its memory reachable while the engine may use them.
+	 */
+	private @Nullable TlsSockets tlsSockets;
 
 	private final @Nullable EngineNotices notices;
 
@@ -133,6 +140,16 @@ public final class NativeNode implements AutoCloseable {
 		this.connector = function;
 		check("set the function that connects to other nodes",
 				this.engine.library().dqlite_node_set_connect_func(this.node, function, null));
+	}
+
+	/**
+	 * Set the cipher with which the engine serves encrypted sockets. Call this once.
+	 * @return takes the sockets, or {@code null} if the engine only knows plain text
+	 */
+	public @Nullable TlsSockets encryptBy(TlsSockets.Cipher cipher) {
+		EngineTls functions = this.engine.tls();
+		this.tlsSockets = (functions != null) ? new TlsSockets(functions, this, cipher) : null;
+		return this.tlsSockets;
 	}
 
 	/**
@@ -381,11 +398,22 @@ public final class NativeNode implements AutoCloseable {
 
 	private void unlessClosed(Consumer<EngineFaults> call) {
 		EngineFaults faults = this.engine.faults();
+		if (faults != null) {
+			callUnlessClosed((node) -> {
+				call.accept(faults);
+				return 0;
+			});
+		}
+	}
+
+	/**
+	 * Call a function with the node, which does not begin to stop meanwhile.
+	 * @return its result, or nothing if the node is closed
+	 */
+	OptionalInt callUnlessClosed(ToIntFunction<Pointer> call) {
 		this.closing.lock();
 		try {
-			if (faults != null && !this.closed) {
-				call.accept(faults);
-			}
+			return this.closed ? OptionalInt.empty() : OptionalInt.of(call.applyAsInt(this.node));
 		}
 		finally {
 			this.closing.unlock();

@@ -79,15 +79,16 @@ final class Handshakes {
 	/**
 	 * Perform the handshake on an admitted connection.
 	 * @param socket the connection
+	 * @param direct whether the engine can take it over
 	 * @return the encrypted connection
 	 * @throws IOException if the handshake fails; the message continues a sentence about
 	 * the client
 	 */
-	TlsChannel run(Socket socket) throws IOException {
+	Secured run(Socket socket, boolean direct) throws IOException {
 		long start = System.nanoTime();
 		ScheduledFuture<?> end = this.links.closeAfter(socket, this.timeout);
 		try {
-			return this.tls.accept(socket);
+			return this.tls.accept(socket, direct);
 		}
 		catch (IOException ex) {
 			boolean late = System.nanoTime() - start >= this.timeout.toNanos();

@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
+import io.github.dqlite4j.node.engine.NativeNode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,8 @@ public final class NodeTls implements Closeable {
 	private volatile Duration keepalive = Duration.ZERO;
 
 	private volatile @Nullable String advertisedHost;
+
+	private volatile @Nullable DirectLinks direct;
 
 	/**
 	 * Create the TLS of a node. Reads no files and starts no threads yet.
@@ -113,6 +116,15 @@ public final class NodeTls implements Closeable {
 	}
 
 	/**
+	 * Let the engine of a node read and write the connections itself, before it starts.
+	 * Otherwise they are relayed.
+	 * @param node the node
+	 */
+	public void serve(NativeNode node) {
+		this.direct = DirectLinks.of(node, this.links);
+	}
+
+	/**
 	 * Accept connections for the engine until this object is closed.
 	 * @param address the address to listen on
 	 * @param engine the abstract local socket on which the engine listens
@@ -123,8 +135,14 @@ public final class NodeTls implements Closeable {
 		ReaderGate gate = new ReaderGate(readers);
 		this.links.every(ReaderGate.CHECK_INTERVAL, "dqlite-tls-readers", gate::check);
 		this.links.every(Duration.ofSeconds(1), "dqlite-tls-links", this.links::checkEngine);
+		DirectLinks direct = this.direct;
+		if (direct != null) {
+			this.links.remember(direct);
+			this.links.every(Duration.ofSeconds(1), "dqlite-tls-keys", direct::forgetClosed);
+		}
 		Handshakes handshakes = new Handshakes(this.server, this.links, this.handshakeTimeout, this.maxHandshakes);
-		new TlsListener(new ServerSocket(), engine, handshakes, gate, this.links, this.keepalive).listen(address);
+		new TlsListener(new ServerSocket(), engine, direct, handshakes, gate, this.links, this.keepalive)
+			.listen(address);
 		if (this.options.sslContext() instanceof TlsContext.OfNode secrets) {
 			new LocalClients(secrets, address, this.advertisedHost, engine, this.links).open();
 		}
@@ -150,13 +168,13 @@ public final class NodeTls implements Closeable {
 	 * @param node the node, whose certificate must contain its host name
 	 * @param hosts the IP addresses of the host, which are tried in order
 	 * @param timeout the timeout for each address, including the handshake
-	 * @return the descriptor of a connected plain-text socket, which the engine closes;
-	 * -1 if the handshake failed, which is logged
+	 * @return the descriptor of a connected socket, which the engine closes; -1 if the
+	 * handshake failed, which is logged
 	 * @throws IOException if the node is not reached
 	 */
 	public int dial(NodeAddress node, List<InetAddress> hosts, Duration timeout) throws IOException {
 		try {
-			return this.dialer.dial(node, hosts, timeout);
+			return this.dialer.dial(node, hosts, timeout, this.direct);
 		}
 		catch (TlsException ex) {
 			this.links.failures().report("the node at " + node, ex);

@@ -1,6 +1,9 @@
 package io.github.dqlite4j.node.tls;
 
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,7 +38,7 @@ final class ReaderGate {
 
 	private final NodeTls.Readers readers;
 
-	private final Map<TlsLink, ReaderId> open = new ConcurrentHashMap<>();
+	private final Map<Closeable, ReaderId> open = new ConcurrentHashMap<>();
 
 	ReaderGate(NodeTls.Readers readers) {
 		this.readers = readers;
@@ -54,12 +57,35 @@ final class ReaderGate {
 				: new Response.Failure(FailureKind.NOT_AUTHORIZED_CODE, "the token of the reader " + reader.name()
 						+ " is refused, because the node's engine can't keep a reader from writing: run the node with the bundled engine");
 		if (refusal != null) {
-			FrameWriter answer = new FrameWriter(MAX_MESSAGE);
-			answer.appendFailure(refusal);
-			answer.flushTo(client.tls().getOutputStream());
-			Handshakes.drain(client.socket());
-			throw new TlsException(refusal.message(), null);
+			client.tls().getOutputStream().write(answer(refusal));
+			throw refused(client.socket(), refusal);
 		}
+	}
+
+	/**
+	 * Check a reader whose connection the engine will take over, and restrict.
+	 * @throws IOException if the reader is refused, which it has been told
+	 */
+	void admit(ReaderId reader, DirectChannel client) throws IOException {
+		Response.Failure refusal = checkListed(reader);
+		if (refusal != null) {
+			Socket socket = client.descriptor().socket();
+			new RecordExchange(client.cipher(), socket).send(answer(refusal));
+			throw refused(socket, refusal);
+		}
+	}
+
+	private static byte[] answer(Response.Failure refusal) throws IOException {
+		FrameWriter answer = new FrameWriter(MAX_MESSAGE);
+		answer.appendFailure(refusal);
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		answer.flushTo(bytes);
+		return bytes.toByteArray();
+	}
+
+	private static TlsException refused(Socket client, Response.Failure refusal) {
+		Handshakes.drain(client);
+		return new TlsException(refusal.message(), null);
 	}
 
 	private static boolean restrict(NativeSocket engine, ReaderId reader) throws IOException {
@@ -100,13 +126,18 @@ final class ReaderGate {
 		}
 	}
 
+	void watch(ReaderId reader, DirectLinks.Link link) {
+		this.open.put(link, reader);
+	}
+
 	/**
 	 * Close the connections of withdrawn readers, and those of all readers if the list
 	 * can't be read.
 	 */
 	void check() {
+		this.open.keySet().removeIf((link) -> link instanceof DirectLinks.Link direct && !direct.isOpen());
 		// a later connection may belong to a reader that is newer than the list
-		Map<TlsLink, ReaderId> checked = new HashMap<>(this.open);
+		Map<Closeable, ReaderId> checked = new HashMap<>(this.open);
 		if (checked.isEmpty()) {
 			return;
 		}
@@ -119,7 +150,7 @@ final class ReaderGate {
 			logger.warn("Closing the connections of all readers, because their tokens can't be checked: {}",
 					ex.getMessage());
 		}
-		checked.keySet().forEach(TlsLink::close);
+		checked.keySet().forEach(TlsLinks::closeQuietly);
 	}
 
 }

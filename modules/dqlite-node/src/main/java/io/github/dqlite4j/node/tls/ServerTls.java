@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.tls;
 import java.io.IOException;
 import java.net.Socket;
 
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 import io.github.dqlite4j.client.tls.TlsContext;
@@ -54,10 +53,14 @@ final class ServerTls {
 	 * @param socket the socket; the caller closes it after the returned one. After a
 	 * failed handshake, closing it with unread data would discard the alert that tells
 	 * the client why
+	 * @param direct whether the engine can take the connection over
 	 */
-	TlsChannel accept(Socket socket) throws IOException {
+	Secured accept(Socket socket, boolean direct) throws IOException {
 		if (this.gate != null) {
-			return this.gate.accept(socket);
+			return this.gate.accept(ClientHello.read(socket), direct);
+		}
+		if (direct && this.context.suitsEngines()) {
+			return answer(ClientHello.read(socket), true);
 		}
 		SSLSocket secured = (SSLSocket) this.context.get()
 			.getSocketFactory()
@@ -68,8 +71,11 @@ final class ServerTls {
 		return new TlsChannel(socket, secured);
 	}
 
-	SSLContext context() throws TlsException {
-		return this.context.get();
+	/**
+	 * Perform the handshake with a client that has a certificate.
+	 */
+	Secured answer(ClientHello hello, boolean direct) throws IOException {
+		return hello.answer(this.context.get(), null, direct && this.context.suitsEngines());
 	}
 
 }

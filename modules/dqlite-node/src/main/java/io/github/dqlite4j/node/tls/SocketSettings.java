@@ -1,17 +1,9 @@
 package io.github.dqlite4j.node.tls;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketAddress;
 import java.net.SocketOption;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Objects;
 import java.util.function.IntConsumer;
 
 import com.sun.jna.Memory;
@@ -47,6 +39,8 @@ public final class SocketSettings {
 
 	private static final int SO_KEEPALIVE = 9;
 
+	private static final int SO_LINGER = 13;
+
 	private static final int IPPROTO_TCP = 6;
 
 	private static final int TCP_NODELAY = 1;
@@ -58,12 +52,6 @@ public final class SocketSettings {
 	private static final int TCP_KEEPCNT = 6;
 
 	private static final int TCP_USER_TIMEOUT = 18;
-
-	private static final int AF_INET = 2;
-
-	private static final int AF_INET6 = 10;
-
-	private static final int SOCKADDR_IN6_SIZE = 28;
 
 	private static final boolean HAS_EXTENDED_OPTIONS = ModuleLayer.boot().findModule("jdk.net").isPresent();
 
@@ -127,38 +115,30 @@ public final class SocketSettings {
 	}
 
 	/**
-	 * Java has no {@code TCP_USER_TIMEOUT}, and does not tell the descriptor of a socket.
-	 * So this looks for the descriptor of the process that has the same two ends.
+	 * Switch {@code SO_LINGER} off, so that closing the socket does not reset it.
+	 */
+	static void closeGracefully(int descriptor) {
+		try (Memory off = new Memory(2L * Integer.BYTES)) {
+			off.clear();
+			LibC.INSTANCE.setsockopt(descriptor, SOL_SOCKET, SO_LINGER, off, (int) off.size());
+		}
+	}
+
+	/**
+	 * Java has no {@code TCP_USER_TIMEOUT}.
 	 */
 	static void applyToPeer(Socket socket) throws IOException {
 		withDescriptor(socket, SocketSettings::applyToPeer);
 	}
 
 	private static void withDescriptor(Socket socket, IntConsumer action) throws IOException {
-		byte[] address = new byte[SOCKADDR_IN6_SIZE];
-		for (String name : Objects.requireNonNullElse(new File("/proc/self/fd").list(), new String[0])) {
-			int descriptor = Integer.parseInt(name);
-			if (LibC.INSTANCE.getsockname(descriptor, address, new int[] { address.length }) == 0
-					&& matches(address, socket.getLocalSocketAddress())
-					&& LibC.INSTANCE.getpeername(descriptor, address, new int[] { address.length }) == 0
-					&& matches(address, socket.getRemoteSocketAddress())) {
-				action.accept(descriptor);
-				return;
-			}
+		SocketDescriptor descriptor = SocketDescriptor.of(socket);
+		if (descriptor != null) {
+			action.accept(descriptor.number());
 		}
-		logger.debug("{} keeps the default timeouts: it was reset, or goes through a SOCKS proxy", socket);
-	}
-
-	/**
-	 * A {@code sockaddr} begins with its family and port. For IPv6, four more bytes come
-	 * before the host.
-	 */
-	private static boolean matches(byte[] address, SocketAddress expected) throws IOException {
-		int family = ByteBuffer.wrap(address).order(ByteOrder.nativeOrder()).getShort();
-		int port = ByteBuffer.wrap(address).getChar(Short.BYTES);
-		byte[] host = (family == AF_INET) ? Arrays.copyOfRange(address, 4, 8) : Arrays.copyOfRange(address, 8, 24);
-		return (family == AF_INET || family == AF_INET6)
-				&& new InetSocketAddress(InetAddress.getByAddress(host), port).equals(expected);
+		else {
+			logger.debug("{} keeps the default timeouts: it was reset, or goes through a SOCKS proxy", socket);
+		}
 	}
 
 }

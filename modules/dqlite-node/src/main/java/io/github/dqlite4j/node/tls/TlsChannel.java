@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * client that is admitted in plain text, both sockets are the same. The reader is that of
  * a client with a token.
  */
-public record TlsChannel(Socket socket, Socket tls, InputStream input, @Nullable ReaderId reader) implements Closeable {
+public record TlsChannel(Socket socket, Socket tls, InputStream input,
+		@Nullable ReaderId reader) implements Secured, Closeable {
 
 	TlsChannel(Socket socket, SSLSocket tls) throws IOException {
 		this(socket, tls, tls.getInputStream(), null);

@@ -8,14 +8,17 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.TlsException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to other nodes with TLS.
@@ -42,10 +45,15 @@ final class TlsDialer {
 	 * @throws IOException if the connection fails
 	 */
 	TlsChannel connect(NodeAddress node, List<InetAddress> hosts, Duration timeout) throws IOException {
+		return (TlsChannel) connect(node, hosts, timeout, false);
+	}
+
+	private Secured connect(NodeAddress node, List<InetAddress> hosts, Duration timeout, boolean direct)
+			throws IOException {
 		IOException failure = new UnknownHostException("the host " + node.host() + " has no address");
 		for (InetAddress host : hosts) {
 			try {
-				return connect(node, host, Deadline.within(timeout));
+				return connect(node, host, Deadline.within(timeout), direct);
 			}
 			catch (IOException ex) {
 				failure = ex;
@@ -54,7 +62,7 @@ final class TlsDialer {
 		throw failure;
 	}
 
-	private TlsChannel connect(NodeAddress node, InetAddress host, Deadline deadline) throws IOException {
+	private Secured connect(NodeAddress node, InetAddress host, Deadline deadline, boolean direct) throws IOException {
 		Socket socket = new Socket();
 		ScheduledFuture<?> end = this.links.closeAfter(socket,
 				Duration.ofMillis(Math.max(1, deadline.remainingMillis())));
@@ -62,9 +70,7 @@ final class TlsDialer {
 		try {
 			SocketSettings.apply(socket, KEEPALIVE);
 			socket.connect(new InetSocketAddress(host, node.port()));
-			SSLSocket secured = this.tls.secure(socket, node.host(), node.port());
-			secured.startHandshake();
-			TlsChannel channel = new TlsChannel(socket, secured);
+			Secured channel = shakeHands(socket, node, direct);
 			connected = true;
 			return channel;
 		}
@@ -86,16 +92,42 @@ final class TlsDialer {
 		}
 	}
 
+	private Secured shakeHands(Socket socket, NodeAddress node, boolean direct) throws IOException {
+		SSLEngine cipher = direct ? this.tls.newEngine(node.host(), node.port()) : null;
+		SocketDescriptor descriptor = (cipher != null) ? SocketDescriptor.of(socket) : null;
+		if (cipher != null && descriptor != null) {
+			new RecordExchange(cipher, socket).shakeHands(socket.getInputStream());
+			return new DirectChannel(descriptor, cipher, null);
+		}
+		SSLSocket secured = this.tls.secure(socket, node.host(), node.port());
+		secured.startHandshake();
+		return new TlsChannel(socket, secured);
+	}
+
 	/**
 	 * Connect the engine to a node.
 	 * @param node the node
 	 * @param hosts the IP addresses of the host, which are tried in order
 	 * @param timeout the timeout for each address
-	 * @return the descriptor of a connected socket, which the caller must close
+	 * @param direct takes the connection if it needs no relay, and the engine can
+	 * @return the descriptor of a connected socket, which must go to the engine
 	 * @throws IOException if the connection fails
 	 */
-	int dial(NodeAddress node, List<InetAddress> hosts, Duration timeout) throws IOException {
-		TlsChannel channel = connect(node, hosts, timeout);
+	int dial(NodeAddress node, List<InetAddress> hosts, Duration timeout, @Nullable DirectLinks direct)
+			throws IOException {
+		Secured secured = connect(node, hosts, timeout, direct != null);
+		if (secured instanceof DirectChannel channel) {
+			try {
+				return Objects.requireNonNull(direct).attach("the node at " + node, channel);
+			}
+			finally {
+				TlsLinks.closeQuietly(channel.descriptor().socket());
+			}
+		}
+		return relay(node, (TlsChannel) secured);
+	}
+
+	private int relay(NodeAddress node, TlsChannel channel) throws IOException {
 		NativeSocket.Pair pair = null;
 		TlsLink link = null;
 		boolean linked = false;

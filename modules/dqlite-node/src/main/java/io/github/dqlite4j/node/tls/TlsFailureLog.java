@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.tls.TlsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,22 @@ final class TlsFailureLog {
 		}
 		else {
 			logger.debug("No TLS connection with {}", peer, failure);
+		}
+	}
+
+	/**
+	 * Log why a connection has ended after its handshake.
+	 */
+	void reportEnd(String peer, Throwable cause) {
+		if (!(cause instanceof IOException failure)) {
+			report(peer, new IOException("its encryption has failed in this process: " + cause, cause));
+		}
+		else if (TlsException.explain(failure) instanceof TlsException refusal) {
+			// with TLS 1.3, a server rejects a certificate only after the handshake
+			report(peer, refusal);
+		}
+		else {
+			logger.debug("The connection with {} has ended: {}", peer, failure.getMessage());
 		}
 	}
 

@@ -9,13 +9,12 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.dqlite4j.client.tls.TlsException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies data between an encrypted connection and the engine, with one thread and one
+ * Relays an encrypted connection that the engine can't take over, with one thread and one
  * buffer for each direction. When one direction ends, the other can continue for a while.
  * When one fails, both are closed.
  */
@@ -128,13 +127,7 @@ final class TlsLink implements Closeable {
 			ended = true;
 		}
 		catch (IOException ex) {
-			if (TlsException.explain(ex) instanceof TlsException refusal) {
-				// with TLS 1.3, a server rejects a certificate only after the handshake
-				this.links.failures().report(this.peer, refusal);
-			}
-			else {
-				logger.debug("The connection with {} has ended: {}", this.peer, ex.getMessage());
-			}
+			this.links.failures().reportEnd(this.peer, ex);
 		}
 		finally {
 			if (this.directions.decrementAndGet() == 0 || !ended) {

@@ -176,6 +176,18 @@ final class TlsLinks implements Closeable {
 	}
 
 	/**
+	 * Run a task on another thread, unless this object is closed.
+	 */
+	void runSoon(Runnable task) {
+		try {
+			this.timer.execute(task);
+		}
+		catch (RejectedExecutionException ex) {
+			// the node is stopping
+		}
+	}
+
+	/**
 	 * Run a task now, and at an interval until this object is closed.
 	 */
 	void every(Duration interval, String name, Runnable task) {
@@ -184,7 +196,7 @@ final class TlsLinks implements Closeable {
 				TimeUnit.MILLISECONDS);
 	}
 
-	private static void closeQuietly(Closeable connection) {
+	static void closeQuietly(Closeable connection) {
 		try {
 			connection.close();
 		}

@@ -7,10 +7,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.tls.TlsException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,8 @@ final class TlsListener implements Closeable {
 
 	private final String engine;
 
+	private final @Nullable DirectLinks direct;
+
 	private final Handshakes handshakes;
 
 	private final ReaderGate readers;
@@ -42,15 +46,17 @@ final class TlsListener implements Closeable {
 	 * Create a listener.
 	 * @param server an unbound socket
 	 * @param engine the local socket on which the engine listens
+	 * @param direct takes the connections that need no relay, if the engine can
 	 * @param handshakes performs the handshakes
 	 * @param readers admits the clients that have a token
 	 * @param links the connections of the node
 	 * @param keepalive how long the machine of a client may be silent
 	 */
-	TlsListener(ServerSocket server, String engine, Handshakes handshakes, ReaderGate readers, TlsLinks links,
-			Duration keepalive) {
+	TlsListener(ServerSocket server, String engine, @Nullable DirectLinks direct, Handshakes handshakes,
+			ReaderGate readers, TlsLinks links, Duration keepalive) {
 		this.server = server;
 		this.engine = engine;
+		this.direct = direct;
 		this.handshakes = handshakes;
 		this.readers = readers;
 		this.links = links;
@@ -109,14 +115,41 @@ final class TlsListener implements Closeable {
 
 	private void serve(Socket socket) {
 		String peer = "a client";
-		NativeSocket local = null;
+		boolean relayed = false;
+		try {
+			peer = "the client at " + socket.getInetAddress().getHostAddress();
+			Secured secured = this.handshakes.run(socket, this.direct != null);
+			if (secured instanceof TlsChannel channel) {
+				relay(peer, channel);
+				relayed = true;
+			}
+			else {
+				Objects.requireNonNull(this.direct).admit(peer, (DirectChannel) secured, this.readers);
+			}
+		}
+		catch (TlsException ex) {
+			this.links.failures().report(peer, ex);
+		}
+		catch (IOException ex) {
+			logger.debug("No connection with {}: {}", peer, ex.getMessage());
+		}
+		finally {
+			if (!relayed) {
+				close(socket);
+			}
+		}
+	}
+
+	/**
+	 * Pass on the requests of a client until it ends them.
+	 */
+	private void relay(String peer, TlsChannel channel) throws IOException {
+		Socket socket = channel.socket();
+		NativeSocket local = NativeSocket.connect(this.engine,
+				nameOf(socket.getLocalPort(), socket.getInetAddress(), socket.getPort()), true);
 		TlsLink link = null;
 		boolean served = false;
 		try {
-			peer = "the client at " + socket.getInetAddress().getHostAddress();
-			TlsChannel channel = this.handshakes.run(socket);
-			local = NativeSocket.connect(this.engine,
-					nameOf(socket.getLocalPort(), socket.getInetAddress(), socket.getPort()), true);
 			if (channel.reader() != null) {
 				this.readers.admit(channel.reader(), channel, local);
 			}
@@ -133,18 +166,9 @@ final class TlsListener implements Closeable {
 			}
 			served = true;
 		}
-		catch (TlsException ex) {
-			this.links.failures().report(peer, ex);
-		}
-		catch (IOException ex) {
-			logger.debug("No connection with {}: {}", peer, ex.getMessage());
-		}
 		finally {
 			if (!served) {
-				close(socket);
-				if (local != null) {
-					this.links.discard((link != null) ? link : local);
-				}
+				this.links.discard((link != null) ? link : local);
 			}
 		}
 	}

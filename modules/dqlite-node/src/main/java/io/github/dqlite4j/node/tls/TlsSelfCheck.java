@@ -94,7 +94,7 @@ final class TlsSelfCheck {
 
 	private @Nullable IOException serve(Socket socket) {
 		try (socket) {
-			this.server.accept(socket).tls().getOutputStream().write(0);
+			((TlsChannel) this.server.accept(socket, false)).tls().getOutputStream().write(0);
 			return null;
 		}
 		catch (IOException ex) {

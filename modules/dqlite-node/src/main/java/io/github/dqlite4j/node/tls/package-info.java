@@ -1,7 +1,8 @@
 /**
- * TLS for the engine, which only supports plain text. Encrypted connections end in this
- * process and are forwarded over sockets that no other process can use. The driver's
- * {@code client.tls} decides which certificates are valid.
+ * TLS for the engine, which has none of its own. Java threads perform the handshakes. The
+ * engine then takes the socket over and calls the JDK's cipher ({@code DirectLinks}), or
+ * else the connection is relayed to it ({@code TlsLink}). The driver's {@code client.tls}
+ * decides which certificates are valid.
  */
 @NullMarked
 package io.github.dqlite4j.node.tls;

@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.tls.NodeTls;
 import io.github.dqlite4j.node.tls.TlsChannel;
 import io.github.dqlite4j.protocol.Request;
@@ -101,6 +102,11 @@ public final class TlsTransport implements Transport {
 	@Override
 	public void limitClients(int handshakes, Duration keepalive) {
 		this.tls.limitClients(handshakes, keepalive);
+	}
+
+	@Override
+	public void serve(NativeNode node) {
+		this.tls.serve(node);
 	}
 
 	@Override

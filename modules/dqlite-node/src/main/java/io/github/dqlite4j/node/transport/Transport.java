@@ -8,6 +8,7 @@ import java.util.List;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.engine.NativeNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,13 @@ public interface Transport extends AutoCloseable {
 	 * @param keepalive how long the machine of a client may be silent, 0 for no limit
 	 */
 	default void limitClients(int handshakes, Duration keepalive) {
+	}
+
+	/**
+	 * Prepare a node for these connections, before it starts.
+	 * @param node the node
+	 */
+	default void serve(NativeNode node) {
 	}
 
 	/**

@@ -130,7 +130,7 @@ class TlsShortageTests {
 	void failedThreadStartIsAFailedDial(int start) throws Exception {
 		listen(new ServerSocket());
 		this.failingDialerStart.set(start);
-		PeerDialer peers = new PeerDialer((node, hosts) -> this.dialer.dial(node, hosts, Awaiting.DEADLINE));
+		PeerDialer peers = new PeerDialer((node, hosts) -> this.dialer.dial(node, hosts, Awaiting.DEADLINE, null));
 		try (Memory name = new Memory(64); Memory descriptor = new Memory(Integer.BYTES)) {
 			name.setString(0, this.address.toString());
 			assertThat(peers.invoke(null, name, descriptor)).isNotZero();
@@ -161,7 +161,7 @@ class TlsShortageTests {
 
 	private void listen(ServerSocket socket) throws IOException {
 		Handshakes handshakes = new Handshakes(this.server, this.accepting, Awaiting.DEADLINE, 4);
-		new TlsListener(socket, ENGINE, handshakes, new ReaderGate(List::of), this.accepting, Duration.ZERO)
+		new TlsListener(socket, ENGINE, null, handshakes, new ReaderGate(List::of), this.accepting, Duration.ZERO)
 			.listen(new InetSocketAddress("127.0.0.1", 0));
 		this.address = NodeAddress.parse("127.0.0.1:" + socket.getLocalPort());
 	}
@@ -173,7 +173,7 @@ class TlsShortageTests {
 
 	private Response ask() throws IOException {
 		List<InetAddress> hosts = List.of(InetAddress.getByName(this.address.host()));
-		try (NativeSocket link = new NativeSocket(this.dialer.dial(this.address, hosts, Duration.ofMinutes(1)))) {
+		try (NativeSocket link = new NativeSocket(this.dialer.dial(this.address, hosts, Duration.ofMinutes(1), null))) {
 			FrameWriter request = new FrameWriter(1024);
 			request.appendHandshake();
 			request.append(Request.leader());

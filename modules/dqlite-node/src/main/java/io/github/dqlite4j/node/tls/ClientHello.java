@@ -1,0 +1,103 @@
+package io.github.dqlite4j.node.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.net.Socket;
+import java.util.Arrays;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+
+import io.github.dqlite4j.client.tls.TlsContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first record of a client, or its first bytes if it does not speak TLS.
+ */
+final class ClientHello {
+
+	private static final int PLAIN_PREAMBLE = 1;
+
+	private static final int TLS_HANDSHAKE = 22;
+
+	private static final int MAX_RECORD = 16 * 1024;
+
+	private final Socket socket;
+
+	private final byte[] bytes;
+
+	private ClientHello(Socket socket, byte[] bytes) {
+		this.socket = socket;
+		this.bytes = bytes;
+	}
+
+	static ClientHello read(Socket socket) throws IOException {
+		DataInputStream in = new DataInputStream(socket.getInputStream());
+		byte[] bytes = new byte[RecordExchange.HEADER];
+		in.readFully(bytes);
+		if (bytes[0] == TLS_HANDSHAKE) {
+			int length = Math.min(RecordExchange.bodyLength(bytes), MAX_RECORD);
+			bytes = Arrays.copyOf(bytes, RecordExchange.HEADER + length);
+			in.readFully(bytes, RecordExchange.HEADER, length);
+		}
+		return new ClientHello(socket, bytes);
+	}
+
+	byte[] bytes() {
+		return this.bytes;
+	}
+
+	boolean isTls() {
+		return this.bytes[0] == TLS_HANDSHAKE;
+	}
+
+	boolean isPlainText() {
+		return this.bytes[0] == PLAIN_PREAMBLE;
+	}
+
+	TlsChannel goOnInPlainText() throws IOException {
+		return new TlsChannel(this.socket, this.socket, inputFromStart(), null);
+	}
+
+	/**
+	 * Perform the handshake.
+	 * @param context checks the client's certificate
+	 * @param secrets those of the node if the context is that of a secret
+	 * @param direct whether the engine should take the connection over
+	 */
+	Secured answer(SSLContext context, TlsContext.@Nullable OfNode secrets, boolean direct) throws IOException {
+		String[] protocols = (secrets != null) ? new String[] { "TLSv1.3" } : null;
+		SocketDescriptor descriptor = (direct && isTls()) ? SocketDescriptor.of(this.socket) : null;
+		if (descriptor != null) {
+			SSLEngine cipher = context.createSSLEngine();
+			cipher.setUseClientMode(false);
+			cipher.setNeedClientAuth(true);
+			if (protocols != null) {
+				cipher.setEnabledProtocols(protocols);
+			}
+			new RecordExchange(cipher, this.socket).shakeHands(inputFromStart());
+			return new DirectChannel(descriptor, cipher,
+					(secrets != null) ? secrets.readerOf(cipher.getSession()) : null);
+		}
+		SSLSocket secured = (SSLSocket) context.getSocketFactory()
+			.createSocket(this.socket, new ByteArrayInputStream(this.bytes), false);
+		secured.setNeedClientAuth(true);
+		if (protocols != null) {
+			secured.setEnabledProtocols(protocols);
+		}
+		secured.startHandshake();
+		return new TlsChannel(this.socket, secured, secured.getInputStream(),
+				(secrets != null) ? secrets.readerOf(secured.getSession()) : null);
+	}
+
+	private InputStream inputFromStart() throws IOException {
+		PushbackInputStream input = new PushbackInputStream(this.socket.getInputStream(), this.bytes.length);
+		input.unread(this.bytes);
+		return input;
+	}
+
+}

@@ -1,0 +1,142 @@
+package io.github.dqlite4j.node.tls;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+
+import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.node.engine.LibC;
+import io.github.dqlite4j.node.engine.NativeNode;
+import io.github.dqlite4j.node.engine.TlsSockets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The encrypted connections that the engine of a node reads and writes itself. It owns
+ * their sockets, and the {@link LinkCipher} has their keys.
+ */
+final class DirectLinks implements Closeable {
+
+	private final Set<Link> open = ConcurrentHashMap.newKeySet();
+
+	private final LinkCipher cipher;
+
+	private final TlsSockets sockets;
+
+	private DirectLinks(LinkCipher cipher, TlsSockets sockets) {
+		this.cipher = cipher;
+		this.sockets = sockets;
+	}
+
+	/**
+	 * Give a node its cipher.
+	 * @return {@code null} if its engine only knows plain text
+	 */
+	static @Nullable DirectLinks of(NativeNode node, TlsLinks links) {
+		LinkCipher cipher = new LinkCipher(links);
+		TlsSockets sockets = node.encryptBy(cipher);
+		return (sockets != null) ? new DirectLinks(cipher, sockets) : null;
+	}
+
+	/**
+	 * Have the engine serve an accepted connection.
+	 * @param readers closes the link if it belongs to a reader that is withdrawn
+	 */
+	void admit(String peer, DirectChannel channel, ReaderGate readers) throws IOException {
+		ReaderId reader = channel.reader();
+		if (reader != null) {
+			readers.admit(reader, channel);
+		}
+		handOver(peer, channel, (link) -> {
+			if (reader != null) {
+				readers.watch(reader, link);
+			}
+			this.sockets.admit(link.descriptor, link.id, (reader != null) ? reader.name() : null);
+		});
+	}
+
+	/**
+	 * Prepare a connection that the engine has dialed.
+	 * @return the descriptor, which must go to the engine
+	 */
+	int attach(String peer, DirectChannel channel) throws IOException {
+		return handOver(peer, channel, (link) -> {
+			SocketSettings.applyToPeer(link.descriptor);
+			this.sockets.attach(link.descriptor, link.id);
+		});
+	}
+
+	private int handOver(String peer, DirectChannel channel, Handover handover) throws IOException {
+		Link link = new Link();
+		boolean taken = false;
+		try {
+			this.open.add(link);
+			this.cipher.add(link.id, peer, channel.cipher());
+			link.descriptor = channel.descriptor().detach();
+			handover.run(link);
+			taken = true;
+			return link.descriptor;
+		}
+		finally {
+			link.isNew = false;
+			if (!taken && link.descriptor >= 0) {
+				LibC.INSTANCE.close(link.descriptor);
+			}
+		}
+	}
+
+	/**
+	 * Drop the keys of the links that the engine has closed. It does not call Java for
+	 * that, because a call can fail on a full heap.
+	 */
+	void forgetClosed() {
+		for (Link link : this.open) {
+			if (!link.isOpen()) {
+				this.cipher.remove(link.id);
+				this.open.remove(link);
+			}
+		}
+	}
+
+	@Override
+	public void close() {
+		this.open.forEach(Link::close);
+	}
+
+	/**
+	 * A connection that the engine has, or is about to get.
+	 */
+	final class Link implements Closeable {
+
+		/**
+		 * Nodes of several class loaders can share an engine, so a counter would not do.
+		 */
+		private final long id = ThreadLocalRandom.current().nextLong();
+
+		private volatile int descriptor = -1;
+
+		private volatile boolean isNew = true;
+
+		boolean isOpen() {
+			return this.isNew || DirectLinks.this.sockets.isOpen(this.descriptor, this.id);
+		}
+
+		@Override
+		public void close() {
+			DirectLinks.this.sockets.hangUp(this.descriptor, this.id);
+		}
+
+	}
+
+	/**
+	 * Gives a link to the engine, as its last step.
+	 */
+	@FunctionalInterface
+	private interface Handover {
+
+		void run(Link link) throws IOException;
+
+	}
+
+}
