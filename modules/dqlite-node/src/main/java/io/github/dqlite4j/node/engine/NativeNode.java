@@ -1,6 +1,8 @@
 package io.github.dqlite4j.node.engine;
 
 import java.io.IOException;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -146,9 +148,9 @@ public final class NativeNode implements AutoCloseable {
 	 * Set the cipher with which the engine serves encrypted sockets. Call this once.
 	 * @return takes the sockets, or {@code null} if the engine only knows plain text
 	 */
-	public @Nullable TlsSockets encryptBy(TlsSockets.Cipher cipher) {
+	public @Nullable TlsSockets encryptBy(Cipher cipher) {
 		EngineTls functions = this.engine.tls();
-		this.tlsSockets = (functions != null) ? new TlsSockets(functions, this, cipher) : null;
+		this.tlsSockets = (functions != null) ? new EngineSockets(functions, this, cipher) : null;
 		return this.tlsSockets;
 	}
 
@@ -539,6 +541,57 @@ public final class NativeNode implements AutoCloseable {
 			throw new NativeException(operation, code,
 					errors.isEmpty() ? this.engine.library().dqlite_node_errmsg(this.node) : String.join(" ", errors));
 		}
+	}
+
+	/**
+	 * Gives sockets to a node after their TLS handshake. The engine uses the descriptor
+	 * of a closed socket again, so an id tells its links apart. Thread-safe.
+	 */
+	public interface TlsSockets {
+
+		/**
+		 * The most bytes that the engine gives to the cipher, or takes from it.
+		 */
+		int CAPACITY = 80 * 1024;
+
+		/**
+		 * Prepare a socket that the engine has dialed, and will get next.
+		 * @throws SocketException if the caller must close the descriptor instead
+		 */
+		void attach(int descriptor, long id) throws SocketException;
+
+		/**
+		 * Have the node serve an accepted socket.
+		 * @param reader the name in the client's token, or {@code null} if it may write
+		 * @throws SocketException if the caller must close the descriptor instead
+		 */
+		void admit(int descriptor, long id, @Nullable String reader) throws SocketException;
+
+		/**
+		 * Return whether the engine still has a socket.
+		 */
+		boolean isOpen(int descriptor, long id);
+
+		/**
+		 * Shut a socket down if the engine still has it. The engine then closes it.
+		 */
+		void hangUp(int descriptor, long id);
+
+	}
+
+	/**
+	 * Only the node's own thread calls this, so it must not block.
+	 */
+	public interface Cipher {
+
+		/**
+		 * Replace bytes by their records, or one record by its content.
+		 * @param id the link
+		 * @param bytes the bytes up to its limit, and then the result up to its position
+		 * @return {@code false} if the link must end
+		 */
+		boolean convert(long id, boolean encrypts, ByteBuffer bytes);
+
 	}
 
 	/**

@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import io.github.dqlite4j.client.internal.ReaderId;
 import io.github.dqlite4j.node.engine.LibC;
 import io.github.dqlite4j.node.engine.NativeNode;
-import io.github.dqlite4j.node.engine.TlsSockets;
+import io.github.dqlite4j.node.engine.NativeNode.TlsSockets;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,13 +12,14 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
 import io.github.dqlite4j.client.tls.TlsException;
-import io.github.dqlite4j.node.engine.TlsSockets;
+import io.github.dqlite4j.node.engine.NativeNode.Cipher;
+import io.github.dqlite4j.node.engine.NativeNode.TlsSockets;
 
 /**
  * Encrypts and decrypts on the thread of the engine. Whatever fails here ends one link.
  * Another thread logs it, because a logger can block.
  */
-final class LinkCipher implements TlsSockets.Cipher {
+final class LinkCipher implements Cipher {
 
 	/**
 	 * Each may ask for new keys, and the answer waits in the heap for the next write.

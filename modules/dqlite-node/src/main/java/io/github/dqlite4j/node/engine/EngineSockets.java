@@ -11,15 +11,9 @@ import com.sun.jna.Native;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives sockets to a node after their TLS handshake. The engine uses the descriptor of a
- * closed socket again, so an id tells its links apart. Thread-safe.
+ * Passes sockets to the engine, and the bytes of their records between it and the cipher.
  */
-public final class TlsSockets {
-
-	/**
-	 * The most bytes that the engine gives to the cipher, or takes from it.
-	 */
-	public static final int CAPACITY = 80 * 1024;
+final class EngineSockets implements NativeNode.TlsSockets {
 
 	// the fields of struct tls_cipher, after the function
 
@@ -47,9 +41,9 @@ public final class TlsSockets {
 
 	private final NativeNode node;
 
-	private final Cipher cipher;
+	private final NativeNode.Cipher cipher;
 
-	TlsSockets(EngineTls functions, NativeNode node, Cipher cipher) {
+	EngineSockets(EngineTls functions, NativeNode node, NativeNode.Cipher cipher) {
 		this.functions = functions;
 		this.node = node;
 		this.cipher = cipher;
@@ -66,19 +60,12 @@ public final class TlsSockets {
 		}
 	}
 
-	/**
-	 * Prepare a socket that the engine has dialed, and will get next.
-	 * @throws SocketException if the caller must close the descriptor instead
-	 */
+	@Override
 	public void attach(int descriptor, long id) throws SocketException {
 		check(this.functions.dqlite_tls_attach(descriptor, id, this.shared));
 	}
 
-	/**
-	 * Have the node serve an accepted socket.
-	 * @param reader the name in the client's token, or {@code null} if it may write
-	 * @throws SocketException if the caller must close the descriptor instead
-	 */
+	@Override
 	public void admit(int descriptor, long id, @Nullable String reader) throws SocketException {
 		check(this.node
 			.callUnlessClosed((node) -> this.functions.dqlite_node_admit(node, descriptor, id, this.shared, reader))
@@ -91,39 +78,20 @@ public final class TlsSockets {
 		}
 	}
 
-	/**
-	 * Return whether the engine still has a socket.
-	 */
+	@Override
 	public boolean isOpen(int descriptor, long id) {
 		return this.functions.dqlite_tls_is_open(descriptor, id) != 0;
 	}
 
-	/**
-	 * Shut a socket down if the engine still has it. The engine then closes it.
-	 */
+	@Override
 	public void hangUp(int descriptor, long id) {
 		this.functions.dqlite_tls_hang_up(descriptor, id);
 	}
 
 	/**
-	 * Only the node's own thread calls this, so it must not block.
-	 */
-	public interface Cipher {
-
-		/**
-		 * Replace bytes by their records, or one record by its content.
-		 * @param id the link
-		 * @param bytes the bytes up to its limit, and then the result up to its position
-		 * @return {@code false} if the link must end
-		 */
-		boolean convert(long id, boolean encrypts, ByteBuffer bytes);
-
-	}
-
-	/**
 	 * The function in {@code struct tls_cipher}.
 	 */
-	public interface Run extends Callback {
+	interface Run extends Callback {
 
 		/**
 		 * Convert what the engine has put into the struct.
