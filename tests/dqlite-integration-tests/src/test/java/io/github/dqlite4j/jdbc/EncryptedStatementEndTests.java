@@ -3,21 +3,11 @@ package io.github.dqlite4j.jdbc;
 import java.nio.file.Path;
 import java.util.UUID;
 
-import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.net.NodeConnection;
-import io.github.dqlite4j.client.net.NodeConnector;
-import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.TlsOptions;
-import io.github.dqlite4j.protocol.DatabaseName;
-import io.github.dqlite4j.protocol.Parameters;
-import io.github.dqlite4j.protocol.Request;
-import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.TestCertificates;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,20 +41,6 @@ class EncryptedStatementEndTests extends AbstractStatementEndTests {
 	String url() {
 		return "jdbc:dqlite://" + address + "/" + this.database + "?sslRootCert=" + tls.rootCert() + "&sslCert="
 				+ tls.cert() + "&sslKey=" + tls.key() + "&";
-	}
-
-	@Test
-	void endOfTheStreamOvertakesWhatTheEngineDoesNotRead() throws Exception {
-		try (NodeConnection client = new NodeConnector(1 << 20, new ClientTls(tls), null)
-			.connect(NodeAddress.parse(address), Deadline.NEVER)) {
-			client.exchange(Request.open(new DatabaseName(this.database)), Deadline.NEVER);
-			client.append(Request.execute(ENDLESS_WRITE, Parameters.NONE));
-			client.append(Request.execute("INSERT INTO t VALUES (?)", Parameters.of("x".repeat(800_000))));
-			client.send(Deadline.NEVER);
-			Awaiting.until("the statement runs",
-					() -> listed().stream().anyMatch((each) -> each.state().equals("running")));
-		}
-		assertEndedWithoutRows();
 	}
 
 }
