@@ -145,25 +145,25 @@ bool try_quick_exec(struct gateway *g, struct exec *exec)
 	return true;
 }
 
-int try_quick_query(struct gateway *g, struct exec *exec)
+bool try_quick_query(struct gateway *g, struct exec *exec, int *result)
 {
 	const bool writes = !sqlite3_stmt_readonly(exec->stmt);
 	if (writes ? !is_quick_write(g) : !is_quick(g)) {
-		return SQLITE_INTERRUPT;
+		return false;
 	}
 	sqlite3 *conn = exec->leader->conn;
 	const size_t offset = g->req->buffer->offset;
 	/* A write can't be repeated, so it keeps its limit. */
 	const int longest = sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, writes ? -1 : QUICK_BYTES);
-	const int rv = run(g, query_or_roll_back, writes ? WRITE_ON_LOOP : QUERY_ON_LOOP);
+	*result = run(g, query_or_roll_back, writes ? WRITE_ON_LOOP : QUERY_ON_LOOP);
 	sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, longest);
-	if (g->client.run.broken_off || (rv == SQLITE_TOOBIG && !writes)) {
+	if (g->client.run.broken_off || (*result == SQLITE_TOOBIG && !writes)) {
 		sqlite3_reset(exec->stmt);
 		g->req->buffer->offset = offset;
 		g->query->pace.was_quick = false;
-		return SQLITE_INTERRUPT;
+		return false;
 	}
-	return rv;
+	return true;
 }
 
 void resume_as_if_new(struct exec *exec, void (*resume)(struct exec *exec))

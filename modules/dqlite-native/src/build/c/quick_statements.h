@@ -19,8 +19,8 @@ int timed_query_work(struct raft_io_async_work *work);
 /* Runs a statement without rows on this thread if it is quick. Returns false if it is to be run by another. */
 bool try_quick_exec(struct gateway *g, struct exec *exec);
 
-/* Runs a query, or a write that returns rows, on this thread if it is quick. Returns SQLITE_INTERRUPT if it is to be run by another. */
-int try_quick_query(struct gateway *g, struct exec *exec);
+/* Runs a query, or a write that returns rows, on this thread if it is quick. Returns false if it is to be run by another. */
+bool try_quick_query(struct gateway *g, struct exec *exec, int *result);
 
 /* The engine's functions that run a statement. The edit makes them visible. */
 int exec_work(struct raft_io_async_work *work);

@@ -19,7 +19,7 @@
 #include "../../include/dqlite.h"
 
 /*
- * The JVM has one for each node (TlsSockets.java). `run` replaces the bytes by their records, or one record by its content. It has
+ * The JVM has one for each node (EngineSockets.java). `run` replaces the bytes by their records, or one record by its content. It has
  * no arguments, because JNA takes longer to convert them than the JDK to encrypt a request.
  */
 struct tls_cipher {

@@ -28,8 +28,8 @@ C
 change 'src/gateway.c', qr/\.work = \Kquery_work,\n\t\};\n/, <<'C';
 timed_query_work,
 	};
-	int rc = try_quick_query(g, exec);
-	if (rc != SQLITE_INTERRUPT) {
+	int rc;
+	if (try_quick_query(g, exec, &rc)) {
 		return query_work_done(&g->work, rc);
 	}
 C
