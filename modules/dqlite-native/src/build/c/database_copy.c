@@ -73,6 +73,8 @@ static int replicate(struct gateway *g, struct handle *req, const struct command
 		raft_free(entry.base);
 		return 0;
 	}
+	/* A commit may be encoded before the copy is applied. */
+	known_pages_forget(&g->config->changes.known);
 	copy->gateway = g;
 	copy->apply.data = copy;
 	g->req = req;

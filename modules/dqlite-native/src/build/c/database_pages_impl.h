@@ -120,6 +120,44 @@ bool database_pages_are_in_wal(sqlite3_vfs *vfs, const char *name)
 	return d != NULL && d->wal.n_frames > 0;
 }
 
+const struct page_table *database_pages_table(sqlite3_vfs *vfs, const char *name)
+{
+	const struct vfsDatabase *d = vfsDatabaseLookup(vfs->pAppData, name);
+	return d != NULL ? &d->table : NULL;
+}
+
+uint32_t database_pages_count(sqlite3_vfs *vfs, const char *name)
+{
+	const struct vfsDatabase *d = vfsDatabaseLookup(vfs->pAppData, name);
+	if (d == NULL) {
+		return 0;
+	}
+	return d->wal.n_frames > 0 ? vfsFrameGetDatabaseSize(d->wal.frames[d->wal.n_frames - 1]) : d->table.count;
+}
+
+/* A follower has no index of its WAL. So this makes one pass, and counts the missing pages by a hash to skip most frames. */
+void database_pages_find_in_wal(sqlite3_vfs *vfs, const char *name, const uint64_t numbers[], uint32_t count, const void *found[])
+{
+	enum { BUCKETS = 2048 };
+	uint16_t missing[BUCKETS] = { 0 };
+	for (uint32_t i = 0; i < count; i++) {
+		found[i] = NULL;
+		missing[numbers[i] % BUCKETS]++;
+	}
+	const struct vfsDatabase *d = vfsDatabaseLookup(vfs->pAppData, name);
+	for (unsigned place = d != NULL ? d->wal.n_frames : 0, left = count; place > 0 && left > 0; place--) {
+		struct vfsFrame *frame = d->wal.frames[place - 1];
+		const uint32_t number = vfsFrameGetPageNumber(frame);
+		for (uint32_t i = 0; missing[number % BUCKETS] > 0 && i < count; i++) {
+			if (numbers[i] == number && found[i] == NULL) {
+				found[i] = frame->page;
+				missing[number % BUCKETS]--;
+				left--;
+			}
+		}
+	}
+}
+
 uint32_t database_pages_user_version(sqlite3_vfs *vfs, const char *name)
 {
 	enum { USER_VERSION_OFFSET = 60 };

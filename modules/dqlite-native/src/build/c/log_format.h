@@ -16,7 +16,8 @@ struct handle;
 enum log_format {
 	FIRST_LOG_FORMAT = 1,
 	LOG_WITH_PARTS = 2, /* drafts.h */
-	NEWEST_LOG_FORMAT = LOG_WITH_PARTS,
+	LOG_WITH_CHANGES = 3, /* change_entries.h */
+	NEWEST_LOG_FORMAT = LOG_WITH_CHANGES,
 };
 
 uint64_t log_format_of(struct dqlite_node *node);

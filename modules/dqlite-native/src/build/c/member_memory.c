@@ -1,13 +1,14 @@
 #include "member_memory.h"
 
 #include "../raft.h"
+#include "../raft/log.h"
 #include "../raft/progress.h"
 #include "workspace.h"
 
 /* Bits of the features. The lowest are left to dqlite, and catch_up.h has bit 6. In the answer to a pulse, leases have the upper half. */
 enum { BUSY = 1 << 4, ON_DISK = 1 << 5, SETTLED = 1 << 7, SHIFT = 8, DISK_SHIFT = 32, UNLIMITED = 0xffffff };
 
-enum { LARGE_PART = 8 };
+enum { LARGE_PART = 8, LONGEST_BACKLOG = 4 << 20, MOST_IN_BACKLOG = 2048 };
 
 /* The tables of pages take 1/512 of the data, and may take a quarter of the workspace. A backup must stay below 32 GiB. */
 enum { DATA_PER_WORKSPACE = 128, MOST_MEGABYTES = 28 << 10 };
@@ -99,11 +100,25 @@ static bool answers_pulse(const struct raft_append_entries_result *answer)
 	return answer->rejected > INT64_MAX;
 }
 
+/* Committed entries stay in memory while they wait for their old pages (base_fetch.h). */
+static bool has_long_backlog(const struct raft *r)
+{
+	uint64_t bytes = 0;
+	for (raft_index index = r->last_applied + 1; index <= r->commit_index && bytes <= LONGEST_BACKLOG; index++) {
+		const struct raft_entry *entry = logGet(r->log, index);
+		if (entry == NULL) {
+			break;
+		}
+		bytes += entry->buf.len + LONGEST_BACKLOG / MOST_IN_BACKLOG;
+	}
+	return bytes > LONGEST_BACKLOG;
+}
+
 void member_memory_report(const struct raft *r, struct raft_append_entries_result *answer)
 {
 	answer->features |= r->member_memory.own << SHIFT;
 	answer->features |= r->member_memory.is_on_disk ? ON_DISK : 0;
-	answer->features |= r->snapshot.pending.term != 0 && snapshot_pace_is_overdue(r) ? BUSY : 0;
+	answer->features |= (r->snapshot.pending.term != 0 && snapshot_pace_is_overdue(r)) || has_long_backlog(r) ? BUSY : 0;
 	answer->features |= answers_pulse(answer) ? 0 : r->member_memory.own_disk << DISK_SHIFT;
 }
 

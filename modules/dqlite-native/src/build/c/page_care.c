@@ -16,6 +16,8 @@ enum { PAUSE_PER_STEP = 4, MILLISECONDS_BETWEEN_PASSES = 24 * 60 * 60 * 1000 };
 /* The other voter may be damaged too, and hand the leadership back. */
 enum { MILLISECONDS_BETWEEN_HANDOVERS = 10 * 1000 };
 
+enum { CAUSE_SIZE = 128 };
+
 static int trim(struct raft_io_async_work *work)
 {
 	page_file_trim(((struct dqlite_node *)work->data)->config.snapshots.file);
@@ -83,16 +85,28 @@ static void hand_over(struct dqlite_node *node)
 	}
 }
 
+static void describe_damage(char cause[CAUSE_SIZE], slot_ref ref, int error)
+{
+	snprintf(cause, CAUSE_SIZE, "its file " PAGE_FILE_NAME " is damaged at byte %" PRIu64 " (%s)", (uint64_t)slot_of(ref) * SLOT_SIZE,
+		 page_file_error(error));
+}
+
+void page_care_give_up(struct dqlite_node *node, slot_ref ref, int error)
+{
+	char cause[CAUSE_SIZE];
+	describe_damage(cause, ref, error);
+	dqlite_node_report_fault(node, cause);
+}
+
 static void act_on_damage(struct dqlite_node *node, struct page_file_meters file)
 {
 	struct config *config = &node->config;
 	if (file.damaged == 0 && !config->page_care.has_damage) {
 		return;
 	}
-	char cause[128];
+	char cause[CAUSE_SIZE];
 	char text[NODE_FAULT_SIZE] = "";
-	snprintf(cause, sizeof cause, "its file " PAGE_FILE_NAME " is damaged at byte %" PRIu64 " (%s)",
-		 (uint64_t)slot_of(file.damaged) * SLOT_SIZE, page_file_error(file.damage));
+	describe_damage(cause, file.damaged, file.damage);
 	if (file.damaged != 0 && is_dispensable(&node->raft)) {
 		dqlite_node_report_fault(node, cause);
 	} else if (file.damaged != 0) {

@@ -9,6 +9,7 @@
  */
 
 #include "../raft.h"
+#include "page_file.h"
 #include "page_scrub.h"
 
 struct dqlite_node;
@@ -29,6 +30,9 @@ struct page_care {
 };
 
 void page_care_watch(struct dqlite_node *node);
+
+/* Gives any node a fault, because it can't apply its log without a slot that has failed with this errno. */
+void page_care_give_up(struct dqlite_node *node, slot_ref ref, int error);
 
 /* Answers the request if its statement has met a damaged page, and says whether it has. */
 bool page_care_report(struct gateway *g, struct handle *req, int status);

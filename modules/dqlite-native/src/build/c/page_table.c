@@ -261,6 +261,11 @@ int page_table_load_chunk(struct page_table *table, uint32_t count, slot_ref ref
 	return 0;
 }
 
+slot_ref page_table_slot(const struct page_table *table, uint32_t number)
+{
+	return number > 1 && number <= table->count && page_in(entry_of(table, number)) == NULL ? entry_of(table, number) : 0;
+}
+
 static const void *in_memory(const struct page_table *table, uint32_t number, bool counts_as_use)
 {
 	static const uint8_t zeros[SLOT_SIZE];

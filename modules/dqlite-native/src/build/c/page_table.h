@@ -73,6 +73,9 @@ void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref r
 /* Appends the stored chunk with the next `count` pages. `twin` is the same chunk in another table, or NULL. Returns 0 or an errno. */
 int page_table_load_chunk(struct page_table *table, uint32_t count, slot_ref ref, struct chunk *twin);
 
+/* Returns 0 unless the page exists and has left the memory of the table. This one needs the lock. */
+slot_ref page_table_slot(const struct page_table *table, uint32_t number);
+
 enum page_read {
 	READ_IF_QUICK, /* fails with EAGAIN where it would wait for the disk */
 	READ_AFTER_ALL,

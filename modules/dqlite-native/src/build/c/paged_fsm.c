@@ -86,6 +86,7 @@ static int restore(struct raft_fsm *fsm, struct raft_buffer *content)
 	const bool checks = image->was_whole && content->len <= page_file_meters(image->file).cache_limit;
 	node->config.has_partial_snapshot = true;
 	int rv = RAFT_OK;
+	known_pages_forget(&node->config.changes.known);
 	drafts_clear(&node->config.drafts);
 	for (size_t i = 0; rv == RAFT_OK && i < image->count; i++) {
 		if (!drafts_restore(&node->config.drafts, &image->databases[i])) {

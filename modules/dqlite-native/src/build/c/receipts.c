@@ -57,9 +57,13 @@ static bool skip(struct cursor *cursor, uint64_t bytes)
 	return true;
 }
 
-/* Before them are the header, the database, two words with the time and flags, a word with sizes, page numbers and pages. */
+/* Frames have before them the header, the database, two words with the time and flags, a word with sizes, page numbers and pages. */
 static struct cursor receipts_in(const struct raft_buffer *entry)
 {
+	struct page_changes changes;
+	if (page_changes_decode(entry, &changes)) {
+		return changes.receipts;
+	}
 	struct cursor cursor = { entry->base, entry->len };
 	const char *database;
 	uint32_t pages;

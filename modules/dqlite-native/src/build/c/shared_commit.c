@@ -162,7 +162,7 @@ static int encode(struct db *db, struct raft_buffer *entry)
 				    .pages = pages.pages,
 				    .receipts_size = size_of_receipts(&db->commit.sent) },
 		};
-		rv = command__encode(COMMAND_FRAMES, &command, entry);
+		rv = change_entries_encode(db->config, &command, entry);
 	}
 	if (rv == RAFT_OK) {
 		encode_receipts(&db->commit.sent, entry);

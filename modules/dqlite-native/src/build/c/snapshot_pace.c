@@ -12,6 +12,13 @@ int takeSnapshot(struct raft *r);
 
 enum { NEGLIGIBLE_BYTES = 16 << 20, PART_OF_WORKSPACE = 8 };
 
+enum {
+	/* about what an entry takes in memory, however short it is */
+	SMALLEST_ENTRY = 512,
+	DEFAULT_THRESHOLD = 512,
+	END_OF_SEGMENT = UV__MAX_SEGMENT_SIZE / 16,
+};
+
 /* Before the log has grown by this much, a snapshot costs more than it saves. */
 static uint64_t least_growth(const struct raft *r)
 {
@@ -31,7 +38,30 @@ uint64_t snapshot_pace_limit(const struct raft *r)
 static uint64_t most_growth(const struct raft *r)
 {
 	const uint64_t limit = snapshot_pace_limit(r);
-	return limit % UV__MAX_SEGMENT_SIZE == 0 ? limit - UV__MAX_SEGMENT_SIZE / 16 : limit;
+	return limit % UV__MAX_SEGMENT_SIZE == 0 ? limit - END_OF_SEGMENT : limit;
+}
+
+/* The default number of entries fills a segment with whole pages, but only a tenth of it with changes. A lower setting is obeyed. */
+static bool has_enough_entries(const struct raft *r)
+{
+	const bool wastes_segment = r->snapshot.pace.surplus != 0 && snapshot_pace_growth(r) < UV__MAX_SEGMENT_SIZE - END_OF_SEGMENT;
+	return r->last_applied - logSnapshotIndex(r->log) >= r->snapshot.threshold && (!wastes_segment || r->snapshot.threshold < DEFAULT_THRESHOLD);
+}
+
+uint64_t snapshot_pace_growth(const struct raft *r)
+{
+	const struct snapshot_pace *pace = &r->snapshot.pace;
+	return pace->applied + (pace->surplus > 0 ? (uint64_t)pace->surplus : 0);
+}
+
+void snapshot_pace_add_changes(struct snapshot_pace *pace, uint64_t entry, uint64_t pages)
+{
+	pace->surplus += (int64_t)(pages > 0 ? pages : SMALLEST_ENTRY) - (int64_t)entry;
+}
+
+uint64_t snapshot_pace_last_index(const struct raft *r)
+{
+	return r->snapshot.pending.term != 0 ? r->snapshot.pending.index : logSnapshotIndex(r->log);
 }
 
 bool snapshot_pace_is_due(const struct raft *r)
@@ -42,9 +72,8 @@ bool snapshot_pace_is_due(const struct raft *r)
 	if (snapshot_retry_is_needed(r)) {
 		return snapshot_retry_is_due(r);
 	}
-	const bool has_enough_entries = r->last_applied - logSnapshotIndex(r->log) >= r->snapshot.threshold;
-	const struct snapshot_pace *pace = &r->snapshot.pace;
-	return pace->is_wanted || pace->applied >= most_growth(r) || (has_enough_entries && pace->applied >= least_growth(r));
+	const uint64_t growth = snapshot_pace_growth(r);
+	return r->snapshot.pace.is_wanted || growth >= most_growth(r) || (has_enough_entries(r) && growth >= least_growth(r));
 }
 
 bool snapshot_pace_is_much_more(uint64_t bytes, uint64_t than)
@@ -55,7 +84,17 @@ bool snapshot_pace_is_much_more(uint64_t bytes, uint64_t than)
 bool snapshot_pace_is_overdue(const struct raft *r)
 {
 	const uint64_t share = member_memory_smallest(r) / PART_OF_WORKSPACE;
-	return share != 0 && r->snapshot.pace.applied > share && r->snapshot.pace.applied > snapshot_pace_limit(r);
+	return share != 0 && snapshot_pace_growth(r) > share && snapshot_pace_growth(r) > snapshot_pace_limit(r);
+}
+
+bool snapshot_pace_holds_backlog(struct raft *r)
+{
+	return r->commit_index > r->last_applied + 1 && snapshot_pace_is_overdue(r) && (r->snapshot.pending.term != 0 || shouldTakeSnapshot(r));
+}
+
+void dqlite_node_request_snapshot(dqlite_node *node)
+{
+	node->config.wants_snapshot = true;
 }
 
 void snapshot_pace_watch(struct raft *r, uint64_t data)
@@ -64,15 +103,24 @@ void snapshot_pace_watch(struct raft *r, uint64_t data)
 	struct snapshot_pace *pace = &r->snapshot.pace;
 	pace->is_wanted |= snapshot_pace_is_much_more(pace->size, config->has_whole_snapshot ? 0 : data) && r->snapshot.late.data == NULL;
 	config->has_whole_snapshot = false;
+	if (r->snapshot.pending.term == 0 && atomic_exchange(&config->wants_snapshot, false)) {
+		pace->is_wanted |= r->last_applied > logSnapshotIndex(r->log);
+	}
 	if (shouldTakeSnapshot(r)) {
 		takeSnapshot(r);
 	}
 }
 
+void snapshot_pace_begin(struct snapshot_pace *pace)
+{
+	pace->pending = pace->applied;
+	pace->pending_surplus = pace->surplus;
+}
+
 void snapshot_pace_restart(struct snapshot_pace *pace, const struct raft_snapshot *snapshot)
 {
 	freed_pages_add(pace->pending);
-	*pace = (struct snapshot_pace){ .applied = pace->applied - pace->pending };
+	*pace = (struct snapshot_pace){ .applied = pace->applied - pace->pending, .surplus = pace->surplus - pace->pending_surplus };
 	for (unsigned i = 0; i < snapshot->n_bufs; i++) {
 		pace->size += snapshot->bufs[i].len;
 	}

@@ -98,12 +98,12 @@ void snapshot_retry_watch(struct dqlite_node *node)
 
 bool snapshot_retry_keeps_from_leading(const struct raft *r)
 {
-	return r->snapshot.retry.failures > 0 && r->snapshot.pace.applied >= snapshot_pace_limit(r);
+	return r->snapshot.retry.failures > 0 && snapshot_pace_growth(r) >= snapshot_pace_limit(r);
 }
 
 bool snapshot_retry_holds_log(const struct raft *r)
 {
-	return r->snapshot.retry.failures > 0 && r->snapshot.pace.applied / 3 >= snapshot_pace_limit(r) / 2;
+	return r->snapshot.retry.failures > 0 && snapshot_pace_growth(r) / 3 >= snapshot_pace_limit(r) / 2;
 }
 
 bool snapshot_retry_report(const struct raft *r, struct handle *request)

@@ -446,6 +446,9 @@ public final class DqliteNode implements RunningNode {
 				NodeService running = DqliteNode.this.service;
 				if (running != null && isRunning()) {
 					DqliteNode.this.problem = why;
+					if (running.engine().hasDiverged()) {
+						DqliteNode.this.restart.noteDivergence();
+					}
 					running.suspend(DqliteNode.this.databases);
 					RepeatedWrites.dropIn(dataDirectory());
 				}

@@ -85,6 +85,8 @@ final class NodeStartup {
 
 	private boolean restored;
 
+	private boolean hasDiverged;
+
 	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
 			@Nullable SuccessorCheck successors, Engine engine, DataDirectory directory) {
 		this.settings = settings;
@@ -177,9 +179,20 @@ final class NodeStartup {
 	 */
 	NodeService start() throws NodeStartException {
 		if (this.rejoin == null) {
-			this.rejoin = DirectoryCheck.of(this.directory, this.settings, true).repair();
+			this.rejoin = this.hasDiverged ? Rejoin.diverged(this.directory)
+					: DirectoryCheck.of(this.directory, this.settings, true).repair();
+			this.hasDiverged = false;
 		}
 		return startChecked();
+	}
+
+	/**
+	 * Have the next start get the data from the other members, because a page differs
+	 * from theirs. This is not stored: a new process finds it again when it applies the
+	 * log.
+	 */
+	void noteDivergence() {
+		this.hasDiverged = true;
 	}
 
 	private NodeService startChecked() throws NodeStartException {

@@ -66,6 +66,9 @@ final class Rejoin {
 
 	private boolean replaced;
 
+	/** Whether its files read well, but have a page that differs from the leader's. */
+	private boolean hasDiverged;
+
 	private @Nullable Deadline patience;
 
 	private Rejoin(DataDirectory directory, StoppedNode node, long newId, boolean begun) {
@@ -98,8 +101,21 @@ final class Rejoin {
 	 * Return the replacement of a sound node whose place another member has taken.
 	 */
 	static Rejoin superseded(DataDirectory directory) throws NodeStartException {
+		return new Rejoin(directory, read(directory), NodeStartup.newId(), true);
+	}
+
+	/**
+	 * Return the replacement of a node that has a page which differs from the leader's.
+	 */
+	static Rejoin diverged(DataDirectory directory) throws NodeStartException {
+		Rejoin rejoin = new Rejoin(directory, read(directory), NodeStartup.newId(), false);
+		rejoin.hasDiverged = true;
+		return rejoin;
+	}
+
+	private static StoppedNode read(DataDirectory directory) throws NodeStartException {
 		try {
-			return new Rejoin(directory, StoppedNode.read(directory.path(), null, false), NodeStartup.newId(), true);
+			return StoppedNode.read(directory.path(), null, false);
 		}
 		catch (IOException ex) {
 			throw DataDirectory.notWritable(directory.path(), ex);
@@ -205,7 +221,7 @@ final class Rejoin {
 	private void replaceFiles() throws NodeStartException {
 		DirectoryRepair repair = new DirectoryRepair(this.directory.path());
 		try {
-			if (!this.node.isWhole()) {
+			if (isDamaged()) {
 				deleteLargePageFile();
 			}
 			for (Path file : this.directory.engineFiles()) {
@@ -249,8 +265,12 @@ final class Rejoin {
 		}
 	}
 
+	private boolean isDamaged() {
+		return this.hasDiverged || !this.node.isWhole();
+	}
+
 	private String condition() {
-		return this.node.isWhole() ? "outdated" : "damaged";
+		return isDamaged() ? "damaged" : "outdated";
 	}
 
 	String damage() {

@@ -168,6 +168,8 @@ public final class EditComparison {
 
 		DIRECT_IO(0, 0, "save_1", "save_16"),
 
+		CHANGED_BYTES(0, 0, "save_1", "save_16"),
+
 		FREED_PAGES(0, 0, "large_update"),
 
 		HELD_RESPONSES(0, 0, "text_batch_update"),

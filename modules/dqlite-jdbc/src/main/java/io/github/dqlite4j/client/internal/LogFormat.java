@@ -19,9 +19,9 @@ public record LogFormat(long current, long newest) {
 
 	/**
 	 * The newest format of the bundled engine. Format 2 has transactions that are larger
-	 * than memory.
+	 * than memory, and format 3 entries with only the changed bytes.
 	 */
-	public static final long BUNDLED = 2;
+	public static final long BUNDLED = 3;
 
 	/**
 	 * What holds for an engine that tells no format.

@@ -381,6 +381,27 @@ public final class NativeNode implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Have the node take a snapshot, unless its last one has all applied entries. Any
+	 * thread may call this. It does nothing with an engine that has no page file.
+	 */
+	public void requestSnapshot() {
+		EnginePages pages = this.engine.pages();
+		if (pages != null) {
+			unlessClosed((faults) -> pages.dqlite_node_request_snapshot(this.node));
+		}
+	}
+
+	/**
+	 * Return whether the {@link #fault()} is a page that differs from the leader's. Any
+	 * thread may call this.
+	 * @return {@code false} if the node is closed
+	 */
+	public boolean hasDiverged() {
+		EnginePages pages = this.engine.pages();
+		return pages != null && callUnlessClosed(pages::dqlite_node_has_diverged).orElse(0) != 0;
+	}
+
 	private void destroy() {
 		EnginePages pages = this.engine.pages();
 		if (pages != null) {
