@@ -3,7 +3,8 @@
  *
  *     tmpfs         every file system has the type of tmpfs
  *     size          its length is the size of the disk, on which only the files in SIMULATED_DISK_DATA take space
- *     hold-reads    the system has no page of the page file in its cache, and reading one waits. That creates the file "held".
+ *     uncached      the system has no page of the page file in its cache
+ *     hold-reads    the same, and reading one waits. That creates the file "held".
  *     fail-reads    the same, but reading fails
  */
 #define _GNU_SOURCE
@@ -117,7 +118,7 @@ long syscall(long number, ...)
 		a[i] = va_arg(more, long);
 	}
 	va_end(more);
-	if (number == SYS_preadv2 && (length_of("hold-reads") >= 0 || length_of("fail-reads") >= 0)) {
+	if (number == SYS_preadv2 && (length_of("uncached") >= 0 || length_of("hold-reads") >= 0 || length_of("fail-reads") >= 0)) {
 		errno = EAGAIN;
 		return -1;
 	}

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.internal.LogFormat;
+import io.github.dqlite4j.node.ClusterRecovery;
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -153,8 +154,25 @@ class ChangedBytesTests {
 		execute(Sheets.write(COLD, 1, 1, 1));
 		awaitLog(follower, "its file pages is damaged at byte");
 		disk.set(Trait.FAIL_READS, false);
-		awaitLog(follower, "the node has restarted");
 		assertThat(rowsOf(follower, "app", "version > 0")).containsExactly(COLD + "|1");
+	}
+
+	/**
+	 * A sole voter applies its log while it starts.
+	 */
+	@Test
+	void recoveredNodeAnswersOnlyWhenItHasTheOldPages() throws Exception {
+		NodeProcess survivor = start(3, 20);
+		execute(Sheets.write(COLD, 100, 1, 1));
+		this.nodes.all.forEach(NodeProcess::kill);
+		try (ClusterRecovery recovery = ClusterRecovery.of(List.of(survivor.directory()))) {
+			recovery.run(null);
+		}
+		this.nodes.disk(survivor).set(Trait.UNCACHED, true);
+		survivor.restart();
+		try (Connection connection = this.nodes.connect("app")) {
+			assertThat(Sheets.read(connection, "version = 1")).hasSize(100);
+		}
 	}
 
 	@Test
@@ -195,6 +213,9 @@ class ChangedBytesTests {
 
 	private void followModel(int megabytes, boolean reshapes) throws Exception {
 		start(3, megabytes);
+		for (NodeProcess node : this.nodes.all) {
+			this.nodes.disk(node).set(Trait.UNCACHED, true);
+		}
 		int size = megabytes * Sheets.PER_MEGABYTE;
 		Random random = new Random(Long.getLong("dqlite.test.seed", 1));
 		Map<String, TreeMap<Integer, Integer>> model = new HashMap<>(Map.of("app", new TreeMap<>()));

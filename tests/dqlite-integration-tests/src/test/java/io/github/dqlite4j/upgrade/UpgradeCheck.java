@@ -132,8 +132,8 @@ class UpgradeCheck {
 					"--library", previousEngine().toString());
 			this.instances.add(engine);
 			this.instances.forEach(NodeProcess::awaitEnd);
-			assertThat(release.log()).contains("could not join", "The cluster has switched to format 2");
-			assertThat(engine.log()).contains("is too old for its cluster, which has switched to log format 2");
+			assertThat(release.log()).contains("could not join", "The cluster has switched to format 3");
+			assertThat(engine.log()).contains("is too old for its cluster, which has switched to log format 3");
 			assertThat(new ClusterAdministration(List.of(NodeAddress.parse(founder.address())), Duration.ofSeconds(30))
 				.members()).hasSize(1);
 		}

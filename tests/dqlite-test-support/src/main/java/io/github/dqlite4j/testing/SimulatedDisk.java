@@ -77,6 +77,9 @@ public final class SimulatedDisk {
 		/** It has the type of tmpfs. */
 		TMPFS,
 
+		/** The cache of the system has no page. */
+		UNCACHED,
+
 		/** Reads of the page file wait. */
 		HOLD_READS,
 
