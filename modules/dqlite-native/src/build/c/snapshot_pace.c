@@ -48,10 +48,14 @@ static bool has_enough_entries(const struct raft *r)
 	return r->last_applied - logSnapshotIndex(r->log) >= r->snapshot.threshold && (!wastes_segment || r->snapshot.threshold < DEFAULT_THRESHOLD);
 }
 
+static uint64_t growth_by(uint64_t entries, int64_t surplus)
+{
+	return entries + (surplus > 0 ? (uint64_t)surplus : 0);
+}
+
 uint64_t snapshot_pace_growth(const struct raft *r)
 {
-	const struct snapshot_pace *pace = &r->snapshot.pace;
-	return pace->applied + (pace->surplus > 0 ? (uint64_t)pace->surplus : 0);
+	return growth_by(r->snapshot.pace.applied, r->snapshot.pace.surplus);
 }
 
 void snapshot_pace_add_changes(struct snapshot_pace *pace, uint64_t entry, uint64_t pages)
@@ -119,7 +123,7 @@ void snapshot_pace_begin(struct snapshot_pace *pace)
 
 void snapshot_pace_restart(struct snapshot_pace *pace, const struct raft_snapshot *snapshot)
 {
-	freed_pages_add(pace->pending);
+	freed_pages_add(growth_by(pace->pending, pace->pending_surplus));
 	*pace = (struct snapshot_pace){ .applied = pace->applied - pace->pending, .surplus = pace->surplus - pace->pending_surplus };
 	for (unsigned i = 0; i < snapshot->n_bufs; i++) {
 		pace->size += snapshot->bufs[i].len;
