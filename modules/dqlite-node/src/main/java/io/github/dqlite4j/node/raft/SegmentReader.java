@@ -49,6 +49,11 @@ final class SegmentReader {
 	private static final int PART = 101;
 
 	/**
+	 * The type of a command with the changed bytes of pages.
+	 */
+	private static final int PAGE_CHANGES = 102;
+
+	/**
 	 * Follows the type of the first entry if a batch was written together with the one
 	 * before it. The edit {@code log-progress} of the engine writes this.
 	 */
@@ -239,14 +244,15 @@ final class SegmentReader {
 	 * large transaction, only the part that commits creates a database.
 	 */
 	private void rememberDatabase(byte[] head) {
-		if (head.length > WORD && head[0] == FORMAT && (head[1] == PAGES || head[1] == PART)) {
+		if (head.length > WORD && head[0] == FORMAT
+				&& (head[1] == PAGES || head[1] == PART || head[1] == PAGE_CHANGES)) {
 			int end = WORD;
 			while (end < head.length && head[end] != 0) {
 				end++;
 			}
 			int afterName = end - end % WORD + WORD;
 			int commits = afterName + WORD + Integer.BYTES;
-			if (head[1] == PAGES || commits < head.length && head[commits] != 0) {
+			if (head[1] != PART || commits < head.length && head[commits] != 0) {
 				this.databases.add(new String(head, WORD, end - WORD, StandardCharsets.UTF_8));
 			}
 			if (afterName + WORD <= head.length) {

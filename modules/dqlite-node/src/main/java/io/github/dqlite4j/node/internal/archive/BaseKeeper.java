@@ -213,7 +213,7 @@ final class BaseKeeper {
 			return;
 		}
 		if (this.isUnnamed.get() || this.checkedBreaks != breaks) {
-			HistoryName.announce(this.history, this.begun, this.spool, this.commits.hasNewFormat());
+			HistoryName.announce(this.history, this.begun, this.spool, this.commits.archiveFormat());
 			this.isUnnamed.set(false);
 		}
 		if (!this.wasWhole && losses() > 0) {
@@ -270,7 +270,7 @@ final class BaseKeeper {
 			Path held = whole(snapshot);
 			try {
 				if (hasDraft) {
-					HistoryName.announceNewestFormat(this.history, this.begun, this.spool);
+					HistoryName.announceFormat(this.history, this.begun, this.spool, HistoryName.PARTS_FORMAT);
 				}
 				if (base != null) {
 					recordGap(reach + 1, snapshot.last(), scratch);
@@ -387,8 +387,9 @@ final class BaseKeeper {
 		if (!awaitArchived(snapshot.last())) {
 			return;
 		}
-		if (new IncrementWriter(this.history, this.spool).write(lineage, snapshot.last(), size, scratch)) {
-			HistoryName.announceNewestFormat(this.history, this.begun, this.spool);
+		IncrementWriter increment = new IncrementWriter(this.history, this.spool);
+		if (increment.write(lineage, snapshot.last(), size, scratch)) {
+			HistoryName.announceFormat(this.history, this.begun, this.spool, increment.format());
 			putBase(base.last() + 1, snapshot.last(), time, scratch);
 		}
 		else {

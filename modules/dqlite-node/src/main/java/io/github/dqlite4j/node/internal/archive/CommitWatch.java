@@ -25,6 +25,8 @@ final class CommitWatch implements AutoCloseable {
 
 	private static final int MOST_SIGHTINGS = 10_000;
 
+	private static final int LOG_FORMAT_WITH_CHANGES = 3;
+
 	private final NodeEndpoint own;
 
 	private final ReentrantLock lock = new ReentrantLock();
@@ -40,7 +42,7 @@ final class CommitWatch implements AutoCloseable {
 
 	private volatile boolean leads;
 
-	private volatile boolean hasNewFormat;
+	private volatile long logFormat = LogFormat.FIRST.current();
 
 	CommitWatch(NodeEndpoint own) {
 		this.own = own;
@@ -53,7 +55,7 @@ final class CommitWatch implements AutoCloseable {
 				this.session = new NodeSession(this.own, ANSWER_TIMEOUT);
 			}
 			NodeReport report = NodeReport.read(this.session.ask(Request.status(), RowBatch.class));
-			this.hasNewFormat = report.format().current() > LogFormat.FIRST.current();
+			this.logFormat = report.format().current();
 			this.leads = report.raft() == NodeReport.Raft.LEADER;
 			advance(report.committed());
 		}
@@ -74,7 +76,17 @@ final class CommitWatch implements AutoCloseable {
 	 * archive.
 	 */
 	boolean hasNewFormat() {
-		return this.hasNewFormat;
+		return this.logFormat > LogFormat.FIRST.current();
+	}
+
+	/**
+	 * Return the newest format of the archive that the log may need.
+	 */
+	int archiveFormat() {
+		if (this.logFormat >= LOG_FORMAT_WITH_CHANGES) {
+			return HistoryName.CHANGES_FORMAT;
+		}
+		return hasNewFormat() ? HistoryName.PARTS_FORMAT : HistoryName.FIRST_FORMAT;
 	}
 
 	void advance(long index) {

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.log.Spool;
 
 /**
- * The object that announces a history, before its other objects. A second one precedes
- * the first object of format 3. Earlier releases refuse the whole archive from then on.
+ * The object that announces a history, before its other objects. Another precedes the
+ * first object of each later format. Earlier releases refuse the whole archive from then
+ * on.
  *
  * @param number one more than that of the newest history at the time, so that no clock
  * decides their order
@@ -26,10 +28,13 @@ record HistoryName(long number, String id, long begun) {
 
 	private static final String FOLDER = "histories";
 
-	private static final String FORMAT = "1";
+	static final int FIRST_FORMAT = 1;
 
 	/** Has large transactions and incremental bases. */
-	private static final String NEWEST_FORMAT = "3";
+	static final int PARTS_FORMAT = 3;
+
+	/** Has changed bytes in place of whole pages. */
+	static final int CHANGES_FORMAT = 4;
 
 	private static final Pattern NAME = Pattern.compile("(\\d{16})-([0-9a-f]{16})-(\\d{1,18})\\.archive-(\\d+)");
 
@@ -39,15 +44,19 @@ record HistoryName(long number, String id, long begun) {
 	static List<HistoryName> list(ArchiveStore store) throws IOException {
 		Map<String, HistoryName> histories = new LinkedHashMap<>();
 		for (Matcher name : objects(store)) {
-			if (!List.of(FORMAT, NEWEST_FORMAT).contains(name.group(4))) {
+			if (Stream.of(FIRST_FORMAT, PARTS_FORMAT, CHANGES_FORMAT).noneMatch((known) -> hasFormat(name, known))) {
 				throw new IOException("The history " + name.group(2) + " in " + store + " has the format "
-						+ name.group(4) + ", but this release knows only those up to " + NEWEST_FORMAT
+						+ name.group(4) + ", but this release knows only those up to " + CHANGES_FORMAT
 						+ ". Use a newer release");
 			}
 			histories.putIfAbsent(name.group(2),
 					new HistoryName(Long.parseLong(name.group(1)), name.group(2), Long.parseLong(name.group(3))));
 		}
 		return List.copyOf(histories.values());
+	}
+
+	private static boolean hasFormat(Matcher name, int format) {
+		return name.group(4).equals(Integer.toString(format));
 	}
 
 	private static List<Matcher> objects(ArchiveStore store) throws IOException {
@@ -76,10 +85,10 @@ record HistoryName(long number, String id, long begun) {
 
 	/**
 	 * Announce a history unless that has been done, and return its name.
-	 * @param mayBeNewest whether the objects of a history that has lost its name may have
-	 * the newest format
+	 * @param newest the newest format that the objects of a history may have, if it has
+	 * lost its name
 	 */
-	static HistoryName announce(HistoryStore history, long begun, Spool spool, boolean mayBeNewest) throws IOException {
+	static HistoryName announce(HistoryStore history, long begun, Spool spool, int newest) throws IOException {
 		List<HistoryName> known = list(history.store());
 		HistoryName found = known.stream().filter((each) -> each.id.equals(history.id())).findAny().orElse(null);
 		if (found != null) {
@@ -88,7 +97,7 @@ record HistoryName(long number, String id, long begun) {
 		List<String> others = lost(history.store()).stream().filter((id) -> !id.equals(history.id())).toList();
 		if (known.isEmpty() && others.size() == 1) {
 			// it came before this one, and the next restore must know that
-			new HistoryName(0, others.get(0), 0).put(history.store(), spool, FORMAT);
+			new HistoryName(0, others.get(0), 0).put(history.store(), spool, FIRST_FORMAT);
 		}
 		boolean isNew = history.tail().all().findAny().isEmpty();
 		if (!known.isEmpty() && isNew) {
@@ -96,22 +105,22 @@ record HistoryName(long number, String id, long begun) {
 		}
 		long number = known.stream().mapToLong(HistoryName::number).max().orElse(0) + 1;
 		HistoryName name = new HistoryName(number, history.id(), begun);
-		name.put(history.store(), spool, (mayBeNewest && !isNew) ? NEWEST_FORMAT : FORMAT);
+		name.put(history.store(), spool, isNew ? FIRST_FORMAT : newest);
 		return name;
 	}
 
 	/**
-	 * Announce the newest format, before each object that needs it. The store may have
-	 * been emptied since the last one.
+	 * Announce a later format, before an object that needs it. The store may have been
+	 * emptied since the last one.
 	 */
-	static void announceNewestFormat(HistoryStore history, long begun, Spool spool) throws IOException {
+	static void announceFormat(HistoryStore history, long begun, Spool spool, int format) throws IOException {
 		if (objects(history.store()).stream()
-			.noneMatch((name) -> name.group(2).equals(history.id()) && name.group(4).equals(NEWEST_FORMAT))) {
-			announce(history, begun, spool, false).put(history.store(), spool, NEWEST_FORMAT);
+			.noneMatch((name) -> name.group(2).equals(history.id()) && hasFormat(name, format))) {
+			announce(history, begun, spool, FIRST_FORMAT).put(history.store(), spool, format);
 		}
 	}
 
-	private void put(ArchiveStore store, Spool spool, String format) throws IOException {
+	private void put(ArchiveStore store, Spool spool, int format) throws IOException {
 		Path file = spool.temporary();
 		try {
 			Files.writeString(file, "The dqlite cluster " + this.id + " has an archive here.\n");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.node.internal.log.ChangedPages;
+import io.github.dqlite4j.node.internal.log.PageChange;
 import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.raft.FormatException;
 import org.slf4j.Logger;
@@ -32,6 +33,8 @@ final class IncrementWriter {
 	private final HistoryStore history;
 
 	private final Spool spool;
+
+	private int format = HistoryName.PARTS_FORMAT;
 
 	IncrementWriter(HistoryStore history, Spool spool) {
 		this.history = history;
@@ -67,6 +70,7 @@ final class IncrementWriter {
 					DataOutputStream out = LogWriter.compressing(stored)) {
 				changes.writeTo(out);
 			}
+			this.format = changes.hasPartialPages() ? HistoryName.CHANGES_FORMAT : HistoryName.PARTS_FORMAT;
 		}
 		catch (HistoryStore.BadItemException | FormatException ex) {
 			logger.atLevel((ex instanceof FormatException) ? Level.DEBUG : Level.WARN)
@@ -74,6 +78,13 @@ final class IncrementWriter {
 			return false;
 		}
 		return lineage.stream().skip(1).mapToLong(Item::size).sum() + Files.size(file) <= whole.size() / 2;
+	}
+
+	/**
+	 * Return the format of the archive that the written increment needs.
+	 */
+	int format() {
+		return this.format;
 	}
 
 	/**
@@ -93,9 +104,13 @@ final class IncrementWriter {
 			}
 			Item log = fetch(listed, scratch);
 			long mark = LogReader.read(log, scratch, before.last(), (entry, pages) -> {
-				changes.apply(entry, pages);
-				long bytes = changes.bytes();
-				if (bytes > mostBytes || !this.spool.hasRoomFor(bytes)) {
+				try {
+					changes.apply(entry, pages);
+				}
+				catch (PageChange.MismatchException ex) {
+					throw this.history.bad(log, Replay.MISFIT + ex.getMessage() + " at entry " + entry.index());
+				}
+				if (changes.bytes() > mostBytes || !this.spool.hasRoomFor(changes.diskBytes())) {
 					return false;
 				}
 				reached.set(entry.index());

@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
 import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.log.PageChange;
 
 /**
  * Reads a log object whose checksum is right.
  */
-final class LogReader {
+final class LogReader implements Entry.Pages {
 
 	private static final int BUFFER = 1 << 15;
 
@@ -52,11 +53,16 @@ final class LogReader {
 			if (index <= after) {
 				mark = entry.mark();
 			}
-			else if (!visitor.visit(entry, this::readPage)) {
+			else if (!visitor.visit(entry, this)) {
 				break;
 			}
 			while (this.pagesLeft > 0) {
-				readPage(skipped);
+				if (kind == Entry.Kind.CHANGES) {
+					nextChange();
+				}
+				else {
+					next(skipped);
+				}
 			}
 		}
 		return mark;
@@ -66,7 +72,14 @@ final class LogReader {
 		return new Entry.Part(Integer.toUnsignedLong(this.in.readInt()), this.in.readBoolean(), this.in.readBoolean());
 	}
 
-	private int readPage(byte[] page) throws IOException {
+	@Override
+	public PageChange nextChange() throws IOException {
+		this.pagesLeft--;
+		return PageChange.read(this.in);
+	}
+
+	@Override
+	public int next(byte[] page) throws IOException {
 		this.pagesLeft--;
 		return this.images.read(this.in, page);
 	}

@@ -34,6 +34,9 @@ final class LogShipper {
 
 	private static final int LOOK_INTERVALS = 5;
 
+	/** Nearly all logs have changes, and a listing for each would double the requests. */
+	private static final int FORMAT_INTERVALS = 15;
+
 	private static final int STILL_LOOKS = 2;
 
 	private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
@@ -88,6 +91,8 @@ final class LogShipper {
 
 	private Deadline nextLook = NOW;
 
+	private Deadline nextFormatCheck = NOW;
+
 	LogShipper(HistoryStore history, ArchiveSettings settings, CommitWatch commits, LocalLog log, Spool spool,
 			long begun) {
 		this.history = history;
@@ -141,7 +146,7 @@ final class LogShipper {
 		long before = this.cursor;
 		if (before < 0) {
 			Origin.sendWaiting(this.history, this.spool);
-			HistoryName.announce(this.history, this.begun, this.spool, this.commits.hasNewFormat());
+			HistoryName.announce(this.history, this.begun, this.spool, this.commits.archiveFormat());
 		}
 		lookIfDue(committed);
 		this.stillLooks = (this.cursor == before && !leads) ? this.stillLooks + 1 : 0;
@@ -293,7 +298,11 @@ final class LogShipper {
 				return writer.size() < OBJECT_SIZE;
 			});
 			if (writer.hasParts()) {
-				HistoryName.announceNewestFormat(this.history, this.begun, this.spool);
+				HistoryName.announceFormat(this.history, this.begun, this.spool, HistoryName.PARTS_FORMAT);
+			}
+			if (writer.hasChanges() && this.nextFormatCheck.isOver()) {
+				HistoryName.announceFormat(this.history, this.begun, this.spool, HistoryName.CHANGES_FORMAT);
+				this.nextFormatCheck = this.settings.afterIntervals(FORMAT_INTERVALS);
 			}
 			return writer.item();
 		}

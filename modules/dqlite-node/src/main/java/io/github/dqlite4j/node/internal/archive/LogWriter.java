@@ -35,6 +35,8 @@ final class LogWriter implements Closeable {
 
 	private boolean hasParts;
 
+	private boolean hasChanges;
+
 	/**
 	 * Begin a log.
 	 * @param after the entry before its first one
@@ -67,7 +69,13 @@ final class LogWriter implements Closeable {
 			this.hasParts = true;
 		}
 		for (int i = 0; i < entry.pages(); i++) {
-			this.images.write(entry.database(), pages.next(this.page), this.page, this.out);
+			if (entry.kind() == Entry.Kind.CHANGES) {
+				pages.nextChange().write(this.out);
+				this.hasChanges = true;
+			}
+			else {
+				this.images.write(entry.database(), pages.next(this.page), this.page, this.out);
+			}
 		}
 		if (entry.hasData()) {
 			this.earliest = Math.min(this.earliest, entry.time());
@@ -86,6 +94,10 @@ final class LogWriter implements Closeable {
 
 	boolean hasParts() {
 		return this.hasParts;
+	}
+
+	boolean hasChanges() {
+		return this.hasChanges;
 	}
 
 	Item item() {

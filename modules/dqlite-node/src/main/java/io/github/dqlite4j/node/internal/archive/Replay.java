@@ -5,15 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.Increment;
+import io.github.dqlite4j.node.internal.log.PageChange;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class Replay {
 
 	static final String DIVERGED = "does not continue the log before it: two copies of a cluster have written this history";
+
+	static final String MISFIT = "does not fit the data before it: ";
 
 	/** Has the identity of the cluster, which a restored one must not inherit. */
 	static final String CLUSTER_DATABASE = ".cluster";
@@ -49,6 +54,9 @@ final class Replay {
 	private Catalog catalog;
 
 	private long reached;
+
+	/** The furthest that an attempt came before a page had a wrong checksum. */
+	private History.@Nullable Span beforeMismatch;
 
 	/** Stands in for the first base, if that was never uploaded. */
 	private @Nullable Path rebuiltBase;
@@ -284,7 +292,7 @@ final class Replay {
 				this.progress.report(earlier, total);
 				Path file = downloads.next((bytes) -> this.progress.report(earlier + bytes, total));
 				if (item.isIncrement()) {
-					Increment.apply(file, files);
+					applyIncrement(item, file, files);
 				}
 				else {
 					applyLog(item, file, before, target, files);
@@ -307,9 +315,26 @@ final class Replay {
 				(bytes) -> this.progress.report((long) (base.size() * (1 + Math.min(1, bytes / content)) / 2), total));
 	}
 
+	private void applyIncrement(Item increment, Path file, DatabaseFiles files) throws IOException {
+		try {
+			Increment.apply(file, files);
+		}
+		catch (PageChange.MismatchException ex) {
+			throw this.history.bad(increment, MISFIT + ex.getMessage());
+		}
+	}
+
 	private void applyLog(Item log, Path file, Item before, long target, DatabaseFiles files) throws IOException {
 		long mark = LogReader.read(log, file, before.last(), (entry, pages) -> {
-			files.apply(entry, pages);
+			try {
+				files.apply(entry, pages);
+			}
+			catch (PageChange.MismatchException ex) {
+				if (before.contradicts(LogReader.read(log, file, before.last(), (first, unread) -> false))) {
+					throw this.history.bad(log, DIVERGED);
+				}
+				throw blameMismatch(log, entry.index(), target, ex.getMessage() + " at entry " + entry.index());
+			}
 			this.reached = entry.hasData() ? entry.time() : this.reached;
 			return entry.index() < target;
 		});
@@ -318,11 +343,30 @@ final class Replay {
 		}
 	}
 
+	/**
+	 * A wrong checksum does not tell whether the change or the page before it is wrong.
+	 * All members have the same entries, but a base has the pages of just one. So the
+	 * base is given up first, as long as an older one leads to the target.
+	 */
+	private IOException blameMismatch(Item log, long entry, long target, String mismatch) {
+		if (this.reached != 0 && (this.beforeMismatch == null || this.beforeMismatch.lastEntry() < entry)) {
+			Instant time = Micros.instant(this.reached);
+			this.beforeMismatch = new History.Span(time, time, entry - 1, entry - 1);
+		}
+		Item base = this.catalog.baseFor(target).orElseThrow();
+		Catalog others = this.catalog.without(base);
+		if (others.baseFor(target).filter((older) -> others.reach(older.last()) >= target).isPresent()) {
+			return this.history.bad(base, "does not fit the log after it: " + mismatch);
+		}
+		return this.history.bad(log, MISFIT + mismatch);
+	}
+
 	private UnreachableMomentException unreachable(long target) {
 		List<History.Span> spans = this.catalog.spans();
-		History.Span before = spans.stream()
-			.filter((span) -> span.firstEntry() <= target && target > 0)
-			.reduce((older, newer) -> newer)
+		History.Span before = Stream
+			.concat(spans.stream().filter((span) -> span.firstEntry() <= target && target > 0),
+					Stream.ofNullable(this.beforeMismatch))
+			.max(Comparator.comparingLong(History.Span::lastEntry))
 			.orElse(null);
 		List<String> text = new ArrayList<>(this.faults);
 		text.add(0, "The history " + this.history.id() + " in " + this.history.store() + " can't be restored to "
@@ -341,7 +385,7 @@ final class Replay {
 			.filter((span) -> before == null || span.firstEntry() > target)
 			.findFirst()
 			.ifPresent((span) -> text.add("The first later moment that can be reached is " + span.from() + "."));
-		if (spans.isEmpty()) {
+		if (spans.isEmpty() && before == null) {
 			text.add("It lacks a sound base or its first log, so no moment can be reached."
 					+ " 'dqlite archive' lists the others. " + HistoryChoice.HOW_TO_NAME);
 		}

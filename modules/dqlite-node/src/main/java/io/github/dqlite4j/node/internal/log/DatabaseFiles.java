@@ -1,10 +1,12 @@
 package io.github.dqlite4j.node.internal.log;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +67,7 @@ public final class DatabaseFiles extends EntryTarget {
 				write(name, number, this.page);
 			}
 			if (size > 0 && !RaftDirectory.isDraft(name)) {
-				read(name, 1, this.page);
-				resize(name, sizeIn(this.page));
+				resizeByFirstPage(name);
 			}
 		});
 	}
@@ -109,6 +110,27 @@ public final class DatabaseFiles extends EntryTarget {
 		RandomAccessFile file = file(name);
 		file.seek((number - 1L) * Entry.PAGE_SIZE);
 		file.write(content);
+	}
+
+	@Override
+	void patch(String name, PageChange change) throws IOException {
+		if (!change.beginsAsZeros()) {
+			try {
+				read(name, change.number(), this.page);
+			}
+			catch (EOFException ex) {
+				// the checksum decides whether the file is too short
+				Arrays.fill(this.page, (byte) 0);
+			}
+		}
+		change.apply(name, this.page);
+		write(name, change.number(), this.page);
+	}
+
+	@Override
+	void resizeByFirstPage(String name) throws IOException {
+		read(name, 1, this.page);
+		resize(name, sizeIn(this.page));
 	}
 
 	@Override

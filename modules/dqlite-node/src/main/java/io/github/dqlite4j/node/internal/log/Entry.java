@@ -73,7 +73,10 @@ public record Entry(long index, long term, Kind kind, long time, boolean isEstim
 		COPY,
 
 		/** It has some pages of a large transaction. Without any, it gives that up. */
-		PART
+		PART,
+
+		/** Like {@link #PAGES}, but it has only the changed bytes of each page. */
+		CHANGES
 
 	}
 
@@ -97,6 +100,14 @@ public record Entry(long index, long term, Kind kind, long time, boolean isEstim
 		 * Fill an array with the next page, and return its number.
 		 */
 		int next(byte[] page) throws IOException;
+
+		/**
+		 * Return the next page of an entry of the kind {@link Kind#CHANGES}, which has no
+		 * whole pages.
+		 */
+		default PageChange nextChange() throws IOException {
+			throw new IllegalStateException("The entry has only whole pages");
+		}
 
 	}
 

@@ -44,11 +44,17 @@ public abstract class EntryTarget implements Closeable {
 	/**
 	 * Apply the next entry.
 	 * @throws FormatException if it is a part of a transaction whose beginning is unknown
+	 * @throws PageChange.MismatchException if it does not fit the pages; the databases
+	 * then have a part of it, and must be dropped
 	 */
 	public void apply(Entry entry, Entry.Pages pages) throws IOException {
 		Entry.Part part = entry.part();
 		if (part != null) {
 			applyPart(entry, part, pages);
+			return;
+		}
+		if (entry.kind() == Entry.Kind.CHANGES) {
+			applyChanges(entry, pages);
 			return;
 		}
 		if (entry.kind() == Entry.Kind.COPY && !entry.source().equals(entry.database())) {
@@ -67,6 +73,18 @@ public abstract class EntryTarget implements Closeable {
 
 	static long sizeIn(byte[] firstPage) {
 		return Integer.toUnsignedLong(ByteBuffer.wrap(firstPage).getInt(SIZE_OFFSET));
+	}
+
+	private void applyChanges(Entry entry, Entry.Pages pages) throws IOException {
+		boolean hasFirstPage = false;
+		for (int i = 0; i < entry.pages(); i++) {
+			PageChange change = pages.nextChange();
+			patch(entry.database(), change);
+			hasFirstPage |= change.number() == 1;
+		}
+		if (hasFirstPage) {
+			resizeByFirstPage(entry.database());
+		}
 	}
 
 	private void applyPart(Entry entry, Entry.Part part, Entry.Pages pages) throws IOException {
@@ -141,6 +159,13 @@ public abstract class EntryTarget implements Closeable {
 	}
 
 	abstract void write(String name, int number, byte[] content) throws IOException;
+
+	abstract void patch(String name, PageChange change) throws IOException;
+
+	/**
+	 * Give a database the size in its page 1. SQLite may leave the last pages unwritten.
+	 */
+	abstract void resizeByFirstPage(String name) throws IOException;
 
 	/**
 	 * Cut a database, or grow it with zeros. Without pages, it is deleted.

@@ -17,11 +17,15 @@ import java.util.zip.GZIPInputStream;
  */
 public final class Increment {
 
+	/** Stands in place of the number of a page if a {@link PageChange} follows. */
+	static final int PARTIAL = 0;
+
 	private Increment() {
 	}
 
 	/**
 	 * Turn the databases of the earlier base into those of this one.
+	 * @throws PageChange.MismatchException if it does not fit them
 	 */
 	public static void apply(Path file, DatabaseFiles files) throws IOException {
 		try (InputStream stored = Files.newInputStream(file); DataInputStream in = open(stored)) {
@@ -31,10 +35,22 @@ public final class Increment {
 			for (Change change : changes) {
 				for (int i = 0; i < change.pages(); i++) {
 					int number = in.readInt();
-					in.readFully(page);
-					files.write(change.name(), number, page);
+					if (number == PARTIAL) {
+						patch(files, change.name(), PageChange.read(in));
+					}
+					else {
+						in.readFully(page);
+						files.write(change.name(), number, page);
+					}
 				}
 			}
+		}
+	}
+
+	private static void patch(DatabaseFiles files, String name, PageChange change) throws IOException {
+		files.patch(name, change);
+		if (change.number() == 1) {
+			files.resizeByFirstPage(name);
 		}
 	}
 
@@ -44,7 +60,14 @@ public final class Increment {
 	 */
 	public static void verify(Path file) throws IOException {
 		try (InputStream stored = Files.newInputStream(file); DataInputStream in = open(stored)) {
-			in.skipNBytes(readChanges(in).stream().mapToLong(Change::pages).sum() * (Integer.BYTES + Entry.PAGE_SIZE));
+			for (long left = readChanges(in).stream().mapToLong(Change::pages).sum(); left > 0; left--) {
+				if (in.readInt() == PARTIAL) {
+					PageChange.read(in);
+				}
+				else {
+					in.skipNBytes(Entry.PAGE_SIZE);
+				}
+			}
 			if (in.read() >= 0) {
 				throw new IOException("An incremental base has more pages than it lists");
 			}

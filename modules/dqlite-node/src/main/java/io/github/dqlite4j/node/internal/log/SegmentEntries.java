@@ -15,11 +15,11 @@ import io.github.dqlite4j.node.raft.Checksum;
 import io.github.dqlite4j.node.raft.FormatException;
 
 /**
- * Decodes entries that are known to be in a segment, in one pass and without holding one
- * in memory. The checksum of a batch is compared after its entries were passed on, so a
- * visitor must drop its work after an exception.
+ * Decodes entries that are known to be in a segment, in one pass and without holding
+ * whole pages in memory. The checksum of a batch is compared after its entries were
+ * passed on, so a visitor must drop its work after an exception.
  */
-final class SegmentEntries {
+final class SegmentEntries implements Entry.Pages {
 
 	private static final int WORD = 8;
 
@@ -37,6 +37,10 @@ final class SegmentEntries {
 
 	private static final int PART = 101;
 
+	private static final int CHANGES = 102;
+
+	private static final int MOST_CHANGES = 512;
+
 	/** Open, undo and checkpoint, which the engine ignores. */
 	private static final Set<Integer> IGNORED = Set.of(1, 3, 4);
 
@@ -48,6 +52,8 @@ final class SegmentEntries {
 	private long left;
 
 	private ByteBuffer pageNumbers = ByteBuffer.allocate(0);
+
+	private ByteBuffer changes = ByteBuffer.allocate(0);
 
 	SegmentEntries(InputStream segment) {
 		this.in = new DataInputStream(new BufferedInputStream(segment, 1 << 16));
@@ -75,8 +81,7 @@ final class SegmentEntries {
 					continue;
 				}
 				if (isWanted && index >= from && index <= to) {
-					isWanted = visitor.visit(isCommand ? readCommand(index, term) : nothing(index, term),
-							this::readPage);
+					isWanted = visitor.visit(isCommand ? readCommand(index, term) : nothing(index, term), this);
 				}
 				while (this.left > 0) {
 					take(Math.min(this.left, Entry.PAGE_SIZE));
@@ -116,7 +121,7 @@ final class SegmentEntries {
 		if (IGNORED.contains(type)) {
 			return nothing(index, term);
 		}
-		if (type != PAGES && type != COPY && type != PART) {
+		if (type != PAGES && type != COPY && type != PART && type != CHANGES) {
 			throw new FormatException("the entry " + index + " has the unknown type " + type);
 		}
 		String name = readName();
@@ -126,6 +131,9 @@ final class SegmentEntries {
 					name, 0);
 		}
 		long time = take(WORD).getLong();
+		if (type == CHANGES) {
+			return new Entry(index, term, Entry.Kind.CHANGES, time, false, name, "", readChanges(index));
+		}
 		ByteBuffer flags = take(WORD);
 		long size = Integer.toUnsignedLong(flags.getInt());
 		boolean commits = flags.get() != 0;
@@ -141,6 +149,20 @@ final class SegmentEntries {
 				part);
 	}
 
+	/**
+	 * Read the changes of an entry, and return their number.
+	 */
+	private int readChanges(long index) throws IOException {
+		ByteBuffer sizes = take(WORD);
+		int pages = sizes.getInt();
+		int bytes = sizes.getInt();
+		if (pages < 1 || pages > MOST_CHANGES || bytes > pages * PageChange.LARGEST + WORD) {
+			throw new FormatException("the entry " + index + " claims " + bytes + " bytes for " + pages + " pages");
+		}
+		this.changes = take(bytes);
+		return pages;
+	}
+
 	private String readName() throws IOException {
 		ByteArrayOutputStream name = new ByteArrayOutputStream();
 		while (name.size() < LONGEST_NAME) {
@@ -154,7 +176,13 @@ final class SegmentEntries {
 		throw new FormatException("the name of a database has no end");
 	}
 
-	private int readPage(byte[] page) throws IOException {
+	@Override
+	public PageChange nextChange() throws IOException {
+		return PageChange.parse(this.changes);
+	}
+
+	@Override
+	public int next(byte[] page) throws IOException {
 		fill(page);
 		return (int) this.pageNumbers.getLong();
 	}

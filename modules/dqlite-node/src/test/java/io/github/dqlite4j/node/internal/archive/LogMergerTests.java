@@ -66,7 +66,7 @@ class LogMergerTests {
 	LogMergerTests(@TempDir Path directory) throws IOException {
 		this.directory = directory;
 		this.spool = new Spool(directory, this.history.id(), Long.MAX_VALUE, 0);
-		HistoryName.announce(this.history, Micros.of(START), this.spool, false);
+		HistoryName.announce(this.history, Micros.of(START), this.spool, HistoryName.FIRST_FORMAT);
 		Seed.writeEmptySnapshot(directory.resolve("base"));
 		this.history.put(Item.of(Item.Kind.BASE, 0, 0, Micros.of(START)), directory.resolve("base"));
 	}

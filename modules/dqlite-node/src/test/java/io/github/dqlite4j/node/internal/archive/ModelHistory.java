@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.log.PageChange;
 import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.raft.internal.XxHash;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,7 +55,7 @@ final class ModelHistory {
 	ModelHistory(Path directory) throws IOException {
 		this.directory = directory;
 		this.spool = new Spool(directory, this.history.id(), Long.MAX_VALUE, 0);
-		HistoryName.announce(this.history, Micros.of(START), this.spool, false);
+		HistoryName.announce(this.history, Micros.of(START), this.spool, HistoryName.FIRST_FORMAT);
 		base();
 	}
 
@@ -73,6 +75,69 @@ final class ModelHistory {
 		List<byte[]> pages = write(name, size, numbers);
 		this.state.values().removeIf((content) -> content.length == 0);
 		return log(Entry.Kind.PAGES, name, "", null, numbers, pages);
+	}
+
+	/**
+	 * Commit a few bytes of some pages. If the database grows, page 1 must be among them.
+	 */
+	int change(String name, int size, int... numbers) throws IOException {
+		byte[] before = this.state.getOrDefault(name, new byte[0]);
+		byte[] content = Arrays.copyOf(before, size * PAGE);
+		List<byte[]> changes = new ArrayList<>();
+		for (int number : numbers) {
+			boolean isNew = number * PAGE > before.length;
+			byte[] old = isNew ? new byte[PAGE] : Arrays.copyOfRange(content, (number - 1) * PAGE, number * PAGE);
+			changes.add(changePage(content, number, old, isNew));
+		}
+		this.state.put(name, content);
+		return log(Entry.Kind.CHANGES, name, "", null, numbers, changes);
+	}
+
+	/**
+	 * Commit a page that begins as zeros, though the database has it.
+	 */
+	int overwrite(String name, int number) throws IOException {
+		byte[] content = this.state.get(name).clone();
+		this.state.put(name, content);
+		return log(Entry.Kind.CHANGES, name, "", null, new int[] { number },
+				List.of(changePage(content, number, new byte[PAGE], true)));
+	}
+
+	private byte[] changePage(byte[] content, int number, byte[] old, boolean beginsAsZeros) {
+		byte[] page = old.clone();
+		for (int runs = this.random.nextInt(4); runs > 0; runs--) {
+			// near both ends, so that runs overlap and reach the first and last byte
+			int start = this.random.nextInt(200) - 100;
+			for (int i = this.random.nextInt(60); i >= 0; i--) {
+				page[Math.floorMod(start + i, PAGE)] = (byte) this.random.nextInt();
+			}
+		}
+		ByteBuffer.wrap(page).putInt(28, content.length / PAGE);
+		System.arraycopy(page, 0, content, (number - 1) * PAGE, PAGE);
+		XxHash hash = new XxHash();
+		hash.update(page, 0, PAGE);
+		ByteBuffer out = ByteBuffer.allocate(PAGE).order(ByteOrder.LITTLE_ENDIAN);
+		out.putInt(number).putInt(hash.value()).putShort((short) 0).putShort((short) (beginsAsZeros ? 1 : 0));
+		int start = 0;
+		for (int end = 0; end <= PAGE; end++) {
+			if (end == PAGE || page[end] == old[end]) {
+				if (end > start) {
+					out.putShort((short) start).putShort((short) (end - start)).put(page, start, end - start);
+					out.putShort(8, (short) (out.getShort(8) + 1));
+				}
+				start = end + 1;
+			}
+		}
+		return out.array();
+	}
+
+	/**
+	 * Flip a bit in the middle of a page, without an entry.
+	 */
+	void flip(String name, int number) {
+		byte[] content = this.state.get(name).clone();
+		content[number * PAGE - PAGE / 2] ^= 1;
+		this.state.put(name, content);
 	}
 
 	int copy(String source, String target) throws IOException {
@@ -119,10 +184,20 @@ final class ModelHistory {
 		LogWriter writer = new LogWriter(Files.newOutputStream(file), last(), 0);
 		try (writer) {
 			writer.write(new Entry(index, 1, kind, Micros.of(time(index)), false, name, source, numbers.length, part),
-					(page) -> {
-						int place = places.next();
-						System.arraycopy(pages.get(place), 0, page, 0, PAGE);
-						return numbers[place];
+					new Entry.Pages() {
+
+						@Override
+						public PageChange nextChange() throws IOException {
+							return PageChange.parse(ByteBuffer.wrap(pages.get(places.next())));
+						}
+
+						@Override
+						public int next(byte[] page) {
+							int place = places.next();
+							System.arraycopy(pages.get(place), 0, page, 0, PAGE);
+							return numbers[place];
+						}
+
 					});
 		}
 		this.history.put(writer.item(), file);
@@ -171,7 +246,31 @@ final class ModelHistory {
 	}
 
 	/**
-	 * Add an entry of any kind. Databases shrink, grow, vanish and replace each other.
+	 * Add an entry with changed bytes. A page may occur twice, and the database may grow
+	 * by pages that are not written.
+	 */
+	void addRandomChange() throws IOException {
+		String name = List.of("a", "b", "c").get(this.random.nextInt(3));
+		int before = this.state.getOrDefault(name, new byte[0]).length / PAGE;
+		int choice = this.random.nextInt(8);
+		if (this.state.containsKey(name + "-wal")) {
+			addRandomEntry();
+		}
+		else if (before == 0 || choice < 2) {
+			int size = before + 1 + this.random.nextInt(3);
+			change(name, size, 1 + this.random.nextInt(size), 1);
+		}
+		else if (choice == 2) {
+			overwrite(name, 1 + this.random.nextInt(before));
+		}
+		else {
+			change(name, before, this.random.ints(3, 1, before + 1).toArray());
+		}
+	}
+
+	/**
+	 * Add an entry of any other kind. Databases shrink, grow, vanish and replace each
+	 * other.
 	 */
 	void addRandomEntry() throws IOException {
 		List<String> names = List.of("a", "b", "c");

@@ -72,14 +72,14 @@ class PartsReplayTests {
 	@Test
 	void newestFormatIsAnnouncedOnceAndAgainAfterItsLoss() throws IOException {
 		this.model.commit("app", 1);
-		HistoryName name = HistoryName.announce(this.model.history, 1, this.model.spool, true);
+		HistoryName name = HistoryName.announce(this.model.history, 1, this.model.spool, HistoryName.PARTS_FORMAT);
 		assertThat(formats()).containsExactly("1");
-		HistoryName.announceNewestFormat(this.model.history, 2, this.model.spool);
-		HistoryName.announceNewestFormat(this.model.history, 3, this.model.spool);
+		HistoryName.announceFormat(this.model.history, 2, this.model.spool, HistoryName.PARTS_FORMAT);
+		HistoryName.announceFormat(this.model.history, 3, this.model.spool, HistoryName.PARTS_FORMAT);
 		assertThat(formats()).containsExactly("1", "3");
 		assertThat(HistoryName.list(this.model.store)).containsExactly(name);
 		this.model.store.objects.keySet().removeIf((each) -> each.startsWith("histories/"));
-		HistoryName.announce(this.model.history, 1, this.model.spool, true);
+		HistoryName.announce(this.model.history, 1, this.model.spool, HistoryName.PARTS_FORMAT);
 		assertThat(formats()).containsExactly("3");
 	}
 

@@ -105,6 +105,28 @@ class ReleasedArchiveTests {
 		assertThat(test.rows(Moment.entry(10), count)).containsExactly("5");
 	}
 
+	/**
+	 * Three voters wrote the logs and the whole base. The increment has a copy, and only
+	 * some bytes of its pages. Each base leads to the same data.
+	 */
+	@Test
+	void restoresFormat4() throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack("archive-4", "archive", test.root);
+		assertThat(test.verify()).isEmpty();
+		assertThat(test.history().catalog().bases()).extracting(Item::isIncrement).containsExactly(false, false, true);
+		String notes = "SELECT text FROM note";
+		for (int bases = 3; bases > 0; bases--) {
+			Replayed replayed = test.replay(Moment.LATEST);
+			assertThat(replayed.warnings()).isEmpty();
+			try (DqliteNode node = test.seeded(replayed).start()) {
+				assertThat(Sql.rows(url(node, "app"), notes)).containsExactly("base", "increment", "last");
+				assertThat(Sql.rows(url(node, "copy"), notes)).containsExactly("base", "increment");
+			}
+			test.history().delete(test.history().catalog().bases().get(bases - 1));
+		}
+	}
+
 	@Test
 	void restoreThatEndsAtABaseReportsItsLastCommit() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
@@ -117,8 +139,8 @@ class ReleasedArchiveTests {
 	void refusesALaterFormat() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
 		Fixtures.unpack("archive-1", "archive", test.root);
-		Files.createFile(test.root.resolve("histories/0000000000000002-0123456789abcdef-1.archive-4"));
-		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST)).withMessageContaining("the format 4");
+		Files.createFile(test.root.resolve("histories/0000000000000002-0123456789abcdef-1.archive-5"));
+		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST)).withMessageContaining("the format 5");
 	}
 
 	@ParameterizedTest
