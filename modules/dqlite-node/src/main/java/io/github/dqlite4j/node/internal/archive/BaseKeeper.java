@@ -93,6 +93,9 @@ final class BaseKeeper {
 
 	private long auditedCursor = -1;
 
+	/** Whether the last audit has asked for a snapshot, which the next one stores. */
+	private boolean awaitsSnapshot;
+
 	private Deadline nextAttempt = Deadline.within(Duration.ZERO);
 
 	private Deadline nextAudit = this.nextAttempt;
@@ -223,6 +226,7 @@ final class BaseKeeper {
 		this.hole = null;
 		this.checkedBreaks = breaks;
 		this.patience = null;
+		this.awaitsSnapshot = false;
 		if (isOurs && !isLast) {
 			// the commits are safe, so a failure from here on need not be tried again
 			// soon
@@ -234,7 +238,7 @@ final class BaseKeeper {
 		int requests = 1 + tail.logs().size() / NAMES_PER_REQUEST;
 		this.nextAudit = this.settings.withinBasePeriod(
 				isOurs ? Math.min(AUDIT_INTERVALS, UPLOADER_AUDIT_INTERVALS * requests) : AUDIT_INTERVALS);
-		this.nextIdleAudit = this.settings.afterIntervals(AUDIT_INTERVALS);
+		this.nextIdleAudit = this.settings.afterIntervals(this.awaitsSnapshot ? WAIT_INTERVALS : AUDIT_INTERVALS);
 	}
 
 	private void noteHole(Catalog tail, @Nullable Item base) {
@@ -363,14 +367,15 @@ final class BaseKeeper {
 			.convert(this.settings.basePeriod());
 		boolean isLong = tail.logs().stream().mapToLong(Item::size).sum() >= Math.max(LONG_LOG,
 				2 * lineage.stream().mapToLong(Item::size).sum());
-		LogFile snapshot = this.log.snapshot().orElse(null);
-		if (snapshot == null || snapshot.last() <= base.last() || !isOld && !isLong) {
+		if (!isOld && !isLong) {
 			return;
 		}
+		LogFile snapshot = this.log.snapshot().orElse(null);
 		long time;
 		long size;
 		try {
-			if (hasDraft(snapshot)) {
+			if (snapshot == null || snapshot.last() <= base.last() || hasDraft(snapshot)) {
+				requestSnapshot(tail, base);
 				return;
 			}
 			time = timeOf(snapshot.path());
@@ -396,6 +401,18 @@ final class BaseKeeper {
 			this.lastOfLineage = base;
 			this.spool.discard(scratch);
 			renewIfDue(tail, base, scratch);
+		}
+	}
+
+	/**
+	 * Ask only after new commits, so that an idle cluster writes nothing. A failing store
+	 * causes no further request, because the snapshot stays newer than the base.
+	 */
+	private void requestSnapshot(Catalog tail, Item base) {
+		long seen = Math.max(base.last(), this.auditedCursor);
+		if (tail.logs().stream().anyMatch((each) -> each.hasData() && each.last() > seen)) {
+			this.snapshots.request().run();
+			this.awaitsSnapshot = true;
 		}
 	}
 

@@ -8,8 +8,9 @@ import java.nio.file.Path;
  *
  * @param export writes a paged snapshot with all its pages
  * @param replace has the engine replace a damaged snapshot
+ * @param request has the engine take a snapshot soon, unless its newest has all entries
  */
-public record SnapshotSource(Export export, Runnable replace) {
+public record SnapshotSource(Export export, Runnable replace, Runnable request) {
 
 	/**
 	 * Writes a snapshot of the data directory as a whole one.

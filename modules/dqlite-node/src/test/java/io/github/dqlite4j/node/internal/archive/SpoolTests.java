@@ -171,6 +171,7 @@ class SpoolTests {
 					new ArchiveSettings(this.test.store, Duration.ofMillis(100), Duration.ofDays(1), 1, 0), data,
 					TcpAddress.resolve(node.address()), new ClusterFile(data)::identity, () -> false,
 					new SnapshotSource(Seed::writeWhole, () -> {
+					}, () -> {
 					}), (holds) -> {
 					});
 			archiver.start();
