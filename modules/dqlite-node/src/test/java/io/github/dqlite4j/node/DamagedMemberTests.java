@@ -224,7 +224,10 @@ class DamagedMemberTests {
 			stop(name);
 			this.nodes.put(name, builder(name).snapshots(32, 32).start());
 		}
-		Ledger.pay(all(), 150);
+		for (int i = 0; i < 15; i++) {
+			Ledger.fillLog(all());
+			Ledger.pay(all(), 10);
+		}
 		DqliteNode follower = start("c");
 		Awaiting.until("the snapshot is installed", () -> !DirectoryImage.of(path("c")).names(SNAPSHOT).isEmpty());
 		Ledger.pay(all(), 5);

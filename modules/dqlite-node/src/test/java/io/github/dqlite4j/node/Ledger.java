@@ -43,6 +43,15 @@ final class Ledger {
 	}
 
 	/**
+	 * Add 200 KB to the log. With three voters, a payment adds only its changed bytes.
+	 */
+	static void fillLog(String addresses) throws SQLException {
+		try (Connection connection = connect(addresses)) {
+			Sql.execute(connection, "UPDATE ballast SET zeros = randomblob(200000)");
+		}
+	}
+
+	/**
 	 * Check that the database is in a state that it once had.
 	 * @return the number of payments
 	 */

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;
@@ -32,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class SharedCommitTests {
 
-	private static final long PAGE = 4096;
+	/** An entry with one small change is shorter, and one with twenty is longer. */
+	private static final long SEVERAL_CHANGES = 200;
 
 	private static final EntryGate gate = new EntryGate();
 
@@ -45,6 +48,8 @@ class SharedCommitTests {
 	@BeforeAll
 	static void startCluster(@TempDir Path directory) throws IOException {
 		cluster.start(directory, "--latency", "250");
+		Awaiting.until("the log has the newest format",
+				() -> RaftView.status(cluster.leader()).format().current() == LogFormat.BUNDLED);
 	}
 
 	@AfterAll
@@ -79,7 +84,7 @@ class SharedCommitTests {
 		for (RawClient writer : writers) {
 			assertThat(writer.receive()).isEqualTo(DONE);
 		}
-		assertThat(gate.takeLargestEntry()).isBetween(PAGE, 2 * PAGE);
+		assertThat(gate.takeLargestEntry()).isBetween(1L, SEVERAL_CHANGES);
 		assertThat(this.node.status("last_index")).isEqualTo(entries + 2);
 		assertThat(this.node.number("SELECT v FROM t")).isEqualTo(20);
 	}

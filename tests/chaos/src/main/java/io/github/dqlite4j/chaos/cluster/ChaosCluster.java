@@ -231,6 +231,10 @@ public final class ChaosCluster implements AutoCloseable {
 		if (this.topology == Topology.WRITE_CACHES) {
 			options.addAll(LATE_LIMITS);
 		}
+		if (number % 2 == 1) {
+			// with the default, a short round of small commits would have no snapshot
+			options.addAll(List.of("--snapshot-threshold", "500"));
+		}
 		if (hasBallast()) {
 			// the cache gets three tenths of the budget
 			options.addAll(List.of("--memory", this.setup.dataMegabytes() / 3 + "MB"));
