@@ -4,6 +4,7 @@
 # Arguments: the port of the primary, and optionally the port at which two standbys reach it. One of them must then have
 # written a commit before it is acknowledged. With "tls" as the third, the servers offer TLS, which the standbys then use.
 # With "archive" as the fourth, the primary archives its WAL. An empty argument leaves its feature out.
+# With more than one argument, the process IDs of the servers follow "ready".
 set -eu
 port=$1
 port_for_standbys=${2:-}
@@ -82,8 +83,10 @@ if [ $# -gt 1 ]; then
 	sql "CREATE DATABASE benchmark"
 	# or writing the new files would disturb the measurements
 	sync -f "$directory"
+	echo "ready $(head -q -n 1 "$directory"/*/postmaster.pid | xargs)"
+else
+	echo ready
 fi
-echo ready
 while true; do
 	sleep 1
 done

@@ -156,6 +156,10 @@ final class NodeProcess implements AutoCloseable {
 		return ProcessHandle.of(this.process.pid()).isPresent();
 	}
 
+	long pid() {
+		return this.process.pid();
+	}
+
 	String address() {
 		return this.address;
 	}

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -110,8 +111,12 @@ public final class ReplicatedComparison {
 			this.out.printf(" Round trip between the servers: %s. To a far client: %s.",
 					betweenNodes.isZero() ? "no delay" : ping(betweenNodes), ping(Route.FAR.roundTrip()));
 		}
-		this.out.printf("%n%n%s", Report.loadHeader());
 		try (Each<Servers> servers = start(setup, betweenNodes)) {
+			// behind a relay, the sockets of servers look like those of clients
+			List<Meter> meters = (setup.single() || !betweenNodes.isZero()) ? List.of()
+					: List.of(Meter.ofBytes("KB to disk", (peer) -> servers.of(peer).counters().bytesToDisk()),
+							Meter.ofBytes("KB between servers", (peer) -> servers.of(peer).counters().bytesBetween()));
+			this.out.printf("%n%n%s", Report.loadHeader(meters, this.options.peers()));
 			// with a secret, the JVMs of the nodes have code to compile too
 			try (Each<Load> loads = open(TransactionWorkload.SAVE_16, setup, servers)) {
 				round(TransactionWorkload.SAVE_16, loads, this.options.warmUp().dividedBy(5));
@@ -125,7 +130,7 @@ public final class ReplicatedComparison {
 					hibernateIsWarm = true;
 				}
 				try (Each<Load> loads = open(workload, setup, servers)) {
-					measure(workload, loads, warmUp);
+					measure(workload, loads, warmUp, meters);
 				}
 			}
 			check(setup, servers);
@@ -140,14 +145,14 @@ public final class ReplicatedComparison {
 
 	private void stack(Setup setup) throws IOException, SQLException, InterruptedException {
 		this.out.printf("%n%s of a JPA application.%n%n%s", setup.single() ? "One instance" : "Three instances",
-				Report.loadHeader());
+				Report.loadHeader(List.of(), this.options.peers()));
 		try (Each<Applications> applications = new Each<>(this.options.peers(),
 				(peer) -> new Applications(peer, setup, this.script, this.options))) {
 			Duration warmUp = this.options.warmUp();
 			for (StackWorkload workload : this.options.stack()) {
 				try (Each<Load> loads = new Each<>(this.options.peers(),
 						(peer) -> new HttpLoad(workload, applications.of(peer)))) {
-					measure(workload, loads, warmUp);
+					measure(workload, loads, warmUp, List.of());
 				}
 				warmUp = warmUp.dividedBy(3);
 			}
@@ -169,14 +174,28 @@ public final class ReplicatedComparison {
 	/**
 	 * Run a warm-up and all rounds of a load, and print its row.
 	 */
-	private void measure(Load.Shape shape, Each<Load> loads, Duration warmUp)
-			throws SQLException, InterruptedException {
-		Results<Load.Shape> results = new Results<>();
+	private void measure(Load.Shape shape, Each<Load> loads, Duration warmUp, List<Meter> meters)
+			throws IOException, SQLException, InterruptedException {
 		round(shape, loads, warmUp);
-		for (int round = 0; round < this.options.rounds(); round++) {
-			round(shape, loads, this.options.duration()).forEach((peer, sum) -> results.add(shape, peer, sum));
+		List<Meter.Reading> readings = new ArrayList<>();
+		for (Peer peer : this.options.peers()) {
+			for (Meter meter : meters) {
+				readings.add(meter.start(peer));
+			}
 		}
-		this.out.print(Report.ofLoads(results));
+		Results<Load.Shape> results = new Results<>();
+		Map<Peer, Measurement> totals = new EnumMap<>(Peer.class);
+		for (int round = 0; round < this.options.rounds(); round++) {
+			round(shape, loads, this.options.duration()).forEach((peer, sum) -> {
+				results.add(shape, peer, sum);
+				totals.merge(peer, sum, Measurement::plus);
+			});
+		}
+		List<String> metered = new ArrayList<>();
+		for (Meter.Reading reading : readings) {
+			metered.add(reading.cell(totals));
+		}
+		this.out.print(Report.ofLoad(results, shape, metered));
 	}
 
 	private Map<Peer, Measurement> round(Load.Shape shape, Each<Load> loads, Duration duration)
@@ -224,11 +243,11 @@ public final class ReplicatedComparison {
 
 	private void decimalSum(Setup setup) throws IOException, SQLException, InterruptedException {
 		int rows = (int) Math.max(1, DecimalSum.ROWS * this.options.scale());
-		this.out.printf("%nDecimals.%n%n%s", Report.loadHeader());
+		this.out.printf("%nDecimals.%n%n%s", Report.loadHeader(List.of(), this.options.peers()));
 		try (Each<Servers> servers = start(setup, Duration.ZERO);
 				Each<Load> loads = new Each<>(this.options.peers(),
 						(peer) -> new DecimalSum(peer, servers.of(peer).url(Route.DIRECT, 0), rows))) {
-			measure(new DecimalSum.Size(rows), loads, this.options.duration());
+			measure(new DecimalSum.Size(rows), loads, this.options.duration(), List.of());
 			check(setup, servers);
 		}
 	}

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.benchmarks;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -36,23 +38,28 @@ final class Report {
 		return report.text.toString();
 	}
 
-	static String loadHeader() {
-		return line("work", "clients", "dqlite /s", "PostgreSQL /s", "dqlite ÷ PostgreSQL", "dqlite median ms",
-				"dqlite 99 % ms", "PostgreSQL median ms", "PostgreSQL 99 % ms") + "|---" + "|---:".repeat(8) + "|\n";
+	static String loadHeader(List<Meter> meters, List<Peer> peers) {
+		List<String> cells = new ArrayList<>(
+				List.of("work", "clients", "dqlite /s", "PostgreSQL /s", "dqlite ÷ PostgreSQL", "dqlite median ms",
+						"dqlite 99 % ms", "PostgreSQL median ms", "PostgreSQL 99 % ms"));
+		for (Peer peer : peers) {
+			meters
+				.forEach((meter) -> cells.add(((peer == Peer.POSTGRESQL) ? "PostgreSQL " : "dqlite ") + meter.title()));
+		}
+		return line(cells.toArray(String[]::new)) + "|---" + "|---:".repeat(cells.size() - 1) + "|\n";
 	}
 
 	/**
-	 * Return the rows below {@link #loadHeader()}.
+	 * Return a row below {@link #loadHeader}.
 	 */
-	static String ofLoads(Results<Load.Shape> results) {
-		StringBuilder rows = new StringBuilder();
-		for (Load.Shape load : results.workloads()) {
-			rows.append(line(load.title(), Integer.toString(load.clients()), speed(results, load, Peer.JDBC),
-					speed(results, load, Peer.POSTGRESQL), ratio(results, load, Peer.JDBC, Peer.POSTGRESQL),
-					millis(results, load, Peer.JDBC, 50), millis(results, load, Peer.JDBC, 99),
-					millis(results, load, Peer.POSTGRESQL, 50), millis(results, load, Peer.POSTGRESQL, 99)));
-		}
-		return rows.toString();
+	static String ofLoad(Results<Load.Shape> results, Load.Shape load, List<String> metered) {
+		List<String> cells = new ArrayList<>(
+				List.of(load.title(), Integer.toString(load.clients()), speed(results, load, Peer.JDBC),
+						speed(results, load, Peer.POSTGRESQL), ratio(results, load, Peer.JDBC, Peer.POSTGRESQL),
+						millis(results, load, Peer.JDBC, 50), millis(results, load, Peer.JDBC, 99),
+						millis(results, load, Peer.POSTGRESQL, 50), millis(results, load, Peer.POSTGRESQL, 99)));
+		cells.addAll(metered);
+		return line(cells.toArray(String[]::new));
 	}
 
 	/**

@@ -47,6 +47,8 @@ final class Servers implements Deployment {
 
 	private final List<NodeProcess> nodes = new ArrayList<>();
 
+	private final List<Long> pids = new ArrayList<>();
+
 	/**
 	 * Start the servers.
 	 * @param peer the database
@@ -78,7 +80,9 @@ final class Servers implements Deployment {
 						setup.single() ? "" : RelayProcess.port(forServers.get(0)),
 						(setup.secret() != null) ? "tls" : "", setup.recommended() ? "archive" : ""));
 				this.stops.push(postgresql::close);
-				postgresql.await("ready", START_TIMEOUT);
+				Stream.of(postgresql.await("ready", START_TIMEOUT).split(" "))
+					.map(Long::valueOf)
+					.forEach(this.pids::add);
 			}
 			else if (setup.single()) {
 				this.stops.push(embed(direct.get(0))::close);
@@ -89,6 +93,7 @@ final class Servers implements Deployment {
 				this.nodes.addAll(NodeProcess.startCluster(this.directory, forServers, direct, wrapper,
 						NodeProcess.flags(this.settings)));
 				this.nodes.forEach((node) -> this.stops.push(node::close));
+				this.nodes.forEach((node) -> this.pids.add(node.pid()));
 				// a handover would only take time
 				this.nodes.forEach((node) -> this.stops.push(node::kill));
 			}
@@ -175,6 +180,13 @@ final class Servers implements Deployment {
 	 */
 	void awaitQuiet() {
 		NodeProcess.awaitQuiet(this.nodes, Duration.ofMillis(100));
+	}
+
+	/**
+	 * Return the counters of the servers that have their own processes.
+	 */
+	ProcessCounters counters() {
+		return new ProcessCounters(this.pids);
 	}
 
 	/**

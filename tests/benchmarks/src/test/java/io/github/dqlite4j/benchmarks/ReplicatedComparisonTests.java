@@ -121,6 +121,15 @@ class ReplicatedComparisonTests {
 
 	@Test
 	@Tag("slow")
+	void countsTheBytesOfATransaction() throws Exception {
+		assertThat(
+				run("--topologies cluster --configurations plain --workloads save_1 --warm-up 0.1 --between-nodes 0"))
+			.contains("| dqlite KB to disk | dqlite KB between servers |")
+			.containsPattern("\\| [\\d,.]+ \\| (?!0\\.0)[\\d,.]+ \\|\n");
+	}
+
+	@Test
+	@Tag("slow")
 	void sumsDecimalsAlone() throws Exception {
 		assertThat(run("--topologies cluster --configurations plain --workloads decimal_sum --scale 0.01"))
 			.contains("| sum of 10,000 decimals | 1 | ")
