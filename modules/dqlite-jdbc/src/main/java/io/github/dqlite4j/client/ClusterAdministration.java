@@ -19,6 +19,8 @@ import io.github.dqlite4j.client.internal.ReaderTable;
 import io.github.dqlite4j.client.leader.LeaderProbe;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
+import io.github.dqlite4j.client.leader.internal.KeptConnections;
+import io.github.dqlite4j.client.leader.internal.KeptConnections.Loan;
 import io.github.dqlite4j.client.leader.internal.KnownCluster;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -59,6 +61,8 @@ public final class ClusterAdministration {
 
 	private final Duration timeout;
 
+	private final KeptConnections kept;
+
 	/**
 	 * Create an instance that connects without TLS.
 	 * @param nodes the nodes to ask for the leader; not empty
@@ -77,6 +81,7 @@ public final class ClusterAdministration {
 	public ClusterAdministration(List<NodeAddress> nodes, Duration timeout, @Nullable ClientTls tls) {
 		this.cluster = new KnownCluster(nodes);
 		this.connector = new NodeConnector(MAX_MESSAGE_SIZE, tls, null);
+		this.kept = new KeptConnections(Duration.ZERO);
 		this.timeout = timeout;
 	}
 
@@ -86,6 +91,16 @@ public final class ClusterAdministration {
 	 * @param timeout the timeout of one operation
 	 */
 	public ClusterAdministration(Cluster cluster, Duration timeout) {
+		this(cluster, timeout, new KeptConnections(Duration.ZERO));
+	}
+
+	/**
+	 * Create an instance for a caller that polls.
+	 * @param kept the connections for {@link #leader()}, {@link #members()},
+	 * {@link #leaderReport()} and {@link #status(NodeAddress)}
+	 */
+	public ClusterAdministration(Cluster cluster, Duration timeout, KeptConnections kept) {
+		this.kept = kept;
 		this.cluster = cluster.known();
 		this.connector = cluster.connector();
 		this.timeout = timeout;
@@ -98,8 +113,8 @@ public final class ClusterAdministration {
 	 * @throws IOException if the leader can't be asked
 	 */
 	public NodeAddress leader() throws IOException {
-		try (NodeConnection connection = connect(Deadline.after(this.timeout))) {
-			return LeaderProbe.advertised(connection.identity());
+		try (Loan leader = borrowLeader(Deadline.after(this.timeout))) {
+			return LeaderProbe.advertised(leader.connection().identity());
 		}
 	}
 
@@ -135,9 +150,14 @@ public final class ClusterAdministration {
 	 * @throws EngineException if it rejects the request
 	 */
 	public List<NodeInfo> members() throws IOException, EngineException {
-		List<NodeInfo> members = request(Request.members(), Response.Members.class).nodes();
-		this.cluster.learn(members);
-		return members;
+		Deadline deadline = Deadline.after(this.timeout);
+		try (Loan leader = borrowLeader(deadline)) {
+			List<NodeInfo> members = leader.connection()
+				.exchange(Request.members(), Response.Members.class, deadline)
+				.nodes();
+			this.cluster.learn(members);
+			return members;
+		}
 	}
 
 	/**
@@ -268,7 +288,8 @@ public final class ClusterAdministration {
 	 */
 	public Optional<NodeReport> status(NodeAddress node) throws IOException, EngineException {
 		Deadline deadline = Deadline.after(this.timeout);
-		try (NodeConnection connection = connect(node, deadline)) {
+		try (Loan loan = this.kept.toNode(node, deadline, () -> connect(node, deadline))) {
+			NodeConnection connection = loan.connection();
 			requireOwnCluster(connection, deadline);
 			Optional<NodeReport> status = status(connection, deadline);
 			// the leader may have been elected while it was asked
@@ -324,7 +345,8 @@ public final class ClusterAdministration {
 	 */
 	public Optional<LeaderReport> leaderReport() throws IOException, EngineException {
 		Deadline deadline = Deadline.after(this.timeout);
-		try (NodeConnection leader = connect(deadline)) {
+		try (Loan loan = borrowLeader(deadline)) {
+			NodeConnection leader = loan.connection();
 			Optional<NodeReport> status = status(leader, deadline);
 			if (status.isEmpty()) {
 				return Optional.empty();
@@ -514,15 +536,15 @@ public final class ClusterAdministration {
 		}
 	}
 
-	private <T extends Response> T request(Request request, Class<T> type) throws IOException, EngineException {
-		return request(request, type, Deadline.after(this.timeout));
-	}
-
 	private <T extends Response> T request(Request request, Class<T> type, Deadline deadline)
 			throws IOException, EngineException {
 		try (NodeConnection connection = connect(deadline)) {
 			return connection.exchange(request, type, deadline);
 		}
+	}
+
+	private Loan borrowLeader(Deadline deadline) throws IOException {
+		return this.kept.toLeader(deadline, () -> connect(deadline));
 	}
 
 	private NodeConnection connect(NodeAddress node, Deadline deadline) throws IOException {

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.leader.internal.KeptConnections;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
@@ -42,6 +43,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 
 	private static final String THREAD = "dqlite-cluster-monitor";
 
+	private static final Duration CONNECTION_LIFETIME = Duration.ofSeconds(30);
+
 	private final ObjectProvider<ClusterObserver> observer;
 
 	private final ApplicationEventPublisher publisher;
@@ -57,6 +60,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 	private final AtomicLong leaderChanges = new AtomicLong();
 
 	private volatile BackgroundTask task = new BackgroundTask(THREAD);
+
+	private volatile KeptConnections connections = new KeptConnections(CONNECTION_LIFETIME);
 
 	private volatile @Nullable ScheduledExecutorService executor;
 
@@ -85,7 +90,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 		if (isRunning() || this.interval.isZero() || this.interval.isNegative() || !this.wanted.getAsBoolean()) {
 			return;
 		}
-		ClusterObserver cluster = this.observer.getObject();
+		this.connections = new KeptConnections(CONNECTION_LIFETIME);
+		ClusterObserver cluster = this.observer.getObject().keeping(this.connections);
 		this.view = ClusterView.unknown(cluster.options().database().value());
 		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor((task) -> {
 			Thread thread = new Thread(task, THREAD);
@@ -258,6 +264,7 @@ public final class ClusterMonitor implements SmartLifecycle {
 		if (members != null) {
 			members.close();
 		}
+		this.connections.close();
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.leader.internal.KeptConnections;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -32,12 +33,30 @@ public final class ClusterObserver {
 
 	private final Cluster cluster;
 
+	private final KeptConnections kept;
+
 	/**
 	 * Create an observer.
 	 * @param options the connection options of the cluster
 	 */
 	public ClusterObserver(ConnectionOptions options) {
-		this.cluster = Cluster.shared(options);
+		this(Cluster.shared(options), new KeptConnections(Duration.ZERO));
+	}
+
+	private ClusterObserver(Cluster cluster, KeptConnections kept) {
+		this.cluster = cluster;
+		this.kept = kept;
+	}
+
+	/**
+	 * Return an observer that keeps its connections between two questions.
+	 */
+	ClusterObserver keeping(KeptConnections connections) {
+		return new ClusterObserver(this.cluster, connections);
+	}
+
+	private ClusterAdministration administration(Duration timeout) {
+		return new ClusterAdministration(this.cluster, timeout, this.kept);
 	}
 
 	/**
@@ -55,7 +74,7 @@ public final class ClusterObserver {
 	 * @throws EngineException if the leader rejects the request
 	 */
 	public ClusterState observe() throws IOException, EngineException {
-		ClusterAdministration administration = new ClusterAdministration(this.cluster, TIMEOUT);
+		ClusterAdministration administration = administration(TIMEOUT);
 		return new ClusterState(administration.leader(), administration.members());
 	}
 
@@ -66,7 +85,7 @@ public final class ClusterObserver {
 	 * @throws IOException if no leader is found in time
 	 */
 	public NodeAddress leader(Duration timeout) throws IOException {
-		return new ClusterAdministration(this.cluster, timeout).leader();
+		return administration(timeout).leader();
 	}
 
 	/**
@@ -87,7 +106,7 @@ public final class ClusterObserver {
 	 * @throws EngineException if the leader rejects the request
 	 */
 	public List<NodeInfo> members() throws IOException, EngineException {
-		return new ClusterAdministration(this.cluster, TIMEOUT).members();
+		return administration(TIMEOUT).members();
 	}
 
 	/**
@@ -97,7 +116,7 @@ public final class ClusterObserver {
 	 * @throws EngineException if the leader rejects the request or can't list them
 	 */
 	public List<OpenConnection> connections() throws IOException, EngineException {
-		return new ClusterAdministration(this.cluster, TIMEOUT).connections();
+		return administration(TIMEOUT).connections();
 	}
 
 	/**
@@ -108,7 +127,7 @@ public final class ClusterObserver {
 	 * @throws EngineException if the leader rejects the request
 	 */
 	public Optional<LeaderReport> leaderReport(Duration timeout) throws IOException, EngineException {
-		return new ClusterAdministration(this.cluster, timeout).leaderReport();
+		return administration(timeout).leaderReport();
 	}
 
 	/**
@@ -120,7 +139,7 @@ public final class ClusterObserver {
 	 */
 	public Optional<NodeReport> status(NodeAddress node, Duration timeout) throws IOException {
 		try {
-			return new ClusterAdministration(this.cluster, timeout).status(node);
+			return administration(timeout).status(node);
 		}
 		catch (EngineException ex) {
 			// a refusal is a response too
