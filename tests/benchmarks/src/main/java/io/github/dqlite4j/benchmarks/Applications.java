@@ -25,6 +25,14 @@ final class Applications implements Deployment {
 
 	private static final String DQLITE = "--spring.datasource.dqlite.";
 
+	/**
+	 * With the defaults, six JVMs on two cores are still compiling after five minutes of
+	 * load. With these, the optimizing compiler begins sooner and inlines less.
+	 */
+	private static final List<String> QUICK_WARM_UP = List.of("-XX:Tier3InvokeNotifyFreqLog=8",
+			"-XX:Tier4InvocationThreshold=700", "-XX:Tier4MinInvocationThreshold=200", "-XX:Tier4CompileThreshold=3000",
+			"-XX:FreqInlineSize=35", "-XX:MaxInlineLevel=3", "-XX:InlineSmallCode=500");
+
 	private final Path directory = Files.createTempDirectory("applications");
 
 	private final @Nullable Servers postgresql;
@@ -88,13 +96,17 @@ final class Applications implements Deployment {
 	private void launch(List<String> database, int jitLevel) throws IOException {
 		int port = FreePort.next();
 		List<String> command = ChildProcess.java(StackApplication.class, "-XX:TieredStopAtLevel=" + jitLevel,
-				"-XX:+UseSerialGC", "-Xms512m", "-Xmx512m");
+				"-XX:+UseSerialGC", "-Xms512m", "-Xmx512m", "-XX:+UseTransparentHugePages", "-Xlog:disable",
+				"-XX:+DisplayVMOutputToStderr");
+		command.addAll(1, QUICK_WARM_UP);
 		command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port,
 				"--server.tomcat.basedir=" + this.directory.resolve("tomcat-" + port),
 				"--server.tomcat.max-keep-alive-requests=-1", "--spring.jpa.open-in-view=false",
 				"--spring.main.banner-mode=off", "--logging.level.root=warn"));
 		command.addAll(database);
 		command.addAll(0, this.setup.environment());
+		// Linux may share the CPU by session, and each process of PostgreSQL has its own
+		command.add(0, "setsid");
 		this.processes.add(new ChildProcess(command));
 		this.ports.add(port);
 	}
@@ -111,6 +123,10 @@ final class Applications implements Deployment {
 	 */
 	int port(int client) {
 		return this.ports.get(client % this.ports.size());
+	}
+
+	ProcessCounters counters() {
+		return new ProcessCounters(this.processes.stream().map(ChildProcess::pid).toList());
 	}
 
 	@Override

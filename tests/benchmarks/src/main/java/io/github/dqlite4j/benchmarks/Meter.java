@@ -23,6 +23,15 @@ record Meter(String title, Counters counters, Function<Measurement, Double> unit
 		return new Meter(title, counters, (work) -> 1000.0 * work.operations());
 	}
 
+	/**
+	 * Return a meter that shows nanoseconds of CPU as a percentage of what the machine
+	 * has in the turns of one database. It also counts what is used in the turns of the
+	 * other.
+	 */
+	static Meter ofCpu(String title, Counters counters) {
+		return new Meter(title, counters, (work) -> work.nanos() / 100.0 * Runtime.getRuntime().availableProcessors());
+	}
+
 	Reading start(Peer peer) throws IOException {
 		Map<String, Long> before = this.counters.read(peer);
 		return (totals) -> {

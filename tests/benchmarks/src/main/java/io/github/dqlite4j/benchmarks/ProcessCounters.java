@@ -3,6 +3,7 @@ package io.github.dqlite4j.benchmarks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * What Linux counts for some processes and their descendants.
  */
 final class ProcessCounters {
+
+	private static final Pattern FIRST = Pattern.compile("(\\d+)");
 
 	private static final Pattern WRITTEN = Pattern.compile("(?m)^write_bytes: (\\d+)");
 
@@ -68,6 +71,23 @@ final class ProcessCounters {
 		}
 		received.keySet().retainAll(otherEnds);
 		return received;
+	}
+
+	/**
+	 * Return the CPU time of each thread of the JIT compilers in nanoseconds.
+	 */
+	Map<String, Long> compilerNanos() throws IOException {
+		Map<String, Long> nanos = new HashMap<>();
+		for (long pid : this.pids) {
+			try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
+				for (Path thread : threads) {
+					if (readUnlessEnded(thread.resolve("comm")).contains("Compiler")) {
+						nanos.put(thread.toString(), number(FIRST, readUnlessEnded(thread.resolve("schedstat"))));
+					}
+				}
+			}
+		}
+		return nanos;
 	}
 
 	private static long number(Pattern pattern, String text) {

@@ -144,20 +144,32 @@ public final class ReplicatedComparison {
 	}
 
 	private void stack(Setup setup) throws IOException, SQLException, InterruptedException {
-		this.out.printf("%n%s of a JPA application.%n%n%s", setup.single() ? "One instance" : "Three instances",
-				Report.loadHeader(List.of(), this.options.peers()));
 		try (Each<Applications> applications = new Each<>(this.options.peers(),
 				(peer) -> new Applications(peer, setup, this.script, this.options))) {
-			Duration warmUp = this.options.warmUp();
-			for (StackWorkload workload : this.options.stack()) {
-				try (Each<Load> loads = new Each<>(this.options.peers(),
-						(peer) -> new HttpLoad(workload, applications.of(peer)))) {
-					measure(workload, loads, warmUp, List.of());
+			List<Meter> meters = List
+				.of(Meter.ofCpu("compilers, % of CPU", (peer) -> applications.of(peer).counters().compilerNanos()));
+			this.out.printf("%n%s of a JPA application.%n%n%s", setup.single() ? "One instance" : "Three instances",
+					Report.loadHeader(meters, this.options.peers()));
+			// twice, because a new kind of request makes a JVM discard compiled code
+			Duration warmUp = this.options.warmUp().dividedBy(2L * this.options.stack().size());
+			for (int pass = 0; pass < 2; pass++) {
+				for (StackWorkload workload : this.options.stack()) {
+					try (Each<Load> loads = open(workload, applications)) {
+						round(workload, loads, warmUp);
+					}
 				}
-				warmUp = warmUp.dividedBy(3);
+			}
+			for (StackWorkload workload : this.options.stack()) {
+				try (Each<Load> loads = open(workload, applications)) {
+					measure(workload, loads, this.options.duration(), meters);
+				}
 			}
 			check(setup, applications);
 		}
+	}
+
+	private Each<Load> open(StackWorkload workload, Each<Applications> applications) throws IOException, SQLException {
+		return new Each<>(this.options.peers(), (peer) -> new HttpLoad(workload, applications.of(peer)));
 	}
 
 	private static String ping(Duration roundTrip) throws IOException {

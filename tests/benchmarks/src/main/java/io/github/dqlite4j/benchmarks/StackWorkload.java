@@ -5,9 +5,6 @@ package io.github.dqlite4j.benchmarks;
  */
 enum StackWorkload implements Load.Shape {
 
-	/**
-	 * Comes first, because its warm-up runs the code of both.
-	 */
 	HTTP_MIXED("HTTP, nine reads to one save", 9),
 
 	HTTP_SAVE("HTTP, save", 0);
