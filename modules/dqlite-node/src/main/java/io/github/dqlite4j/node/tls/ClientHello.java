@@ -10,6 +10,7 @@ import java.util.Arrays;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 import io.github.dqlite4j.client.tls.TlsContext;
@@ -70,28 +71,29 @@ final class ClientHello {
 	 * @param direct whether the engine should take the connection over
 	 */
 	Secured answer(SSLContext context, TlsContext.@Nullable OfNode secrets, boolean direct) throws IOException {
-		String[] protocols = (secrets != null) ? new String[] { "TLSv1.3" } : null;
 		SocketDescriptor descriptor = (direct && isTls()) ? SocketDescriptor.of(this.socket) : null;
 		if (descriptor != null) {
 			SSLEngine cipher = context.createSSLEngine();
 			cipher.setUseClientMode(false);
-			cipher.setNeedClientAuth(true);
-			if (protocols != null) {
-				cipher.setEnabledProtocols(protocols);
-			}
+			cipher.setSSLParameters(restrict(cipher.getSSLParameters(), secrets));
 			new RecordExchange(cipher, this.socket).shakeHands(inputFromStart());
 			return new DirectChannel(descriptor, cipher,
 					(secrets != null) ? secrets.readerOf(cipher.getSession()) : null);
 		}
 		SSLSocket secured = (SSLSocket) context.getSocketFactory()
 			.createSocket(this.socket, new ByteArrayInputStream(this.bytes), false);
-		secured.setNeedClientAuth(true);
-		if (protocols != null) {
-			secured.setEnabledProtocols(protocols);
-		}
+		secured.setSSLParameters(restrict(secured.getSSLParameters(), secrets));
 		secured.startHandshake();
 		return new TlsChannel(this.socket, secured, secured.getInputStream(),
 				(secrets != null) ? secrets.readerOf(secured.getSession()) : null);
+	}
+
+	private static SSLParameters restrict(SSLParameters parameters, TlsContext.@Nullable OfNode secrets) {
+		parameters.setNeedClientAuth(true);
+		if (secrets != null) {
+			parameters.setProtocols(new String[] { "TLSv1.3" });
+		}
+		return parameters;
 	}
 
 	private InputStream inputFromStart() throws IOException {

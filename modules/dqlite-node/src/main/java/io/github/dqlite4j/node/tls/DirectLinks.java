@@ -2,7 +2,7 @@ package io.github.dqlite4j.node.tls;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -14,18 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The encrypted connections that the engine of a node reads and writes itself. It owns
- * their sockets, and the {@link LinkCipher} has their keys.
+ * their sockets, and the {@link LinkCipher} converts their records.
  */
 final class DirectLinks implements Closeable {
 
-	private final Set<Link> open = ConcurrentHashMap.newKeySet();
-
-	private final LinkCipher cipher;
+	private final Map<Long, Link> open;
 
 	private final TlsSockets sockets;
 
-	private DirectLinks(LinkCipher cipher, TlsSockets sockets) {
-		this.cipher = cipher;
+	private DirectLinks(Map<Long, Link> open, TlsSockets sockets) {
+		this.open = open;
 		this.sockets = sockets;
 	}
 
@@ -34,9 +32,9 @@ final class DirectLinks implements Closeable {
 	 * @return {@code null} if its engine only knows plain text
 	 */
 	static @Nullable DirectLinks of(NativeNode node, TlsLinks links) {
-		LinkCipher cipher = new LinkCipher(links);
-		TlsSockets sockets = node.encryptBy(cipher);
-		return (sockets != null) ? new DirectLinks(cipher, sockets) : null;
+		Map<Long, Link> open = new ConcurrentHashMap<>();
+		TlsSockets sockets = node.encryptBy(new LinkCipher(open, links));
+		return (sockets != null) ? new DirectLinks(open, sockets) : null;
 	}
 
 	/**
@@ -68,11 +66,10 @@ final class DirectLinks implements Closeable {
 	}
 
 	private int handOver(String peer, DirectChannel channel, Handover handover) throws IOException {
-		Link link = new Link();
+		Link link = new Link(peer, channel);
 		boolean taken = false;
 		try {
-			this.open.add(link);
-			this.cipher.add(link.id, peer, channel.cipher());
+			this.open.put(link.id, link);
 			link.descriptor = channel.descriptor().detach();
 			handover.run(link);
 			taken = true;
@@ -91,23 +88,18 @@ final class DirectLinks implements Closeable {
 	 * that, because a call can fail on a full heap.
 	 */
 	void forgetClosed() {
-		for (Link link : this.open) {
-			if (!link.isOpen()) {
-				this.cipher.remove(link.id);
-				this.open.remove(link);
-			}
-		}
+		this.open.values().removeIf((link) -> !link.isOpen());
 	}
 
 	@Override
 	public void close() {
-		this.open.forEach(Link::close);
+		this.open.values().forEach(Link::close);
 	}
 
 	/**
 	 * A connection that the engine has, or is about to get.
 	 */
-	final class Link implements Closeable {
+	final class Link extends LinkCipher.Session implements Closeable {
 
 		/**
 		 * Nodes of several class loaders can share an engine, so a counter would not do.
@@ -117,6 +109,10 @@ final class DirectLinks implements Closeable {
 		private volatile int descriptor = -1;
 
 		private volatile boolean isNew = true;
+
+		private Link(String peer, DirectChannel channel) {
+			super(peer, channel.cipher());
+		}
 
 		boolean isOpen() {
 			return this.isNew || DirectLinks.this.sockets.isOpen(this.descriptor, this.id);

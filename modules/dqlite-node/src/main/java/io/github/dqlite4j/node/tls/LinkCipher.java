@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.tls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -26,7 +25,7 @@ final class LinkCipher implements Cipher {
 	 */
 	private static final int MOST_EMPTY_RECORDS = 100;
 
-	private final Map<Long, Session> sessions = new ConcurrentHashMap<>();
+	private final Map<Long, ? extends Session> sessions;
 
 	/**
 	 * The JDK's ciphers work on arrays, and would copy other buffers in small pieces.
@@ -40,22 +39,15 @@ final class LinkCipher implements Cipher {
 
 	private final TlsLinks links;
 
-	LinkCipher(TlsLinks links) {
+	LinkCipher(Map<Long, ? extends Session> sessions, TlsLinks links) {
+		this.sessions = sessions;
 		this.links = links;
-	}
-
-	void add(long id, String peer, SSLEngine cipher) {
-		this.sessions.put(id, new Session(peer, cipher));
-	}
-
-	void remove(long id) {
-		this.sessions.remove(id);
 	}
 
 	@Override
 	public boolean convert(long id, boolean encrypts, ByteBuffer bytes) {
 		Session session = this.sessions.get(id);
-		if (session == null) {
+		if (session == null || session.hasFailed) {
 			return false;
 		}
 		try {
@@ -71,7 +63,7 @@ final class LinkCipher implements Cipher {
 			return true;
 		}
 		catch (IOException | RuntimeException | Error ex) {
-			this.sessions.remove(id);
+			session.hasFailed = true;
 			this.links.runSoon(() -> this.links.failures().reportEnd(session.peer, ex));
 			return false;
 		}
@@ -108,15 +100,17 @@ final class LinkCipher implements Cipher {
 	}
 
 	/**
-	 * The state of a link.
+	 * What the cipher knows of a link.
 	 */
-	private static final class Session {
+	static class Session {
 
 		private final String peer;
 
 		private final SSLEngine cipher;
 
 		private int emptyRecords;
+
+		private boolean hasFailed;
 
 		Session(String peer, SSLEngine cipher) {
 			this.peer = peer;
