@@ -41,6 +41,9 @@ final class ProcessCounters {
 	/**
 	 * Return the bytes written to disk, without the file system's journal. They are one
 	 * counter, because a parent inherits the count of a child that ends.
+	 * <p>
+	 * This is an upper bound. For a write through the page cache, Linux counts the whole
+	 * folio, which can have megabytes, although only the changed blocks reach the disk.
 	 */
 	Map<String, Long> bytesToDisk() throws IOException {
 		long sum = 0;

@@ -114,7 +114,7 @@ public final class ReplicatedComparison {
 		try (Each<Servers> servers = start(setup, betweenNodes)) {
 			// behind a relay, the sockets of servers look like those of clients
 			List<Meter> meters = (setup.single() || !betweenNodes.isZero()) ? List.of()
-					: List.of(Meter.ofBytes("KB to disk", (peer) -> servers.of(peer).counters().bytesToDisk()),
+					: List.of(Meter.ofBytes("KB to disk, at most", (peer) -> servers.of(peer).counters().bytesToDisk()),
 							Meter.ofBytes("KB between servers", (peer) -> servers.of(peer).counters().bytesBetween()));
 			this.out.printf("%n%n%s", Report.loadHeader(meters, this.options.peers()));
 			// with a secret, the JVMs of the nodes have code to compile too

@@ -124,7 +124,7 @@ class ReplicatedComparisonTests {
 	void countsTheBytesOfATransaction() throws Exception {
 		assertThat(
 				run("--topologies cluster --configurations plain --workloads save_1 --warm-up 0.1 --between-nodes 0"))
-			.contains("| dqlite KB to disk | dqlite KB between servers |")
+			.contains("| dqlite KB to disk, at most | dqlite KB between servers |")
 			.containsPattern("\\| [\\d,.]+ \\| (?!0\\.0)[\\d,.]+ \\|\n");
 	}
 
