@@ -1,5 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
+import java.util.List;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class ResultsTests {
 			loads.add(TransactionWorkload.SAVE_16, Peer.JDBC, new Measurement(1_000_000_000, latencies));
 			loads.add(TransactionWorkload.SAVE_16, Peer.POSTGRESQL, new Measurement(5_000_000, new Latencies(250_000)));
 		}
-		assertThat(Report.ofLoads(loads))
+		assertThat(Report.ofLoad(loads, TransactionWorkload.SAVE_16, List.of()))
 			.isEqualTo("| save | 16 | 100 | 200 | 0.50 (0.50 … 0.50) | 100.00 | 198.00 | 0.25 | 0.25 |\n");
 	}
 
