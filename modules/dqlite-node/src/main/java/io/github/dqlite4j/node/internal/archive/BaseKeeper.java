@@ -89,6 +89,9 @@ final class BaseKeeper {
 	/** What the last audit has missed in a history that had been whole. */
 	private volatile @Nullable String hole;
 
+	/** The last entry that the shipper was told to send again. */
+	private volatile long resent = -1;
+
 	private volatile Deadline lossShown = Deadline.within(Duration.ZERO);
 
 	private long auditedCursor = -1;
@@ -153,8 +156,17 @@ final class BaseKeeper {
 	 */
 	@Nullable String problem() {
 		String current = this.hole;
+		long cursor = this.shipper.cursor();
+		if (current == null && cursor < this.resent) {
+			return holeAfter(cursor);
+		}
 		return (current != null || this.lossShown.isOver()) ? current
 				: loss() + " It has a new base with all data, but earlier moments may be gone.";
+	}
+
+	private String holeAfter(long entry) {
+		return "The archive " + this.history.store() + " lacks entry " + (entry + 1)
+				+ ", so later commits can't be restored until the leader has mended that.";
 	}
 
 	private String loss() {
@@ -243,8 +255,7 @@ final class BaseKeeper {
 
 	private void noteHole(Catalog tail, @Nullable Item base) {
 		if (base != null) {
-			this.hole = "The archive " + this.history.store() + " lacks entry " + (tail.reach(base.last()) + 1)
-					+ ", so later commits can't be restored until the leader has mended that.";
+			this.hole = holeAfter(tail.reach(base.last()));
 			return;
 		}
 		this.hole = loss() + " Nothing can be restored until the leader has sent a new base.";
@@ -267,6 +278,7 @@ final class BaseKeeper {
 		else if (snapshot == null || snapshot.last() <= reach) {
 			logger.warn("The archive {} lacks the object with entry {}. The node sends it again.", this.history.store(),
 					reach + 1);
+			this.resent = Math.max(this.resent, this.shipper.cursor());
 			this.shipper.rewind(reach);
 		}
 		else {

@@ -248,6 +248,30 @@ class ArchiveTests {
 
 	@Test
 	@Tag("slow")
+	void archiveIsNotCalledWholeWhileItsLogIsSentAgain() throws Exception {
+		try (DqliteNode node = this.test.node("a").start()) {
+			this.test.commit(node, CREATE);
+			this.test.commit(node, INSERT);
+			awaitQuiet(node);
+			String history = this.test.history().id();
+			this.test.store.hangs = (name) -> name.startsWith(Item.Kind.LOG.folder(history));
+			try {
+				Files.move(this.test.root.resolve(history), this.directory.resolve("gone"));
+				Awaiting.until("there is an empty base",
+						() -> String.valueOf(node.archiveStatus().problem()).matches(".*(lacks entry|has a new).*"));
+				assertThat(node.archiveStatus().problem()).contains("lacks entry 1,");
+			}
+			finally {
+				this.test.store.hangs = (name) -> false;
+			}
+			Awaiting.until("the log is sent",
+					() -> String.valueOf(node.archiveStatus().problem()).contains("has a new base"));
+			assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("1");
+		}
+	}
+
+	@Test
+	@Tag("slow")
 	void damagedSnapshotIsReplacedForANewBase() throws Exception {
 		assertMendedWithoutCommits(this.test.node("a").snapshots(4, 1024), () -> {
 			try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(this.directory.resolve("a"),
