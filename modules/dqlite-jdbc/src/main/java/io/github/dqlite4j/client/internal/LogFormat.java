@@ -18,10 +18,15 @@ import org.jspecify.annotations.Nullable;
 public record LogFormat(long current, long newest) {
 
 	/**
-	 * The newest format of the bundled engine. Format 2 has transactions that are larger
-	 * than memory, and format 3 entries with only the changed bytes.
+	 * The first format whose entries may have only the changed bytes. Format 2 has
+	 * transactions that are larger than memory.
 	 */
-	public static final long BUNDLED = 3;
+	public static final long WITH_CHANGES = 3;
+
+	/**
+	 * The newest format of the bundled engine.
+	 */
+	public static final long BUNDLED = WITH_CHANGES;
 
 	/**
 	 * What holds for an engine that tells no format.

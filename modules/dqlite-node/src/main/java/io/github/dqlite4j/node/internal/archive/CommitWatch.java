@@ -25,8 +25,6 @@ final class CommitWatch implements AutoCloseable {
 
 	private static final int MOST_SIGHTINGS = 10_000;
 
-	private static final int LOG_FORMAT_WITH_CHANGES = 3;
-
 	private final NodeEndpoint own;
 
 	private final ReentrantLock lock = new ReentrantLock();
@@ -83,7 +81,7 @@ final class CommitWatch implements AutoCloseable {
 	 * Return the newest format of the archive that the log may need.
 	 */
 	int archiveFormat() {
-		if (this.logFormat >= LOG_FORMAT_WITH_CHANGES) {
+		if (this.logFormat >= LogFormat.WITH_CHANGES) {
 			return HistoryName.CHANGES_FORMAT;
 		}
 		return hasNewFormat() ? HistoryName.PARTS_FORMAT : HistoryName.FIRST_FORMAT;
