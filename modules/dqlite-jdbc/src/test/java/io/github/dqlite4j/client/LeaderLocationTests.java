@@ -195,7 +195,7 @@ class LeaderLocationTests {
 			.hasMessageContaining(gone + ": Connection refused")
 			.hasMessageContaining(unresolvable + ": ")
 			.hasMessageEndingWith("A cluster needs more than half of its voters running and connected: "
-					+ "check that the nodes are running and that their addresses are correct.");
+					+ "check that the nodes are running and not overloaded, and that their addresses are correct.");
 		assertThat(ex.reasons().get(unresolvable.toString())).contains("1::2::3");
 		assertThat(ex.reasons().get(this.other.address().toString())).isIn("has not answered yet",
 				"The node " + this.other.address() + " did not answer in time");

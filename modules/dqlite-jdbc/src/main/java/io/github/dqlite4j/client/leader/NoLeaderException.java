@@ -23,7 +23,8 @@ public class NoLeaderException extends io.github.dqlite4j.client.NoLeaderExcepti
 	public NoLeaderException(long waitedMillis, Map<String, String> reasons) {
 		this("No leader was found within " + waitedMillis + " ms. " + describe(reasons)
 				+ "A cluster needs more than half of its voters running and connected: "
-				+ "check that the nodes are running and that their addresses are correct.", reasons, false);
+				+ "check that the nodes are running and not overloaded, and that their addresses are correct.", reasons,
+				false);
 	}
 
 	private NoLeaderException(String message, Map<String, String> reasons, boolean permanent) {

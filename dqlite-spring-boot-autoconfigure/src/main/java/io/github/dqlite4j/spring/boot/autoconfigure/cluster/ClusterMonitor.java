@@ -127,7 +127,7 @@ public final class ClusterMonitor implements SmartLifecycle {
 
 	private void look(ClusterObserver cluster) {
 		try {
-			take(current().ledBy(cluster.leader(ClusterObserver.PATIENCE), Instant.now()));
+			take(current().ledBy(cluster.leader(cluster.patience()), Instant.now()));
 			take(current().consistingOf(cluster.members()));
 		}
 		catch (EngineException ex) {
@@ -146,7 +146,7 @@ public final class ClusterMonitor implements SmartLifecycle {
 	 */
 	private void missed(ClusterObserver cluster, IOException failure) {
 		try {
-			take(current().ledBy(cluster.leader(ClusterObserver.PATIENCE), Instant.now()));
+			take(current().ledBy(cluster.leader(cluster.patience()), Instant.now()));
 		}
 		catch (IOException ex) {
 			if (!Thread.currentThread().isInterrupted()) {

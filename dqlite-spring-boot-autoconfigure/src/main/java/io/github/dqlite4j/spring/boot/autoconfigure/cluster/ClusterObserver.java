@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,35 +25,43 @@ import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
  */
 public final class ClusterObserver {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(1);
+	private static final Duration LEAST_PATIENCE = Duration.ofSeconds(3);
 
 	/**
-	 * Longer than an election takes.
+	 * Two elections, each of which begins after up to 30 network latencies.
 	 */
-	static final Duration PATIENCE = Duration.ofSeconds(3);
+	private static final int PATIENCE_IN_LATENCIES = 60;
 
 	private final Cluster cluster;
 
 	private final KeptConnections kept;
+
+	private final Duration patience;
 
 	/**
 	 * Create an observer.
 	 * @param options the connection options of the cluster
 	 */
 	public ClusterObserver(ConnectionOptions options) {
-		this(Cluster.shared(options), new KeptConnections(Duration.ZERO));
+		this(options, Duration.ZERO);
 	}
 
-	private ClusterObserver(Cluster cluster, KeptConnections kept) {
+	ClusterObserver(ConnectionOptions options, Duration networkLatency) {
+		this(Cluster.shared(options), new KeptConnections(Duration.ZERO),
+				Collections.max(List.of(LEAST_PATIENCE, networkLatency.multipliedBy(PATIENCE_IN_LATENCIES))));
+	}
+
+	private ClusterObserver(Cluster cluster, KeptConnections kept, Duration patience) {
 		this.cluster = cluster;
 		this.kept = kept;
+		this.patience = patience;
 	}
 
 	/**
 	 * Return an observer that keeps its connections between two questions.
 	 */
 	ClusterObserver keeping(KeptConnections connections) {
-		return new ClusterObserver(this.cluster, connections);
+		return new ClusterObserver(this.cluster, connections, this.patience);
 	}
 
 	private ClusterAdministration administration(Duration timeout) {
@@ -68,13 +77,22 @@ public final class ClusterObserver {
 	}
 
 	/**
-	 * Return the leader and the members. Takes at most two seconds.
+	 * Return how long a leader or member may be silent before it counts as missing. Each
+	 * question without a timeout of its own waits that long.
+	 * @return three seconds, or more if an election may take longer
+	 */
+	public Duration patience() {
+		return this.patience;
+	}
+
+	/**
+	 * Return the leader and the members.
 	 * @return the state
 	 * @throws IOException if no leader is found in time, or it does not respond
 	 * @throws EngineException if the leader rejects the request
 	 */
 	public ClusterState observe() throws IOException, EngineException {
-		ClusterAdministration administration = administration(TIMEOUT);
+		ClusterAdministration administration = administration(this.patience);
 		return new ClusterState(administration.leader(), administration.members());
 	}
 
@@ -89,34 +107,33 @@ public final class ClusterObserver {
 	}
 
 	/**
-	 * Return whether a node is the leader. Waits up to three seconds for the end of an
-	 * election.
+	 * Return whether a node is the leader. Waits for the end of an election.
 	 * @param node the node of this instance
 	 * @return whether it is the leader
 	 * @throws IOException if no leader is found in time
 	 */
 	public boolean isLeader(LocalNode node) throws IOException {
-		return node.address().equals(leader(PATIENCE));
+		return node.address().equals(leader(this.patience));
 	}
 
 	/**
-	 * Return the members as reported by the leader. Takes at most a second.
+	 * Return the members as reported by the leader.
 	 * @return the members
 	 * @throws IOException if no leader is found in time, or it does not respond
 	 * @throws EngineException if the leader rejects the request
 	 */
 	public List<NodeInfo> members() throws IOException, EngineException {
-		return administration(TIMEOUT).members();
+		return administration(this.patience).members();
 	}
 
 	/**
-	 * Return the connections of the leader. Takes at most a second.
+	 * Return the connections of the leader.
 	 * @return the connections to all databases
 	 * @throws IOException if no leader is found in time, or it does not respond
 	 * @throws EngineException if the leader rejects the request or can't list them
 	 */
 	public List<OpenConnection> connections() throws IOException, EngineException {
-		return administration(TIMEOUT).connections();
+		return administration(this.patience).connections();
 	}
 
 	/**

@@ -45,8 +45,9 @@ public final class DqliteClusterAutoConfiguration {
 
 		@Bean
 		@Lazy
-		ClusterObserver dqliteClusterObserver(DqliteConnectionDetails connectionDetails) {
-			return new ClusterObserver(connectionDetails.getConnectionOptions());
+		ClusterObserver dqliteClusterObserver(DqliteConnectionDetails connectionDetails, DqliteProperties properties) {
+			return new ClusterObserver(connectionDetails.getConnectionOptions(),
+					properties.getNode().getNetworkLatency());
 		}
 
 		/**

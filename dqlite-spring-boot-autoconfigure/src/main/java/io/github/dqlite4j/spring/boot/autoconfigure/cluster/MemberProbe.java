@@ -46,8 +46,6 @@ final class MemberProbe implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(MemberProbe.class);
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
 	private final ClusterObserver cluster;
 
 	private final Consumer<ProbeResult> listener;
@@ -95,11 +93,12 @@ final class MemberProbe implements AutoCloseable {
 
 	private void round(List<NodeInfo> members) {
 		try {
+			Duration timeout = this.cluster.patience();
 			// the timeout of a request does not cover the lookup of a host name
-			Deadline deadline = Deadline.after(TIMEOUT);
-			Future<Optional<LeaderReport>> leader = this.executor.submit(() -> this.cluster.leaderReport(TIMEOUT));
+			Deadline deadline = Deadline.after(timeout);
+			Future<Optional<LeaderReport>> leader = this.executor.submit(() -> this.cluster.leaderReport(timeout));
 			List<Future<Optional<NodeReport>>> responses = this.executor
-				.invokeAll(members.stream().map(this::question).toList(), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+				.invokeAll(members.stream().map(this::question).toList(), timeout.toMillis(), TimeUnit.MILLISECONDS);
 			Map<Long, NodeReport> reports = new HashMap<>();
 			List<NodeInfo> found = new ArrayList<>();
 			Set<Long> missing = new HashSet<>();
@@ -139,10 +138,10 @@ final class MemberProbe implements AutoCloseable {
 	}
 
 	private Callable<Optional<NodeReport>> question(NodeInfo member) {
-		return () -> this.cluster.status(NodeAddress.parse(member.address()), TIMEOUT);
+		return () -> this.cluster.status(NodeAddress.parse(member.address()), this.cluster.patience());
 	}
 
-	private static @Nullable String failure(Future<Optional<NodeReport>> response, Consumer<NodeReport> reports)
+	private @Nullable String failure(Future<Optional<NodeReport>> response, Consumer<NodeReport> reports)
 			throws InterruptedException {
 		try {
 			Optional<NodeReport> report = response.get();
@@ -151,7 +150,7 @@ final class MemberProbe implements AutoCloseable {
 					: null;
 		}
 		catch (CancellationException ex) {
-			return "no response within " + TIMEOUT.toSeconds() + " s";
+			return "no response within " + this.cluster.patience().toSeconds() + " s";
 		}
 		catch (ExecutionException ex) {
 			Throwable cause = ex.getCause();

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +29,11 @@ import org.springframework.boot.health.contributor.Status;
 
 /**
  * Reports UP while the cluster can commit and the embedded node takes part in it. Does
- * not use the pool and responds within four seconds.
+ * not use the pool.
  */
 final class DqliteHealthIndicator extends AbstractHealthIndicator {
 
 	private static final Status WARNING = new Status("WARNING");
-
-	private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
 	private final ObjectProvider<ClusterObserver> observer;
 
@@ -84,7 +81,7 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 		builder.withDetail("leader", state.leader().toString()).withDetail("nodes", state.members().size());
 		if (!stopped) {
 			DatabaseName database = cluster.options().database();
-			Optional<LeaderReport> report = cluster.leaderReport(TIMEOUT);
+			Optional<LeaderReport> report = cluster.leaderReport(cluster.patience());
 			checkMemory(report.map((leader) -> leader.status().data()).orElse(null), database, own, builder);
 			report.ifPresent((leader) -> CommitCheck.judge(leader, database, builder));
 		}
@@ -139,7 +136,9 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 	 */
 	private static boolean hasStopped(ClusterObserver cluster, LocalNode own, Health.Builder builder) {
 		try {
-			if (cluster.status(own.address(), TIMEOUT).filter((node) -> node.raft() == Raft.STOPPED).isEmpty()) {
+			if (cluster.status(own.address(), cluster.patience())
+				.filter((node) -> node.raft() == Raft.STOPPED)
+				.isEmpty()) {
 				return false;
 			}
 			builder.down()

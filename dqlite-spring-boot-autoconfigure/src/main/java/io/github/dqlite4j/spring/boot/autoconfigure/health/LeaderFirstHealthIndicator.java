@@ -1,7 +1,5 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
-import java.time.Duration;
-
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -15,11 +13,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  */
 final class LeaderFirstHealthIndicator extends AbstractHealthIndicator {
 
-	/**
-	 * Longer than an election, shorter than the timeout of a load balancer.
-	 */
-	private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
 	private final HealthIndicator pool;
 
 	private final ObjectProvider<ClusterObserver> observer;
@@ -32,7 +25,8 @@ final class LeaderFirstHealthIndicator extends AbstractHealthIndicator {
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) throws Exception {
-		this.observer.getObject().leader(TIMEOUT);
+		ClusterObserver cluster = this.observer.getObject();
+		cluster.leader(cluster.patience());
 		Health health = this.pool.health();
 		if (health != null) {
 			builder.status(health.getStatus()).withDetails(health.getDetails());

@@ -1,10 +1,14 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -57,6 +61,21 @@ class DqliteHealthContributorAutoConfigurationTests {
 			assertThat(health.getDetails()).containsEntry("database", "app")
 				.hasEntrySatisfying("error", (error) -> assertThat(error.toString()).contains(address));
 		});
+	}
+
+	@Test
+	@Tag("slow")
+	void isUpThroughAPauseThatTheNetworkLatencyAllows(@TempDir Path directory) {
+		try (NodeProcess node = NodeProcess.launch(directory.resolve("node")).awaitReady()) {
+			this.contextRunner
+				.withPropertyValues("spring.datasource.dqlite.nodes=" + node.address(),
+						"spring.datasource.dqlite.node.network-latency=1s")
+				.run((context) -> {
+					node.pause();
+					CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS).execute(node::resume);
+					assertThat(context.getBean(DqliteHealthIndicator.class).health().getStatus()).isEqualTo(Status.UP);
+				});
+		}
 	}
 
 	@Test
