@@ -24,9 +24,11 @@ enum {
 	LARGEST_USEFUL_CHANGE = SLOT_SIZE / 8 * 7,
 };
 
-static char *scratch_of(struct change_entries *entries)
+/* Returns NULL if memory is short and the policy does not wait. */
+static char *scratch_of(struct change_entries *entries, enum shortage_policy policy)
 {
-	entries->scratch = entries->scratch != NULL ? entries->scratch : awaited_realloc(NULL, MOST_CHANGED_PAGES * LARGEST_CHANGE);
+	SHORTAGE_POLICY(policy);
+	entries->scratch = entries->scratch != NULL ? entries->scratch : shortage_malloc(MOST_CHANGED_PAGES * LARGEST_CHANGE);
 	return entries->scratch;
 }
 
@@ -69,13 +71,14 @@ int change_entries_encode(struct config *config, const struct command_frames *co
 {
 	struct dqlite_node *node = CONTAINER_OF(config, struct dqlite_node, config);
 	const struct frames *frames = &commit->frames;
-	if (config->workspace.log_format < LOG_WITH_CHANGES || configurationVoterCount(&node->raft.configuration) < 3 ||
-	    frames->n_pages > MOST_CHANGED_PAGES || drops_pages(node, commit)) {
+	const bool takes_changes = config->workspace.log_format >= LOG_WITH_CHANGES && configurationVoterCount(&node->raft.configuration) >= 3 &&
+				   frames->n_pages <= MOST_CHANGED_PAGES && !drops_pages(node, commit);
+	char *encoded = takes_changes ? scratch_of(&config->changes, SHORTAGE_FAILS_LARGE) : NULL;
+	if (encoded == NULL) {
 		return command__encode(COMMAND_FRAMES, commit, entry);
 	}
 	const void *in_wal[MOST_CHANGED_PAGES];
 	database_pages_find_in_wal(&node->vfs, commit->filename, frames->page_numbers, frames->n_pages, in_wal);
-	char *encoded = scratch_of(&config->changes);
 	size_t total = 0;
 	for (uint32_t i = 0; i < frames->n_pages; i++) {
 		uint8_t buffer[SLOT_SIZE];
@@ -116,8 +119,9 @@ static int rebuild(struct dqlite_node *node, struct page_changes changes, struct
 	const void *in_wal[MOST_CHANGED_PAGES];
 	database_pages_find_in_wal(&node->vfs, changes.database, frames->page_numbers, frames->n_pages, in_wal);
 	const struct page_table *table = database_pages_table(&node->vfs, changes.database);
+	char *scratch = scratch_of(&node->config.changes, shortage_waiting_policy());
 	for (uint32_t i = 0; i < frames->n_pages; i++) {
-		void *page = frames->pages[i] = scratch_of(&node->config.changes) + i * SLOT_SIZE;
+		void *page = frames->pages[i] = scratch + i * SLOT_SIZE;
 		if (list[i].needs_base) {
 			if (in_wal[i] != NULL) {
 				memcpy(page, in_wal[i], SLOT_SIZE);

@@ -11,9 +11,9 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
-#include <xxhash.h>
 
 #include "large_buffers.h"
+#include "page_changes.h"
 #include "shortage.h"
 
 /* In place of a number of users. A slot that has had too many to count stays in use until the next start. */
@@ -37,7 +37,7 @@ static off_t offset_of(uint32_t slot)
 
 static slot_ref ref_to(uint32_t slot, const void *content)
 {
-	return (uint64_t)XXH32(content, SLOT_SIZE, 0) << 32 | slot << 1 | 1;
+	return (uint64_t)page_checksum(content) << 32 | slot << 1 | 1;
 }
 
 /* How many slots from the first one on follow each other in the file */

@@ -186,6 +186,22 @@ class ShortageTests {
 	}
 
 	/**
+	 * The first commit with three voters asks for 2 MB to find its changed bytes.
+	 */
+	@Test
+	@Tag("cost")
+	void leaderWithoutMemoryForChangesSendsWholePages() throws Exception {
+		NodeClient first = new NodeClient(TcpAddress.resolve(start(1, true).address()), Awaiting.DEADLINE);
+		Awaiting.until("the log takes changes", () -> first.logFormat().current() == LogFormat.BUNDLED);
+		start(3, true);
+		order(LEAST_SIZE, 2_000_000);
+		commit(1, 10);
+		assertThat(this.orders).anyMatch((order) -> order.get(REFUSALS) > 0);
+		order(LEAST_SIZE, 0);
+		assertRecovery();
+	}
+
+	/**
 	 * The nodes accept, commit, replicate, take snapshots, send one to a follower, and
 	 * elect.
 	 */
@@ -247,7 +263,7 @@ class ShortageTests {
 	}
 
 	private NodeProcess start(int count, boolean preloads) throws Exception {
-		for (int i = 0; i < count; i++) {
+		for (int i = this.nodes.size(); i < count; i++) {
 			NodeProcess node = launch(preloads ? preloaded() : Program.NODE).awaitReady();
 			if (preloads) {
 				String[] code = Files.readAllLines(Path.of("/proc/" + node.pid() + "/maps"))
