@@ -64,6 +64,10 @@ public final class SqlState {
 
 	public static final String INVALID_REGULAR_EXPRESSION = "2201B";
 
+	public static final String INVALID_ROW_COUNT_IN_LIMIT_CLAUSE = "2201W";
+
+	public static final String INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE = "2201X";
+
 	public static final String CHARACTER_NOT_IN_REPERTOIRE = "22021";
 
 	public static final String INVALID_PARAMETER_VALUE = "22023";

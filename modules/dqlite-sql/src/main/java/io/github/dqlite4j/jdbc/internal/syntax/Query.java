@@ -5,9 +5,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query: one or more parts that UNION or its like connect.
@@ -27,6 +26,18 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	 */
 	public boolean comparesRows() {
 		return !this.operators.stream().allMatch("UNION ALL"::equals);
+	}
+
+	/**
+	 * Return whether an expression of {@link #limit()} is the offset. That comes first in
+	 * {@code LIMIT 20, 10}.
+	 */
+	public boolean isOffset(Expression term) {
+		if (this.limit.size() < 2) {
+			return false;
+		}
+		Place between = this.place.part(this.limit.get(0).place().end(), this.limit.get(1).place().start());
+		return term == this.limit.get(new SqlTokens(between.text()).is(',') ? 0 : 1);
 	}
 
 	/**

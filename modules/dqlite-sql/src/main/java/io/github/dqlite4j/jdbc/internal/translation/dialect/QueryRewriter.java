@@ -117,9 +117,12 @@ final class QueryRewriter {
 			ranked = this.text.of(rows.part(rows.start(), end)) + ", " + rank
 					+ this.text.of(rows.part(end, rows.end()));
 		}
-		return "LIMIT (SELECT max(count(*) - %3$s, 0) FROM (%1$s) WHERE %2$s > 0 AND dqlite_rank <= %2$s + %3$s) OFFSET %3$s"
-			.formatted(ranked, (ties.count() != null) ? this.text.of(ties.count()) : "1",
-					(ties.offset() != null) ? "coalesce(" + this.text.of(ties.offset()) + ", 0)" : "0");
+		String count = (ties.count() != null) ? this.text.of(ties.count()) : "1";
+		// this limit keeps the only row, and is there to have a negative count refused
+		String check = count.matches("\\d+") ? "" : " LIMIT coalesce(nullif(" + count + ", 0), 1)";
+		return "LIMIT (SELECT max(count(*) - %3$s, 0) FROM (%1$s) WHERE %2$s > 0 AND dqlite_rank <= %2$s + %3$s%4$s) OFFSET %3$s"
+			.formatted(ranked, count,
+					(ties.offset() != null) ? "coalesce(" + this.text.of(ties.offset()) + ", 0)" : "0", check);
 	}
 
 	private String unnest(DialectClause.Unnest unnest) throws SQLException {

@@ -23,7 +23,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
@@ -124,16 +123,7 @@ public final class TranslatedQuery {
 		}
 		rows.combine();
 		for (Expression limit : query.limit()) {
-			Value count = new Expressions(context, scope).of(limit);
-			context.analysis().types().limit(limit);
-			boolean rounds = (count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL)) && !context.isDefinition();
-			String sql = DecimalSql.number(context, rounds ? Casts.exactCast(context, count, "bigint") : count);
-			// NULL is no limit, which the engine writes as -1
-			boolean mayBeNull = count.is(Kind.NULL) || count.known() == null;
-			// the engine would rather read all rows than sort the rest for a small limit
-			// that it knows
-			boolean hidden = mayBeNull || rows.sortsRest;
-			rows.text.put(limit, (hidden && !context.isDefinition()) ? "coalesce(" + sql + ", -1)" : sql);
+			rows.text.put(limit, new RowLimit(context, limit, query.isOffset(limit)).sql(scope, rows.sortsRest));
 		}
 		context.sequences().number(numbering);
 		rows.random = context.findings().count(Feature.RANDOM_VALUE) > randomValues;
