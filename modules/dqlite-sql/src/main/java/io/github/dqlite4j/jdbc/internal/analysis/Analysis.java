@@ -36,6 +36,8 @@ public final class Analysis {
 
 	private boolean checked = true;
 
+	private boolean usesLabels;
+
 	/**
 	 * Create an analysis that has seen no node yet.
 	 */
@@ -138,6 +140,18 @@ public final class Analysis {
 	}
 
 	/**
+	 * Return whether a calculated column without an alias is referred to by its label, as
+	 * in {@code SELECT count(*) … ORDER BY count}.
+	 */
+	public boolean usesLabels() {
+		return this.usesLabels;
+	}
+
+	void noteLabel() {
+		this.usesLabels = true;
+	}
+
+	/**
 	 * Return whether to report what PostgreSQL would refuse in the current part.
 	 */
 	boolean isChecked() {
@@ -162,6 +176,10 @@ public final class Analysis {
 
 	void bind(Expression name, Binding binding) {
 		this.bindings.put(name, binding);
+		if (name instanceof Expression.Name written && binding instanceof Binding.Column column
+				&& column.isCalledByLabel(written)) {
+			noteLabel();
+		}
 	}
 
 	void putClause(Object node, Record found) {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.analysis;
 
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 
 /**
  * What a name in an expression refers to.
@@ -28,6 +29,18 @@ public sealed interface Binding {
 		 */
 		public Facts facts() {
 			return this.table.row().fields().get(this.index).facts();
+		}
+
+		RowType.Field field() {
+			return this.table.row().fields().get(this.index);
+		}
+
+		/**
+		 * Return whether a name that is bound to this column is only its label, which the
+		 * engine does not know.
+		 */
+		public boolean isCalledByLabel(Expression.Name name) {
+			return field().hasLabel(name) && !name().equalsIgnoreCase(name.name());
 		}
 
 		Column withTable(boolean needed) {

@@ -236,6 +236,25 @@ public final class JoinedTables {
 	}
 
 	/**
+	 * Find a calculated column of a query or view by its label, as {@code s.sum} in
+	 * {@code FROM (SELECT sum(qty) FROM item) s}.
+	 */
+	@Nullable Column findByLabel(Expression.Name name) throws SQLException {
+		List<Column> found = ((name.qualifier() != null) ? star(name.qualifier()).columns : this.columns).stream()
+			.filter((column) -> column.field().hasLabel(name))
+			.toList();
+		if (found.size() > 1) {
+			throw ambiguousLabel(name);
+		}
+		return found.isEmpty() ? null : found.get(0).withTable(!found.get(0).table().name().isEmpty());
+	}
+
+	static SQLException ambiguousLabel(Expression.Name name) {
+		return SqlErrors.syntax("The column " + name.name() + " is ambiguous. Give the columns different aliases",
+				SqlState.AMBIGUOUS_COLUMN);
+	}
+
+	/**
 	 * The alias of a function with one column also names that column.
 	 */
 	private @Nullable Column onlyColumn(String alias) {

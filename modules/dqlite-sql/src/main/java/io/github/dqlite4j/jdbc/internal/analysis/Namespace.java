@@ -163,6 +163,10 @@ public final class Namespace {
 			shadowed |= level.tables.hides(name);
 			lateral |= level.tables.hasLateralQuery(name.qualifier());
 			found = shadowed ? level.tables.findQualified(name) : level.tables.find(name);
+			if (found == null || found == Binding.Unresolved.UNCERTAIN && name.qualifier() != null) {
+				Binding labelled = level.tables.findByLabel(name);
+				found = (labelled != null) ? labelled : found;
+			}
 			if (found == null && name.qualifier() == null) {
 				found = level.aliasOrOuterColumn(name);
 				missing = (level.tables.table(name.name()) != null) ? Binding.Unresolved.WHOLE_ROW : missing;

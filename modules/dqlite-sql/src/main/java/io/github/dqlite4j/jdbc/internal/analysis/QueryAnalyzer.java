@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Visits the clauses of queries and writes, each with the names that it can see.
@@ -147,6 +149,13 @@ final class QueryAnalyzer {
 		this.traits.remove(Facts.Trait.WINDOW);
 		Analysis.OfQuery result = new Analysis.OfQuery(names, combine(parts), this.traits);
 		this.analysis.putClause(query, result);
+		for (Expression term : (query.parts().size() > 1) ? query.order() : List.<Expression>of()) {
+			Binding labelled = (term instanceof Expression.Name name && name.qualifier() == null)
+					? byLabel(name, result.row(), Namespace.empty()) : null;
+			if (labelled != null) {
+				this.analysis.bind(term, labelled);
+			}
+		}
 		around.addAll(this.traits);
 		this.traits = around;
 		this.expressions.ascend();
@@ -200,7 +209,7 @@ final class QueryAnalyzer {
 			Expression expression = item.expression();
 			if (expression == null) {
 				JoinedTables.Star star = names.star(item.name());
-				star.columns().forEach((column) -> fields.add(new RowType.Field(column.name(), column.facts())));
+				star.columns().forEach((column) -> fields.add(column.field()));
 				complete &= star.complete();
 			}
 			else {
@@ -208,7 +217,7 @@ final class QueryAnalyzer {
 					aliased.add(fields.size());
 				}
 				fields.add(new RowType.Field(this.analysis.environment().nameOf(item),
-						this.expressions.analyze(expression, names)));
+						this.expressions.analyze(expression, names), ColumnLabels.implicit(item)));
 			}
 			if (fields.size() > Limits.COLUMNS) {
 				throw Limits.exceeded("has a result with more than " + Limits.COLUMNS + " columns");
@@ -227,8 +236,9 @@ final class QueryAnalyzer {
 		Binding.ResultColumn result = (row.complete() && position >= 0 && position < row.fields().size())
 				? new Binding.ResultColumn(names, position) : null;
 		if (term instanceof Expression.Name name && name.qualifier() == null
-				&& (aliasFirst || !names.tables().hasColumn(name.name()))) {
+				&& (aliasFirst || !names.tables().hasColumn(name.name()) && names.tables().findByLabel(name) == null)) {
 			result = names.alias(name.name());
+			result = (result != null) ? result : byLabel(name, row, names);
 		}
 		if (result == null) {
 			this.expressions.analyze(term, names);
@@ -236,6 +246,35 @@ final class QueryAnalyzer {
 		}
 		this.analysis.bind(term, result);
 		this.analysis.put(term, names.result(result.index()));
+	}
+
+	/**
+	 * Find the result column that has a name as its label. In
+	 * {@code SELECT CAST(id AS text) … ORDER BY id}, SQLite sorts by the table's column,
+	 * so the label only goes before that with {@code strict}. It never goes before a
+	 * column that only SQLite has, such as those of {@code json_each}.
+	 */
+	private Binding.@Nullable ResultColumn byLabel(Expression.Name name, RowType row, Namespace names)
+			throws SQLException {
+		boolean isColumn = names.tables().hasColumn(name.name());
+		boolean mayBeHidden = names.tables().find(name) == Binding.Unresolved.UNCERTAIN
+				|| name.name().equalsIgnoreCase("rowid");
+		if (!row.complete() || mayBeHidden || isColumn && !this.analysis.environment().isStrict()) {
+			return null;
+		}
+		int named = row.indexOf(name.name());
+		if (named >= 0) {
+			return row.fields().get(named).hasLabel(name) ? new Binding.ResultColumn(names, named) : null;
+		}
+		List<RowType.Field> found = row.fields().stream().filter((field) -> field.hasLabel(name)).toList();
+		if (found.stream().map(RowType.Field::name).distinct().count() == 1) {
+			this.analysis.noteLabel();
+			return new Binding.ResultColumn(names, row.fields().indexOf(found.get(0)));
+		}
+		if (!found.isEmpty() && !isColumn) {
+			throw JoinedTables.ambiguousLabel(name);
+		}
+		return null;
 	}
 
 	/**
@@ -283,7 +322,7 @@ final class QueryAnalyzer {
 				facts = NodeTypes.common(column).collated(facts.collation());
 			}
 			boolean byCodePoint = parts.stream().anyMatch((part) -> part.at(index).byCodePoint());
-			fields.add(new RowType.Field(field.name(), facts.byCodePointIf(byCodePoint).fromOutside()));
+			fields.add(new RowType.Field(field.name(), facts.byCodePointIf(byCodePoint).fromOutside(), field.label()));
 		}
 		return new RowType(fields, first.complete(), null);
 	}

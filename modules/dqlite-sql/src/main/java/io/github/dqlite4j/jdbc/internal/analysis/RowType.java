@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,8 +77,27 @@ public record RowType(List<Field> fields, boolean complete, @Nullable Table tabl
 
 	/**
 	 * A column.
+	 *
+	 * @param name what the engine calls it, such as {@code sum(qty)}
+	 * @param facts what is known of its values
+	 * @param label what PostgreSQL calls a calculated column without an alias, such as
+	 * {@code sum}
 	 */
-	public record Field(String name, Facts facts) {
+	public record Field(String name, Facts facts, @Nullable String label) {
+
+		/**
+		 * Create a column that has one name.
+		 */
+		public Field(String name, Facts facts) {
+			this(name, facts, null);
+		}
+
+		/**
+		 * A keyword stays one, although {@code CAST(current_date AS text)} has that label.
+		 */
+		boolean hasLabel(Expression.Name wanted) {
+			return wanted.name().equalsIgnoreCase(this.label) && NodeTypes.ofWord(wanted, false).equals(Facts.UNKNOWN);
+		}
 	}
 
 }

@@ -109,6 +109,23 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 			return term;
 		}
 
+		/**
+		 * Like {@link #meant}, and also for the label of a calculated column. In
+		 * {@code SELECT made::date … ORDER BY made}, that is the date.
+		 */
+		public Expression meantOrLabelled(Expression term) {
+			if (meant(term) != term || !(term instanceof Expression.Name name) || name.qualifier() != null) {
+				return meant(term);
+			}
+			List<Expression> labelled = this.items.stream()
+				.filter((item) -> item.name() == null)
+				.flatMap((item) -> Stream.ofNullable(item.expression()))
+				.filter((expression) -> ColumnLabels.of(expression).equalsIgnoreCase(name.name()))
+				.toList();
+			return (labelled.size() == 1 && !(labelled.get(0).bare() instanceof Expression.Name)) ? labelled.get(0)
+					: term;
+		}
+
 	}
 
 	/**

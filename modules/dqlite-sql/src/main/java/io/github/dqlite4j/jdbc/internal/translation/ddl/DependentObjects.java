@@ -3,10 +3,13 @@ package io.github.dqlite4j.jdbc.internal.translation.ddl;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -33,6 +36,8 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
 import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Translates the definitions of views, indexes and triggers. {@link StoredSql} translates
@@ -50,7 +55,19 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 				|| tree instanceof Statement.Index index && (index.unique() || index.where() != null
 						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
 				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index) && isForeign(parsed)
-				|| tree instanceof Statement.Derived && WholeRow.mayOccurIn(parsed);
+				|| tree instanceof Statement.Derived && (WholeRow.mayOccurIn(parsed) || mayUseLabel(parsed));
+	}
+
+	/**
+	 * Return whether a view uses the name of a function like that of a column, as in
+	 * {@code ORDER BY count}.
+	 */
+	private static boolean mayUseLabel(Parsed<Statement> view) {
+		List<SqlToken> tokens = SqlTokens.all(view.sql());
+		return IntStream.range(1, tokens.size())
+			.filter((i) -> !tokens.get(i - 1).is("AS")
+					&& (i + 1 == tokens.size() || !tokens.get(i + 1).is('(') && !tokens.get(i + 1).is("JOIN")))
+			.anyMatch((i) -> Signatures.function(tokens.get(i).name().toUpperCase(Locale.ROOT)) != null);
 	}
 
 	private static boolean isForeign(Parsed<Statement> parsed) {
@@ -77,7 +94,7 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 			// the statements that use a view have its doubts
 			Context context = this.stored.context(Use.VIEW);
 			context.analysis().add(view, Namespace.empty());
-			if (!isForeign(parsed) && !context.analysis().hasWholeRow()) {
+			if (!isForeign(parsed) && !context.analysis().hasWholeRow() && !context.analysis().usesLabels()) {
 				return sql;
 			}
 			String portable = TranslatedQuery.of(context, view.query(), new Scope())

@@ -108,7 +108,7 @@ final class QueryRewriter {
 					&& (select == null || select.items().stream().anyMatch((item) -> item.expression() == null))) {
 				throw Unsupported.of("WITH TIES and a position in this ORDER BY", "Name the column");
 			}
-			rank.add(this.text.of((select != null) ? select.meant(term) : term) + Query.direction(term));
+			rank.add(this.text.of((select != null) ? select.meantOrLabelled(term) : term) + Query.direction(term));
 		}
 		Place rows = ties.rows();
 		String ranked = "SELECT " + rank + "FROM (" + this.text.of(rows) + ")";

@@ -144,8 +144,8 @@ public final class Scope {
 	public @Nullable Value value(Expression.Name name, Binding binding) {
 		String qualifier = name.qualifier();
 		if (binding instanceof Binding.Column column) {
-			return value(column,
-					this.names.isReturned(qualifier) ? Quoting.identifier(column.name()) : name.place().text());
+			return value(column, (this.names.isReturned(qualifier) || column.isCalledByLabel(name))
+					? Quoting.identifier(column.name()) : name.place().text());
 		}
 		if (binding instanceof Binding.SystemColumn system) {
 			// as in the views of the catalog, the ID of a table is its name

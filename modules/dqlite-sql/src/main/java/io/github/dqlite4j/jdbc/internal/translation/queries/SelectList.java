@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -19,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result columns of a SELECT, a row of VALUES or RETURNING.
@@ -58,7 +58,7 @@ public final class SelectList {
 			}
 			Relation columns = (expression == null) ? scope.star(item.name())
 					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.orArray(expression),
-							1, label(item, expression))), true);
+							1, ColumnLabels.implicit(item))), true);
 			// SQLite takes a subscript for an alias
 			if (expression != null && columns.at(0).is(Kind.ARRAY) && item.place().text().endsWith("]")
 					&& item.name() != null) {
@@ -83,12 +83,6 @@ public final class SelectList {
 			return call.name().toLowerCase(Locale.ROOT);
 		}
 		return (bare instanceof Expression.Name column) ? column.name() : expression.place().text();
-	}
-
-	private static @Nullable String label(Query.Item item, Expression expression) {
-		boolean column = expression.bare() instanceof Expression.Name name && !name.isWord("TRUE")
-				&& !name.isWord("FALSE");
-		return (item.name() != null || column) ? null : ColumnLabels.of(expression);
 	}
 
 	boolean isComplete() {
@@ -126,6 +120,9 @@ public final class SelectList {
 				Expression expression = item.expression();
 				changed |= !sql.equals((expression != null) ? expression.place().text() : column.value().sql());
 				boolean needsName = this.named && (expression == null || item.name() == null);
+				// the engine's own name may have a comment, or other parameter numbers
+				changed |= needsName && expression != null && column.label() != null
+						&& this.context.analysis().usesLabels();
 				columns.add(needsName ? sql + " AS " + Quoting.identifier(column.name()) : sql);
 			}
 			if (listed && (!original.complete()

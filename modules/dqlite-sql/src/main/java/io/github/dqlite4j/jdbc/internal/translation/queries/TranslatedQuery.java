@@ -184,7 +184,7 @@ public final class TranslatedQuery {
 			boolean last = term == this.query.order().get(this.query.order().size() - 1);
 			String collation = new TextOrder(this.context).ofTerm(term, value);
 			this.text.put(term, (item != null && !collation.isEmpty())
-					? new TextOrder(this.context).apply(collation, term.place().text()) : roughly(term, value)
+					? new TextOrder(this.context).apply(collation, reference(term)) : roughly(term, value)
 							+ key(term, value, item != null, Comparisons.order(this.context, term, value, last)));
 			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()
 					&& results.values().stream().allMatch((each) -> each.column() != null)) {
@@ -264,12 +264,30 @@ public final class TranslatedQuery {
 	/**
 	 * A term that names a result column goes on naming it, where that is enough.
 	 */
-	private static String key(Expression term, Value item, boolean isResult, String key) {
+	private String key(Expression term, Value item, boolean isResult, String key) {
 		if (!isResult) {
 			return Comparisons.noPosition(term, item, key);
 		}
-		return key.equals(item.sql()) ? term.place().text()
-				: key.equals(item.sql() + DecimalSql.COLLATION) ? term.place().text() + DecimalSql.COLLATION : key;
+		return key.equals(item.sql()) ? reference(term)
+				: key.equals(item.sql() + DecimalSql.COLLATION) ? reference(term) + DecimalSql.COLLATION : key;
+	}
+
+	/**
+	 * Return how the engine finds the result column that a term names. It knows no
+	 * labels, so {@code SELECT shop, count(*) … ORDER BY count} gets {@code ORDER BY 2}.
+	 */
+	private String reference(Expression term) {
+		int index = (term instanceof Expression.Name && this.context.analysis().usesLabels()) ? position(term) : -1;
+		return (index >= 0) ? Integer.toString(index + 1) : term.place().text();
+	}
+
+	/**
+	 * Return the result column that a term names by its position or its label, or -1.
+	 */
+	private int position(Expression term) {
+		return (term instanceof Expression.Name name
+				&& this.context.analysis().binding(term) instanceof Binding.ResultColumn result
+				&& result.query().alias(name.name()) == null) ? result.index() : Query.position(term);
 	}
 
 	private void distinct(Query.Select select, SelectList results) throws SQLException {
@@ -369,8 +387,8 @@ public final class TranslatedQuery {
 	 */
 	private void refuseOrderByEnum() throws SQLException {
 		for (Expression term : this.query.order()) {
-			Value value = (term instanceof Expression.Name name) ? this.relation.find(name.name())
-					: (Query.position(term) >= 0) ? this.relation.at(Query.position(term)) : null;
+			Value value = (position(term) >= 0) ? this.relation.at(position(term))
+					: (term instanceof Expression.Name name) ? this.relation.find(name.name()) : null;
 			if ((value != null) ? value.is(Kind.ARRAY) : ArrayValues.occurIn(firstValues())) {
 				throw ArrayValues.refusal("Sorting by an array, or by an expression in a UNION with arrays,");
 			}
@@ -392,7 +410,7 @@ public final class TranslatedQuery {
 	private void orderByPosition() {
 		TextOrder order = new TextOrder(this.context);
 		for (Expression term : this.query.order()) {
-			int named = Query.position(term);
+			int named = position(term);
 			for (int i = 0; named < 0 && i < this.relation.columns().size(); i++) {
 				if (term instanceof Expression.Name name && name.qualifier() == null
 						&& name.name().equalsIgnoreCase(this.relation.columns().get(i).name())) {
@@ -401,7 +419,7 @@ public final class TranslatedQuery {
 			}
 			int index = (named >= 0) ? named : repeatedItem(term);
 			String key = order.apply(order.ofCompound(this.query, this.relation, term, index),
-					(index == named) ? term.place().text() : Integer.toString(index + 1));
+					(index == named) ? reference(term) : Integer.toString(index + 1));
 			if (!key.equals(term.place().text())) {
 				this.text.put(term, key);
 			}

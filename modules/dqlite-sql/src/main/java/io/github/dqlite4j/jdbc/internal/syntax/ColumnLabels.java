@@ -1,17 +1,16 @@
-package io.github.dqlite4j.jdbc.internal.translation.queries;
+package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The labels that PostgreSQL gives result columns without an alias. The engine uses their
  * text.
  */
-final class ColumnLabels {
+public final class ColumnLabels {
 
 	private static final String NONE = "?column?";
 
@@ -25,13 +24,30 @@ final class ColumnLabels {
 	private ColumnLabels() {
 	}
 
-	static String of(Expression expression) {
+	/**
+	 * Return the label of a calculated column without an alias, or {@code null} for any
+	 * other item.
+	 */
+	public static @Nullable String implicit(Query.Item item) {
+		Expression expression = item.expression();
+		if (expression == null || item.name() != null) {
+			return null;
+		}
+		boolean column = expression.bare() instanceof Expression.Name name && !name.isWord("TRUE")
+				&& !name.isWord("FALSE");
+		return column ? null : of(expression);
+	}
+
+	/**
+	 * Return the label of an expression.
+	 */
+	public static String of(Expression expression) {
 		String name = name(expression);
 		if (!name.isEmpty()) {
 			return name;
 		}
 		Expression bare = expression.bare();
-		String type = bare.castType();
+		String type = (bare instanceof DialectExpression.Typed typed) ? typed.type().place().text() : bare.castType();
 		if (type == null) {
 			return (bare instanceof Expression.Case) ? "case" : NONE;
 		}
@@ -47,6 +63,9 @@ final class ColumnLabels {
 		if (bare instanceof Expression.Name name) {
 			return (name.isWord("TRUE") || name.isWord("FALSE")) ? ""
 					: name.isWord(name.name()) ? name.name().toLowerCase(Locale.ROOT) : name.name();
+		}
+		if (bare instanceof DialectExpression foreign) {
+			return foreign.label();
 		}
 		if (bare instanceof Expression.Call call) {
 			// operators that SQLite lacks are respelled as calls in parentheses
