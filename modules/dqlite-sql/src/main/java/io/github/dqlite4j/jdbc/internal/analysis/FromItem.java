@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.analysis;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,13 @@ public record FromItem(String name, RowType row, Query.@Nullable Source source, 
 		return this.source != null && SetReturningCalls.isRespelled(this.source);
 	}
 
+	/**
+	 * Return whether it has the numbered rows of a DISTINCT ON with a star.
+	 */
+	public boolean isDistinctOn() {
+		return this.name.equals(DialectClause.DistinctOn.ROWS);
+	}
+
 	boolean isLateralQuery() {
 		return this.source != null && SetReturningCalls.calls(this.source, SetReturningCalls.LATERAL);
 	}
@@ -37,7 +45,8 @@ public record FromItem(String name, RowType row, Query.@Nullable Source source, 
 
 	List<Binding.Column> columns() {
 		List<Binding.Column> columns = new ArrayList<>();
-		for (int i = 0; i < this.row.fields().size(); i++) {
+		int visible = isDistinctOn() ? this.row.indexOf(DialectClause.DistinctOn.NUMBER) : this.row.fields().size();
+		for (int i = 0; i < visible; i++) {
 			columns.add(new Binding.Column(this, i, false));
 		}
 		return columns;

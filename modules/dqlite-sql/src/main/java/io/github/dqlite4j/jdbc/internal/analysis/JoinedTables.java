@@ -287,7 +287,7 @@ public final class JoinedTables {
 	public boolean mustList(@Nullable String table, boolean strict) {
 		return (table != null)
 				? this.joins.containsKey(table) || isSetReturning(table) || strict && !this.merged.isEmpty()
-				: this.reordered || this.withJsonEach;
+				: this.reordered || this.withJsonEach || this.items.stream().anyMatch(FromItem::isDistinctOn);
 	}
 
 	/**

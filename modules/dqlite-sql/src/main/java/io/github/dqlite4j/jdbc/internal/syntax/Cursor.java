@@ -454,6 +454,15 @@ final class Cursor {
 				? List.copyOf(this.uses.values()) : null;
 	}
 
+	/**
+	 * Return whether a WITH so far has given a name to a query.
+	 */
+	boolean hasCommonTable(String name) {
+		return this.uses.values()
+			.stream()
+			.anyMatch((use) -> use.role() == Role.COMMON_TABLE && use.name().equalsIgnoreCase(name));
+	}
+
 	boolean hasForeign(Place place) {
 		return !this.startsOfSpellings.subSet(place.start(), place.end()).isEmpty();
 	}

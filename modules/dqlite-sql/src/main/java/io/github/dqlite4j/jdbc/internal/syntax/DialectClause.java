@@ -81,8 +81,18 @@ public sealed interface DialectClause extends Spelling {
 	 * A SELECT with DISTINCT ON and its ORDER BY. The rest is the text from its FROM to
 	 * the ORDER BY.
 	 */
-	record DistinctOn(Place place, Query.Select select, List<Expression> keys, Place rest,
-			List<Expression> order) implements DialectClause {
+	record DistinctOn(Place place, Query.Select select, List<Expression> keys, Place rest, List<Expression> order,
+			boolean readsCommonTable) implements DialectClause {
+
+		/**
+		 * The alias of the numbered rows in the rewrite of a query with a star.
+		 */
+		public static final String ROWS = "dqlite_distinct";
+
+		/**
+		 * The column with the number. A star of {@link #ROWS} ends before it.
+		 */
+		public static final String NUMBER = "dqlite_number";
 	}
 
 	/**

@@ -72,7 +72,7 @@ final class QueryParser {
 		}
 		if (first != null) {
 			this.cursor.foreign(new DialectClause.DistinctOn(this.cursor.since(first.place().start()), first.select(),
-					first.keys(), first.rest(), order));
+					first.keys(), first.rest(), order, first.readsCommonTable()));
 			parts.set(0, new Query.Values(List.of()));
 		}
 		List<Expression> limit = limit();
@@ -175,7 +175,8 @@ final class QueryParser {
 		Query.Select select = new Query.Select(distinct, items, from, behindFrom, where, groups, having, windows());
 		Cursor.require(keys.isEmpty() || !from.sources().isEmpty());
 		this.distinctOn = keys.isEmpty() ? null : new DialectClause.DistinctOn(this.cursor.since(start), select, keys,
-				this.cursor.since(rest), List.of());
+				this.cursor.since(rest), List.of(),
+				from.tables().anyMatch((table) -> this.cursor.hasCommonTable(table.name())));
 		return select;
 	}
 

@@ -63,7 +63,7 @@ public final class DialectRewriter {
 	private static String text(Parsed<?> parsed, Catalog catalog) throws SQLException {
 		DialectRewriter text = new DialectRewriter();
 		ExpressionRewriter expressions = new ExpressionRewriter(text);
-		QueryRewriter queries = new QueryRewriter(text, expressions);
+		QueryRewriter queries = new QueryRewriter(text, expressions, catalog);
 		DmlRewriter writes = new DmlRewriter(text, catalog);
 		for (Spelling spelling : parsed.spellings()) {
 			if (spelling instanceof DialectExpression expression) {

@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Spelling;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,10 @@ final class QueryRewriter {
 
 	private final ExpressionRewriter expressions;
 
-	QueryRewriter(DialectRewriter text, ExpressionRewriter expressions) {
+	private final Catalog catalog;
+
+	QueryRewriter(DialectRewriter text, ExpressionRewriter expressions, Catalog catalog) {
+		this.catalog = catalog;
 		this.text = text;
 		this.expressions = expressions;
 	}
@@ -79,7 +83,7 @@ final class QueryRewriter {
 					: lateral.series() ? "(SELECT * FROM " + rows + ")" : rows);
 		}
 		if (spelling instanceof DialectClause.DistinctOn select) {
-			return new DistinctOn(this.text, select).sql();
+			return new DistinctOn(this.text, select, this.catalog).sql();
 		}
 		if (spelling instanceof DialectClause.OneGroup group) {
 			// without an aggregate the engine refuses HAVING, instead of giving each row

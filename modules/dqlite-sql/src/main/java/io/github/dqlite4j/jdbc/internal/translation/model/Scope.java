@@ -167,6 +167,9 @@ public final class Scope {
 	private Value value(Binding.Column column, String written) {
 		FromItem table = column.table();
 		Value value = table.nullable() ? output(column).value().optional() : output(column).value();
+		if (table.isDistinctOn()) {
+			return value.withSql("dqlite_" + column.index());
+		}
 		return table.isSetReturning() ? value
 				: value.withSql(column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written);
 	}

@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -171,6 +172,10 @@ public final class Sources {
 		}
 		if (source.query() != null) {
 			TranslatedQuery rows = TranslatedQuery.of(this.context, source.query(), scope);
+			if (DialectClause.DistinctOn.ROWS.equals(source.alias())) {
+				this.text.put(source.query().place(), withNumberedColumns(rows));
+				return rows.relation();
+			}
 			exposeKeys(rows, source, scope);
 			this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
 			return rows.relation();
@@ -182,6 +187,21 @@ public final class Sources {
 			new Expressions(this.context, scope).put(this.text, argument);
 		}
 		return Relation.UNKNOWN;
+	}
+
+	/**
+	 * Name the columns of a DISTINCT ON by their positions, because the star of a join may
+	 * have a name twice.
+	 */
+	private static String withNumberedColumns(TranslatedQuery rows) throws SQLException {
+		if (!rows.relation().complete()) {
+			throw Unsupported.of("DISTINCT ON with a * whose columns are not known",
+					"Check the name of the table, or list the columns");
+		}
+		return IntStream.range(0, rows.relation().columns().size())
+			.mapToObj((index) -> "dqlite_" + index)
+			.collect(Collectors.joining(", ", "WITH dqlite_numbered(", ") AS ("))
+				+ rows.writeAsTable((index, value) -> value.sql()) + ") SELECT * FROM dqlite_numbered";
 	}
 
 	/**
