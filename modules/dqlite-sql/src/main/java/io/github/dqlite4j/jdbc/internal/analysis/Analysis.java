@@ -201,8 +201,9 @@ public final class Analysis {
 	 *
 	 * @param names has its tables and aliases
 	 * @param setReturning the call of a function such as {@code unnest} in its columns
+	 * @param expandsUngrouped whether that call uses a column that GROUP BY lacks
 	 */
-	public record OfSelect(Namespace names, Expression.@Nullable Call setReturning) {
+	public record OfSelect(Namespace names, Expression.@Nullable Call setReturning, boolean expandsUngrouped) {
 	}
 
 	/**

@@ -42,11 +42,13 @@ final class GroupingCheck {
 	 * Check the SELECT.
 	 * @param nodes its expressions outside of FROM, with those of subqueries, each after
 	 * its operands
+	 * @return the names among them that are neither grouped nor aggregated
 	 */
-	void check(List<Expression> order, List<Expression> nodes) {
+	List<Expression> check(List<Expression> order, List<Expression> nodes) {
 		if (!isGrouped(order) || !this.select.groups().stream().allMatch(this::addKey)) {
-			return;
+			return List.of();
 		}
+		List<Expression> ungrouped = new ArrayList<>();
 		for (Query.Item item : this.select.items()) {
 			if (item.expression() == null) {
 				this.names.star(item.name()).columns().forEach(this::check);
@@ -67,13 +69,16 @@ final class GroupingCheck {
 			}
 			else if (this.analysis.binding(node) instanceof Binding.Column column
 					&& this.names.tables().contains(column)) {
-				check(column);
+				if (!check(column)) {
+					ungrouped.add(node);
+				}
 			}
 			else if (node instanceof Expression.Name name
 					&& this.analysis.binding(node) == Binding.Unresolved.WHOLE_ROW) {
 				this.names.star(name.isStar() ? name.qualifier() : name.name()).columns().forEach(this::check);
 			}
 		}
+		return ungrouped;
 	}
 
 	private boolean isGrouped(List<Expression> order) {
@@ -125,13 +130,19 @@ final class GroupingCheck {
 				&& Signatures.isAggregate(call.name(), call.arguments().size());
 	}
 
-	private void check(Binding.Column column) {
+	/**
+	 * Check a column, and return whether it has one value in each group.
+	 */
+	private boolean check(Binding.Column column) {
 		Table table = column.table().row().table();
 		List<String> key = (table != null) ? table.key(null) : List.of();
-		if (!isKey(column) && (key.isEmpty() || !key.stream().allMatch((name) -> isKey(column.table().find(name))))) {
+		boolean grouped = isKey(column)
+				|| !key.isEmpty() && key.stream().allMatch((name) -> isKey(column.table().find(name)));
+		if (!grouped && this.analysis.isChecked()) {
 			Table.Column stored = column.facts().column();
 			Difference.UNGROUPED.appliesTo((stored != null) ? stored.fullName() : "A calculated column");
 		}
+		return grouped;
 	}
 
 	private boolean isKey(Binding.@Nullable Column column) {

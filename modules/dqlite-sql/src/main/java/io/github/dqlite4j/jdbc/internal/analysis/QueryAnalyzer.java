@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
@@ -133,7 +135,8 @@ final class QueryAnalyzer {
 		List<RowType> parts = new ArrayList<>();
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select) {
-				parts.add(select(select, (query.parts().size() == 1) ? query.order() : List.of(), names));
+				RowType row = select(select, (query.parts().size() == 1) ? query.order() : List.of(), names);
+				parts.add(parts.isEmpty() ? withZoneOfSeries(query, row) : row);
 			}
 			else {
 				for (Expression.Group row : ((Query.Values) part).rows()) {
@@ -162,6 +165,12 @@ final class QueryAnalyzer {
 		return result;
 	}
 
+	private RowType withZoneOfSeries(Query query, RowType first) {
+		SeriesBounds series = SeriesBounds.of(query);
+		return (series != null && series.gainsZone(this.analysis))
+				? new RowType(List.of(new RowType.Field("", Facts.of(SqlType.of(Kind.INSTANT)))), true, null) : first;
+	}
+
 	private RowType values(Expression.Group row, Namespace names) throws SQLException {
 		List<RowType.Field> fields = new ArrayList<>();
 		for (Facts item : this.expressions.analyze(row.items(), names)) {
@@ -177,7 +186,7 @@ final class QueryAnalyzer {
 		if (setReturning != null) {
 			names.tables().expectJsonEach();
 		}
-		this.analysis.putClause(select, new Analysis.OfSelect(names, setReturning));
+		this.analysis.putClause(select, new Analysis.OfSelect(names, setReturning, false));
 		int first = this.expressions.visited().size();
 		RowType row = results(select.items(), names);
 		this.expressions.condition(select.where(), names);
@@ -195,8 +204,14 @@ final class QueryAnalyzer {
 			}
 		}
 		List<Expression> visited = this.expressions.visited();
-		if (this.analysis.isChecked()) {
-			new GroupingCheck(this.analysis, select, names).check(order, visited.subList(first, visited.size()));
+		if (this.analysis.isChecked() || setReturning != null) {
+			List<Expression> ungrouped = new GroupingCheck(this.analysis, select, names).check(order,
+					visited.subList(first, visited.size()));
+			if (setReturning != null && ungrouped.stream()
+				.map((name) -> name.place().start())
+				.anyMatch((start) -> start > setReturning.place().start() && start < setReturning.place().end())) {
+				this.analysis.putClause(select, new Analysis.OfSelect(names, setReturning, true));
+			}
 		}
 		return row;
 	}

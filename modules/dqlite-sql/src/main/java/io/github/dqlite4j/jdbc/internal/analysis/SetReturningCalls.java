@@ -9,6 +9,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,9 @@ public final class SetReturningCalls {
 	}
 
 	static Facts member(String function, Facts value) {
+		if (function.equals(DialectExpression.Series.RESPELLED)) {
+			return Facts.of(value.type());
+		}
 		if (function.equals("UNNEST")) {
 			ArrayType array = value.type().array();
 			return (array != null) ? Facts.of(array.unlimited().elements()).byCodePointIf(value.byCodePoint())

@@ -68,6 +68,9 @@ public final class ColumnLabels {
 			return foreign.label();
 		}
 		if (bare instanceof Expression.Call call) {
+			if (call.name().equals(DialectExpression.Series.RESPELLED)) {
+				return "generate_series";
+			}
 			// operators that SQLite lacks are respelled as calls in parentheses
 			boolean operator = call.name().equals("PG_SIMILAR")
 					|| bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS")

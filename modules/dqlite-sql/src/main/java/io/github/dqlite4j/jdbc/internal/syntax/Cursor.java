@@ -427,6 +427,13 @@ final class Cursor {
 	}
 
 	/**
+	 * Forget a spelling, because another one at its start takes its place.
+	 */
+	void withdraw(Spelling spelling) {
+		this.spellings.removeIf((noted) -> noted == spelling);
+	}
+
+	/**
 	 * Note a name that stands where a table does.
 	 */
 	void table(String name) {

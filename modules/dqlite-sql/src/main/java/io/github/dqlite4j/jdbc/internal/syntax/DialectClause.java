@@ -63,7 +63,8 @@ public sealed interface DialectClause extends Spelling {
 		 * Return whether a name in upper case is that of such a function.
 		 */
 		public static boolean isFunction(String name) {
-			return (name.startsWith("JSON") || name.startsWith("UNNEST")) && FUNCTIONS.matcher(name).matches();
+			return name.equals(DialectExpression.Series.RESPELLED)
+					|| (name.startsWith("JSON") || name.startsWith("UNNEST")) && FUNCTIONS.matcher(name).matches();
 		}
 
 	}

@@ -285,4 +285,21 @@ public sealed interface DialectExpression extends Expression, Spelling {
 			Expression array) implements DialectExpression {
 	}
 
+	/**
+	 * {@code generate_series} in an expression.
+	 */
+	record Series(Place place, List<Expression> arguments) implements DialectExpression {
+
+		/**
+		 * The function that it is respelled as, whose argument is a query of the series.
+		 */
+		public static final String RESPELLED = "PG_SERIES";
+
+		@Override
+		public String label() {
+			return "generate_series";
+		}
+
+	}
+
 }

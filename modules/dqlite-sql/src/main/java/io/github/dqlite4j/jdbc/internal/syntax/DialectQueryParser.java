@@ -72,7 +72,8 @@ final class DialectQueryParser {
 	 * Note the only item of a SELECT without FROM, if it is {@code generate_series}.
 	 */
 	void series(Query.Item item) {
-		if (item.expression() instanceof Expression.Call call && call.name().equals("GENERATE_SERIES")) {
+		if (item.expression() instanceof DialectExpression.Series call) {
+			this.cursor.withdraw(call);
 			series(item.place().start(), call.arguments(), null,
 					Objects.requireNonNullElse(item.name(), "generate_series"));
 		}

@@ -453,6 +453,12 @@ final class ExpressionParser {
 		if (spelling != null) {
 			return spelling;
 		}
+		if (name.equals("GENERATE_SERIES") && this.cursor.readsDialects()) {
+			List<Expression> bounds = expressions();
+			this.cursor.expect(')');
+			Cursor.require(bounds.size() == 2 || bounds.size() == 3);
+			return this.cursor.foreign(new DialectExpression.Series(this.cursor.since(start), bounds));
+		}
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
 		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')') || this.cursor.is(0, "ORDER"))
 				? List.of() : expressions();

@@ -88,6 +88,9 @@ final class ExpressionRewriter {
 	}
 
 	private String call(DialectExpression expression) throws SQLException {
+		if (expression instanceof DialectExpression.Series series) {
+			return new SeriesRewriter(this.text, series.arguments()).call();
+		}
 		if (expression instanceof DialectExpression.Overlaps periods) {
 			return overlaps(periods.first(), periods.second());
 		}

@@ -3,8 +3,6 @@ package io.github.dqlite4j.jdbc.internal.translation.dialect;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
@@ -25,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * {@code FROM (WITH dqlite_named(`n`) AS (VALUES (1)) SELECT * FROM dqlite_named) …}.
  */
 final class QueryRewriter {
-
-	private static final Pattern STEP = Pattern.compile("(?:pg_cast\\(|CAST\\()?'?\\s*+(-?)\\s*+0*+\\.?0*+[1-9][^-]*+",
-			Pattern.CASE_INSENSITIVE);
 
 	private final DialectRewriter text;
 
@@ -68,8 +63,8 @@ final class QueryRewriter {
 		}
 		if (spelling instanceof DialectClause.Series series) {
 			String alias = series.alias();
-			return (alias != null) ? series(series) + " AS " + Quoting.identifier(alias)
-					: "* FROM " + series(series) + " WHERE true";
+			String rows = new SeriesRewriter(this.text, series.arguments()).query(series.column());
+			return (alias != null) ? rows + " AS " + Quoting.identifier(alias) : "* FROM " + rows + " WHERE true";
 		}
 		if (spelling instanceof DialectClause.Unnest unnest) {
 			return unnest(unnest);
@@ -135,24 +130,6 @@ final class QueryRewriter {
 				? "(SELECT NULL AS column1 WHERE false)" : "(VALUES (" + String.join("), (", items) + "))");
 		String alias = unnest.alias();
 		return (alias != null) ? "(SELECT " + rows + ") AS " + Quoting.identifier(alias) : rows + " WHERE true";
-	}
-
-	private String series(DialectClause.Series series) throws SQLException {
-		List<Expression> arguments = series.arguments();
-		String first = "(" + this.text.of(arguments.get(0)) + ")";
-		String step = (arguments.size() == 3) ? this.text.of(arguments.get(2)).strip() : "1";
-		Matcher literal = STEP.matcher(step);
-		if (!literal.matches()) {
-			throw Unsupported.of("generate_series with the step " + arguments.get(2).place().text(),
-					"Write the step as a literal that is not zero");
-		}
-		String end = (literal.group(1).isEmpty() ? " <= (" : " >= (") + this.text.of(arguments.get(1)) + ")";
-		// a date becomes a timestamp by adding an interval
-		String start = first + " + 0 * (" + step + ")";
-		String next = "dqlite_item + (" + step + ")";
-		return "(WITH RECURSIVE dqlite_series(dqlite_item) AS (SELECT " + start + " WHERE " + start + end
-				+ " UNION ALL SELECT " + next + " FROM dqlite_series WHERE " + next + end + ") SELECT dqlite_item AS "
-				+ Quoting.identifier(series.column()) + " FROM dqlite_series)";
 	}
 
 	static String setReturning(DialectClause.Members members, String argument) {

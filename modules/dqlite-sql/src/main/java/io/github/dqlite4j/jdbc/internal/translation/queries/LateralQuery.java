@@ -81,6 +81,15 @@ final class LateralQuery {
 			.formatted(names, this.rows.writeAsTable((index, value) -> value.sql()), packed);
 	}
 
+	/**
+	 * Return the only column of a series.
+	 * @param alias that of {@link #table()}
+	 */
+	Value item(String alias) {
+		return this.context.findings()
+			.note(Feature.DIALECT_SYNTAX, unpacked(this.rows.relation().at(0), null, alias + ".value", 0));
+	}
+
 	Relation relation(Query.Source source) {
 		String row = Quoting.identifier(source.aliasOrName()) + ".value";
 		List<Relation.Output> columns = new ArrayList<>();

@@ -8,12 +8,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
+import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -82,29 +86,106 @@ final class SetReturningFunctions {
 
 	/**
 	 * Join the tables of a SELECT with the first such function in its columns. PostgreSQL
-	 * calls it after windows and groups, so these are refused unless it is a key of the
-	 * groups.
+	 * calls it after windows and groups, unless it is a key of the groups.
+	 * <p>
+	 * All rows of a group have the same members, so grouping by their position as well
+	 * gives each member once, beside the aggregates of the whole group:
+	 * {@code SELECT unnest(tags), count(*) … GROUP BY tags} gets
+	 * {@code GROUP BY tags, dqlite_members.rowid}.
 	 */
 	static void inColumns(Context context, Splice text, Query.Select select, Scope scope) throws SQLException {
 		Expression.Call call = context.analysis().of(select).setReturning();
 		if (call == null) {
 			return;
 		}
+		String alias = "dqlite_members" + call.place().start();
+		if (!isKey(context, call, select)) {
+			requireJoinable(context, call, select);
+			if (!select.groups().isEmpty()) {
+				text.put(select.groups().get(select.groups().size() - 1).place().behind(), ", " + alias + ".rowid");
+			}
+		}
+		String table;
+		if (call.name().equals(DialectExpression.Series.RESPELLED)
+				&& call.arguments().get(0) instanceof Expression.Subquery rows) {
+			if (isInChoice(call, select)) {
+				throw misplaced(call);
+			}
+			LateralQuery series = new LateralQuery(context, rows.query(), scope);
+			table = series.table();
+			scope.select(call, series.item(alias));
+		}
+		else {
+			SetReturningFunctions members = new SetReturningFunctions(context, call.name(), call.arguments().get(0),
+					scope);
+			table = members.table();
+			scope.select(call, members.columns(alias).get(0));
+		}
+		boolean alone = select.from().sources().isEmpty();
+		text.put(select.behindFrom(), (alone ? " FROM " : " CROSS JOIN ") + table + " AS " + alias
+				+ ((alone && select.where() == null) ? " WHERE true" : ""));
+	}
+
+	/**
+	 * In {@code SELECT unnest(tags) AS tags … GROUP BY tags}, the key is the table's
+	 * column, and not the call.
+	 */
+	private static boolean isKey(Context context, Expression.Call call, Query.Select select) {
+		Stream<Expression> keys = select.groups()
+			.stream()
+			.filter((term) -> !(context.analysis().binding(term.bare()) instanceof Binding.Column))
+			.map((term) -> meant(context, term.bare(), select));
+		return calls(keys).stream().anyMatch((each) -> each.place().text().equals(call.place().text()));
+	}
+
+	/**
+	 * Return the result column that a term names. A position counts the columns of stars.
+	 */
+	private static Expression meant(Context context, Expression term, Query.Select select) {
+		if (!(context.analysis().binding(term) instanceof Binding.ResultColumn result)) {
+			return select.meantOrLabelled(term);
+		}
+		int rest = result.index();
+		for (Query.Item item : select.items()) {
+			rest -= (item.expression() != null) ? 1 : result.query().star(item.name()).columns().size();
+			if (rest < 0) {
+				return Objects.requireNonNullElse(item.expression(), term);
+			}
+		}
+		return term;
+	}
+
+	/**
+	 * Refuse what would see the joined rows, or is not known before the join.
+	 */
+	private static void requireJoinable(Context context, Expression.Call call, Query.Select select)
+			throws SQLException {
 		List<Expression.Call> calls = calls(
 				select.items().stream().map(Query.Item::expression).filter(Objects::nonNull));
-		boolean key = calls(select.groups().stream().map(select::meant)).stream()
-			.anyMatch((each) -> each.place().text().equals(call.place().text()));
-		if (!key && (!select.groups().isEmpty() || select.having() != null || calls.stream()
-			.anyMatch(
-					(each) -> each.window() != null || Signatures.isAggregate(each.name(), each.arguments().size())))) {
+		List<Expression.Call> aggregates = calls.stream()
+			.filter((each) -> Signatures.isAggregate(each.name(), each.arguments().size()))
+			.toList();
+		if (calls.stream().anyMatch((each) -> each.window() != null)
+				|| select.groups().isEmpty() && (select.having() != null || !aggregates.isEmpty())
+				|| context.analysis().of(call).has(Facts.Trait.AGGREGATE)
+				|| context.analysis().of(select).expandsUngrouped()
+				|| aggregates.stream().anyMatch((each) -> each.walk().contains(call))) {
 			throw misplaced(call);
 		}
-		SetReturningFunctions members = new SetReturningFunctions(context, call.name(), call.arguments().get(0), scope);
-		String alias = "dqlite_members" + call.place().start();
-		boolean alone = select.from().sources().isEmpty();
-		text.put(select.behindFrom(), (alone ? " FROM " : " CROSS JOIN ") + members.table() + " AS " + alias
-				+ ((alone && select.where() == null) ? " WHERE true" : ""));
-		scope.select(call, members.columns(alias).get(0));
+	}
+
+	/**
+	 * Return whether a call is in CASE or {@code coalesce}, where it would also repeat the
+	 * rows that take another branch.
+	 */
+	private static boolean isInChoice(Expression.Call call, Query.Select select) {
+		return select.items()
+			.stream()
+			.flatMap((item) -> Stream.ofNullable(item.expression()))
+			.flatMap((expression) -> expression.walk().stream())
+			.filter((part) -> part instanceof Expression.Case
+					|| part instanceof Expression.Call other && other.name().equals("COALESCE"))
+			.anyMatch((choice) -> choice.walk().contains(call));
 	}
 
 	private static List<Expression.Call> calls(Stream<Expression> expressions) {
@@ -115,7 +196,7 @@ final class SetReturningFunctions {
 	}
 
 	static SQLException misplaced(Expression.Call call) {
-		return Unsupported.of(call.name().toLowerCase(Locale.ROOT) + " in this place", "Put it into FROM");
+		return Unsupported.of(ColumnLabels.of(call) + " in this place", "Put it into FROM");
 	}
 
 	private String table() {

@@ -118,6 +118,7 @@ public final class TranslatedQuery {
 				rows.values((Query.Values) part, scope);
 			}
 			if (part == query.parts().get(0)) {
+				SeriesZone.put(context, query, rows.parts.get(0), scope);
 				afterFirst.accept(rows.parts.get(0).relation());
 			}
 		}
@@ -233,7 +234,7 @@ public final class TranslatedQuery {
 
 	private SequenceUses.@Nullable Numbering numbering(Query.Select select, Scope outer, Expressions expressions) {
 		boolean main = this.context.sequences().isMain(this.query);
-		if (select.from().sources().isEmpty() && (select.where() == null || !main)) {
+		if (!hasRows(select) && (select.where() == null || !main)) {
 			return outer.hasRows() ? null : SequenceUses.ONCE;
 		}
 		return main ? () -> this.context.origins()
@@ -507,7 +508,11 @@ public final class TranslatedQuery {
 		}
 		boolean aggregate = select.items().get(0).expression() instanceof Expression.Call call && call.window() == null
 				&& call.arguments().size() < 2 && AGGREGATES.contains(call.name());
-		return !select.from().sources().isEmpty() && !(aggregate && select.groups().isEmpty());
+		return hasRows(select) && !(aggregate && select.groups().isEmpty());
+	}
+
+	private boolean hasRows(Query.Select select) {
+		return !select.from().sources().isEmpty() || this.context.analysis().of(select).setReturning() != null;
 	}
 
 	/**
