@@ -47,6 +47,9 @@ final class MySqlDefaults {
 						+ " can stand for bytes or a number: write x'00ff' or a decimal number");
 			}
 		}
+		if (sql.contains("^") && SqlTokens.all(sql).stream().anyMatch((token) -> token.is('^'))) {
+			throw new IOException("MySQL's a ^ b would be taken for a power: write (a | b) - (a & b)");
+		}
 		if (tokens.isAt("UPDATE")) {
 			requireIndependentAssignments(sql);
 		}

@@ -302,4 +302,16 @@ public sealed interface DialectExpression extends Expression, Spelling {
 
 	}
 
+	/**
+	 * {@code a ^ b}.
+	 */
+	record Power(Place place, Expression base, Expression exponent) implements DialectExpression {
+
+		@Override
+		public String label() {
+			return "?column?";
+		}
+
+	}
+
 }

@@ -57,7 +57,7 @@ final class ExpressionParser {
 			case "||", "#-" -> 7;
 			case "+", "-" -> 8;
 			case "*", "/", "%" -> 9;
-			case "->", "->>", "#>", "#>>" -> 10;
+			case "->", "->>", "#>", "#>>", "^" -> 10;
 			case "COLLATE" -> 11;
 			case "AT" -> (this.cursor.is(1, "TIME") && this.cursor.is(2, "ZONE")) ? 11 : 0;
 			case "SIMILAR" -> this.cursor.is(1, "TO") ? EQUALITY : 0;
@@ -197,6 +197,10 @@ final class ExpressionParser {
 			case "AT" -> {
 				this.cursor.expect("TIME", "ZONE");
 				yield this.foreign.inZone(left, above(precedence));
+			}
+			case "^" -> {
+				Expression exponent = above(precedence);
+				yield this.cursor.foreign(new DialectExpression.Power(from(left), left, exponent));
 			}
 			case "#" -> {
 				Expression right = above(precedence);

@@ -52,10 +52,9 @@ final class MissingSyntax {
 					ARRAY \\( §|§ ARRAY\\[ => An array => keep a list as JSON: write json_array or json_group_array, and read it with json_each
 					§ \\[]|\\[] § => A subscript => read it as tags[1] or tags[(n)], and assign the whole value
 					\\. § \\*\\S*|\\* § ::\\S*|\\) § \\.\\S* => ROW_AS_VALUE
-					§ \\^ => The operator ^ => write power(a, b)
 					§ @@ => The operator @@ => search words with MATCH in a table of FTS5
 					§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write ?? before a parameter or a column
-					§ [#@^|&]\\S*|[-<>|&*~]+ § [-<>=]\\S* => This operator => use a function, or calculate in the application
+					§ [#@^|&]\\S*|[-<>|&*~^]+ § [-<>=]\\S* => This operator => use a function, or calculate in the application
 					(INT[248]?|INTEGER|(BIG|SMALL)INT|FLOAT[48]?|REAL|PRECISION|DECIMAL|BOOL|TEXT|(VAR)?CHAR|BYTEA|INET|TIMETZ|NAME) (§ ''|'' §) \
 					=> A literal behind the name of this type => write 'value'::type
 					\\) (§ WITH(OUT)?|WITH(OUT)? §) TIME ZONE '' => A literal behind the name of this type => write 'value'::type

@@ -22,4 +22,11 @@ class MySqlDefaultsTests {
 		assertThat(MySqlDefaults.apply("update t set b = a, a = a + 1")).isEqualTo("update t set b = a, a = a + 1");
 	}
 
+	@Test
+	void anExclusiveOrIsNotTakenForAPower() throws IOException {
+		assertThatIOException().isThrownBy(() -> MySqlDefaults.apply("update t set a = a ^ 2"))
+			.withMessageContaining("(a | b) - (a & b)");
+		assertThat(MySqlDefaults.apply("select '^'")).isEqualTo("select '^'");
+	}
+
 }

@@ -30,6 +30,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.queries.CountedRow;
 import io.github.dqlite4j.jdbc.internal.translation.queries.IndexedExpressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
@@ -94,7 +95,8 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 			// the statements that use a view have its doubts
 			Context context = this.stored.context(Use.VIEW);
 			context.analysis().add(view, Namespace.empty());
-			if (!isForeign(parsed) && !context.analysis().hasWholeRow() && !context.analysis().usesLabels()) {
+			if (!isForeign(parsed) && !context.analysis().hasWholeRow() && !context.analysis().usesLabels()
+					&& context.analysis().expressions().stream().map(CountedRow::fields).allMatch(List::isEmpty)) {
 				return sql;
 			}
 			String portable = TranslatedQuery.of(context, view.query(), new Scope())

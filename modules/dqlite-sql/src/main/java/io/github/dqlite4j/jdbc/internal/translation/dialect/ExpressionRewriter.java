@@ -97,6 +97,9 @@ final class ExpressionRewriter {
 		if (expression instanceof DialectExpression.ComparedItems test) {
 			return compared(test);
 		}
+		if (expression instanceof DialectExpression.Power power) {
+			return "power(" + this.text.of(power.base()) + ", " + this.text.of(power.exponent()) + ")";
+		}
 		if (expression instanceof DialectExpression.BitXor bits) {
 			return "(((%1$s) | (%2$s)) - ((%1$s) & (%2$s)))".formatted(this.text.of(bits.left()),
 					this.text.of(bits.right()));

@@ -85,7 +85,8 @@ public final class WholeRow {
 
 	/**
 	 * Return whether a view without foreign functions is worth analyzing for a row: it
-	 * has {@code t.*)}, or a name without a table before IS or in {@code count}.
+	 * has {@code t.*)}, a name without a table before IS or in {@code count}, or
+	 * parentheses in {@code count}.
 	 */
 	public static boolean mayOccurIn(Parsed<?> view) {
 		List<SqlToken> tokens = SqlTokens.all(view.sql());
@@ -94,7 +95,7 @@ public final class WholeRow {
 			boolean counted = tokens.get(i - 2).is("COUNT") || tokens.get(i - 1).is("DISTINCT");
 			SqlToken next = tokens.get(i + 1);
 			if (tokens.get(i).is('*') ? qualified && next.is(')')
-					: !qualified && (next.is("IS") || counted && next.is(')'))) {
+					: !qualified && (next.is("IS") || counted && (next.is(')') || tokens.get(i).is('(')))) {
 				return true;
 			}
 		}
@@ -120,6 +121,11 @@ public final class WholeRow {
 	 */
 	static List<Value> arguments(Expressions expressions, Scope scope, Expression.Call call) throws SQLException {
 		List<Value> values = new ArrayList<>();
+		List<Expression> fields = CountedRow.fields(call);
+		if (!fields.isEmpty()) {
+			values.add(CountedRow.key(expressions, fields));
+			return values;
+		}
 		for (Expression argument : call.arguments()) {
 			WholeRow row = of(expressions.context(), scope, argument);
 			if (row != null) {
