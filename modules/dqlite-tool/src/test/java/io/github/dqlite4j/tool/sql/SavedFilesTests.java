@@ -73,6 +73,14 @@ class SavedFilesTests {
 	}
 
 	@Test
+	void nulIsNamed() throws IOException {
+		// the second half of this character also marks invalid bytes
+		String first = "select '" + Character.toString(0x1F400) + "';\n";
+		run("nul", "-f", file(first + "select 'a\0';", StandardCharsets.UTF_8)).failed(ExitStatus.FAILED,
+				"saved.sql, line 2: the text has the character NUL (U+0000). Remove it");
+	}
+
+	@Test
 	void refusedCopyLeavesNoRowsAndRunsNoneAsSql() throws IOException {
 		String file = file("""
 				create table t (a text unique);

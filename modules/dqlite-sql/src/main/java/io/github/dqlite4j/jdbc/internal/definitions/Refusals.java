@@ -6,6 +6,8 @@ import java.sql.SQLFeatureNotSupportedException;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.TriggerFunction;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.InvisibleCharacters;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
@@ -45,6 +47,10 @@ public final class Refusals {
 	 * Return the error for a statement of which only the first words were read.
 	 */
 	public static SQLException of(String command, String sql) {
+		Doubt invisible = InvisibleCharacters.in(sql);
+		if (invisible != null) {
+			return invisible.refusal();
+		}
 		return switch (command) {
 			case "DO" -> unsupported("A DO block that is not in PL/pgSQL", "write its statements one by one");
 			case "CREATE PROCEDURE", "CREATE ALIAS", "CREATE RULE", "CREATE EVENT", "CREATE AGGREGATE",
@@ -81,6 +87,10 @@ public final class Refusals {
 	 * Return the error for an action of ALTER TABLE that the driver does not have.
 	 */
 	public static SQLException of(TableAction.Unknown action) {
+		Doubt invisible = InvisibleCharacters.in(action.place().sql());
+		if (invisible != null) {
+			return SqlErrors.syntax(invisible.message(), SqlState.SYNTAX_ERROR);
+		}
 		String words = action.words();
 		String remedy = switch (words) {
 			case "DISABLE TRIGGER" ->

@@ -548,6 +548,10 @@ final class Cursor {
 	 * Return the error for a token that can't follow.
 	 */
 	SQLException unexpected(String statement) {
+		Doubt invisible = InvisibleCharacters.in(this.sql, this.tokens);
+		if (invisible != null) {
+			return SqlErrors.syntax(invisible.message(), SqlState.SYNTAX_ERROR);
+		}
 		return SqlErrors.syntax(isAtEnd() ? statement + " is incomplete"
 				: statement + " can't continue with " + Place.shown(rest().text()), SqlState.SYNTAX_ERROR);
 	}

@@ -262,4 +262,20 @@ final class DialectQueryParser {
 		}
 	}
 
+	/**
+	 * Refuse ROLLUP, CUBE or GROUPING SETS, if one follows in GROUP BY. The engine would
+	 * take the first two for unknown functions.
+	 */
+	void refuseSubtotals() throws SQLException {
+		String construct = this.cursor.isAt("GROUPING", "SETS") ? "GROUPING SETS"
+				: this.cursor.isAt("WITH", "ROLLUP") ? "WITH ROLLUP"
+						: (this.cursor.is(1, '(') && this.cursor.isAny(Set.of("ROLLUP", "CUBE")))
+								? this.cursor.operator() : null;
+		if (construct != null && this.cursor.readsDialects()) {
+			throw new Doubt(construct + " is not supported", this.cursor.rest(), "write a query for each grouping: "
+					+ "SELECT a, sum(n) FROM t GROUP BY a UNION ALL SELECT NULL, sum(n) FROM t")
+				.refusal();
+		}
+	}
+
 }

@@ -24,7 +24,8 @@ final class MissingSyntax {
 	private static final Remedies CONSTRUCTS = new Remedies((regex) -> Pattern.compile(" (" + regex + ") "),
 			"""
 					§ SET NEW \\. \\S+ => An assignment to NEW => declare the column with ON UPDATE CURRENT_TIMESTAMP or a DEFAULT, or write AFTER UPDATE … BEGIN UPDATE … ; END
-					SET (NULL|DEFAULT) § \\( => A list of columns behind ON DELETE SET => remove it, or set the column in a trigger BEFORE DELETE
+					SET (NULL|DEFAULT) § \\( => A list of columns behind ON DELETE SET => remove the whole action, and set the columns in a trigger: CREATE TRIGGER name BEFORE DELETE ON parent BEGIN UPDATE child SET b = NULL WHERE a = OLD.a AND b = OLD.b; END
+					§ ON COMMIT (DROP|DELETE|PRESERVE) => ON COMMIT => a temporary table lasts as long as its connection: remove the clause, and use DROP TABLE
 					§ LATERAL => This use of LATERAL => write LATERAL (SELECT f(…) AS name) for a function with one value, and remove the word before one with rows
 					§ (LISTEN|UNLISTEN|NOTIFY) => LISTEN or NOTIFY => events take the place of notifications: see docs/events.md
 					§ ONLY|ONLY (\\S+ )?§ => ONLY => remove it: no table inherits from another
@@ -32,7 +33,7 @@ final class MissingSyntax {
 					WITH § ORDINALITY|§ WITH ORDINALITY => WITH ORDINALITY => use row_number() OVER (), or the column key of json_each
 					ROWS § FROM => ROWS FROM => join the functions by row_number() OVER ()
 					WITHIN § GROUP|§ WITHIN GROUP => WITHIN GROUP => number the rows with row_number() OVER (ORDER BY …), and select from those
-					GROUPING § SETS|BY \\( § \\)|BY § (DISTINCT|ALL) => GROUPING SETS => write a query for each grouping, and connect them with UNION ALL
+					BY \\( § \\)|BY § (DISTINCT|ALL) => GROUPING SETS => write a query for each grouping, and connect them with UNION ALL
 					(EXCEPT|INTERSECT) § ALL => ALL behind EXCEPT or INTERSECT => add row_number() OVER (PARTITION BY all columns) to both queries
 					\\) § (SEARCH|CYCLE) => SEARCH or CYCLE => keep the depth and the path in columns of the recursive query
 					(§ FETCH|FETCH §) .*WITH TIES => This use of WITH TIES => select rank() OVER (ORDER BY …) in a subquery, and compare that
@@ -77,6 +78,10 @@ final class MissingSyntax {
 	 * Describe the stop before the token at an index, or at the end.
 	 */
 	static Doubt at(String sql, List<SqlToken> tokens, int index) {
+		Doubt invisible = InvisibleCharacters.in(sql, tokens.subList(0, Math.min(tokens.size(), index + 1)));
+		if (invisible != null) {
+			return invisible;
+		}
 		SqlToken token = (index < tokens.size()) ? tokens.get(index) : null;
 		Place place = new Place(sql, (token != null) ? token.start() : sql.length(), sql.length());
 		String around = outline(tokens.subList(Math.max(0, index - TOKENS_AROUND), index)) + " §"

@@ -170,7 +170,7 @@ final class QueryParser {
 		Place behindFrom = this.cursor.previous().behind();
 		Expression where = condition("WHERE");
 		this.foreign.oneGroup();
-		List<Expression> groups = this.cursor.skip("GROUP", "BY") ? this.expressions.expressions() : List.of();
+		List<Expression> groups = this.cursor.skip("GROUP", "BY") ? groups() : List.of();
 		Expression having = condition("HAVING");
 		Query.Select select = new Query.Select(distinct, items, from, behindFrom, where, groups, having, windows());
 		Cursor.require(keys.isEmpty() || !from.sources().isEmpty());
@@ -178,6 +178,17 @@ final class QueryParser {
 				this.cursor.since(rest), List.of(),
 				from.tables().anyMatch((table) -> this.cursor.hasCommonTable(table.name())));
 		return select;
+	}
+
+	private List<Expression> groups() throws SQLException {
+		List<Expression> groups = new ArrayList<>();
+		do {
+			this.foreign.refuseSubtotals();
+			groups.add(this.expressions.expression());
+			this.foreign.refuseSubtotals();
+		}
+		while (this.cursor.skip(','));
+		return groups;
 	}
 
 	@Nullable Expression condition(String word) throws SQLException {

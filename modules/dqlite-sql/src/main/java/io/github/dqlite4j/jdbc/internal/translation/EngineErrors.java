@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.InvisibleCharacters;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -159,6 +160,12 @@ public final class EngineErrors {
 	}
 
 	private static String withAdvice(String message, SqlStatement statement) {
+		boolean misread = message.startsWith("no such") || message.contains("has no column")
+				|| SYNTAX.matcher(message).lookingAt();
+		Doubt invisible = misread ? InvisibleCharacters.in(statement.sql()) : null;
+		if (invisible != null) {
+			return message + ". " + invisible.message();
+		}
 		String advice = advice(message, statement);
 		return (advice != null) ? message + ". " + DialectAdvice.sentence(advice) : message;
 	}

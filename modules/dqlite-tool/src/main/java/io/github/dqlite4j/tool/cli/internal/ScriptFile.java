@@ -33,9 +33,10 @@ public final class ScriptFile extends Reader {
 	public static final String MYSQL = "The scripts are MySQL's: a backslash is an escape, double quotes enclose a text, and new text columns ignore the case.";
 
 	/**
-	 * Stands for bytes that are not valid. No script has it.
+	 * Stands for bytes that are not valid. A valid text has it only as the second half of
+	 * a surrogate pair.
 	 */
-	private static final String INVALID = "\0";
+	private static final String INVALID = String.valueOf(Character.MIN_LOW_SURROGATE);
 
 	private static final int HEAD = 5;
 
@@ -132,7 +133,11 @@ public final class ScriptFile extends Reader {
 		int count = this.text.read(buffer, offset, length);
 		for (int i = offset; i < offset + count; i++) {
 			char c = buffer[i];
-			if (c == INVALID.charAt(0)) {
+			if (c == '\0') {
+				throw new IOException(this.name + ", line " + this.line + ": the text has the character NUL (U+0000). "
+						+ "Remove it, or if the file is not in " + this.charset + ", name its encoding with --encoding");
+			}
+			if (c == INVALID.charAt(0) && !Character.isHighSurrogate(this.last)) {
 				throw new IOException(this.name + ", line " + this.line + ": the text is not in " + this.charset
 						+ ". Save it as UTF-8, or name its encoding, as in --encoding windows-1252");
 			}
