@@ -32,6 +32,7 @@ import org.springframework.boot.flyway.autoconfigure.FlywayConnectionDetails;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration;
 import org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration;
+import org.springframework.boot.r2dbc.autoconfigure.R2dbcProperties;
 import org.springframework.boot.r2dbc.autoconfigure.R2dbcTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
@@ -85,6 +86,16 @@ class ConfigurationTests {
 		this.plain
 			.withPropertyValues("spring.datasource.url=" + this.url, "spring.r2dbc.properties.lockWaitTimeout=PT7S")
 			.run((context) -> assertThat(value(context, "pragma busy_timeout")).isEqualTo(7000L));
+	}
+
+	@Test
+	void theSparePoolTakesThePropertiesThatBootTakes() {
+		this.plain.withBean("properties", R2dbcProperties.class)
+			.withPropertyValues("spring.datasource.url=" + this.url)
+			.run((context) -> {
+				assertThat(value(context, "select 'up'")).isEqualTo("up");
+				assertThat(context.getBean(ConnectionPool.class)).isNotExactlyInstanceOf(ConnectionPool.class);
+			});
 	}
 
 	@Test

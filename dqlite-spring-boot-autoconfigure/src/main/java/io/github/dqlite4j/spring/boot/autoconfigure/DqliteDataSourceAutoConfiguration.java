@@ -37,6 +37,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -69,7 +70,7 @@ import org.springframework.transaction.TransactionExecutionListener;
 @AutoConfiguration(after = { JndiDataSourceAutoConfiguration.class, XADataSourceAutoConfiguration.class },
 		before = DataSourceAutoConfiguration.class)
 @ConditionalOnClass({ DqliteDriver.class, DataSource.class, JdbcConnectionDetails.class })
-@EnableConfigurationProperties({ DqliteProperties.class, DataSourceProperties.class })
+@EnableConfigurationProperties(DqliteProperties.class)
 public final class DqliteDataSourceAutoConfiguration {
 
 	@Bean
@@ -111,6 +112,23 @@ public final class DqliteDataSourceAutoConfiguration {
 	@Bean
 	static SparePools dqliteSparePools() {
 		return new SparePools();
+	}
+
+	private static DataSourceProperties uniqueOrBound(ObjectProvider<DataSourceProperties> beans,
+			Environment environment) {
+		return beans
+			.getIfUnique(() -> Binder.get(environment).bindOrCreate("spring.datasource", DataSourceProperties.class));
+	}
+
+	/**
+	 * An application that does without Boot's data source may have its own properties,
+	 * and inject them by their type. A second bean would stop its start.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean(DataSourceProperties.class)
+	@EnableConfigurationProperties(DataSourceProperties.class)
+	static class DataSourcePropertiesConfiguration {
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -155,17 +173,18 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Lazy
 		@Primary
 		DqliteConnectionDetails dqliteConnectionDetails(DqliteProperties properties,
-				DataSourceProperties dataSourceProperties, ObjectProvider<SslBundles> sslBundles,
+				ObjectProvider<DataSourceProperties> dataSourceProperties, ObjectProvider<SslBundles> sslBundles,
 				Environment environment, StrayPropertiesCheck strays) {
 			CompiledSelection.require(environment, Kind.CLUSTER);
 			StoreAccess.requireNone(properties.getNode());
 			BundleTls tls = BundleTls.of(Use.CONNECTIONS, properties.getSsl(), sslBundles);
+			DataSourceProperties dataSource = uniqueOrBound(dataSourceProperties, environment);
 			String url = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.asJdbcUrl(environment)
-					: dataSourceProperties.getUrl();
+					: dataSource.getUrl();
 			ConnectionOptions options = new ConnectionOptionsFactory(properties).forCluster(url, tls);
 			options = options.withSecret(SecretSetting.read(properties, environment, options.tls()));
 			strays.beforeConnecting(options);
-			return PropertiesDqliteConnectionDetails.of(options, dataSourceProperties);
+			return PropertiesDqliteConnectionDetails.of(options, dataSource);
 		}
 
 	}
@@ -223,10 +242,10 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Lazy
 		@Primary
 		DqliteConnectionDetails dqliteConnectionDetails(DqliteProperties properties,
-				DataSourceProperties dataSourceProperties, EmbeddedNode node) {
+				ObjectProvider<DataSourceProperties> dataSourceProperties, EmbeddedNode node, Environment environment) {
 			DqliteConnectionDetails details = PropertiesDqliteConnectionDetails
 				.of(new ConnectionOptionsFactory(properties).forEmbeddedNode(node.address(), node.tls())
-					.withSecret(node.secret()), dataSourceProperties);
+					.withSecret(node.secret()), uniqueOrBound(dataSourceProperties, environment));
 			return new EmbeddedNodeConnectionDetails(details, node);
 		}
 

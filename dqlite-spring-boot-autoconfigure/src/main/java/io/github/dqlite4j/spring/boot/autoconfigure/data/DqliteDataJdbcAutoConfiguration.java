@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.data;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -15,8 +16,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.aot.AbstractAotProcessor;
-import org.springframework.data.jdbc.core.convert.JdbcConverter;
-import org.springframework.data.jdbc.core.convert.QueryMappingConfiguration;
 import org.springframework.data.jdbc.core.dialect.DialectResolver;
 import org.springframework.data.jdbc.core.dialect.JdbcDialect;
 import org.springframework.data.jdbc.repository.config.AbstractJdbcConfiguration;
@@ -35,9 +34,8 @@ import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 public final class DqliteDataJdbcAutoConfiguration {
 
 	@Bean
-	static RenderedSqlBeanPostProcessor dqliteRenderedSqlBeanPostProcessor(ObjectProvider<JdbcConverter> converter,
-			ObjectProvider<QueryMappingConfiguration> queryMapping) {
-		return new RenderedSqlBeanPostProcessor(converter, queryMapping);
+	static RenderedSqlBeanPostProcessor dqliteRenderedSqlBeanPostProcessor(ConfigurableListableBeanFactory beans) {
+		return new RenderedSqlBeanPostProcessor(beans);
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -53,8 +51,10 @@ public final class DqliteDataJdbcAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean({ JdbcDialect.class, AbstractJdbcConfiguration.class })
 		JdbcDialect jdbcDialect(ObjectProvider<NamedParameterJdbcOperations> operations) {
-			return Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING) ? DqliteJdbcDialect.INSTANCE
-					: DialectResolver.getDialect(operations.getObject().getJdbcOperations());
+			NamedParameterJdbcOperations unique = Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING) ? null
+					: operations.getIfUnique();
+			return (unique != null) ? DialectResolver.getDialect(unique.getJdbcOperations())
+					: DqliteJdbcDialect.INSTANCE;
 		}
 
 	}

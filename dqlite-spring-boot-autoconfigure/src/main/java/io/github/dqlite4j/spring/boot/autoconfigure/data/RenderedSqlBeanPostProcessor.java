@@ -1,7 +1,11 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
-import org.springframework.beans.factory.ObjectProvider;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.InjectedBeans;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.data.jdbc.core.convert.DataAccessStrategy;
 import org.springframework.data.jdbc.core.convert.DefaultDataAccessStrategy;
 import org.springframework.data.jdbc.core.convert.JdbcConverter;
@@ -23,14 +27,12 @@ final class RenderedSqlBeanPostProcessor implements BeanPostProcessor {
 	private static final String SINGLE_QUERY = DefaultDataAccessStrategy.class.getPackageName()
 			+ ".SingleQueryFallbackDataAccessStrategy";
 
-	private final ObjectProvider<JdbcConverter> converter;
+	private static final Logger logger = LoggerFactory.getLogger(RenderedSqlBeanPostProcessor.class);
 
-	private final ObjectProvider<QueryMappingConfiguration> queryMapping;
+	private final ConfigurableListableBeanFactory beans;
 
-	RenderedSqlBeanPostProcessor(ObjectProvider<JdbcConverter> converter,
-			ObjectProvider<QueryMappingConfiguration> queryMapping) {
-		this.converter = converter;
-		this.queryMapping = queryMapping;
+	RenderedSqlBeanPostProcessor(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
 	}
 
 	@Override
@@ -39,7 +41,7 @@ final class RenderedSqlBeanPostProcessor implements BeanPostProcessor {
 				&& strategy.getDialect() instanceof DqliteJdbcDialect dialect) {
 			NamedParameterJdbcOperations operations = strategy.getJdbcOperations();
 			if (operations.getClass().equals(NamedParameterJdbcTemplate.class)) {
-				return createStrategy(operations, dialect);
+				return correct(strategy, beanName, dialect);
 			}
 		}
 		return bean;
@@ -49,9 +51,17 @@ final class RenderedSqlBeanPostProcessor implements BeanPostProcessor {
 		return strategy instanceof DefaultDataAccessStrategy || strategy.getClass().getName().equals(SINGLE_QUERY);
 	}
 
-	private DataAccessStrategy createStrategy(NamedParameterJdbcOperations operations, DqliteJdbcDialect dialect) {
-		return JdbcConfiguration.createDataAccessStrategy(new RenderedSqlJdbcTemplate(operations.getJdbcOperations()),
-				this.converter.getObject(), this.queryMapping.getIfAvailable(), dialect);
+	private DataAccessStrategy correct(DataAccessStrategy strategy, String name, DqliteJdbcDialect dialect) {
+		JdbcConverter converter = InjectedBeans.find(this.beans, name, JdbcConverter.class);
+		if (converter == null) {
+			logger.warn("The statements of the DataAccessStrategy {} are not corrected for dqlite, because its "
+					+ "JdbcConverter is not known. Derived queries with LIKE can find the wrong rows. "
+					+ "Make the converter a bean, and a parameter of the strategy's @Bean method.", name);
+			return strategy;
+		}
+		return JdbcConfiguration.createDataAccessStrategy(
+				new RenderedSqlJdbcTemplate(strategy.getJdbcOperations().getJdbcOperations()), converter,
+				InjectedBeans.find(this.beans, name, QueryMappingConfiguration.class), dialect);
 	}
 
 }

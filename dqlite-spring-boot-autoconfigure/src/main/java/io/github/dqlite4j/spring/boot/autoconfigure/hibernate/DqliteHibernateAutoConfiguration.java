@@ -23,10 +23,13 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(DataSource.class)
 public final class DqliteHibernateAutoConfiguration {
 
+	/**
+	 * The parameters are named as Boot's, because the name chooses among several beans.
+	 */
 	@Bean
-	HibernateDefaults dqliteHibernatePropertiesCustomizer(ObjectProvider<JpaProperties> properties,
+	HibernateDefaults dqliteHibernatePropertiesCustomizer(ObjectProvider<JpaProperties> jpaProperties,
 			ObjectProvider<DataSource> dataSource, ObjectProvider<JdbcConnectionDetails> connectionDetails) {
-		return new HibernateDefaults(properties, dataSource, connectionDetails);
+		return new HibernateDefaults(jpaProperties, dataSource, connectionDetails);
 	}
 
 }

@@ -56,7 +56,7 @@ final class HibernateDefaults implements HibernatePropertiesCustomizer {
 	}
 
 	private boolean isChosenByUser() {
-		JpaProperties jpa = this.properties.getIfAvailable();
+		JpaProperties jpa = this.properties.getIfUnique();
 		return jpa != null && (jpa.getDatabasePlatform() != null || jpa.getDatabase() != null);
 	}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.github.dqlite4j.r2dbc.internal.LockHolders;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.InjectedBeans;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Part;
 import io.r2dbc.pool.ConnectionPool;
@@ -59,14 +60,16 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 		if (!(bean instanceof ConnectionPool pool) || !(driver(pool) instanceof LockHolders holders)) {
 			return bean;
 		}
-		if (!isBuiltByBoot(name)) {
+		R2dbcProperties properties = isBuiltByBoot(name) ? InjectedBeans.find(this.beans, name, R2dbcProperties.class)
+				: null;
+		if (properties == null) {
 			warn(name, "the settings of a pool that the application builds can't be read");
 			return bean;
 		}
 		SpareLoans loans = new SpareLoans(name, pool.getMetrics().orElseThrow().getMaxAllocatedSize());
 		Map<Part, ConnectionPool> copies = new EnumMap<>(Part.class);
 		for (Part part : Part.values()) {
-			copies.put(part, emptyCopy(pool, loans.size(part)));
+			copies.put(part, emptyCopy(pool, properties.getPool(), loans.size(part)));
 		}
 		this.spares.put(bean, copies.values());
 		Mono<Connection> routed = Mono.deferContextual(new ReactiveLender(pool, copies, loans, holders)::borrow);
@@ -102,11 +105,10 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 				&& method.getDeclaringClass().getPackageName().equals(R2dbcProperties.class.getPackageName());
 	}
 
-	private ConnectionPool emptyCopy(ConnectionPool pool, int maxSize) {
+	private static ConnectionPool emptyCopy(ConnectionPool pool, R2dbcProperties.Pool settings, int maxSize) {
 		ConnectionPoolConfiguration.Builder copy = ConnectionPoolConfiguration.builder(pool.unwrap())
 			.initialSize(0)
 			.maxSize(maxSize);
-		R2dbcProperties.Pool settings = this.beans.getBean(R2dbcProperties.class).getPool();
 		PropertyMapper map = PropertyMapper.get();
 		map.from(settings.getMaxIdleTime()).to(copy::maxIdleTime);
 		map.from(settings.getMaxLifeTime()).to(copy::maxLifeTime);
