@@ -19,6 +19,7 @@
 
 		<!-- libraries that Boot does not manage -->
 		<datasource-micrometer.version>2.2.1</datasource-micrometer.version>
+		<eclipselink.version>5.0.1</eclipselink.version>
 		<mybatis-spring-boot.version>4.1.0</mybatis-spring-boot.version>
 		<p6spy-spring-boot.version>2.0.0</p6spy-spring-boot.version>
 		<spring-ai.version>2.0.2</spring-ai.version>
@@ -144,6 +145,12 @@
 		<dependency>
 			<groupId>org.hibernate.orm</groupId>
 			<artifactId>hibernate-envers</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.eclipse.persistence</groupId>
+			<artifactId>org.eclipse.persistence.jpa</artifactId>
+			<version>${eclipselink.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

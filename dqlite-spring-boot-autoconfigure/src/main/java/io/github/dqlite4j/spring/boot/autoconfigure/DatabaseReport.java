@@ -63,7 +63,7 @@ final class DatabaseReport implements BeanFactoryPostProcessor, BeanPostProcesso
 								"The application uses dqlite, but its migrations are set up for"
 										+ " another database by {}. Remove it to migrate dqlite.",
 								setting.description()));
-			Leftover.ofDialects(this.environment)
+			Leftover.ofDialects(this.environment, beans)
 				.forEach((setting) -> logger.warn("The application uses dqlite, but {} selects the SQL of another"
 						+ " database. Remove it: the dialect is detected.", setting.description()));
 		}

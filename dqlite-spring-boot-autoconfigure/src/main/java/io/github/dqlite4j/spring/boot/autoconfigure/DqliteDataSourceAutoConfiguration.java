@@ -16,6 +16,7 @@ import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.BundleTls.Use;
 import io.github.dqlite4j.spring.boot.autoconfigure.DatabaseSelection.Kind;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.JpaProviders;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
@@ -55,6 +56,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
@@ -128,6 +130,17 @@ public final class DqliteDataSourceAutoConfiguration {
 	@ConditionalOnMissingBean(DataSourceProperties.class)
 	@EnableConfigurationProperties(DataSourceProperties.class)
 	static class DataSourcePropertiesConfiguration {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(value = AbstractEntityManagerFactoryBean.class, name = JpaProviders.ECLIPSELINK)
+	static class EclipseLinkConfiguration {
+
+		@Bean
+		static EclipseLinkPlatformWarning dqliteEclipseLinkPlatformWarning() {
+			return new EclipseLinkPlatformWarning();
+		}
 
 	}
 

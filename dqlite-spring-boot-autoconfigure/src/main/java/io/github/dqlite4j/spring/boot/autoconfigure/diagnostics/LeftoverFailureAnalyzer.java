@@ -71,7 +71,7 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 		List<String> ours = List.of(beans.getBeanNamesForType(DqliteConnectionDetails.class, true, false));
 		List<Leftover> connections = new ArrayList<>(Leftover.ofDataSource(this.environment, beans, ours));
 		connections.addAll(Leftover.ofMigrations(this.environment));
-		List<Leftover> dialects = Leftover.ofDialects(this.environment);
+		List<Leftover> dialects = Leftover.ofDialects(this.environment, beans);
 		Throwable unreachable = null;
 		Throwable misspoken = null;
 		for (Throwable cause : Stream.iterate(failure, Objects::nonNull, Throwable::getCause)

@@ -40,8 +40,10 @@ public record Leftover(String name, String description) {
 	private static final List<String> MIGRATIONS = List.of("spring.flyway.url", "spring.flyway.driver-class-name",
 			"spring.liquibase.url", "spring.liquibase.driver-class-name");
 
-	private static final List<String> DIALECTS = List.of("spring.jpa.database-platform", "spring.jpa.database",
-			"spring.jpa.properties.hibernate.dialect", "spring.data.jdbc.dialect");
+	private static final List<String> JPA_PLATFORMS = List.of("spring.jpa.database-platform", "spring.jpa.database");
+
+	private static final List<String> DIALECTS = List.of("spring.jpa.properties.hibernate.dialect",
+			"spring.data.jdbc.dialect");
 
 	private static final Pattern OTHER_DIALECT = Pattern
 		.compile("(?i)postgres|mysql|maria|h2|hsql|oracle|sql_?server|db2");
@@ -85,12 +87,17 @@ public record Leftover(String name, String description) {
 	}
 
 	/**
-	 * Find the properties that make a library write the SQL of another database.
+	 * Find the properties that make a library write the SQL of another database. Of the
+	 * providers of JPA, only Hibernate has a dialect for dqlite. Others need their
+	 * setting.
 	 * @param environment the properties
+	 * @param beans the beans, of which none is created
 	 * @return the settings
 	 */
-	public static List<Leftover> ofDialects(Environment environment) {
-		List<Leftover> found = find(environment, DIALECTS, OTHER_DIALECT.asPredicate());
+	public static List<Leftover> ofDialects(Environment environment, ConfigurableListableBeanFactory beans) {
+		List<Leftover> found = find(environment, JpaProviders.isHibernate(beans) ? JPA_PLATFORMS : List.of(),
+				OTHER_DIALECT.asPredicate());
+		found.addAll(find(environment, DIALECTS, OTHER_DIALECT.asPredicate()));
 		found.addAll(find(environment, List.of("spring.jooq.sql-dialect"),
 				OTHER_DIALECT.asPredicate().and((dialect) -> !dialect.equalsIgnoreCase("postgres"))));
 		return found;

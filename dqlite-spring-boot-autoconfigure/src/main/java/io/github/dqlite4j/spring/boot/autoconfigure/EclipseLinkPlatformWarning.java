@@ -1,0 +1,60 @@
+package io.github.dqlite4j.spring.boot.autoconfigure;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.JpaProviders;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPools;
+import jakarta.persistence.spi.PersistenceProvider;
+import jakarta.persistence.spi.PersistenceUnitInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
+
+/**
+ * Warns if EclipseLink is left to detect the database. It has no platform for the product
+ * name {@code SQLite}, and its generic one takes even the values of identity columns from
+ * a table. The application would start, and fail at its first insert.
+ */
+final class EclipseLinkPlatformWarning implements BeanPostProcessor {
+
+	private static final Logger logger = LoggerFactory.getLogger(EclipseLinkPlatformWarning.class);
+
+	private static final String PLATFORM = "eclipselink.target-database";
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (bean instanceof AbstractEntityManagerFactoryBean factory && isEclipseLinkOnDqlite(factory)
+				&& !hasPlatform(factory)) {
+			logger.warn("EclipseLink does not detect dqlite, so inserts through the bean {} can fail with "
+					+ "'no such table: SEQUENCE'. Set spring.jpa.database=postgresql. If you create the factory or "
+					+ "its adapter as a bean of your own, give it the JPA property {}=PostgreSQL.", beanName, PLATFORM);
+		}
+		return bean;
+	}
+
+	private static boolean isEclipseLinkOnDqlite(AbstractEntityManagerFactoryBean factory) {
+		PersistenceProvider provider = factory.getPersistenceProvider();
+		if (provider == null || !provider.getClass().getName().equals(JpaProviders.ECLIPSELINK)) {
+			return false;
+		}
+		DataSource source = factory.getDataSource();
+		ConnectionPool pool = (source != null) ? ConnectionPools.of(source) : null;
+		return pool != null && DqliteUrl.accepts(String.valueOf(pool.url()));
+	}
+
+	private static boolean hasPlatform(AbstractEntityManagerFactoryBean factory) {
+		PersistenceUnitInfo unit = factory.getPersistenceUnitInfo();
+		return Stream
+			.of(factory.getJpaPropertyMap().get(PLATFORM), (unit != null) ? unit.getProperties().get(PLATFORM) : null,
+					System.getProperty(PLATFORM))
+			.anyMatch((platform) -> !Objects.toString(platform, "Auto").equalsIgnoreCase("Auto"));
+	}
+
+}
