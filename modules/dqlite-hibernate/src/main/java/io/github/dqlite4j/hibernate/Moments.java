@@ -68,7 +68,7 @@ final class Moments {
 		}
 		if (expression instanceof FunctionExpression function) {
 			String name = function.getFunctionName();
-			return isTimestamp(function) && !name.equals("trunc") && !name.equals("cast")
+			return isTimestamp(function) && !List.of("trunc", "cast", "timezone").contains(name)
 					&& (outer || isInstant(function));
 		}
 		return outer;

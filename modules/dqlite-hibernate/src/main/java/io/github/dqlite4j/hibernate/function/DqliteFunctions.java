@@ -9,6 +9,7 @@ import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.function.CommonFunctionFactory;
+import org.hibernate.query.sqm.function.NamedSqmFunctionDescriptor;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
 import org.hibernate.query.sqm.produce.function.StandardFunctionArgumentTypeResolvers;
@@ -95,9 +96,8 @@ public final class DqliteFunctions {
 		this.factory.substr();
 		this.factory.trim2();
 		this.factory.soundex();
-		// only a strict connection sorts NULL last. Others keep SQLite's capitals
-		boolean strict = this.dialect.getNullOrdering() == NullOrdering.GREATEST;
-		this.factory.hex(strict ? "encode(?1,'hex')" : "hex(?1)");
+		// other connections keep SQLite's capitals
+		this.factory.hex(isStrict() ? "encode(?1,'hex')" : "hex(?1)");
 		this.factory.md5("unhex(md5(?1))");
 		this.factory.sha("sha256(convert_to(?1,'UTF8'))");
 		this.registry.namedDescriptorBuilder("chr")
@@ -119,11 +119,16 @@ public final class DqliteFunctions {
 	}
 
 	/**
-	 * Give HQL the types of the driver's functions that it does not know.
+	 * Give HQL the types of the driver's functions that it does not know. Those with
+	 * their SQL in the table have one simple type, to which Hibernate also converts a
+	 * parameter beside them.
 	 */
 	private void registerTable() {
 		Signatures.functions().forEach((name, function) -> {
 			String key = name.toLowerCase(Locale.ROOT);
+			if (this.registry.findFunctionDescriptor(key) != null) {
+				return;
+			}
 			BasicTypeReference<?> result = !function.hasSql() ? null : switch (function.usualResult().kind()) {
 				case TEXT -> StandardBasicTypes.STRING;
 				case INTEGER -> StandardBasicTypes.INTEGER;
@@ -131,14 +136,25 @@ public final class DqliteFunctions {
 				case BOOLEAN -> StandardBasicTypes.BOOLEAN;
 				default -> null;
 			};
-			if (result != null && this.registry.findFunctionDescriptor(key) == null) {
+			if (result != null) {
 				this.registry.namedDescriptorBuilder(key)
 					.setInvariantType(this.types.getBasicTypeRegistry().resolve(result))
 					.setArgumentCountBetween(function.least(), function.most())
 					.setUseParenthesesWhenNoArgs(true)
 					.register();
 			}
+			else if (DriverFunction.canType(name, function)) {
+				this.registry.register(key,
+						new DriverFunction(key, function, new SignatureTypeResolver(name, function, isStrict())));
+			}
 		});
+	}
+
+	/**
+	 * Only a strict connection sorts NULL last.
+	 */
+	private boolean isStrict() {
+		return this.dialect.getNullOrdering() == NullOrdering.GREATEST;
 	}
 
 	private void registerTemporal() {
@@ -153,6 +169,12 @@ public final class DqliteFunctions {
 
 	private void registerAggregates() {
 		this.registry.register("listagg", new GroupConcatFunction(this.types));
+		if (this.registry.findFunctionDescriptor("sum") instanceof NamedSqmFunctionDescriptor sum) {
+			this.registry.namedAggregateDescriptorBuilder("sum")
+				.setArgumentsValidator(sum.getArgumentsValidator())
+				.setReturnTypeResolver(new SumResultType(sum.getReturnTypeResolver()))
+				.register();
+		}
 		this.factory.windowFunctions();
 		this.factory.hypotheticalOrderedSetAggregates();
 		for (String name : List.of("var_pop", "var_samp", "variance", "stddev_pop", "stddev_samp", "stddev")) {

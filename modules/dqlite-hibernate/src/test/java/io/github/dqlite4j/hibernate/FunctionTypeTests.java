@@ -1,0 +1,189 @@
+package io.github.dqlite4j.hibernate;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import java.util.stream.Stream;
+
+import jakarta.persistence.criteria.CriteriaBuilder;
+import jakarta.persistence.criteria.CriteriaQuery;
+import org.hibernate.Session;
+import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+/**
+ * The driver's functions have their types in HQL, and still allow what Hibernate allows
+ * for a function that it does not know.
+ */
+@ExtendWith(DqliteExtension.class)
+class FunctionTypeTests {
+
+	@Test
+	void theCallsCoverTheManual() throws IOException {
+		List<String> listed = Files.readAllLines(Path.of("../../docs/functions.md"))
+			.stream()
+			.filter((line) -> line.startsWith("| `"))
+			.flatMap((line) -> Stream.of(line.split("\\|")[1].replace("`", "").strip().split(", ")))
+			.toList();
+		assertThat(listed).contains("make_date");
+		// an interval is only an argument
+		assertThat(Stream.concat(Stream.of("age"), calls(true).stream().map(Call::name))).as("function-types.txt")
+			.containsAll(listed);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void eachFunctionHasItsType(boolean strict, TestDatabase database) throws IOException {
+		List<Call> calls = calls(strict);
+		database.execute("create sequence counter");
+		database.execute("create table numbered (id serial primary key)");
+		create(database, strict).inTransaction((session) -> assertSoftly((softly) -> {
+			session.createNativeMutationQuery("insert into numbered default values").executeUpdate();
+			for (Call call : calls) {
+				String hql = "select " + call.name() + call.arguments() + " from Item";
+				Class<?> declared = session.getCriteriaBuilder()
+					.createQuery(hql, Object.class)
+					.getSelection()
+					.getJavaType();
+				Object value = session.createSelectionQuery(hql, declared).getSingleResult();
+				softly.assertThat(value).as(hql).isInstanceOf(declared);
+				// Hibernate may declare the classes of java.sql as their superclass
+				softly.assertThat(((declared == Date.class) ? value.getClass() : declared).getSimpleName())
+					.as(hql)
+					.isEqualTo(call.type());
+			}
+		}));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void callsAreOperands(boolean strict, TestDatabase database) {
+		create(database, strict).inTransaction((session) -> {
+			assertThat(holds(session, "due <= make_date(:p, 6, 30)", 2026)).isTrue();
+			assertThat(holds(session, "due <= make_date(:p, 6, 30)", 2025)).isFalse();
+			assertThat(holds(session, "due = to_date(:p, 'DD.MM.YYYY')", "04.03.2026")).isTrue();
+			assertThat(holds(session, "due = str_to_date(:p, '%d.%m.%Y')", "04.03.2026")).isTrue();
+			assertThat(holds(session, "created = to_timestamp(:p, 'YYYY-MM-DD HH24:MI')", "2026-03-04 10:30")).isTrue();
+			assertThat(holds(session, "seen = to_timestamp(:p) + 1 minute", 1772620140)).isTrue();
+			assertThat(holds(session, "initcap(name) like :p", "Red P%")).isTrue();
+			assertThat(holds(session, "jsonb_exists(doc, :p)", "a")).isTrue();
+			assertThat(select(session, "upper(to_char(due, 'YYYY'))")).isEqualTo("2026");
+			assertThat(select(session, "date_part('month', due) / 2")).isEqualTo(1.5);
+			assertThat(select(session, "(make_date(2026, 3, 4) + 1 day) - due")).isEqualTo(Duration.ofDays(1));
+			assertThat(select(session, "new " + Line.class.getName() + "(initcap(name), make_date(2026, qty, 1))"))
+				.isEqualTo(new Line("Red Pen", LocalDate.of(2026, 3, 1)));
+			session.createMutationQuery("update Item set due = make_date(2027, 1, 2), seen = to_timestamp(5)")
+				.executeUpdate();
+			assertThat(select(session, "due")).isEqualTo(LocalDate.of(2027, 1, 2));
+			assertThat(select(session, "seen")).isEqualTo(Instant.ofEpochSecond(5));
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aParameterBesideACallKeepsItsClass(boolean strict, TestDatabase database) {
+		LocalDateTime past = LocalDateTime.of(2020, 1, 2, 3, 4);
+		create(database, strict).inSession((session) -> {
+			for (Object time : List.of(past, past.toLocalDate(), past.atOffset(ZoneOffset.UTC), Instant.EPOCH,
+					Timestamp.valueOf(past), Date.from(Instant.EPOCH))) {
+				assertThat(holds(session, ":p < now()", time)).isTrue();
+				assertThat(holds(session, "make_date(2026, 1, 1) < :p", time)).isFalse();
+			}
+			assertThat(holds(session, "now() <> :p and created = :p", LocalDateTime.of(2026, 3, 4, 10, 30))).isTrue();
+			assertThat(holds(session, "strpos(name, 'd') < :p", 3.5)).isTrue();
+			assertThat(holds(session, "date_part('month', due) in :p", List.of(2, 3))).isTrue();
+			assertThat(holds(session, "coalesce(now(), seen) > cast(:p as LocalDateTime)", past)).isTrue();
+			assertThat(holds(session, "date(created) = make_date(:p, 3, 4)", 2026)).isTrue();
+		});
+	}
+
+	@Test
+	void aTypeThatTheQueryNamesCounts(TestDatabase database) {
+		create(database, true).inSession((session) -> {
+			assertThat(select(session, "function('strpos' as Long, name, 'd')")).isEqualTo(3L);
+			assertThat(select(session, "function('make_date', 2026, 3, 4)")).hasToString("2026-03-04");
+			assertThat(select(session, "cast(to_timestamp(5) as Instant)")).isEqualTo(Instant.ofEpochSecond(5));
+			assertThat(select(session, "upper(cast(string_agg(name, ',') as String))")).isEqualTo("RED PEN");
+			CriteriaBuilder builder = session.getCriteriaBuilder();
+			CriteriaQuery<Integer> query = builder.createQuery(Integer.class);
+			query.select(builder.function("date_part", Integer.class, builder.literal("month"),
+					query.from(Item.class).get("due")));
+			assertThat(session.createQuery(query).getSingleResult()).isEqualTo(3);
+		});
+	}
+
+	@Test
+	void aggregatesKeepTheirClausesAndClasses(TestDatabase database) {
+		create(database, true).inSession((session) -> {
+			assertThat(select(session, "bool_or(active) filter (where qty > 5)")).isNull();
+			assertThat(select(session, "bool_or(active) over ()")).isEqualTo(true);
+			assertThat(select(session, "ntile(2) over (order by id)")).isEqualTo(1);
+			assertThat(select(session, "sum(strpos(name, 'd'))")).isEqualTo(new BigDecimal(3));
+			assertThat(select(session, "sum(distinct coalesce(strpos(name, 'd'), 0))")).isEqualTo(new BigDecimal(3));
+			assertThat(select(session, "sum(case when active then strpos(name, 'd') else 0 end)"))
+				.isEqualTo(new BigDecimal(3));
+			assertThat(select(session, "sum(qty)")).isEqualTo(3L);
+			assertThatException().isThrownBy(() -> select(session, "array_agg(qty) within group (order by id)"))
+				.withMessageContaining("WITHIN GROUP");
+		});
+	}
+
+	private static SessionFactory create(TestDatabase database, boolean strict) {
+		SessionFactory factory = ItemTable.WRITTEN.create(database, strict);
+		database.execute("""
+				insert into Item (id, name, qty, active, due, created, seen, ref, doc)
+				values (1, 'red pen', 3, true, '2026-03-04', '2026-03-04 10:30:00', '2026-03-04 10:30:00Z',
+				gen_random_uuid(), '{"a": [1], "b": "x"}')""");
+		return factory;
+	}
+
+	private static Object select(Session session, String expression) {
+		return session.createSelectionQuery("select " + expression + " from Item", Object.class).getSingleResult();
+	}
+
+	private static boolean holds(Session session, String condition, Object parameter) {
+		return !session.createSelectionQuery("select id from Item where " + condition, Long.class)
+			.setParameter("p", parameter)
+			.list()
+			.isEmpty();
+	}
+
+	private static List<Call> calls(boolean strict) throws IOException {
+		List<Call> calls = new ArrayList<>();
+		for (String line : Files.readAllLines(Path.of("src/test/resources/function-types.txt"))) {
+			if (!line.isBlank() && !line.startsWith("#")) {
+				String[] cells = line.split(" ; ");
+				for (String name : cells[0].split(" ")) {
+					calls.add(new Call(name, cells[1], cells[strict ? 2 : cells.length - 1]));
+				}
+			}
+		}
+		return calls;
+	}
+
+	private record Call(String name, String arguments, String type) {
+
+	}
+
+	record Line(String name, LocalDate day) {
+
+	}
+
+}
