@@ -125,8 +125,8 @@ public final class TemporalReader {
 	 * Read the text of a column declared as DATE or TIMESTAMP.
 	 * @param date whether a text without a time is a {@link Date}
 	 * @return a {@link Date} or {@link Timestamp}, or the text itself if it is not a date
-	 * or time, if the time zone of the JVM skips this local time, or if it may be in UTC
-	 * because the driver did not write it, as with {@code CURRENT_TIMESTAMP}
+	 * or time, or if it may be in UTC because the driver did not write it, as with
+	 * {@code CURRENT_TIMESTAMP}
 	 */
 	public static Object getDeclared(RowBatch row, int column, boolean date) {
 		String text = row.getText(column);
@@ -138,8 +138,12 @@ public final class TemporalReader {
 			if (parts.offset() != null) {
 				return Timestamp.from(parts.offsetDateTime().toInstant());
 			}
-			Timestamp local = Timestamp.valueOf(parts.dateTime());
-			return text.equals(TemporalText.of(local.toLocalDateTime())) ? local : text;
+			LocalDateTime stored = parts.dateTime();
+			if (!text.equals(TemporalText.of(stored))) {
+				return text;
+			}
+			Timestamp local = Timestamp.valueOf(stored);
+			return local.toLocalDateTime().equals(stored) ? local : new SkippedTimestamp(stored);
 		}
 		catch (DateTimeException ex) {
 			// the engine stores any text in any column
