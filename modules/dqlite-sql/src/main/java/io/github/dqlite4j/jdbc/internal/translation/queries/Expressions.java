@@ -30,6 +30,7 @@ import io.github.dqlite4j.jdbc.internal.translation.calls.Calls;
 import io.github.dqlite4j.jdbc.internal.translation.calls.Operators;
 import io.github.dqlite4j.jdbc.internal.translation.calls.SequenceCalls;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
+import io.github.dqlite4j.jdbc.internal.translation.checks.OverflowGuards;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.checks.TypeGuards;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
@@ -75,6 +76,8 @@ public final class Expressions {
 
 	private final TypeGuards guards;
 
+	private final OverflowGuards overflows;
+
 	private Map<Expression, IndexConditions> searches = Map.of();
 
 	public Expressions(Context context, Scope scope) {
@@ -85,6 +88,7 @@ public final class Expressions {
 		this.operands = new RepeatedOperands(context);
 		this.indexed = new IndexedExpressions(context, scope);
 		this.guards = new TypeGuards(context);
+		this.overflows = new OverflowGuards(context);
 	}
 
 	/**
@@ -116,9 +120,11 @@ public final class Expressions {
 		Expression first = expression;
 		while (first instanceof Expression.Binary binary && !binary.isComparison()) {
 			this.context.descend(1);
+			this.overflows.enter(binary);
 			chain.push(binary);
 			first = binary.left();
 		}
+		this.overflows.enter(first);
 		int levels = levels(first);
 		int collations = this.textOrder.mark();
 		int mark = this.operands.mark();
@@ -149,7 +155,7 @@ public final class Expressions {
 			this.context.findings().note(Feature.ARRAY);
 		}
 		Origin origin = this.context.origins().of(expression, start);
-		Value value = this.operands.writeOnce(mark, expression, translated.from(origin));
+		Value value = this.overflows.apply(expression, this.operands.writeOnce(mark, expression, translated.from(origin)));
 		Limits.requireProportion(value.sql().length(), expression.place().sql());
 		// the engine passes a collation on from any operand, however deep
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
@@ -186,6 +192,7 @@ public final class Expressions {
 	 */
 	public String filter(Expression condition) throws SQLException {
 		this.searches = IndexConditions.in(this.context, this.scope, condition);
+		this.overflows.enterCondition(condition);
 		return DecimalSql.number(this.context, of(condition));
 	}
 
