@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.KeySets;
@@ -42,9 +43,9 @@ public final class ArrayCalls {
 	private static final String COMPARED = "the array in the comparison";
 
 	/**
-	 * The functions of JSON that take arrays themselves.
+	 * The functions whose own rules take arrays.
 	 */
-	private static final Pattern OF_JSON = Pattern.compile("TO_JSONB?|JSONB?_(BUILD_.*|AGG)|JSONB_EXISTS_.*");
+	private static final Pattern TAKE_ARRAYS = Pattern.compile("NUM_(NON)?NULLS|TO_JSONB?|JSONB?_(BUILD_.*|AGG)|JSONB_EXISTS_.*");
 
 	private final Context context;
 
@@ -66,7 +67,7 @@ public final class ArrayCalls {
 			return Value.of(any(arguments.get(0), arguments.get(1), searches), type, Form.STORED);
 		}
 		Value result = new ArrayOperations(this.context).call(name, arguments);
-		if (result != null || !ArrayValues.occurIn(arguments) || OF_JSON.matcher(name).matches()) {
+		if (result != null || !ArrayValues.occurIn(arguments) || TAKE_ARRAYS.matcher(name).matches()) {
 			return result;
 		}
 		Value first = arguments.get(0);
@@ -149,6 +150,12 @@ public final class ArrayCalls {
 		ArrayValues.refuse(value, "Searching with ANY or ALL for");
 		if (array.known() == null && !array.is(Kind.ARRAY)) {
 			throw Unsupported.of("ANY or ALL of a value that is no array", "Declare its column like text[]");
+		}
+		if (array.column() != null && this.context.target().use() == Target.Use.TABLE) {
+			throw Unsupported.of(
+					"ANY or ALL of the array " + array.column().name() + " in a CHECK or generated column",
+					"Test it in a trigger before INSERT OR UPDATE: "
+							+ "IF NOT (new.a = ANY (new.b)) THEN RAISE EXCEPTION '…'; END IF");
 		}
 		ArrayType own = array.type().array();
 		boolean adapts = own == null || array.known() != null && value.known() == null && !value.is(Kind.UNKNOWN)

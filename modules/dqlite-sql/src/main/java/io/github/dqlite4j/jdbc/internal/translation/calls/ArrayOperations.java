@@ -187,10 +187,10 @@ public final class ArrayOperations {
 
 	/**
 	 * The separator is replaced in the JSON of the text, so it must not be a part of an
-	 * escape.
+	 * escape. An empty one replaces nothing, which leaves one element.
 	 */
 	private Value split(Value text, Value separator) throws SQLException {
-		if (!String.valueOf(separator.text()).matches("[ -~&&[^\"\\\\\\p{Alnum}]]++")) {
+		if (!String.valueOf(separator.text()).matches("[ -~&&[^\"\\\\\\p{Alnum}]]*+")) {
 			throw Unsupported.of("string_to_array with a separator that is no literal of punctuation or blanks",
 					"Replace the separator with such a one first");
 		}
