@@ -33,7 +33,7 @@ public enum Difference {
 					+ "Cast an operand to double precision or to integer"),
 
 	APPROXIMATE(
-			"Roots, powers and logarithms of decimals are doubles with 15 digits. Round the result, or use BigDecimal"),
+			"Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 

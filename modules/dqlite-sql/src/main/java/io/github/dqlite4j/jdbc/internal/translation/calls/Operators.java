@@ -34,7 +34,10 @@ public record Operators(Context context) {
 		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
 		return switch (unary.operator()) {
 			case "-" -> Arithmetic.negated(this.context, Intervals.inCalculation(value), sql);
-			case "+" -> value.derived(sql);
+			case "+" -> {
+				Value exact = DecimalSql.withAllDigits(this.context, value);
+				yield exact.derived(new Splice(unary.place()).put(unary.operand(), exact.sql()).text());
+			}
 			case "IN" ->
 				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
 						Kind.BOOLEAN);
@@ -124,7 +127,7 @@ public record Operators(Context context) {
 	 * The engine would concatenate before it calculates.
 	 */
 	private String piece(Expression expression, Value value) throws SQLException {
-		String text = Texts.text(this.context, value);
+		String text = Texts.concatenated(this.context, value);
 		return (expression instanceof Expression.Binary binary && binary.isArithmetic()) ? "(" + text + ")" : text;
 	}
 

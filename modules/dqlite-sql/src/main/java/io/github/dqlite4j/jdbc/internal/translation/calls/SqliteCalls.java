@@ -43,11 +43,14 @@ import org.jspecify.annotations.Nullable;
 public final class SqliteCalls {
 
 	/** These convert their arguments to texts. */
-	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
+	private static final Set<String> OF_TEXTS = Set.of("GROUP_CONCAT", "STRING_AGG", "LTRIM",
 			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
 
 	private static final Map<String, String> ROUNDINGS = Map.of("ROUND", "nearest", "FLOOR", "floor", "CEIL", "ceiling",
 			"CEILING", "ceiling", "TRUNC", "zero");
+
+	/** The digits after the point that PostgreSQL 15 gives a whole power. */
+	private static final int SCALE_OF_POWERS = 16;
 
 	private final Context context;
 
@@ -90,7 +93,8 @@ public final class SqliteCalls {
 			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
 			case "LOWER", "UPPER" -> (this.arguments.size() == 1)
 					? CaseFolding.of(this.context, name.equals("LOWER"), first(), write(List.of(first().sql()))) : null;
-			case "SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH", "ATANH" -> finite(name);
+			case "POW", "POWER" -> power(finite(name));
+			case "SQRT", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH", "ATANH" -> finite(name);
 			case "DATE", "TIME", "DATETIME", "STRFTIME", "JULIANDAY", "UNIXEPOCH" -> clock(name);
 			default -> null;
 		};
@@ -119,6 +123,9 @@ public final class SqliteCalls {
 			}
 			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.isStrict()) {
 				sql.add(CopiedValues.ifValid(argument, "substr(" + Texts.text(this.context, argument) + ", 1, 1)"));
+			}
+			else if (name.startsWith("CONCAT")) {
+				sql.add(Texts.concatenated(this.context, argument));
 			}
 			else if (argument.is(Kind.BYTEA) && (positions || name.equals("LENGTH"))) {
 				sql.add(argument.sql());
@@ -189,6 +196,22 @@ public final class SqliteCalls {
 				name.toLowerCase(Locale.ROOT) + " has no result that a double holds. Check its arguments first"));
 	}
 
+	/**
+	 * A whole power of a decimal is a decimal, and can end in an exact half. The double
+	 * of {@code power(1.035, 2)} is slightly too small, but its first 15 digits give
+	 * 1.071225. A whole result keeps all digits that an integer holds.
+	 */
+	private Value power(Value approximate) throws SQLException {
+		if (this.arguments.size() != 2 || !first().is(Kind.DECIMAL) || DecimalSql.scale(this.arguments.get(1)) != 0
+				|| !this.context.backend().hasExactDecimals() || this.context.indexes().has(this.call)) {
+			return approximate;
+		}
+		Difference.APPROXIMATE.appliesTo("power");
+		String number = "iif(%1$s = CAST(%1$s AS INTEGER), CAST(%1$s AS INTEGER), %2$s)".formatted(this.text.text(),
+				approximate.sql());
+		return DecimalSql.result(this.context.backend().digits(number, SCALE_OF_POWERS), -1, true);
+	}
+
 	private @Nullable Value total(String name) throws SQLException {
 		Value value = first();
 		boolean sums = name.equals("SUM");
@@ -235,7 +258,7 @@ public final class SqliteCalls {
 		if (labels != null) {
 			return labels.label(write(labels.positions(this.arguments)), first());
 		}
-		Value value = first();
+		Value value = DecimalSql.withAllDigits(this.context, first());
 		Value ordered = (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value
 				: Comparisons.distinct(this.context, value);
 		return ordered.derived(write(List.of(ordered.sql())));
@@ -264,16 +287,18 @@ public final class SqliteCalls {
 	private Value nullIf() throws SQLException {
 
 		List<String> forms = Comparisons.forms(this.context, this.arguments, false);
+		Value value = DecimalSql.withAllDigits(this.context, first());
 		// nullif(qty, 0.0) has the wider type, so a division by it keeps the fraction
-		boolean widens = first().is(Kind.INTEGER)
+		boolean widens = value.is(Kind.INTEGER)
 				&& (this.type.kind() == Kind.DECIMAL || this.type.kind() == Kind.DOUBLE);
-		return (widens ? heldAsInteger("") : first()).picked(forms.get(0).equals(first().sql()) ? write(forms)
-				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + first().sql() + " END");
+		return (widens ? heldAsInteger("") : value).picked(forms.get(0).equals(value.sql()) ? write(forms)
+				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + value.sql() + " END");
 	}
 
 	private Value neighbour() throws SQLException {
 		List<String> sql = new ArrayList<>(this.arguments.stream().map(Value::sql).toList());
-		Value result = first();
+		Value result = DecimalSql.withAllDigits(this.context, first());
+		sql.set(0, result.sql());
 		if (sql.size() == 3) {
 			List<Value> both = CommonType.unify(this.context, List.of(first(), this.arguments.get(2)));
 			result = both.get(0);
@@ -284,7 +309,7 @@ public final class SqliteCalls {
 	}
 
 	private @Nullable Value absolute() throws SQLException {
-		Value value = first();
+		Value value = DecimalSql.withAllDigits(this.context, first());
 		if (this.arguments.size() > 1 || !value.isNumber()) {
 			return null;
 		}

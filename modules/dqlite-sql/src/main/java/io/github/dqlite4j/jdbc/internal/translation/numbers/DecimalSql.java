@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.translation.numbers;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -9,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
+import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -79,6 +82,41 @@ public final class DecimalSql {
 			sql = "dqlite_decimal(" + sql + ", " + value.type().leastScale() + ")";
 		}
 		return Value.of(sql, SqlType.decimal(scale(value)), Form.DIGITS).softIf(isSoft(value));
+	}
+
+	/**
+	 * Return a literal that no double holds as its text, and any other value as it is:
+	 * {@code 1.000000000000000001} becomes {@code '1.000000000000000001'}.
+	 */
+	public static Value withAllDigits(Context context, Value value) throws SQLException {
+		return isLongLiteral(context, value) ? digits(context, value) : value;
+	}
+
+	/**
+	 * Return values that are compared or mixed, with long literals in the form of a
+	 * {@code BigDecimal} parameter. Beside a double they stay as they are. So they do
+	 * beside a narrow {@code NUMERIC} without {@code strict}, which stores such a literal
+	 * as a double.
+	 */
+	public static List<Value> withAllDigits(Context context, List<Value> operands) throws SQLException {
+		List<Value> exact = new ArrayList<>(operands.size());
+		for (Value value : operands) {
+			boolean decimal = value.is(Kind.DECIMAL)
+					&& (context.isStrict() || value.is(Form.DIGITS) || scale(value) >= 0);
+			boolean quoted = value.text() != null && SqlLiterals.unquoted(value).isNumber();
+			if (!decimal && !quoted && !value.is(Kind.INTEGER) && !value.is(Kind.NULL)) {
+				return operands;
+			}
+			exact.add((value.known() != null && isLongLiteral(context, value))
+					? digits(context, value).knownAs(value.known()) : value);
+		}
+		return exact;
+	}
+
+	private static boolean isLongLiteral(Context context, Value value) throws SQLException {
+		return value.is(Kind.DECIMAL) && value.known() != null && value.known().literal() instanceof TypedText literal
+				&& context.backend().hasExactDecimals()
+				&& Decimals.of(literal.text()).stripTrailingZeros().precision() > Decimals.DOUBLE_DIGITS;
 	}
 
 	public static boolean isSoft(Value value) {

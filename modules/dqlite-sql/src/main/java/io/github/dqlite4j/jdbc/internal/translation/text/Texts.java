@@ -48,6 +48,17 @@ public final class Texts {
 	}
 
 	/**
+	 * Like {@link #text}, where PostgreSQL casts any value to a text, as for {@code ||}.
+	 * An instant is written in the zone of the JVM.
+	 */
+	public static String concatenated(Context context, Value value) throws SQLException {
+		if (!value.is(Kind.INSTANT) || !context.backend().convertsTimes()) {
+			return text(context, value);
+		}
+		return TimeSql.text(context, context.isStrict() ? ClockSql.precise(context, value) : value);
+	}
+
+	/**
 	 * Like {@link #text}, but a time stays as a parameter would be stored.
 	 */
 	public static String stored(Context context, Value value) throws SQLException {
