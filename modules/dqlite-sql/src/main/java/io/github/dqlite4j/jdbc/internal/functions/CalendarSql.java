@@ -1,8 +1,11 @@
 package io.github.dqlite4j.jdbc.internal.functions;
 
+import java.time.DayOfWeek;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,8 +20,9 @@ public final class CalendarSql {
 
 	private static final String MIDNIGHT = " 00:00:00.000000000";
 
-	private static final Pattern FORMAT = Pattern
-		.compile("(?i:YYYY|YY|MM|DD(?!D)|HH24|MI|SS(?!S)|MS|US)|\"[^\"\\\\]*+\"|[^\\p{Alpha}\"\\\\]");
+	private static final Pattern FORMAT = Pattern.compile("(?<fill>FM|fm)?(?:(?<time>(?i:HH24|MI|SS(?!S)|MS|US))"
+			+ "|(?<date>(?i:YYYY|YY|MM|DD(?!D)|Q)|IYYY|iyyy|IW|iw)|(?<name>MON(?:TH)?|[Mm]on(?:th)?|DA?Y|[Dd]a?y))"
+			+ "|\"[^\"\\\\]*+\"|[^\\p{Alpha}\"\\\\]");
 
 	private CalendarSql() {
 	}
@@ -73,13 +77,23 @@ public final class CalendarSql {
 	}
 
 	/**
-	 * Return the whole months from one time to another.
+	 * Return the whole months from one time to another, and the days and the time that
+	 * remain. An incomplete month has as many days as that of the earlier time.
 	 */
-	public static String monthsBetween(String from, String to) {
+	public static Interval age(String from, String to) {
 		String months = "(%2$s - %1$s) * 12 + %4$s - %3$s".formatted(part(from, 1, 4), part(to, 1, 4), part(from, 6, 2),
 				part(to, 6, 2));
-		return "(%s + CASE WHEN %s >= %s THEN -(%4$s < %5$s) ELSE %4$s > %5$s END)".formatted(months, to, from,
+		String borrowed = "CASE WHEN %s >= %s THEN -(%3$s < %4$s) ELSE %3$s > %4$s END".formatted(to, from,
 				part(to, 9, 21), part(from, 9, 21));
+		String days = "strftime('%d', " + date("min(" + from + ", " + to + ")")
+				+ ", 'start of month', '1 months', '-1 days')";
+		Interval rest = Interval.ofLength("(" + sinceStartOfMonth(to) + " - " + sinceStartOfMonth(from) + " - "
+				+ borrowed + " * " + days + " * " + Interval.DAY + ")");
+		return new Interval("(" + months + " + " + borrowed + ")", rest.days(), rest.microseconds());
+	}
+
+	private static String sinceStartOfMonth(String time) {
+		return microseconds("'1970-01' || " + part(time, 8, 22));
 	}
 
 	/**
@@ -150,30 +164,67 @@ public final class CalendarSql {
 	}
 
 	/**
-	 * Format a time as {@code to_char} does, or return {@code null} if the format has
-	 * more than numbers and punctuation.
+	 * Format a time as {@code to_char} does, or return {@code null} if the format has an
+	 * unknown field.
+	 * @param hasDate whether it is more than a time of day
 	 */
-	public static @Nullable String formatted(String time, String format) {
+	public static @Nullable String formatted(String time, String format, boolean hasDate) {
 		List<String> parts = new ArrayList<>(List.of(part(time, 1, 0)));
 		Matcher matcher = FORMAT.matcher(format);
 		for (int at = 0; at < format.length(); at = matcher.end()) {
 			if (!matcher.region(at, format.length()).lookingAt()) {
 				return null;
 			}
-			parts.add(switch (matcher.group().toUpperCase(Locale.ROOT)) {
-				case "YYYY" -> part(time, 1, 4);
-				case "YY" -> part(time, 3, 2);
-				case "MM" -> part(time, 6, 2);
-				case "DD" -> part(time, 9, 2);
-				case "HH24" -> part(time, 12, 2);
-				case "MI" -> part(time, 15, 2);
-				case "SS" -> part(time, 18, 2);
-				case "MS" -> part(time, 21, 3);
-				case "US" -> part(time, 21, 6);
-				default -> Quoting.literal(matcher.group().replace("\"", ""));
-			});
+			String name = matcher.group("name");
+			String date = matcher.group("date");
+			if (!hasDate && (name != null || date != null)) {
+				return null;
+			}
+			String number = (date != null) ? date : matcher.group("time");
+			boolean padded = matcher.group("fill") == null;
+			parts.add((name != null) ? name(time, name, padded)
+					: (number != null) ? digits(time, number.toUpperCase(Locale.ROOT), padded)
+							: Quoting.literal(matcher.group().replace("\"", "")));
 		}
 		return "(" + String.join(" || ", parts) + ")";
+	}
+
+	private static String digits(String time, String pattern, boolean padded) {
+		String digits = switch (pattern) {
+			case "YYYY" -> part(time, 1, 4);
+			case "YY" -> part(time, 3, 2);
+			case "IYYY" -> "printf('%04d', " + field(time, "isoyear") + ")";
+			case "IW" -> "printf('%02d', " + field(time, "week") + ")";
+			case "Q" -> Objects.requireNonNull(field(time, "quarter"));
+			case "MM" -> part(time, 6, 2);
+			case "DD" -> part(time, 9, 2);
+			case "HH24" -> part(time, 12, 2);
+			case "MI" -> part(time, 15, 2);
+			case "SS" -> part(time, 18, 2);
+			case "MS" -> part(time, 21, 3);
+			default -> part(time, 21, 6);
+		};
+		return (padded || pattern.equals("MS") || pattern.equals("US")) ? digits : number(digits);
+	}
+
+	/**
+	 * Return the English name of the month or weekday.
+	 * @param pattern {@code Month}, {@code Mon}, {@code Day} or {@code Dy}, whose case
+	 * the name takes
+	 * @param padded whether a full name is filled up to the length of the longest
+	 */
+	static String name(String time, String pattern, boolean padded) {
+		String upper = pattern.toUpperCase(Locale.ROOT);
+		boolean month = upper.startsWith("M");
+		String shape = (upper.equals("MON") || upper.equals("DY")) ? "%.3s" : padded ? "%-9s" : "%s";
+		StringBuilder sql = new StringBuilder("(CASE " + field(time, month ? "month" : "isodow"));
+		for (Enum<?> each : month ? Month.values() : DayOfWeek.values()) {
+			String name = shape.formatted(each.name());
+			int capitals = pattern.equals(upper) ? name.length() : Character.isUpperCase(pattern.charAt(0)) ? 1 : 0;
+			sql.append(" WHEN " + (each.ordinal() + 1) + " THEN "
+					+ Quoting.literal(name.substring(0, capitals) + name.substring(capitals).toLowerCase(Locale.ROOT)));
+		}
+		return sql.append(" END)").toString();
 	}
 
 }

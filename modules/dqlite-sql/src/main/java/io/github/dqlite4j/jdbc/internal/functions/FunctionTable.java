@@ -110,7 +110,7 @@ final class FunctionTable {
 		add("AGE", "timestamptz timestamptz? -> interval", Trait.STABLE);
 		add("MAKE_DATE", "int int int -> date");
 		add("TIMEZONE", "text timestamptz -> timestamp | text timestamp -> timestamptz");
-		add("TO_CHAR", "timestamptz text -> text | time text -> text");
+		add("TO_CHAR", "timestamptz text -> text | time text -> text | numeric text -> text");
 		add("TO_DATE", "text text -> date");
 		add("TO_TIMESTAMP", "float -> timestamptz | text text -> timestamptz");
 		add("PARSEDATETIME", "text text -> timestamptz", Trait.EXTENSION);
@@ -126,11 +126,10 @@ final class FunctionTable {
 		add("DAYOFYEAR", ofDate, (args) -> field(args, "doy"), Trait.EXTENSION);
 		add("DAYOFWEEK", ofDate, (args) -> "(" + field(args, "dow") + " + 1)", Trait.EXTENSION);
 		add("DAYNAME", "date -> text | timestamptz -> text",
-				(args) -> named(field(args, "isodow"), "Monday Tuesday Wednesday Thursday Friday Saturday Sunday"),
+				(args) -> CalendarSql.name(args.get(0), "Day", false),
 				Trait.EXTENSION);
 		add("MONTHNAME", "date -> text | timestamptz -> text",
-				(args) -> named(field(args, "month"),
-						"January February March April May June July August September October November December"),
+				(args) -> CalendarSql.name(args.get(0), "Month", false),
 				Trait.EXTENSION);
 		String ofTime = "time -> int | timestamptz -> int";
 		add("HOUR", ofTime, (args) -> field(args, "hour"), Trait.EXTENSION);
@@ -277,18 +276,6 @@ final class FunctionTable {
 
 	private static String field(List<String> args, String name) {
 		return Objects.requireNonNull(CalendarSql.field(args.get(0), name));
-	}
-
-	/**
-	 * Return the name at a position, counted from 1.
-	 */
-	private static String named(String position, String names) {
-		StringBuilder sql = new StringBuilder("(CASE " + position);
-		int number = 1;
-		for (String name : names.split(" ")) {
-			sql.append(" WHEN ").append(number++).append(" THEN '").append(name).append('\'');
-		}
-		return sql.append(" END)").toString();
 	}
 
 }

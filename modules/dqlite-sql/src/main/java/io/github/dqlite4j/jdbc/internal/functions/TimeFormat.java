@@ -28,13 +28,13 @@ public record TimeFormat(String text, List<String> fields) {
 
 	/**
 	 * Read a format.
-	 * @return the format, or {@code null} if it has anything else, or lacks a part of the
-	 * date
+	 * @return the format, or {@code null} if it has anything else, or lacks the year or
+	 * the month
 	 */
 	public static @Nullable TimeFormat of(String format) {
 		String text = format.toUpperCase(Locale.ROOT);
 		List<String> fields = FIELD.matcher(text).results().map((match) -> match.group()).toList();
-		boolean known = FIELD.matcher(text).replaceAll("").matches("[-/.:, ]*+") && fields.size() >= 3
+		boolean known = FIELD.matcher(text).replaceAll("").matches("[-/.:, ]*+") && fields.size() >= 2
 				&& fields.size() <= FIELDS.size() && fields.containsAll(FIELDS.subList(0, fields.size()));
 		return known ? new TimeFormat(text, fields) : null;
 	}
@@ -55,7 +55,8 @@ public record TimeFormat(String text, List<String> fields) {
 
 	private static @Nullable TimeFormat of(String format, List<String> names) {
 		Matcher field = Pattern.compile(String.join("|", names)).matcher(format);
-		return field.replaceAll("").matches("\\P{Alpha}*+")
+		// MySQL does not take a missing day for the first
+		return format.contains(names.get(FIELDS.indexOf("DD"))) && field.replaceAll("").matches("\\P{Alpha}*+")
 				? of(field.replaceAll((match) -> FIELDS.get(names.indexOf(match.group())))) : null;
 	}
 
@@ -67,10 +68,17 @@ public record TimeFormat(String text, List<String> fields) {
 	}
 
 	/**
+	 * Return whether it has a day. Otherwise it means the first of the month.
+	 */
+	public boolean hasDay() {
+		return this.fields.contains("DD");
+	}
+
+	/**
 	 * Return the unit of the smallest field.
 	 */
 	public String smallestUnit() {
-		return List.of("day", "hour", "minute", "second").get(this.fields.size() - 3);
+		return List.of("month", "day", "hour", "minute", "second").get(this.fields.size() - 2);
 	}
 
 	/**
@@ -80,7 +88,7 @@ public record TimeFormat(String text, List<String> fields) {
 	public String read(String value) throws SQLException {
 		String pattern = this.fields.stream()
 			.map((field) -> field.equals("YYYY") ? "(\\d{4})" : "(\\d\\d?+)")
-			.collect(Collectors.joining("[-/.:, T]*+", " *+", "(?:[. T].*+)?"));
+			.collect(Collectors.joining("[-/.:, T]*+", " *+", hasDay() ? "(?:[. T].*+)?" : "(?:[-/. T].*+)?"));
 		Matcher numbers = Pattern.compile(pattern).matcher(value);
 		if (!numbers.matches()) {
 			throw SqlErrors.data("The text '" + SqlErrors.shorten(value) + "' does not have the format " + this.text
@@ -88,7 +96,7 @@ public record TimeFormat(String text, List<String> fields) {
 		}
 		return FIELD.matcher(ISO)
 			.replaceAll((field) -> this.fields.contains(field.group())
-					? numbers.group(this.fields.indexOf(field.group()) + 1) : "00");
+					? numbers.group(this.fields.indexOf(field.group()) + 1) : field.group().equals("DD") ? "01" : "00");
 	}
 
 }

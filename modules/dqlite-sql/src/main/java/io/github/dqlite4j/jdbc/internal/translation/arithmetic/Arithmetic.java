@@ -10,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
@@ -18,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.Divisors;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 
 /**
@@ -118,7 +120,7 @@ public final class Arithmetic {
 		}
 		if (subtracts && (left.is(Kind.DATE) || right.is(Kind.DATE)) && isDate(left) && isDate(right)) {
 			return Value
-				.of(unlessNumber(left, "CAST(julianday(" + day(left) + ") - julianday(" + day(right) + ") AS INTEGER)",
+				.of(unlessNumber(left, "CAST(julianday(" + day(context, left) + ") - julianday(" + day(context, right) + ") AS INTEGER)",
 						plain.with(left.sql(), right.sql())), SqlType.INTEGER, Form.STORED);
 		}
 		boolean addsToLeft = (subtracts || operator.equals("+")) && left.is(Kind.DATE) && isDays(right);
@@ -128,7 +130,7 @@ public final class Arithmetic {
 			String days = (subtracts ? "-(" : "(")
 					+ (count.is(Kind.DOUBLE) ? "trunc(" + count.sql() + ")" : count.sql()) + ")";
 			return Value.of(unlessNumber(date,
-					inRange(context, "date(" + day(date) + ", (" + days + ") || ' days')", List.of(left, right)),
+					inRange(context, "date(" + day(context, date) + ", (" + days + ") || ' days')", List.of(left, right)),
 					plain.with(left.sql(), right.sql())), Kind.DATE);
 		}
 		if (operator.equals("+") && left.is(Kind.DATE) && right.is(Kind.TIME)) {
@@ -136,12 +138,28 @@ public final class Arithmetic {
 				.note(Feature.DIALECT_SYNTAX, Value.of("(substr(" + CalendarTimes.wall(context, left)
 						+ ", 1, 11) || substr(" + CalendarTimes.wall(context, right) + ", 12))", Kind.TIMESTAMP));
 		}
+		if (subtracts && (isTimeLiteral(left) || isTimeLiteral(right))) {
+			return Intervals.between(context, typedLike(context, right, left), typedLike(context, left, right), null);
+		}
 		if (subtracts && isTime(left) && isTime(right) && left.is(Kind.TIME) == right.is(Kind.TIME)) {
 			boolean mayBeNumbers = !isInHand(left) && !isInHand(right);
 			return Intervals.between(context, right, left,
 					mayBeNumbers ? plain.with(asNumber(context, left), asNumber(context, right)) : null);
 		}
 		return Value.of(plain.with(asNumber(context, left), asNumber(context, right)), Kind.UNKNOWN);
+	}
+
+	private static boolean isTimeLiteral(Value value) {
+		String text = TimeLiterals.standard(value).text();
+		return text != null && TimeLiterals.isReadable(text);
+	}
+
+	/**
+	 * In {@code made - '2025-01-01'}, the literal has the type of the other operand.
+	 */
+	private static Value typedLike(Context context, Value value, Value other) throws SQLException {
+		return (value.text() == null) ? value : Casts.exactCast(context, value,
+				other.is(Kind.INSTANT) ? "timestamptz" : other.is(Kind.TIME) ? "time" : "timestamp");
 	}
 
 	private static boolean isInHand(Value time) {
@@ -156,7 +174,8 @@ public final class Arithmetic {
 		return value.is(Kind.INTEGER) || value.is(Kind.UNKNOWN) || value.isWidenedInteger();
 	}
 
-	private static String day(Value date) {
+	private static String day(Context context, Value given) {
+		Value date = context.isDefinition() ? given : TimeLiterals.standard(given);
 		return "substr(" + date.sql() + ", 1, " + TimeValue.DATE_LENGTH + ")";
 	}
 

@@ -151,12 +151,10 @@ public final class Intervals {
 	}
 
 	/**
-	 * Translate {@code age}, of which only the years and months can be used.
+	 * Translate {@code age}.
 	 */
 	public static Value age(Context context, Value from, Value to) {
-		return of(new Interval(
-				CalendarSql.monthsBetween(CalendarTimes.wall(context, from), CalendarTimes.wall(context, to)),
-				LEFT_OVER, LEFT_OVER));
+		return of(CalendarSql.age(CalendarTimes.wall(context, from), CalendarTimes.wall(context, to)));
 	}
 
 	static Value negated(Interval interval) {

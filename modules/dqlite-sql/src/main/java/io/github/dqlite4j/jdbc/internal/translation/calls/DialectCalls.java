@@ -51,6 +51,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.NumberPattern;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
@@ -159,7 +160,9 @@ public final class DialectCalls {
 		add("AGE", (call) -> call.times().age());
 		add("MAKE_DATE", DialectCalls::date);
 		add("TIMEZONE", (call) -> call.times().inZone());
-		add("TO_CHAR", (call) -> call.times().format());
+		add("TO_CHAR", (call) -> call.arguments.get(0).isNumber()
+				? call.result(NumberPattern.of(call.literal(1)).format(call.context, call.arguments.get(0)))
+				: call.times().format());
 		add("TO_DATE", (call) -> call.times().parse());
 		add("PARSEDATETIME STR_TO_DATE", (call) -> call.times().parse());
 		add("TO_TIMESTAMP", (call) -> call.times().parse());

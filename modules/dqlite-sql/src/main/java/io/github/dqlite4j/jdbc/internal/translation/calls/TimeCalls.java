@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation.calls;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -171,7 +172,7 @@ public final class TimeCalls {
 	 * Translate {@code AT TIME ZONE}.
 	 */
 	public Value inZone() throws SQLException {
-		String zone = literal(0, "time zone");
+		Value zone = this.arguments.get(0);
 		Value time = ClockSql.precise(this.context, this.arguments.get(1));
 		if (time.is(Kind.TIME)) {
 			throw Unsupported.of("AT TIME ZONE for a time of day", "Use it with a timestamp");
@@ -181,17 +182,33 @@ public final class TimeCalls {
 		}
 		boolean toLocal = time.is(Kind.INSTANT) || time.is(Kind.DATE);
 		String from = toLocal ? CalendarTimes.utc(this.context, time) : CalendarTimes.wall(this.context, time);
-		if (UTC.contains(zone.toUpperCase(Locale.ROOT))) {
+		if (UTC.contains(String.valueOf(zone.text()).toUpperCase(Locale.ROOT))) {
 			return toLocal ? Value.of(from, Kind.TIMESTAMP) : Value.of("(" + from + " || 'Z')", Kind.INSTANT);
 		}
 		return Value.of("dqlite_shift(" + from + ", " + rules(zone) + (toLocal ? ", 'local')" : ", 'utc')"),
 				toLocal ? Kind.TIMESTAMP : Kind.INSTANT);
 	}
 
-	private String rules(String zone) throws SQLException {
+	private String rules(Value zone) throws SQLException {
+		if (zone.known() == null) {
+			throw Unsupported.of("AT TIME ZONE with a stored or calculated zone",
+					"Write the zone into the statement, or bind it without a cast");
+		}
 		if (!this.context.backend().convertsTimes()) {
-			throw Unsupported.of("AT TIME ZONE " + Quoting.literal(zone) + " in a definition or on this engine",
+			throw Unsupported.of("AT TIME ZONE " + zone.sql() + " in a definition or on this engine",
 					"Use 'UTC' there, or convert the time in the query");
+		}
+		String literal = zone.text();
+		if (literal == null) {
+			return this.context.derive(zone, (given) -> zoneTable(TypedText.plain(given).toString()));
+		}
+		byte[] table = zoneTable(literal);
+		return this.context.slots().add(new Slot(0, (none) -> table, null));
+	}
+
+	private static byte[] zoneTable(String zone) throws SQLException {
+		if (UTC.contains(zone.toUpperCase(Locale.ROOT))) {
+			return Zones.table(ZoneOffset.UTC);
 		}
 		// PostgreSQL takes an abbreviation for a fixed offset, and +02 for the west
 		String id = ZoneId.getAvailableZoneIds()
@@ -205,8 +222,7 @@ public final class TimeCalls {
 							+ " is not known. Write 'UTC', or a name such as 'Europe/Berlin'",
 					SqlState.INVALID_PARAMETER_VALUE);
 		}
-		byte[] table = Zones.table(ZoneId.of(id));
-		return this.context.slots().add(new Slot(0, (none) -> table, null));
+		return Zones.table(ZoneId.of(id));
 	}
 
 	Value age() {
@@ -218,11 +234,12 @@ public final class TimeCalls {
 	public Value format() throws SQLException {
 		String format = literal(1, "format");
 		Value time = this.arguments.get(0);
-		String sql = time.kind().isTemporal() ? CalendarSql.formatted(CalendarTimes.wall(this.context, time), format)
+		String sql = time.kind().isTemporal() ? CalendarSql.formatted(CalendarTimes.wall(this.context, time), format, !time.is(Kind.TIME))
 				: null;
 		if (sql == null) {
 			throw Unsupported.of("to_char of this value with the format " + Quoting.literal(format),
-					"Use YYYY, YY, MM, DD, HH24, MI, SS, MS and US with a time, or format the value in the application");
+					"Use YYYY, YY, IYYY, Q, MM, Month, Mon, IW, DD, Day, Dy, HH24, MI, SS, MS and US with a timestamp, "
+							+ "or format the value in the application");
 		}
 		return result(sql);
 	}
@@ -247,11 +264,20 @@ public final class TimeCalls {
 		Value text = (value.known() != null) ? Value
 			.of(this.context.derive(value, (given) -> parts.read(TypedText.plain(given).toString())), Kind.TEXT)
 				: value;
-		String wall = CalendarTimes.wall(this.context, text);
+		String wall = (parts.hasDay() || value.known() != null) ? CalendarTimes.wall(this.context, text)
+				: firstOfMonth(text);
 		boolean date = this.name.equals("to_date")
 				|| this.name.equals("str_to_date") && parts.smallestUnit().equals("day");
 		return date ? Value.of("substr(" + wall + ", 1, 10)", Kind.DATE) : CalendarTimes.instant(this.context,
 				parts.isIso() ? required(CalendarSql.truncated(wall, parts.smallestUnit()), format) : wall, text);
+	}
+
+	/**
+	 * Read a text such as {@code 2026-11}, which may go on with a day.
+	 */
+	private String firstOfMonth(Value text) throws SQLException {
+		Value date = text.derived("(%1$s || iif(%1$s GLOB '*-*-*', '', '-01'))".formatted("(" + text.sql() + ")"));
+		return required(CalendarSql.truncated(CalendarTimes.wall(this.context, date), "month"), "month");
 	}
 
 	/**

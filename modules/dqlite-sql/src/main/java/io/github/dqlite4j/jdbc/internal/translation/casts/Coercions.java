@@ -114,7 +114,8 @@ public final class Coercions {
 		String text = type.kind().isTemporal() ? value.text() : null;
 		String word = (text != null) ? text.strip().toLowerCase(Locale.ROOT) : "";
 		if (!type.copied()
-				&& Set.of("infinity", "-infinity", "epoch", "today", "tomorrow", "yesterday").contains(word)) {
+				&& (Set.of("infinity", "-infinity", "today", "tomorrow", "yesterday").contains(word)
+				|| word.equals("epoch") && type.kind() == Kind.TIME)) {
 			throw SqlErrors.data(
 					"The time '" + word + "' is not supported. Use current_date, or a date in the years 0000 to 9999",
 					SqlState.INVALID_DATETIME_FORMAT);

@@ -66,6 +66,9 @@ public final class TimeLiterals {
 	}
 
 	private static String standard(String text) {
+		if (text.equalsIgnoreCase("epoch")) {
+			return "1970-01-01T00:00:00+00:00";
+		}
 		for (Pattern spelling : DATES) {
 			Matcher parts = spelling.matcher(text);
 			if (parts.matches()) {
