@@ -42,6 +42,7 @@ final class ValueConverters {
 			text(ZonedDateTime.class, (text) -> TemporalText.parse(text).offsetDateTime().toZonedDateTime()),
 			text(OffsetTime.class, OffsetTime::parse),
 			ConverterBuilder.reading(Time.class, LocalTime.class, Time::toLocalTime),
+			ConverterBuilder.reading(Timestamp.class, LocalDateTime.class, Timestamp::toLocalDateTime),
 			ConverterBuilder.reading(Timestamp.class, OffsetDateTime.class,
 					(value) -> value.toInstant().atOffset(ZoneOffset.UTC)),
 			ConverterBuilder.reading(Timestamp.class, ZonedDateTime.class,

@@ -76,8 +76,9 @@ public final class Comparisons {
 		if (times != null) {
 			return new TimeOperands(times).forms(converted);
 		}
-		if (operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
-			return decimals(context, operands, orders);
+		List<Value> exact = DecimalSql.withAllDigits(context, operands);
+		if (exact.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
+			return decimals(context, exact, orders);
 		}
 		if (!orders && operands.size() == 2 && PaddedTexts.areJoined(context, operands.get(0), operands.get(1))) {
 			return PaddedTexts.joined(context, operands.get(0), operands.get(1));

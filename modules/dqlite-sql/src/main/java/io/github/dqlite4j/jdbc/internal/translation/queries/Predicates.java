@@ -225,7 +225,7 @@ public final class Predicates {
 		List<Expression> items = items(in.value());
 		List<Value> given = this.expressions.of(items);
 		// both sides must choose the same form, so neither has more than its type
-		List<Value> values = given.stream().map(Predicates::typeOnly).toList();
+		List<Value> values = DecimalSql.withAllDigits(this.context, given).stream().map(Predicates::typeOnly).toList();
 		int mark = this.textOrder.mark();
 		TranslatedQuery rows = TranslatedQuery.of(this.context, query, this.scope);
 		for (int i = 0; i < items.size(); i++) {

@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 
 /**
  * The result columns of a SELECT, a row of VALUES or RETURNING.
@@ -57,7 +58,7 @@ public final class SelectList {
 				new SemanticDifferences(this.context).inItem(item, expression);
 			}
 			Relation columns = (expression == null) ? scope.star(item.name())
-					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.orArray(expression),
+					: new Relation(List.of(new Relation.Output(name(item, expression), DecimalSql.withAllDigits(this.context, expressions.orArray(expression)),
 							1, ColumnLabels.implicit(item))), true);
 			// SQLite takes a subscript for an alias
 			if (expression != null && columns.at(0).is(Kind.ARRAY) && item.place().text().endsWith("]")
