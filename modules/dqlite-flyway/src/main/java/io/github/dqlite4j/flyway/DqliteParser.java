@@ -78,9 +78,10 @@ public class DqliteParser extends Parser {
 		StringBuilder text = new StringBuilder();
 		for (int c = reader.read(); c >= 0; c = reader.read()) {
 			if (c == 0 || c == '\uFFFE') {
-				throw new FlywayException(((c == 0) ? "it has the character NUL (U+0000), which must be removed, or " : "")
-						+ "it is not in the configured encoding, and may be UTF-16. Save it as UTF-8,"
-						+ " or set flyway.encoding (in Spring Boot spring.flyway.encoding)");
+				throw new FlywayException(
+						((c == 0) ? "it has the character NUL (U+0000), which must be removed, or " : "")
+								+ "it is not in the configured encoding, and may be UTF-16. Save it as UTF-8,"
+								+ " or set flyway.encoding (in Spring Boot spring.flyway.encoding)");
 			}
 			text.append((char) c);
 		}

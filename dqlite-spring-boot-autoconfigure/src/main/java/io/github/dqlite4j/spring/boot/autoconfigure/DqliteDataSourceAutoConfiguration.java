@@ -192,8 +192,7 @@ public final class DqliteDataSourceAutoConfiguration {
 			StoreAccess.requireNone(properties.getNode());
 			BundleTls tls = BundleTls.of(Use.CONNECTIONS, properties.getSsl(), sslBundles);
 			DataSourceProperties dataSource = uniqueOrBound(dataSourceProperties, environment);
-			String url = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.asJdbcUrl(environment)
-					: dataSource.getUrl();
+			String url = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.asJdbcUrl(environment) : dataSource.getUrl();
 			ConnectionOptions options = new ConnectionOptionsFactory(properties).forCluster(url, tls);
 			options = options.withSecret(SecretSetting.read(properties, environment, options.tls()));
 			strays.beforeConnecting(options);

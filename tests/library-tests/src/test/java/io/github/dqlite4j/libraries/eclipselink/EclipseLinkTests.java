@@ -60,8 +60,9 @@ class EclipseLinkTests {
 					(entities) -> entities.find(Payment.class, 2L, LockModeType.PESSIMISTIC_WRITE).settled = true);
 			factory.getCache().evictAll();
 			factory.runInTransaction((entities) -> {
-				assertThat(entities.createQuery("select sum(p.amount) from Payment p", BigDecimal.class)
-					.getSingleResult()).isEqualTo("0.30");
+				assertThat(
+						entities.createQuery("select sum(p.amount) from Payment p", BigDecimal.class).getSingleResult())
+					.isEqualTo("0.30");
 				Payment second = entities
 					.createQuery("select p from Payment p where p.due <= :due order by p.id", Payment.class)
 					.setParameter("due", LocalDate.of(2026, 3, 4))

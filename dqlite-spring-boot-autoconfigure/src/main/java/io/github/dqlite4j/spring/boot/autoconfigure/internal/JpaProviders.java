@@ -33,7 +33,8 @@ public final class JpaProviders {
 		}
 		return Stream.of("jpaVendorAdapter", "entityManagerFactory")
 			.allMatch((name) -> beans.containsBeanDefinition(name)
-					&& String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName()).startsWith(HIBERNATE_OF_BOOT));
+					&& String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
+						.startsWith(HIBERNATE_OF_BOOT));
 	}
 
 }

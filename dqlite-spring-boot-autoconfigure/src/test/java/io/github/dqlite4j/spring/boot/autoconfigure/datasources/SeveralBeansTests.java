@@ -73,8 +73,8 @@ class SeveralBeansTests {
 	void ownDataSourcePropertiesStayTheOnlyOnes() {
 		this.starter.withBean("own", DataSourceProperties.class)
 			.withUserConfiguration(OwnDataSource.class)
-			.run((context) -> assertThat(new JdbcTemplate(context.getBean(DataSource.class)).queryForObject("select 1",
-					Integer.class))
+			.run((context) -> assertThat(
+					new JdbcTemplate(context.getBean(DataSource.class)).queryForObject("select 1", Integer.class))
 				.isOne());
 	}
 
@@ -111,7 +111,8 @@ class SeveralBeansTests {
 	@Test
 	void aStrategyWithAnUnknownConverterGetsAWarning(CapturedOutput output) {
 		this.jdbc
-			.withBean("own", DataAccessStrategy.class, () -> new AuditStrategy().strategy(template(), converter("audit")))
+			.withBean("own", DataAccessStrategy.class,
+					() -> new AuditStrategy().strategy(template(), converter("audit")))
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("DataAccessStrategy own are not corrected");
 	}

@@ -93,7 +93,8 @@ public record RowType(List<Field> fields, boolean complete, @Nullable Table tabl
 		}
 
 		/**
-		 * A keyword stays one, although {@code CAST(current_date AS text)} has that label.
+		 * A keyword stays one, although {@code CAST(current_date AS text)} has that
+		 * label.
 		 */
 		boolean hasLabel(Expression.Name wanted) {
 			return wanted.name().equalsIgnoreCase(this.label) && NodeTypes.ofWord(wanted, false).equals(Facts.UNKNOWN);

@@ -125,11 +125,9 @@ final class FunctionTable {
 		add("DAYOFMONTH", ofDate, (args) -> field(args, "day"), Trait.EXTENSION);
 		add("DAYOFYEAR", ofDate, (args) -> field(args, "doy"), Trait.EXTENSION);
 		add("DAYOFWEEK", ofDate, (args) -> "(" + field(args, "dow") + " + 1)", Trait.EXTENSION);
-		add("DAYNAME", "date -> text | timestamptz -> text",
-				(args) -> CalendarSql.name(args.get(0), "Day", false),
+		add("DAYNAME", "date -> text | timestamptz -> text", (args) -> CalendarSql.name(args.get(0), "Day", false),
 				Trait.EXTENSION);
-		add("MONTHNAME", "date -> text | timestamptz -> text",
-				(args) -> CalendarSql.name(args.get(0), "Month", false),
+		add("MONTHNAME", "date -> text | timestamptz -> text", (args) -> CalendarSql.name(args.get(0), "Month", false),
 				Trait.EXTENSION);
 		String ofTime = "time -> int | timestamptz -> int";
 		add("HOUR", ofTime, (args) -> field(args, "hour"), Trait.EXTENSION);

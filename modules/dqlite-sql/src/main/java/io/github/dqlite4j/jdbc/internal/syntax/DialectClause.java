@@ -94,6 +94,7 @@ public sealed interface DialectClause extends Spelling {
 		 * The column with the number. A star of {@link #ROWS} ends before it.
 		 */
 		public static final String NUMBER = "dqlite_number";
+
 	}
 
 	/**

@@ -174,9 +174,9 @@ final class QueryParser {
 		Expression having = condition("HAVING");
 		Query.Select select = new Query.Select(distinct, items, from, behindFrom, where, groups, having, windows());
 		Cursor.require(keys.isEmpty() || !from.sources().isEmpty());
-		this.distinctOn = keys.isEmpty() ? null : new DialectClause.DistinctOn(this.cursor.since(start), select, keys,
-				this.cursor.since(rest), List.of(),
-				from.tables().anyMatch((table) -> this.cursor.hasCommonTable(table.name())));
+		this.distinctOn = keys.isEmpty() ? null
+				: new DialectClause.DistinctOn(this.cursor.since(start), select, keys, this.cursor.since(rest),
+						List.of(), from.tables().anyMatch((table) -> this.cursor.hasCommonTable(table.name())));
 		return select;
 	}
 

@@ -32,8 +32,7 @@ public enum Difference {
 			"In a CHECK, a generated column, an index or a trigger, this drops the fraction that a query keeps. "
 					+ "Cast an operand to double precision or to integer"),
 
-	APPROXIMATE(
-			"Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
+	APPROXIMATE("Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 

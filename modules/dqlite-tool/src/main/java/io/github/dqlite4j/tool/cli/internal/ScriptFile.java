@@ -135,7 +135,8 @@ public final class ScriptFile extends Reader {
 			char c = buffer[i];
 			if (c == '\0') {
 				throw new IOException(this.name + ", line " + this.line + ": the text has the character NUL (U+0000). "
-						+ "Remove it, or if the file is not in " + this.charset + ", name its encoding with --encoding");
+						+ "Remove it, or if the file is not in " + this.charset
+						+ ", name its encoding with --encoding");
 			}
 			if (c == INVALID.charAt(0) && !Character.isHighSurrogate(this.last)) {
 				throw new IOException(this.name + ", line " + this.line + ": the text is not in " + this.charset

@@ -119,9 +119,12 @@ public final class Arithmetic {
 			return Value.of(plain.with(left.sql(), right.sql()), Kind.UNKNOWN);
 		}
 		if (subtracts && (left.is(Kind.DATE) || right.is(Kind.DATE)) && isDate(left) && isDate(right)) {
-			return Value
-				.of(unlessNumber(left, "CAST(julianday(" + day(context, left) + ") - julianday(" + day(context, right) + ") AS INTEGER)",
-						plain.with(left.sql(), right.sql())), SqlType.INTEGER, Form.STORED);
+			return Value.of(
+					unlessNumber(left,
+							"CAST(julianday(" + day(context, left) + ") - julianday(" + day(context, right)
+									+ ") AS INTEGER)",
+							plain.with(left.sql(), right.sql())),
+					SqlType.INTEGER, Form.STORED);
 		}
 		boolean addsToLeft = (subtracts || operator.equals("+")) && left.is(Kind.DATE) && isDays(right);
 		if (addsToLeft || operator.equals("+") && right.is(Kind.DATE) && isDays(left)) {
@@ -129,9 +132,9 @@ public final class Arithmetic {
 			Value count = addsToLeft ? right : left;
 			String days = (subtracts ? "-(" : "(")
 					+ (count.is(Kind.DOUBLE) ? "trunc(" + count.sql() + ")" : count.sql()) + ")";
-			return Value.of(unlessNumber(date,
-					inRange(context, "date(" + day(context, date) + ", (" + days + ") || ' days')", List.of(left, right)),
-					plain.with(left.sql(), right.sql())), Kind.DATE);
+			return Value
+				.of(unlessNumber(date, inRange(context, "date(" + day(context, date) + ", (" + days + ") || ' days')",
+						List.of(left, right)), plain.with(left.sql(), right.sql())), Kind.DATE);
 		}
 		if (operator.equals("+") && left.is(Kind.DATE) && right.is(Kind.TIME)) {
 			return context.findings()

@@ -45,7 +45,8 @@ public final class ArrayCalls {
 	/**
 	 * The functions whose own rules take arrays.
 	 */
-	private static final Pattern TAKE_ARRAYS = Pattern.compile("NUM_(NON)?NULLS|TO_JSONB?|JSONB?_(BUILD_.*|AGG)|JSONB_EXISTS_.*");
+	private static final Pattern TAKE_ARRAYS = Pattern
+		.compile("NUM_(NON)?NULLS|TO_JSONB?|JSONB?_(BUILD_.*|AGG)|JSONB_EXISTS_.*");
 
 	private final Context context;
 
@@ -152,8 +153,7 @@ public final class ArrayCalls {
 			throw Unsupported.of("ANY or ALL of a value that is no array", "Declare its column like text[]");
 		}
 		if (array.column() != null && this.context.target().use() == Target.Use.TABLE) {
-			throw Unsupported.of(
-					"ANY or ALL of the array " + array.column().name() + " in a CHECK or generated column",
+			throw Unsupported.of("ANY or ALL of the array " + array.column().name() + " in a CHECK or generated column",
 					"Test it in a trigger before INSERT OR UPDATE: "
 							+ "IF NOT (new.a = ANY (new.b)) THEN RAISE EXCEPTION '…'; END IF");
 		}

@@ -160,9 +160,10 @@ public final class DialectCalls {
 		add("AGE", (call) -> call.times().age());
 		add("MAKE_DATE", DialectCalls::date);
 		add("TIMEZONE", (call) -> call.times().inZone());
-		add("TO_CHAR", (call) -> call.arguments.get(0).isNumber()
-				? call.result(NumberPattern.of(call.literal(1)).format(call.context, call.arguments.get(0)))
-				: call.times().format());
+		add("TO_CHAR",
+				(call) -> call.arguments.get(0).isNumber()
+						? call.result(NumberPattern.of(call.literal(1)).format(call.context, call.arguments.get(0)))
+						: call.times().format());
 		add("TO_DATE", (call) -> call.times().parse());
 		add("PARSEDATETIME STR_TO_DATE", (call) -> call.times().parse());
 		add("TO_TIMESTAMP", (call) -> call.times().parse());

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 public final class SqliteCalls {
 
 	/** These convert their arguments to texts. */
-	private static final Set<String> OF_TEXTS = Set.of("GROUP_CONCAT", "STRING_AGG", "LTRIM",
-			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
+	private static final Set<String> OF_TEXTS = Set.of("GROUP_CONCAT", "STRING_AGG", "LTRIM", "RTRIM", "TRIM",
+			"REPLACE", "SUBSTR", "SUBSTRING");
 
 	private static final Map<String, String> ROUNDINGS = Map.of("ROUND", "nearest", "FLOOR", "floor", "CEIL", "ceiling",
 			"CEILING", "ceiling", "TRUNC", "zero");

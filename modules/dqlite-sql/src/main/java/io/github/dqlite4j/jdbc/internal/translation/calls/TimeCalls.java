@@ -234,8 +234,8 @@ public final class TimeCalls {
 	public Value format() throws SQLException {
 		String format = literal(1, "format");
 		Value time = this.arguments.get(0);
-		String sql = time.kind().isTemporal() ? CalendarSql.formatted(CalendarTimes.wall(this.context, time), format, !time.is(Kind.TIME))
-				: null;
+		String sql = time.kind().isTemporal()
+				? CalendarSql.formatted(CalendarTimes.wall(this.context, time), format, !time.is(Kind.TIME)) : null;
 		if (sql == null) {
 			throw Unsupported.of("to_char of this value with the format " + Quoting.literal(format),
 					"Use YYYY, YY, IYYY, Q, MM, Month, Mon, IW, DD, Day, Dy, HH24, MI, SS, MS and US with a timestamp, "

@@ -113,8 +113,7 @@ public final class Coercions {
 	static Value withoutTimeWord(Context context, Value value, SqlType type) throws SQLException {
 		String text = type.kind().isTemporal() ? value.text() : null;
 		String word = (text != null) ? text.strip().toLowerCase(Locale.ROOT) : "";
-		if (!type.copied()
-				&& (Set.of("infinity", "-infinity", "today", "tomorrow", "yesterday").contains(word)
+		if (!type.copied() && (Set.of("infinity", "-infinity", "today", "tomorrow", "yesterday").contains(word)
 				|| word.equals("epoch") && type.kind() == Kind.TIME)) {
 			throw SqlErrors.data(
 					"The time '" + word + "' is not supported. Use current_date, or a date in the years 0000 to 9999",

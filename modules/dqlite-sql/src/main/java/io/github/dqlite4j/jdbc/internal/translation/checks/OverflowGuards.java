@@ -99,8 +99,8 @@ public final class OverflowGuards {
 			return value;
 		}
 		this.integers.put(expression, result);
-		return (result.mayOverflow() && !this.unchecked.contains(expression))
-				? value.withSql(guarded(value, result)) : value;
+		return (result.mayOverflow() && !this.unchecked.contains(expression)) ? value.withSql(guarded(value, result))
+				: value;
 	}
 
 	private String guarded(Value value, Integers result) {
@@ -109,7 +109,8 @@ public final class OverflowGuards {
 		}
 		// a program without strict can store a fraction in a column of integers
 		StringBuilder overflows = new StringBuilder("typeof(" + value.sql() + ") = 'real'");
-		result.inputs().forEach((input) -> overflows.append(" AND typeof(").append(input.sql()).append(") = 'integer'"));
+		result.inputs()
+			.forEach((input) -> overflows.append(" AND typeof(").append(input.sql()).append(") = 'integer'"));
 		String subject = result.inputs()
 			.stream()
 			.flatMap((input) -> Stream.ofNullable(input.column()))

@@ -45,7 +45,8 @@ public final class CommonType {
 			.forEach((column) -> Casts.warnOfWrittenType(column.declaredType()));
 		List<Value> values = (context.isStrict() && !context.isDefinition()) ? SqlLiterals.besideNumbers(given) : given;
 		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
-			return unifyNumbers(context, DecimalSql.withAllDigits(context, values.stream().map(SqlLiterals::unquoted).toList()));
+			return unifyNumbers(context,
+					DecimalSql.withAllDigits(context, values.stream().map(SqlLiterals::unquoted).toList()));
 		}
 		List<Value> typed = typed(values);
 		boolean soft = hasSoftDouble(typed);

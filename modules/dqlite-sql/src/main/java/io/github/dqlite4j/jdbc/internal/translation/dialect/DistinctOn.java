@@ -128,8 +128,8 @@ final class DistinctOn {
 	}
 
 	/**
-	 * Return whether the result is the rows of a table with rowids. A missing table counts
-	 * as one, because a script may create it after its view.
+	 * Return whether the result is the rows of a table with rowids. A missing table
+	 * counts as one, because a script may create it after its view.
 	 */
 	private boolean isStarOfOneTable() throws SQLException {
 		Query.Source source = sources().get(0);

@@ -55,8 +55,8 @@ record SeriesRewriter(DialectRewriter text, List<Expression> arguments) {
 		for (Expression argument : this.arguments) {
 			Expression tree = StatementParser.expression(this.text.of(argument));
 			if (tree != null && Origin.isBoundToRows(tree)) {
-				throw Unsupported.of("generate_series of an aggregate, a window or a random value",
-						"Select " + Place.shown(argument.place().text()) + " in a subquery of FROM, and use that column");
+				throw Unsupported.of("generate_series of an aggregate, a window or a random value", "Select "
+						+ Place.shown(argument.place().text()) + " in a subquery of FROM, and use that column");
 			}
 		}
 		return DialectExpression.Series.RESPELLED + "(" + query("generate_series") + ")";

@@ -13,8 +13,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 
 /**
  * Translates the row in {@code count(DISTINCT (a, b))}. SQLite counts single values, so
- * it becomes the text {@code quote(a) || ',' || quote(b)}, in which equal values must have
- * one spelling. As in PostgreSQL, a row of NULLs counts too.
+ * it becomes the text {@code quote(a) || ',' || quote(b)}, in which equal values must
+ * have one spelling. As in PostgreSQL, a row of NULLs counts too.
  */
 public final class CountedRow {
 

@@ -155,7 +155,8 @@ public final class Expressions {
 			this.context.findings().note(Feature.ARRAY);
 		}
 		Origin origin = this.context.origins().of(expression, start);
-		Value value = this.overflows.apply(expression, this.operands.writeOnce(mark, expression, translated.from(origin)));
+		Value value = this.overflows.apply(expression,
+				this.operands.writeOnce(mark, expression, translated.from(origin)));
 		Limits.requireProportion(value.sql().length(), expression.place().sql());
 		// the engine passes a collation on from any operand, however deep
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case

@@ -58,8 +58,9 @@ public final class SelectList {
 				new SemanticDifferences(this.context).inItem(item, expression);
 			}
 			Relation columns = (expression == null) ? scope.star(item.name())
-					: new Relation(List.of(new Relation.Output(name(item, expression), DecimalSql.withAllDigits(this.context, expressions.orArray(expression)),
-							1, ColumnLabels.implicit(item))), true);
+					: new Relation(List.of(new Relation.Output(name(item, expression),
+							DecimalSql.withAllDigits(this.context, expressions.orArray(expression)), 1,
+							ColumnLabels.implicit(item))), true);
 			// SQLite takes a subscript for an alias
 			if (expression != null && columns.at(0).is(Kind.ARRAY) && item.place().text().endsWith("]")
 					&& item.name() != null) {

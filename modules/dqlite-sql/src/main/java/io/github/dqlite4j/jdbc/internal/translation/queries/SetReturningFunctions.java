@@ -175,8 +175,8 @@ final class SetReturningFunctions {
 	}
 
 	/**
-	 * Return whether a call is in CASE or {@code coalesce}, where it would also repeat the
-	 * rows that take another branch.
+	 * Return whether a call is in CASE or {@code coalesce}, where it would also repeat
+	 * the rows that take another branch.
 	 */
 	private static boolean isInChoice(Expression.Call call, Query.Select select) {
 		return select.items()

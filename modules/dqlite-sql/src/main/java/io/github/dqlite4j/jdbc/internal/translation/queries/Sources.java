@@ -190,8 +190,8 @@ public final class Sources {
 	}
 
 	/**
-	 * Name the columns of a DISTINCT ON by their positions, because the star of a join may
-	 * have a name twice.
+	 * Name the columns of a DISTINCT ON by their positions, because the star of a join
+	 * may have a name twice.
 	 */
 	private static String withNumberedColumns(TranslatedQuery rows) throws SQLException {
 		if (!rows.relation().complete()) {
