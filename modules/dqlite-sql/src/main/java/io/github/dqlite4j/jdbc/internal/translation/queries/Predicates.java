@@ -127,7 +127,17 @@ public final class Predicates {
 										searches.uncollated(text.text(), origin(binary), values)));
 	}
 
-	private static List<Expression> items(Expression expression) {
+	/**
+	 * Return an equality with its operands, or their fields, in the forms that are
+	 * compared.
+	 */
+	Splice equalForms(Expression.Binary equality) throws SQLException {
+		Splice text = new Splice(equality.place());
+		operands(text, List.of(equality.left(), equality.right()), false, false);
+		return text;
+	}
+
+	static List<Expression> items(Expression expression) {
 		return (expression instanceof Expression.Group row && row.items().size() > 1) ? row.items()
 				: List.of(expression);
 	}

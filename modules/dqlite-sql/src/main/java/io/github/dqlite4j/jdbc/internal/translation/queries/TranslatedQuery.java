@@ -152,6 +152,7 @@ public final class TranslatedQuery {
 		Scope scope = outer.enter(this.context.analysis().of(select).names());
 		Expressions expressions = new Expressions(this.context, scope);
 		new Sources(this.context, this.text).from(select, scope);
+		JoinKeys.put(this.context, this.text, scope, select.from(), select.where(), select.items());
 		if (this.query.order().isEmpty()) {
 			scope.findOnlyExtreme(select, this.context.analysis());
 		}

@@ -30,6 +30,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
+import io.github.dqlite4j.jdbc.internal.translation.queries.JoinKeys;
 import io.github.dqlite4j.jdbc.internal.translation.queries.SelectList;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
@@ -221,6 +222,7 @@ public final class StatementTranslator {
 		String name = change.target().aliasOrName();
 		Scope scope = outer.enter(names.target());
 		sources.from(change.from(), scope);
+		JoinKeys.put(this.context, this.text, scope, change.from(), change.where(), List.of());
 		boolean plain = change.from().sources().isEmpty() && change.order().isEmpty() && table != null
 				&& table.hasRowid() && table.view() == null;
 		this.context.sequences().number(plain ? () -> "dqlite_numbers.dqlite_number" : null);
