@@ -78,6 +78,7 @@ class JoinKeyTests {
 
 	private static final String OTHERS = """
 			select a.id, b.id from a join b on {a.doc = b.doc}
+			select a.id, b.id from a left join b on {a.made = b.made} and 9 / (5 - b.id) > 2
 			select a.id, b.id from a right join b on {a.made = b.made} and a.paid
 			select a.id, b.id from a full join b on {a.made = b.made} and b.paid
 			select a.id, b.id, c.id from a join b on {a.made = b.made} right join a c on c.id = b.id + 1 where b.paid is null

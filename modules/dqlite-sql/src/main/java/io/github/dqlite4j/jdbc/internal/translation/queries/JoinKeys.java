@@ -205,13 +205,24 @@ public final class JoinKeys {
 	private boolean mayCopy(Condition condition, Side side, Side other) throws SQLException {
 		int table = side.table();
 		if (!mayLookUp(condition, side, other) || this.shapes.of(this.graph.source(table)).contains(Shape.OPAQUE)
-				|| mayFail(side) || mayFail(other) && this.graph.conditionsOn(table).size() > 1
-				|| !newCopy(table).isPossible()) {
+				|| mayFail(side) || hasFailingFilter(table)
+				|| mayFail(other) && this.graph.conditionsOn(table).size() > 1 || !newCopy(table).isPossible()) {
 			return false;
 		}
 		return !this.searches.isOfOneRow(side.operand()) && !this.searches.isOfOneRow(other.operand())
 				&& !this.searches.needsIndex(table) && !this.searches.servesQuery(table, this.from)
 				&& !(this.searches.isStored(table) && this.searches.leadsTo(table, other.operand().tables()));
+	}
+
+	/**
+	 * The copy, and the engine's index too, would apply it to rows that the join leaves
+	 * out.
+	 */
+	private boolean hasFailingFilter(int table) {
+		return this.graph.conditions()
+			.stream()
+			.filter((each) -> this.graph.filters(each, table))
+			.anyMatch((each) -> this.shapes.mayFail(Objects.requireNonNull(each.test())));
 	}
 
 	private boolean mayFail(Side side) {

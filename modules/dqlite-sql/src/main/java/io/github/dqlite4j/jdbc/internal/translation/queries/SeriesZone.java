@@ -2,11 +2,13 @@ package io.github.dqlite4j.jdbc.internal.translation.queries;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.SeriesBounds;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -20,6 +22,9 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
  */
 final class SeriesZone {
 
+	private static final Set<String> OF_SQLITE = Set.of("STRFTIME", "DATETIME", "TIME", "JULIANDAY", "UNIXEPOCH",
+			"TIMEDIFF");
+
 	private SeriesZone() {
 	}
 
@@ -29,10 +34,20 @@ final class SeriesZone {
 	static void put(Context context, Query query, SelectList first, Scope scope) throws SQLException {
 		SeriesBounds series = SeriesBounds.of(query);
 		if (series != null && context.backend().convertsTimes() && series.gainsZone(context.analysis())
-				&& !sharesLocalTime(context.analysis())) {
+				&& !sharesLocalTime(context.analysis())
+				&& context.analysis().expressions().stream().noneMatch(SeriesZone::readsInUtc)) {
 			Value start = new Expressions(context, scope).of(series.start());
 			first.values().set(0, Casts.exactCast(context, start, "timestamptz"));
 		}
+	}
+
+	/**
+	 * SQLite's own functions would read midnight in Berlin as the day before. A statement
+	 * that has one is not PostgreSQL's.
+	 */
+	private static boolean readsInUtc(Expression part) {
+		return part instanceof Expression.Call call
+				&& (OF_SQLITE.contains(call.name()) || call.name().equals("DATE") && call.arguments().size() > 1);
 	}
 
 	/**
