@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
@@ -19,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
-import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.queries.JoinGraph.Condition;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -79,16 +80,15 @@ final class KeyedCopy {
 	}
 
 	private boolean canList(@Nullable String star) {
-		Relation listed = this.scope.star(star);
-		return listed.complete()
-				&& this.graph.sources()
-					.stream()
-					.noneMatch((each) -> each.aliasOrName().isEmpty() || each.join().keepsRight())
-				&& listed.columns()
-					.stream()
-					.map((column) -> column.value().sql().toLowerCase(Locale.ROOT))
-					.distinct()
-					.count() == listed.columns().size();
+		List<Query.Source> sources = this.graph.sources();
+		return this.scope.star(star).complete() && areDistinct(sources.stream().map(Query.Source::aliasOrName))
+				&& sources.stream()
+					.allMatch((each) -> !each.aliasOrName().isEmpty() && !each.join().keepsRight() && areDistinct(
+							this.context.analysis().of(each).row().fields().stream().map(RowType.Field::name)));
+	}
+
+	private static boolean areDistinct(Stream<String> names) {
+		return names.allMatch(new TreeSet<>(String.CASE_INSENSITIVE_ORDER)::add);
 	}
 
 	/**
