@@ -9,6 +9,7 @@ import io.github.dqlite4j.hibernate.type.TextDateJdbcType;
 import io.github.dqlite4j.hibernate.type.TextInstantJdbcType;
 import io.github.dqlite4j.hibernate.type.TextTimestampJdbcType;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.metamodel.mapping.JdbcMappingContainer;
 import org.hibernate.query.sqm.CastType;
 import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
@@ -18,6 +19,7 @@ import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.sql.ast.tree.expression.SelfRenderingExpression;
 import org.hibernate.sql.ast.tree.expression.SqlTuple;
+import org.hibernate.type.JavaObjectType;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +36,13 @@ final class Moments {
 	}
 
 	/**
-	 * Return a value as what another is with which it is compared.
+	 * Return a value as what another is with which it is compared. Two values without a
+	 * class, such as calls of the driver's functions, are left to the driver.
 	 */
 	static Expression beside(Expression value, Expression other) {
+		if (isObject(value) && isObject(other)) {
+			return value;
+		}
 		if (isInstant(other) && isLocal(value)) {
 			if (value instanceof FunctionExpression function
 					&& function.getFunctionName().equals("current_timestamp")) {
@@ -87,10 +93,19 @@ final class Moments {
 		return type(expression) instanceof TextInstantJdbcType;
 	}
 
+	private static boolean isObject(Expression expression) {
+		return mapping(expression) instanceof JavaObjectType;
+	}
+
 	private static @Nullable JdbcType type(Expression expression) {
+		JdbcMapping mapping = mapping(expression);
+		return (mapping != null) ? mapping.getJdbcType() : null;
+	}
+
+	private static @Nullable JdbcMapping mapping(Expression expression) {
 		// the type of a tuple can't always count its columns
 		JdbcMappingContainer type = (expression instanceof SqlTuple) ? null : expression.getExpressionType();
-		return (type != null && type.getJdbcTypeCount() == 1) ? type.getSingleJdbcMapping().getJdbcType() : null;
+		return (type != null && type.getJdbcTypeCount() == 1) ? type.getSingleJdbcMapping() : null;
 	}
 
 	/**

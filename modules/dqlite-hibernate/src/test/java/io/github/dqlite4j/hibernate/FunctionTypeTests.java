@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Timestamp;
-import java.time.Duration;
+import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -13,12 +13,16 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import jakarta.persistence.criteria.CriteriaBuilder;
 import jakarta.persistence.criteria.CriteriaQuery;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,16 +62,17 @@ class FunctionTypeTests {
 			session.createNativeMutationQuery("insert into numbered default values").executeUpdate();
 			for (Call call : calls) {
 				String hql = "select " + call.name() + call.arguments() + " from Item";
-				Class<?> declared = session.getCriteriaBuilder()
+				SqmTypedNode<?> selection = (SqmTypedNode<?>) session.getCriteriaBuilder()
 					.createQuery(hql, Object.class)
-					.getSelection()
-					.getJavaType();
-				Object value = session.createSelectionQuery(hql, declared).getSingleResult();
+					.getSelection();
+				Class<?> declared = Objects.requireNonNull(selection.getExpressible())
+					.getExpressibleJavaType()
+					.getJavaTypeClass();
+				Object value = session.createSelectionQuery(hql, Object.class).getSingleResult();
 				softly.assertThat(value).as(hql).isInstanceOf(declared);
-				// Hibernate may declare the classes of java.sql as their superclass
-				softly.assertThat(((declared == Date.class) ? value.getClass() : declared).getSimpleName())
-					.as(hql)
-					.isEqualTo(call.type());
+				boolean typed = selection.getExpressible() instanceof JdbcMapping mapping
+						&& mapping.getJdbcType().getJdbcTypeCode() != Types.JAVA_OBJECT;
+				softly.assertThat((typed ? value.getClass() : declared).getSimpleName()).as(hql).isEqualTo(call.type());
 			}
 		}));
 	}
@@ -79,14 +84,15 @@ class FunctionTypeTests {
 			assertThat(holds(session, "due <= make_date(:p, 6, 30)", 2026)).isTrue();
 			assertThat(holds(session, "due <= make_date(:p, 6, 30)", 2025)).isFalse();
 			assertThat(holds(session, "due = to_date(:p, 'DD.MM.YYYY')", "04.03.2026")).isTrue();
-			assertThat(holds(session, "due = str_to_date(:p, '%d.%m.%Y')", "04.03.2026")).isTrue();
+			assertThat(holds(session, "due = cast(str_to_date(:p, '%d.%m.%Y') as LocalDate)", "04.03.2026")).isTrue();
 			assertThat(holds(session, "created = to_timestamp(:p, 'YYYY-MM-DD HH24:MI')", "2026-03-04 10:30")).isTrue();
-			assertThat(holds(session, "seen = to_timestamp(:p) + 1 minute", 1772620140)).isTrue();
+			assertThat(holds(session, "seen = cast(to_timestamp(:p) as Instant) + 1 minute", 1772620140)).isTrue();
 			assertThat(holds(session, "initcap(name) like :p", "Red P%")).isTrue();
-			assertThat(holds(session, "jsonb_exists(doc, :p)", "a")).isTrue();
+			assertThat(holds(session, "jsonb_exists(doc, :p) = true", "a")).isTrue();
 			assertThat(select(session, "upper(to_char(due, 'YYYY'))")).isEqualTo("2026");
-			assertThat(select(session, "date_part('month', due) / 2")).isEqualTo(1.5);
-			assertThat(select(session, "(make_date(2026, 3, 4) + 1 day) - due")).isEqualTo(Duration.ofDays(1));
+			assertThat(select(session, "cast(date_part('month', due) as Double) / 2")).isEqualTo(1.5);
+			assertThat(select(session, "timestampadd(day, 1, to_timestamp(0))")).hasToString("1970-01-02T00:00Z");
+			assertThat(select(session, "date_trunc('minute', to_timestamp(61))")).hasToString("1970-01-01T00:01Z");
 			assertThat(select(session, "new " + Line.class.getName() + "(initcap(name), make_date(2026, qty, 1))"))
 				.isEqualTo(new Line("Red Pen", LocalDate.of(2026, 3, 1)));
 			session.createMutationQuery("update Item set due = make_date(2027, 1, 2), seen = to_timestamp(5)")
@@ -111,6 +117,44 @@ class FunctionTypeTests {
 			assertThat(holds(session, "date_part('month', due) in :p", List.of(2, 3))).isTrue();
 			assertThat(holds(session, "coalesce(now(), seen) > cast(:p as LocalDateTime)", past)).isTrue();
 			assertThat(holds(session, "date(created) = make_date(:p, 3, 4)", 2026)).isTrue();
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aParameterKeepsItsClassWhereTheTypeIsInherited(boolean strict, TestDatabase database) {
+		assertAnyClassIsBound(create(database, strict), ":p < coalesce(CALL, CALL)", ":p < nullif(CALL, null)",
+				":p < case when active then CALL end", ":p < case qty when 3 then CALL end",
+				":p < (select CALL from Item)", ":p < all (select CALL from Item)", ":p not in (select CALL from Item)",
+				"exists (select 1 from (select CALL v from Item) x where :p < x.v)",
+				"exists (with c as (select CALL v from Item) select 1 from c x where :p < x.v)");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aParameterKeepsItsClassBesideAnExtreme(boolean strict, TestDatabase database) {
+		assertAnyClassIsBound(create(database, strict), ":p < (select max(CALL) from Item)",
+				":p < (select min(CALL) from Item)", ":p < least(CALL, CALL)", ":p < greatest(CALL, CALL)");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void otherValuesDoNotGetTheClassOfACall(boolean strict, TestDatabase database) {
+		String day = "make_date(2026, 3, 4)";
+		create(database, strict).inSession((session) -> {
+			assertThat(select(session, "coalesce(nullif(strpos(name, 'd'), 3), 1.5)")).hasToString("1.5");
+			assertThat(select(session, "coalesce(nullif(" + day + ", due), created)")).hasToString("2026-03-04T10:30");
+			assertThat(holds(session, "coalesce(nullif(" + day + ", due), seen) = to_timestamp(:p)", 1772620200))
+				.isTrue();
+			assertThat(holds(session, day + " + :p = make_date(2026, 3, 5)", 1)).isTrue();
+			assertThat(holds(session, "(select x.v - :p from (select " + day + " v) x) = make_date(2026, 3, 3)", 1))
+				.isTrue();
+			assertThat(session.createSelectionQuery("select " + day + " + :p", Object.class)
+				.setParameter("p", 1)
+				.getSingleResult()).hasToString("2026-03-05");
+			assertThat(select(session, day + " union select date(created)")).hasToString("2026-03-04");
+			assertThat(select(session, "(select sum(x.v) from (select strpos('ab', 'b') v) x)"))
+				.isEqualTo(new BigDecimal(2));
 		});
 	}
 
@@ -143,6 +187,19 @@ class FunctionTypeTests {
 			assertThatException().isThrownBy(() -> select(session, "array_agg(qty) within group (order by id)"))
 				.withMessageContaining("WITHIN GROUP");
 		});
+	}
+
+	private static void assertAnyClassIsBound(SessionFactory factory, String... conditions) {
+		LocalDateTime past = LocalDateTime.of(2020, 1, 2, 3, 4);
+		Map<String, List<Object>> smallerValues = Map.of("now()", List.of(past, Instant.EPOCH), "make_date(2026, 3, 4)",
+				List.of(past, Timestamp.valueOf(past)), "strpos('abc', 'c')", List.of(2.5, 2L), "initcap('red')",
+				List.of('A'));
+		factory.inSession((session) -> smallerValues.forEach((call, values) -> {
+			for (String condition : conditions) {
+				String hql = condition.replace("CALL", call);
+				values.forEach((value) -> assertThat(holds(session, hql, value)).as("%s with %s", hql, value).isTrue());
+			}
+		}));
 	}
 
 	private static SessionFactory create(TestDatabase database, boolean strict) {

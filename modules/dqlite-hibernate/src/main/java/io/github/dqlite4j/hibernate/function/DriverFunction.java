@@ -49,14 +49,13 @@ final class DriverFunction extends NamedSqmFunctionDescriptor {
 	@Override
 	protected <T> SelfRenderingSqmFunction<T> generateSqmFunctionExpression(List<? extends SqmTypedNode<?>> arguments,
 			@Nullable ReturnableType<T> named, QueryEngine engine) {
-		boolean typedByQuery = named != null && named.getJavaType() != Object.class;
-		return (typedByQuery || getFunctionKind() != FunctionKind.NORMAL)
+		return (getFunctionKind() != FunctionKind.NORMAL)
 				? super.generateSqmFunctionExpression(arguments, named, engine)
 				: new Call<>(this, arguments, named, engine);
 	}
 
 	/**
-	 * A call that shows an {@link OperandType} to the expressions around it.
+	 * A call that shows the class of its result to a constructor.
 	 */
 	private static final class Call<T> extends SelfRenderingSqmFunction<T> {
 
@@ -69,9 +68,11 @@ final class DriverFunction extends NamedSqmFunctionDescriptor {
 		}
 
 		@Override
+		@SuppressWarnings("unchecked")
 		public @Nullable SqmBindableType<T> getExpressible() {
 			SqmBindableType<T> type = getNodeType();
-			return (type != null) ? OperandType.of(type) : null;
+			return (type instanceof OperandType operand) ? (SqmBindableType<T>) OperandType.ofCall(operand.result())
+					: type;
 		}
 
 	}

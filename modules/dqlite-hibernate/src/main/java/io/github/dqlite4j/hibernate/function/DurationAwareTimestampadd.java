@@ -7,7 +7,10 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.function.TimestampaddFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
 import org.hibernate.query.common.TemporalUnit;
+import org.hibernate.query.spi.QueryEngine;
+import org.hibernate.query.sqm.function.SelfRenderingSqmFunction;
 import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
+import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
@@ -16,6 +19,7 @@ import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.spi.TypeConfiguration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code timestampadd} for instants, and for durations that are stored in nanoseconds.
@@ -26,6 +30,14 @@ final class DurationAwareTimestampadd extends TimestampaddFunction {
 
 	DurationAwareTimestampadd(Dialect dialect, TypeConfiguration typeConfiguration) {
 		super(dialect, typeConfiguration);
+	}
+
+	@Override
+	protected <T> SelfRenderingSqmFunction<T> generateSqmFunctionExpression(List<? extends SqmTypedNode<?>> arguments,
+			@Nullable ReturnableType<T> named, QueryEngine engine) {
+		return new SelfRenderingSqmFunction<>(this, this, arguments, named, getArgumentsValidator(),
+				OperandType.ofComputedTime(arguments.get(2), getReturnTypeResolver()), engine.getCriteriaBuilder(),
+				getName());
 	}
 
 	@Override

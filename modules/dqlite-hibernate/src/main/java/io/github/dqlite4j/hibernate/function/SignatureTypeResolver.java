@@ -51,7 +51,7 @@ record SignatureTypeResolver(String name, SqlFunction function, boolean strict) 
 		if (type.kind() == Kind.UNKNOWN) {
 			type = this.function.usualResult();
 		}
-		return Objects.requireNonNull(types.getBasicTypeForJavaType(javaType(type)));
+		return OperandType.ofCall(Objects.requireNonNull(types.getBasicTypeForJavaType(javaType(type))));
 	}
 
 	@Override
@@ -65,7 +65,8 @@ record SignatureTypeResolver(String name, SqlFunction function, boolean strict) 
 		if (expressible == null || !(expressible.getSqmType() instanceof JdbcMapping mapping)) {
 			return SqlType.UNKNOWN;
 		}
-		return switch (mapping.getCastType()) {
+		JdbcMapping result = OperandType.resultBehind(argument);
+		return switch (((result != null) ? result : mapping).getCastType()) {
 			case STRING -> SqlType.of(Kind.TEXT);
 			case BOOLEAN -> SqlType.of(Kind.BOOLEAN);
 			case INTEGER -> SqlType.INTEGER;

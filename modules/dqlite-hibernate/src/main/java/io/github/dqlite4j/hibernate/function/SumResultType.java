@@ -9,9 +9,6 @@ import org.hibernate.metamodel.model.domain.ReturnableType;
 import org.hibernate.query.sqm.produce.function.FunctionReturnTypeResolver;
 import org.hibernate.query.sqm.sql.SqmToSqlAstConverter;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
-import org.hibernate.query.sqm.tree.expression.SqmCaseSearched;
-import org.hibernate.query.sqm.tree.expression.SqmDistinct;
-import org.hibernate.query.sqm.tree.expression.SqmFunction;
 import org.hibernate.sql.ast.tree.SqlAstNode;
 import org.hibernate.type.spi.TypeConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +25,8 @@ record SumResultType(FunctionReturnTypeResolver standard) implements FunctionRet
 	public @Nullable ReturnableType<?> resolveFunctionReturnType(@Nullable ReturnableType<?> named,
 			@Nullable SqmToSqlAstConverter converter, List<? extends SqmTypedNode<?>> arguments,
 			TypeConfiguration types) {
-		return (named == null && hasTypeOfCall(arguments.get(0))) ? types.getBasicTypeForJavaType(BigDecimal.class)
+		return (named == null && OperandType.resultBehind(arguments.get(0)) != null)
+				? types.getBasicTypeForJavaType(BigDecimal.class)
 				: this.standard.resolveFunctionReturnType(named, converter, arguments, types);
 	}
 
@@ -36,19 +34,6 @@ record SumResultType(FunctionReturnTypeResolver standard) implements FunctionRet
 	public BasicValuedMapping resolveFunctionReturnType(Supplier<BasicValuedMapping> named,
 			List<? extends SqlAstNode> arguments) {
 		return this.standard.resolveFunctionReturnType(named, arguments);
-	}
-
-	private static boolean hasTypeOfCall(SqmTypedNode<?> value) {
-		if (value instanceof SqmDistinct<?> distinct) {
-			return hasTypeOfCall(distinct.getExpression());
-		}
-		if (value instanceof SqmFunction<?> call && List.of("coalesce", "nullif").contains(call.getFunctionName())) {
-			return hasTypeOfCall(call.getArguments().get(0));
-		}
-		if (value instanceof SqmCaseSearched<?> choice) {
-			return hasTypeOfCall(choice.getWhenFragments().get(0).getResult());
-		}
-		return value.getExpressible() instanceof OperandType;
 	}
 
 }

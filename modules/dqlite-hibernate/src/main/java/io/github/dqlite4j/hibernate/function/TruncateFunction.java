@@ -44,8 +44,9 @@ final class TruncateFunction extends TruncFunction {
 			@Nullable ReturnableType<T> impliedResultType, QueryEngine queryEngine) {
 		if (arguments.size() == 2 && arguments.get(1) instanceof SqmExtractUnit<?> unit) {
 			return new SelfRenderingSqmFunction<>(this, new DatetimeRenderer(unit.getUnit()), arguments,
-					impliedResultType, DATETIME_ARGUMENTS, getReturnTypeResolver(), queryEngine.getCriteriaBuilder(),
-					getName());
+					impliedResultType, DATETIME_ARGUMENTS,
+					OperandType.ofComputedTime(arguments.get(0), getReturnTypeResolver()),
+					queryEngine.getCriteriaBuilder(), getName());
 		}
 		return super.generateSqmFunctionExpression(arguments, impliedResultType, queryEngine);
 	}
