@@ -43,9 +43,9 @@ class TemporalTests {
 	void storesIsoTextOfFixedWidth(TestDatabase database) {
 		SessionFactory factory = database.create(Event.class);
 		factory.inTransaction((session) -> session.persist(new Event(1, NOON)));
-		assertThat(database
-			.query("select date || ' | ' || time || ' | ' || dateTime || ' | ' || instant || ' | ' || zoned "
-					+ "|| ' | ' || duration from Event"))
+		assertThat(
+				database.query("/* verbatim */ select date || ' | ' || time || ' | ' || dateTime || ' | ' || instant "
+						+ "|| ' | ' || zoned || ' | ' || duration from Event"))
 			.containsExactly(
 					"2026-11-20 | 12:00:00.000000001 | 2026-11-20 12:00:00.000000001 | 2026-11-20 12:00:00.000000001Z | "
 							+ "2026-11-20 12:00:00.000000001Z | 90000000000");
