@@ -18,7 +18,13 @@
 #include "temporary_files.h"
 
 /* The bits of the answer to an introduction */
-enum { FEATURE_SHARED_COMMIT = 1, FEATURE_FUNCTIONS_AND_MARKS = 2, FEATURE_RESERVATIONS = 4, FEATURE_RECEIPTS = 8 };
+enum {
+	FEATURE_SHARED_COMMIT = 1,
+	FEATURE_FUNCTIONS_AND_MARKS = 2,
+	FEATURE_RESERVATIONS = 4,
+	FEATURE_RECEIPTS = 8,
+	FEATURE_SECOND_FUNCTIONS = 16
+};
 
 /* Returns NULL unless the connection has a database. */
 static struct gateway *open_gateway(queue *item)
@@ -212,7 +218,7 @@ int handle_introduce(struct gateway *g, struct handle *req)
 	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {
 		g->client.lock_wait = UINT64_MAX;
 	}
-	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS | FEATURE_RECEIPTS |
+	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS | FEATURE_RECEIPTS | FEATURE_SECOND_FUNCTIONS |
 				  (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0));
 	return 0;
 }

@@ -55,6 +55,8 @@ final class ClientConnection {
 
 	private static final int RESERVATIONS = 4;
 
+	private static final int SECOND_FUNCTIONS = 16;
+
 	/** The word of a request for the leader that asks for the cluster too. */
 	private static final int LEADER_AND_CLUSTER = 107;
 
@@ -185,7 +187,7 @@ final class ClientConnection {
 				// there is no limit on idle time to be exempt from
 				request.getLong();
 				this.client.introduce(name, request.hasMore() ? request.getLong() : -1);
-				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS).send(8);
+				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS | SECOND_FUNCTIONS).send(8);
 			}
 			case 106 -> sendDatabases();
 			case 105 ->

@@ -89,6 +89,14 @@ public final class Session implements Closeable {
 	}
 
 	/**
+	 * Return whether the node also has the second set of functions, which the leader may
+	 * lack during an upgrade.
+	 */
+	public boolean hasSecondFunctions() {
+		return this.offered.hasSecondFunctions();
+	}
+
+	/**
 	 * Return the tenure of a node whose writers see pending commits, or {@code null}.
 	 */
 	public @Nullable Tenure tenure() {

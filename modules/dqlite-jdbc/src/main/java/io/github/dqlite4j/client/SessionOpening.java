@@ -69,6 +69,11 @@ final class SessionOpening {
 	 */
 	private static final long RECEIPTS = 8;
 
+	/**
+	 * The bit for the second set of SQL functions.
+	 */
+	private static final long SECOND_FUNCTIONS = 16;
+
 	private static final SecureRandom random = new SecureRandom();
 
 	private SessionOpening() {
@@ -147,7 +152,7 @@ final class SessionOpening {
 		SessionIdentity identity = (id != 0 && connection.receive(deadline) instanceof RowBatch named)
 				? SessionIdentity.read(id, named) : null;
 		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(), tenure,
-				(offered & FUNCTIONS) != 0, (offered & RESERVATIONS) != 0, identity);
+				(offered & FUNCTIONS) != 0, (offered & SECOND_FUNCTIONS) != 0, (offered & RESERVATIONS) != 0, identity);
 	}
 
 	/**
@@ -169,11 +174,12 @@ final class SessionOpening {
 	 * together
 	 * @param hasFunctions whether it has the functions of translated statements, and
 	 * checks the version of their schema
+	 * @param hasSecondFunctions whether it also has the second set of functions
 	 * @param reservesLock whether it can reserve the write lock for inner transactions
 	 * @param identity the identity of the session, if its commits get receipts
 	 */
-	record Outcome(List<NodeInfo> members, @Nullable Tenure tenure, boolean hasFunctions, boolean reservesLock,
-			@Nullable SessionIdentity identity) {
+	record Outcome(List<NodeInfo> members, @Nullable Tenure tenure, boolean hasFunctions, boolean hasSecondFunctions,
+			boolean reservesLock, @Nullable SessionIdentity identity) {
 	}
 
 }

@@ -72,6 +72,8 @@ final class Translations {
 
 	private boolean functions;
 
+	private boolean secondFunctions;
+
 	/**
 	 * Create the translations of a connection.
 	 * @param executor reads the schema
@@ -239,8 +241,8 @@ final class Translations {
 		}
 		Translated translated = translate(statement, arguments, variants, deadline);
 		// another table may have been read from a newer schema than the first one
-		return (this.generation == this.tables.generation() && this.functions == this.sessions.hasFunctions())
-				? translated : of(statement, arguments, deadline);
+		return (this.generation == this.tables.generation() && hasSameFunctions()) ? translated
+				: of(statement, arguments, deadline);
 	}
 
 	/**
@@ -262,6 +264,7 @@ final class Translations {
 		boolean strict = this.sessions.cluster().options().strict();
 		Translator translator = new Translator(new Reading(this.tables, deadline),
 				Target.ofStatements(this.sessions.hasFunctions(), strict ? Strictness.STRICT : Strictness.EXACT)
+					.withSecondFunctions(this.sessions.hasSecondFunctions())
 					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()));
 		Translation translation = translator.translate(statement, new Object[0], null);
 		Doubt doubt = translation.doubt();
@@ -285,19 +288,32 @@ final class Translations {
 
 	private void refresh(Deadline deadline) throws SQLException {
 		this.tables.check(deadline);
-		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()
+		if (this.generation != this.tables.generation() || !hasSameFunctions()
 				|| !this.path.equals(this.schemas.names())) {
 			this.cache.clear();
 			this.path = this.schemas.names();
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
+			this.secondFunctions = this.sessions.hasSecondFunctions();
 		}
+	}
+
+	/**
+	 * Return whether the node has the functions for which the cached statements were
+	 * translated.
+	 */
+	private boolean hasSameFunctions() {
+		return this.functions == this.sessions.hasFunctions()
+				&& this.secondFunctions == this.sessions.hasSecondFunctions();
 	}
 
 	private Translator translator(Catalog catalog) {
 		ConnectionOptions options = this.sessions.cluster().options();
-		return new Translator(catalog, Target.ofStatements(this.functions, Strictness.of(options.strict()))
-			.withUnicodeOrder(options.unicodeOrder()), options.declaredTypeGuard());
+		return new Translator(catalog,
+				Target.ofStatements(this.functions, Strictness.of(options.strict()))
+					.withSecondFunctions(this.secondFunctions)
+					.withUnicodeOrder(options.unicodeOrder()),
+				options.declaredTypeGuard());
 	}
 
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
@@ -370,8 +386,8 @@ final class Translations {
 			pause(failure, attempts);
 			return true;
 		}
-		boolean lacksFunction = used != null && this.functions && !this.sessions.hasFunctions()
-				&& failure.getErrorCode() == 1 && String.valueOf(failure.getMessage()).contains(": dqlite_");
+		boolean lacksFunction = used != null && !hasSameFunctions() && failure.getErrorCode() == 1
+				&& String.valueOf(failure.getMessage()).contains(": dqlite_");
 		// the driver itself may have refused a value for a column that has changed
 		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0
 				&& (isRefusal(failure) || used == null && failure instanceof SQLSyntaxErrorException)

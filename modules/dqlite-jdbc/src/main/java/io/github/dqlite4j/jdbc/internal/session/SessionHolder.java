@@ -69,6 +69,8 @@ public final class SessionHolder {
 
 	private boolean functions;
 
+	private boolean secondFunctions;
+
 	private long token;
 
 	private volatile boolean closed;
@@ -206,6 +208,7 @@ public final class SessionHolder {
 			this.closedByCancel = false;
 			this.session = opened;
 			this.functions = opened.hasFunctions();
+			this.secondFunctions = opened.hasSecondFunctions();
 			this.state.sessionOpened();
 			this.gaps.sessionOpened(this.cluster, opened);
 			if (this.closed) {
@@ -327,6 +330,10 @@ public final class SessionHolder {
 	 */
 	public boolean hasFunctions() {
 		return this.functions;
+	}
+
+	public boolean hasSecondFunctions() {
+		return this.secondFunctions;
 	}
 
 	/**

@@ -18,7 +18,8 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	 */
 	static Backend of(Target target, Slots slots) {
 		return switch (target.use()) {
-			case STATEMENT, INSERTED_DEFAULT -> new BundledEngine(slots, target.isStrictStatement());
+			case STATEMENT, INSERTED_DEFAULT ->
+				new BundledEngine(slots, target.isStrictStatement(), target.secondFunctions());
 			case OTHER_ENGINE, SQLITE_TABLE, LITERAL_DEFAULT -> new PlainSqlite(slots, null);
 			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')");
 			// SQLite allows no other clock here. The end of its second is not before any
@@ -44,6 +45,13 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	 * regular expressions and digests.
 	 */
 	boolean hasTextFunctions();
+
+	/**
+	 * Return whether it has the second set of functions, which {@code engine.md} lists.
+	 * The leader may lack them during an upgrade, so what runs without them must keep a
+	 * form that does.
+	 */
+	boolean hasSecondFunctions();
 
 	/**
 	 * Return whether it refuses an invalid value with a clear error, as {@link #convert}

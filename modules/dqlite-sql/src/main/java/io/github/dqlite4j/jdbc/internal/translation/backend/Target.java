@@ -10,14 +10,16 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * @param strictness how closely the connection follows PostgreSQL
  * @param unicodeOrder whether the {@code TextOrder} applies; never for a part of the
  * schema
+ * @param secondFunctions whether the engine {@linkplain Backend#hasSecondFunctions has
+ * the second set of functions}; only for a statement
  */
-public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
+public record Target(Use use, Strictness strictness, boolean unicodeOrder, boolean secondFunctions) {
 
 	/**
 	 * Create a target that sorts texts by code point.
 	 */
 	public Target(Use use, Strictness strictness) {
-		this(use, strictness, false);
+		this(use, strictness, false, use == Use.STATEMENT);
 	}
 
 	/**
@@ -32,7 +34,14 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.strictness, option);
+		return new Target(this.use, this.strictness, option, this.secondFunctions);
+	}
+
+	/**
+	 * Return this target for a node with or without the second set of functions.
+	 */
+	public Target withSecondFunctions(boolean offered) {
+		return new Target(this.use, this.strictness, this.unicodeOrder, offered);
 	}
 
 	/**
