@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.leader.internal.KeptConnections;
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -97,6 +98,28 @@ public final class ClusterObserver {
 	}
 
 	/**
+	 * Ask the leader for the members and its status, on one connection and within one
+	 * {@link #patience()}.
+	 * @return its answers
+	 * @throws IOException if no leader is found in time, or it does not respond
+	 * @throws EngineException if the leader rejects a request
+	 */
+	public Inspection inspect() throws IOException, EngineException {
+		Deadline deadline = Deadline.after(this.patience);
+		try (KeptConnections connection = new KeptConnections(this.patience)) {
+			ClusterObserver observer = keeping(connection);
+			NodeAddress leader = observer.leader(this.patience);
+			List<NodeInfo> members = observer.administration(rest(deadline)).members();
+			return new Inspection(new ClusterState(leader, members), observer.leaderReport(rest(deadline)));
+		}
+	}
+
+	private static Duration rest(Deadline deadline) {
+		// a timeout of zero would never end
+		return Duration.ofMillis(Math.max(1, deadline.remainingMillis()));
+	}
+
+	/**
 	 * Find the leader.
 	 * @param timeout the maximum time
 	 * @return the address of the leader
@@ -175,6 +198,15 @@ public final class ClusterObserver {
 
 	void removeLeaderListener(Consumer<NodeAddress> listener) {
 		this.cluster.removeLeaderListener(listener);
+	}
+
+	/**
+	 * What the leader has told a health check.
+	 *
+	 * @param state the leader and the members
+	 * @param report its status and connections; empty if its engine has none
+	 */
+	public record Inspection(ClusterState state, Optional<LeaderReport> report) {
 	}
 
 }

@@ -77,11 +77,12 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 		}
 		this.monitor.ifAvailable((members) -> describe(members.condition(), builder));
 		boolean stopped = own != null && hasStopped(cluster, own, builder);
-		ClusterState state = cluster.observe();
+		ClusterObserver.Inspection inspection = cluster.inspect();
+		ClusterState state = inspection.state();
 		builder.withDetail("leader", state.leader().toString()).withDetail("nodes", state.members().size());
 		if (!stopped) {
 			DatabaseName database = cluster.options().database();
-			Optional<LeaderReport> report = cluster.leaderReport(cluster.patience());
+			Optional<LeaderReport> report = inspection.report();
 			checkMemory(report.map((leader) -> leader.status().data()).orElse(null), database, own, builder);
 			report.ifPresent((leader) -> CommitCheck.judge(leader, database, builder));
 		}

@@ -108,6 +108,15 @@ class MonitorConnectionsTests {
 		await().until(() -> this.relay.links().isEmpty());
 	}
 
+	@Test
+	void inspectionAsksAllItsQuestionsOnOneConnection() throws Exception {
+		ClusterObserver.Inspection inspection = new ClusterObserver(this.observer.options(), TIMEOUT).inspect();
+		assertThat(inspection.state().members()).hasSize(1);
+		assertThat(inspection.report()).isPresent();
+		assertThat(this.accepted).hasSize(1);
+		await().until(() -> this.relay.links().isEmpty());
+	}
+
 	private static final class Link implements Relay.Link {
 
 		private volatile boolean silent;
