@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The cases that use no index, although the statement as written or PostgreSQL does. They
- * are listed in docs/differences.md too.
+ * are listed in docs/indexes.md too.
  */
 enum IndexGap {
 
