@@ -30,7 +30,7 @@ class StrictSessionTests extends SessionTests {
 			.execute(dataSource);
 		assertThatRuntimeException().isThrownBy(this::keepsChangesAndExpiresSessions).withMessageContaining("32 bits");
 		new JdbcTemplate(dataSource)
-			.execute(Files.readString(Path.of("../../docs/three-instances.md")).split("```sql")[1].split("```")[0]);
+			.execute(Files.readString(Path.of("../../docs/libraries.md")).split("```sql")[1].split("```")[0]);
 		keepsChangesAndExpiresSessions();
 	}
 

@@ -52,8 +52,9 @@ class MigrationGuideTests {
 		execute(main, "INSERT INTO product (name, price) VALUES (NULL, 2.75)");
 		assertThat(rows(main, blocks.get(1))).hasSize(2)
 			.allSatisfy((row) -> assertThat(section).contains("| " + row.replaceAll("[ |]+", " | ") + " |"));
+		String reference = Files.readString(Path.of("..", "docs", "versions-reference.md"));
 		assertThatThrownBy(() -> execute(main, "CALL dolt_merge('cents')"))
-			.satisfies((ex) -> assertThat(section.replace("\n", " ")).contains(ex.getMessage()));
+			.satisfies((ex) -> assertThat(reference.replace("\n", " ")).contains(ex.getMessage()));
 		start(url);
 		execute(main, blocks.get(2));
 		assertThat(rows(main, "SELECT price FROM product ORDER BY id")).containsExactly("150", "1000", "275");
