@@ -70,7 +70,7 @@ artifacts_of() {
 		driver) echo dqlite-jdbc ;;
 		sanitized-chaos | statements) echo chaos ;;
 		autoconfigure) echo dqlite-spring-boot-autoconfigure ;;
-		readme | sample | browser) echo sample-app ;;
+		readme | sample | browser | alerts) echo sample-app ;;
 		postgresql) echo oracle-tests ;;
 		s3) echo dqlite-{s3,tool,spring-boot-autoconfigure} ;;
 		musl) echo dqlite-{tool,node,integration-tests} ;;

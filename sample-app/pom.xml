@@ -143,6 +143,20 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- only the check of the alert rules, which needs promtool -->
+			<id>alerts</id>
+			<properties>
+				<test>AlertRulesCheck</test>
+			</properties>
+			<dependencies>
+				<dependency>
+					<groupId>io.micrometer</groupId>
+					<artifactId>micrometer-registry-prometheus</artifactId>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+		</profile>
+		<profile>
 			<!-- ten rolling restarts, and every leader failure 20 times; about half an hour -->
 			<id>soak</id>
 			<properties>

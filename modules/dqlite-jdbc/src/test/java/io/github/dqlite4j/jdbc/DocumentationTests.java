@@ -22,11 +22,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DocumentationTests {
 
-	private static final Path PAGE = Path.of("..", "..", "docs", "jdbc.md");
+	private static final Path PAGE = Path.of("..", "..", "docs", "properties.md");
 
-	private static final Pattern ROW = Pattern.compile("\\| `([a-zA-Z]+)` \\| ([^|]+) \\| .+ \\|");
+	private static final Pattern ROW = Pattern.compile("\\| [^|]+ \\| `([a-zA-Z]+)` \\| ([^|]+) \\| .+ \\|");
 
-	private static final String HEADER = "| key | default | meaning |";
+	private static final String HEADER = "| property | URL key | default | meaning |";
 
 	/**
 	 * Return the documented keys with their defaults.
@@ -67,7 +67,9 @@ class DocumentationTests {
 				if (key == OptionKey.SSL_VERIFY_HOST_NAME) {
 					builder.set(OptionKey.SSL, "true");
 				}
-				builder.set(key, value);
+				// a URL takes sizes in bytes
+				builder.set(key,
+						value.endsWith("MB") ? Long.toString(Long.parseLong(value.replace("MB", "")) << 20) : value);
 				assertThat(key.get(defaults)).as(key.key()).isEqualTo(key.get(builder.build()));
 			}
 		}

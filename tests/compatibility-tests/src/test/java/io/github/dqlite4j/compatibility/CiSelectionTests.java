@@ -41,7 +41,7 @@ class CiSelectionTests {
 				+ """
 						mkdir bin home project
 						stub() { for file; do write "$file" '#!/bin/sh'; chmod +x "$file"; done; }
-						stub bin/{mvn,apt-get,sudo}
+						stub bin/{mvn,apt-get,sudo,promtool}
 						write bin/mvn 'case $* in *" -pl :$FAILING "*) exit 1 ;; *" -pl :$EDITING "*) echo >>docs/tool.md ;; esac'
 						(cd "$PROJECT" && cp --parents pom.xml */pom.xml {modules,tests}/*/pom.xml .ci/* .gitignore \\
 							build/{jobs,local-repository,test-change,test-times}.sh "$OLDPWD/project")
@@ -104,8 +104,8 @@ class CiSelectionTests {
 					build/sample-check.sh, readme
 					modules/dqlite-native/src/test/suite/left-out, engine-suite api-calls
 					modules/dqlite-jdbc/src/test/java/ATests.java, driver api-calls
-					modules/dqlite-flyway/src/main/A.java, boot-4.0 autoconfigure flyway readme sample browser s3 tutorial api-calls
-					sample-app/src/main/resources/static/index.html, readme sample browser api-calls
+					modules/dqlite-flyway/src/main/A.java, boot-4.0 autoconfigure flyway readme sample browser alerts s3 tutorial api-calls
+					sample-app/src/main/resources/static/index.html, readme sample browser alerts api-calls
 					""")
 	void runsTheJobsWhoseInputsHaveChanged(String path, String jobs) throws Exception {
 		assertThat(String.join(" ", run("write " + path + "; commit; list"))).isEqualTo(jobs);
@@ -125,7 +125,8 @@ class CiSelectionTests {
 	void seesMovedAndUntrackedFilesUnlessAJobTestsAClone() throws Exception {
 		assertThat(run("mv modules/dqlite-s3/src/main/{Store,Other}.java; list")).contains("s3", "sample")
 			.doesNotContain("readme", "node");
-		assertThat(run("write sample-app/src/A.java; list")).containsExactly("sample", "browser", "api-calls");
+		assertThat(run("write sample-app/src/A.java; list")).containsExactly("sample", "browser", "alerts",
+				"api-calls");
 	}
 
 	@Test

@@ -164,7 +164,7 @@ class DqlitePropertiesTests {
 			.lines()
 			.filter((line) -> line.startsWith("| `"))
 			.map((line) -> line.replace("`", "").split(" ?\\| "))
-			.collect(Collectors.toMap((cells) -> cells[1], (cells) -> cells[2]));
+			.collect(Collectors.toMap((cells) -> cells[1], (cells) -> cells[cells.length - 2]));
 		assertThat(documented).containsExactlyInAnyOrderEntriesOf(defaults);
 	}
 

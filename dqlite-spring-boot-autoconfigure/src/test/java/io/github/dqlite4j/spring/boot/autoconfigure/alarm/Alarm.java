@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.testing.Awaiting;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,24 +19,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * A row of the table of alarms in {@code docs/monitoring.md}. Tests take meters and
- * limits from its condition, so that the page can't promise what they do not try.
+ * A rule of {@code deploy/prometheus-rules.yaml}, or a row of the further alarms in
+ * {@code docs/monitoring.md}. Tests take meters and limits from its condition, so that
+ * neither can promise what they do not try.
+ *
+ * @param name the name of the rule or row
+ * @param condition the text of a rule from its expression on, or the condition of a row
  */
 public record Alarm(String name, String condition) {
+
+	private static final Pattern RULE = Pattern.compile("(?s)- alert: (\\w+).*?expr: (.+?)(?=- alert: |\\z)");
 
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+?) \\| (.+?) \\|");
 
 	private static final Pattern METER = Pattern
-		.compile("`(?<meter>[a-z]+\\.[a-z.]+)(\\{(?<tag>\\w+)=\"(?<value>\\w+)\"})?`");
+		.compile("(?<meter>[a-z]+_[a-z_]+)(\\{(?<tag>\\w+)=\"(?<value>\\w+)\"})?");
 
 	private static final Pattern LIMIT = Pattern
-		.compile(METER.pattern() + " (?<side>above|below) (?<limit>[\\d,]*\\d)(?<unit> MB| days)?");
+		.compile(METER.pattern() + " (?<side>[<>]) (?<limit>\\d+)( \\* (?<unit>2\\^20|86400))?(\n| and )");
+
+	static List<Alarm> rules() {
+		return parse(RULE, read("../deploy/prometheus-rules.yaml")).toList();
+	}
 
 	static List<Alarm> all() {
+		String section = read("../docs/monitoring.md").split("(?m)^## Alarms$")[1].split("(?m)^## ")[0];
+		return Stream.concat(rules().stream(), parse(ROW, section).skip(1)).toList();
+	}
+
+	private static Stream<Alarm> parse(Pattern pattern, String text) {
+		return pattern.matcher(text).results().map((match) -> new Alarm(match.group(1), match.group(2)));
+	}
+
+	private static String read(String file) {
 		try {
-			String page = Files.readString(Path.of("../docs/monitoring.md"));
-			String section = page.split("(?m)^## Alarms$")[1].split("(?m)^## ")[0];
-			return ROW.matcher(section).results().skip(1).map((row) -> new Alarm(row.group(1), row.group(2))).toList();
+			return Files.readString(Path.of(file));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -46,7 +64,7 @@ public record Alarm(String name, String condition) {
 		return all().stream()
 			.filter((alarm) -> alarm.name().equals(name))
 			.findFirst()
-			.orElseThrow(() -> new AssertionError("The page has no alarm '" + name + "'"));
+			.orElseThrow(() -> new AssertionError("There is no alarm '" + name + "'"));
 	}
 
 	/**
@@ -54,13 +72,12 @@ public record Alarm(String name, String condition) {
 	 */
 	public boolean fires(ApplicationContext application) {
 		Matcher clause = find(LIMIT);
-		double limit = Long.parseLong(clause.group("limit").replace(",", ""))
-				* switch (String.valueOf(clause.group("unit"))) {
-					case " MB" -> 1024 * 1024;
-					case " days" -> Duration.ofDays(1).toSeconds();
-					default -> 1;
-				};
-		boolean above = clause.group("side").equals("above");
+		double limit = Long.parseLong(clause.group("limit")) * switch (String.valueOf(clause.group("unit"))) {
+			case "2^20" -> 1024 * 1024;
+			case "86400" -> Duration.ofDays(1).toSeconds();
+			default -> 1;
+		};
+		boolean above = clause.group("side").equals(">");
 		return values(application, clause).stream().anyMatch((value) -> above ? value > limit : value < limit);
 	}
 
@@ -98,7 +115,8 @@ public record Alarm(String name, String condition) {
 	}
 
 	private static List<Double> values(ApplicationContext application, Matcher meter) {
-		Search search = application.getBean(MeterRegistry.class).find(meter.group("meter"));
+		String name = meter.group("meter").replaceFirst("_(bytes|seconds|total)$", "").replace('_', '.');
+		Search search = application.getBean(MeterRegistry.class).find(name);
 		if (meter.group("tag") != null) {
 			search = search.tag(meter.group("tag"), meter.group("value"));
 		}

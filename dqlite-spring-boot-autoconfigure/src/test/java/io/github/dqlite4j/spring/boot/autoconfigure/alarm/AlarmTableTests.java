@@ -28,9 +28,18 @@ class AlarmTableTests {
 			}
 		}
 		assertThat(Alarm.all()).extracting(Alarm::name)
-			.as("Alarms of docs/monitoring.md. Each needs a test that gets it by its name and raises it.")
+			.as("Alert rules and further alarms. Each needs a test that gets it by its name and raises it.")
 			.isNotEmpty()
 			.containsExactlyInAnyOrderElementsOf(tested);
+	}
+
+	/**
+	 * {@code ManualTests} checks that these pages and headings exist.
+	 */
+	@Test
+	void everyRuleNamesTheHeadingThatSaysWhatToDo() {
+		assertThat(Alarm.rules()).isNotEmpty()
+			.allSatisfy((rule) -> assertThat(rule.condition()).containsPattern("runbook: docs/[\\w-]+\\.md#[\\w-]+\n"));
 	}
 
 }

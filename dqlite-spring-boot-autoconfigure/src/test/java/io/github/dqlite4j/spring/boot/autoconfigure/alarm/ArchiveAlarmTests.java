@@ -30,8 +30,8 @@ class ArchiveAlarmTests {
 
 	@Test
 	void storeFailsForLongerThanTheSpoolLasts() throws IOException {
-		Alarm lagging = Alarm.named("lagging archive");
-		Alarm gap = Alarm.named("gap in the archive");
+		Alarm lagging = Alarm.named("DqliteLaggingArchive");
+		Alarm gap = Alarm.named("DqliteArchiveGap");
 		Path archive = Files.createDirectory(this.directory.resolve("archive"));
 		Monitored
 			.application("node.data-dir=" + this.directory.resolve("data"), "node.archive=file:" + archive,

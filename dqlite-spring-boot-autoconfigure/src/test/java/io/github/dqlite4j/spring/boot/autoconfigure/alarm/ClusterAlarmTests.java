@@ -55,8 +55,8 @@ class ClusterAlarmTests {
 
 	@Test
 	void leaderHangsAndThenTheQuorumIsLost() throws Exception {
-		Alarm changes = Alarm.named("frequent leader changes");
-		Alarm noQuorum = Alarm.named("no quorum");
+		Alarm changes = Alarm.named("DqliteFrequentLeaderChanges");
+		Alarm noQuorum = Alarm.named("DqliteNoQuorum");
 		start(3);
 		Monitored.application("nodes=" + addresses()).run((application) -> {
 			noQuorum.awaitSilence(application);
@@ -70,6 +70,7 @@ class ClusterAlarmTests {
 			noQuorum.awaitFiring(application);
 			Monitored.awaitHealth(application, Status.DOWN, "");
 			assertThat(Monitored.gauge(application, "dqlite.cluster.leader.known")).isZero();
+			assertThat(Alarm.named("DqliteNoMeters").value(application)).as("the instance still reports").isNotNaN();
 			Monitored.until("nothing is known about writes",
 					() -> Double.isNaN(Monitored.gauge(application, "dqlite.cluster.stalled")));
 			first.resume();
@@ -81,7 +82,7 @@ class ClusterAlarmTests {
 
 	@Test
 	void memberFallsBehind() throws Exception {
-		Alarm lagging = Alarm.named("lagging member");
+		Alarm lagging = Alarm.named("DqliteLaggingMember");
 		start(3, "--network-latency", "200ms");
 		Monitored.application("nodes=" + addresses()).run((application) -> {
 			JdbcTemplate jdbc = Monitored.jdbc(application);
@@ -108,7 +109,7 @@ class ClusterAlarmTests {
 
 	@Test
 	void leaderCannotCommit() throws Exception {
-		Alarm stalled = Alarm.named("stalled commits");
+		Alarm stalled = Alarm.named("DqliteStalledCommits");
 		// with this latency, the leader steps down after 30 s at the earliest
 		start(2, "--network-latency", "2s");
 		NodeProcess follower = follower();
@@ -140,7 +141,7 @@ class ClusterAlarmTests {
 	@Test
 	void diskOfTheEmbeddedNodeFailsAndRecovers(CapturedOutput log) throws Exception {
 		Alarm stopped = Alarm.named("failing disk");
-		Alarm missing = Alarm.named("missing voter");
+		Alarm missing = Alarm.named("DqliteMissingVoter");
 		start(2);
 		Path data = this.directory.resolve("own");
 		Monitored.application("node.data-dir=" + data, "node.join=" + addresses()).run((application) -> {

@@ -21,9 +21,9 @@ public final class FillingDiskMain {
 	}
 
 	public static void main(String[] args) {
-		Alarm disk = Alarm.named("disk");
-		Alarm stopped = Alarm.named("node stopped by a full disk");
-		disk.names("below 20 % of `dqlite.node.disk.total`");
+		Alarm disk = Alarm.named("DqliteLowDiskSpace");
+		Alarm stopped = Alarm.named("DqliteFullDisk");
+		disk.names("< 0.2 * dqlite_node_disk_total_bytes");
 		Path filler = Path.of(args[0], "filler");
 		Monitored.application("node.data-dir=" + Path.of(args[0], "data")).run((application) -> {
 			Monitored.jdbc(application).execute("CREATE TABLE note (text TEXT)");

@@ -63,8 +63,8 @@ class NodeAlarmTests {
 
 	@Test
 	void dataDirectoryGrows() {
-		Alarm growing = Alarm.named("growing data directory");
-		growing.names("above 1 GB plus ten times `dqlite.node.snapshot.size`");
+		Alarm growing = Alarm.named("DqliteGrowingDataDirectory");
+		growing.names("> 2^30 + 10 * dqlite_node_snapshot_size_bytes");
 		embedded("node.snapshot-threshold=8").run((application) -> {
 			Callable<Boolean> fires = () -> growing.value(application) > 1024 * MEBIBYTE
 					+ 10 * Monitored.gauge(application, "dqlite.node.snapshot.size");
@@ -90,7 +90,7 @@ class NodeAlarmTests {
 		assertThat(onSmallDisk(JavaProcess.command("-cp", System.getProperty("java.class.path"),
 				FillingDiskMain.class.getName(), this.directory.resolve("disk").toString())))
 			.contains(FillingDiskMain.DONE)
-			.contains(Alarm.named("node stopped by a full disk").names("DiskWatch"));
+			.contains(Alarm.named("DqliteFullDisk").names("DiskWatch"));
 	}
 
 	@Test
@@ -107,9 +107,9 @@ class NodeAlarmTests {
 
 	@Test
 	void backupsFailAndThenAreMissing() {
-		Alarm failed = Alarm.named("failed backup");
-		Alarm missing = Alarm.named("missing backup");
-		missing.names("older than two intervals");
+		Alarm failed = Alarm.named("DqliteFailedBackup");
+		Alarm missing = Alarm.named("DqliteMissingBackup");
+		missing.names("> 2 * 86400");
 		Path backups = this.directory.resolve("backups");
 		embedded().run((application) -> Monitored.jdbc(application).execute("CREATE TABLE note (text TEXT)"));
 		embedded("backup.directory=" + backups, "backup.schedule=* * * * * *").run((application) -> {
@@ -129,7 +129,7 @@ class NodeAlarmTests {
 
 	@Test
 	void certificateExpires(CapturedOutput log) throws Exception {
-		Alarm expiring = Alarm.named("expiring certificate");
+		Alarm expiring = Alarm.named("DqliteExpiringCertificate");
 		PemCertificates certificates = new PemCertificates(this.directory).authority("root")
 			.issue("node", "root", "ip:127.0.0.1", "last-day")
 			.issue("late", "root", "ip:127.0.0.1", "expired");

@@ -49,7 +49,7 @@ class WriterAlarmTests {
 
 	@Test
 	void writerOfAnotherProcessWaitsInVain() {
-		Alarm timeouts = Alarm.named("lock timeouts");
+		Alarm timeouts = Alarm.named("DqliteLockTimeouts");
 		embedded().run((application) -> {
 			MeterRegistry meters = application.getBean(MeterRegistry.class);
 			Monitored.until("locks are counted", () -> timeouts.value(application) == 0);
@@ -74,7 +74,7 @@ class WriterAlarmTests {
 	@Test
 	@Tag("slow")
 	void oneTransactionKeepsTheWriteLock() {
-		Alarm blocked = Alarm.named("blocked writers");
+		Alarm blocked = Alarm.named("DqliteBlockedWriters");
 		embedded()
 			.withConfiguration(AutoConfigurations.of(HealthContributorRegistryAutoConfiguration.class,
 					HealthContributorAutoConfiguration.class, HealthEndpointAutoConfiguration.class))
@@ -104,16 +104,16 @@ class WriterAlarmTests {
 	@Test
 	@Tag("slow")
 	void writersUseUpHikariPool() {
-		Alarm waiting = Alarm.named("waiting writers");
+		Alarm waiting = Alarm.named("DqliteWaitingWriters");
 		useUpPool(waiting::fires, "spring.datasource.hikari.maximum-pool-size=2");
 	}
 
 	@Test
 	@Tag("slow")
 	void writersUseUpAnotherPool() {
-		Alarm waiting = Alarm.named("waiting writers");
-		String active = waiting.names("jdbc.connections.active");
-		String max = waiting.names("jdbc.connections.max");
+		Alarm waiting = Alarm.named("waiting writers, without HikariCP");
+		String active = waiting.names("jdbc_connections_active").replace('_', '.');
+		String max = waiting.names("jdbc_connections_max").replace('_', '.');
 		useUpPool((application) -> Monitored.gauge(application, active) == Monitored.gauge(application, max),
 				"spring.datasource.type=org.apache.commons.dbcp2.BasicDataSource",
 				"spring.datasource.dbcp2.max-total=2");
@@ -144,7 +144,8 @@ class WriterAlarmTests {
 	@ValueSource(strings = { "com.zaxxer.hikari.HikariDataSource", "org.apache.tomcat.jdbc.pool.DataSource",
 			"org.apache.commons.dbcp2.BasicDataSource" })
 	void leaderHangsDuringACommit(String pool, CapturedOutput log) {
-		String state = Alarm.named("commit in doubt").names("08007");
+		Alarm inDoubt = Alarm.named("DqliteCommitInDoubt");
+		String state = inDoubt.names("08007");
 		try (NodeProcess node = NodeProcess.launch(this.directory.resolve("node")).awaitReady()) {
 			Monitored.application("nodes=" + node.address())
 				.withPropertyValues("spring.datasource.type=" + pool)
@@ -152,11 +153,13 @@ class WriterAlarmTests {
 					try (Connection holder = hold(application)) {
 						holder.setNetworkTimeout(Runnable::run, 500);
 						assertThat(log).doesNotContain(state);
+						double before = inDoubt.value(application);
 						node.pause();
 						assertThatExceptionOfType(SQLException.class).isThrownBy(holder::commit)
 							.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state));
 						node.resume();
 						assertThat(log).contains(state);
+						assertThat(inDoubt.value(application)).isGreaterThan(before);
 					}
 				});
 		}

@@ -96,7 +96,7 @@ class MetricsTests {
 				}
 				await().atMost(DEADLINE).ignoreExceptions().untilAsserted(() -> {
 					assertThat(gauge(meters, "dqlite.cluster.data.size") / MEBIBYTE).isBetween(11.0, 11.2);
-					assertThat(Alarm.named("full database").value(context) / MEBIBYTE).isBetween(0.8, 1.0);
+					assertThat(Alarm.named("DqliteFullDatabase").value(context) / MEBIBYTE).isBetween(0.8, 1.0);
 					assertThat(gauge(meters, "dqlite.cluster.data.quota") / MEBIBYTE).isEqualTo(12);
 					assertThat(gauge(meters, "dqlite.cluster.pages.disk") / MEBIBYTE).isBetween(8.0, 13.0);
 					assertThat(gauge(meters, "dqlite.cluster.pages.cached") / MEBIBYTE).isBetween(1.0, 12.0);

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Evaluates the alarm "missing voter" of {@code docs/monitoring.md} on three nodes.
+ * Evaluates the alert rule {@code DqliteMissingVoter} on three nodes.
  */
 @Tag("slow")
 class MissingVoterAlarmTests {
@@ -47,7 +47,7 @@ class MissingVoterAlarmTests {
 
 	@Test
 	void firesWhileANodeIsDeadOrHangs() throws IOException {
-		Alarm alarm = Alarm.named("missing voter");
+		Alarm alarm = Alarm.named("DqliteMissingVoter");
 		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start();
 				NodeProcess third = NodeProcess.launch(this.directory.resolve("c"), "--address", FreePort.address(),
 						"--join", first.address());
