@@ -69,10 +69,14 @@ async function write(number) {
 	}
 }
 
+/**
+ * Shows the number of writes together with the result of its check, so that both count the same writes.
+ */
 async function keepChecking() {
 	for (;;) {
 		await sleep(CHECK_MILLISECONDS);
 		const upTo = acknowledged;
+		const stopped = !writing && pendingSince === null;
 		try {
 			const { stored } = await probe('GET', `${path}?upTo=${upTo}`);
 			showFigure('lost', upTo - stored, `${stored} of ${upTo} found`, stored === upTo ? 'good' : 'bad');
@@ -80,6 +84,7 @@ async function keepChecking() {
 		catch {
 			showFigure('lost', '?', 'can’t be checked now');
 		}
+		showFigure('writes', upTo, stopped ? 'acknowledged; stopped' : 'acknowledged');
 	}
 }
 
@@ -94,7 +99,6 @@ function show() {
 	if (pendingSince !== null) {
 		noteWait();
 	}
-	showFigure('writes', acknowledged, writing || pendingSince !== null ? 'acknowledged' : 'acknowledged; stopped');
 	showFigure('pause', seconds(longest), 'that a write waited');
 	drawWaits();
 }

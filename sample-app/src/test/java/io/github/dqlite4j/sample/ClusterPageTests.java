@@ -181,9 +181,12 @@ class ClusterPageTests {
 	}
 
 	private void awaitWritesWithoutLoss() {
-		long wanted = Long.parseLong(textOf("#writes dd")) + 10;
+		// the page shows the count of its last check, which is about ten writes old
+		long wanted = Long.parseLong(textOf("#writes dd")) + 20;
 		this.browser.awaitTrue("parseInt(document.querySelector('#lost.good dd + dd')?.textContent) >= " + wanted);
 		assertThat(textOf("#lost dd")).isEqualTo("0");
+		String counts = "['#writes dd', '#lost dd + dd'].map((part) => document.querySelector(part).textContent).join()";
+		assertThat(this.browser.evaluate(counts).asString()).matches("(\\d+),\\1 of \\1 found");
 	}
 
 	private void awaitText(String selector, String text) {
