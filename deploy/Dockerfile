@@ -17,5 +17,6 @@ EXPOSE 9001
 # exec form, so that the node receives SIGTERM and transfers leadership
 ENTRYPOINT ["/usr/local/bin/dqlite"]
 # default: a single node for development and tests, which can't join a cluster; for a member, use
-#   server --data-dir /var/lib/dqlite --address HOST:9001 --bind 0.0.0.0:9001 --join HOST:9001,...
+#   server --data-dir /var/lib/dqlite --address HOST:9001 --bind 0.0.0.0:9001 --join db1:9001,db2:9001,db3:9001 --archive file:/mnt/backups/dqlite
+# and mount a directory that all members share at /mnt/backups/dqlite
 CMD ["server", "--data-dir", "/var/lib/dqlite", "--address", "127.0.0.1:9001", "--bind", "0.0.0.0:9001"]

@@ -1,6 +1,7 @@
 # Three nodes. Each pod is a member under its stable host name, because its IP address changes.
 #   dqlite secret | kubectl create secret generic dqlite --from-file=secret=/dev/stdin
 #   kubectl apply -f deploy/kubernetes.yaml
+# First choose a storage class for the archive below. Applications use the settings in application.yml.
 # A cluster that already runs without a secret needs the three rounds of docs/security.md. The NetworkPolicy restricts who can
 # connect, if the network plugin of your cluster enforces it.
 apiVersion: v1
@@ -18,6 +19,17 @@ spec:
   ports:
     - name: dqlite
       port: 9001
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: dqlite-archive
+spec:
+  # All pods share the archive. Add the storageClassName of a network file system, or use S3: see docs/deployment.md.
+  accessModes: ["ReadWriteMany"]
+  resources:
+    requests:
+      storage: 50Gi
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -71,7 +83,8 @@ spec:
             - |
               # the pod's own name is in /etc/hosts, while DNS may still have the IP address of its predecessor
               exec dqlite server --data-dir /var/lib/dqlite/data --address "$POD_NAME.dqlite:9001" \
-                --bind "$POD_NAME:9001" --join "$DQLITE_NODES" --join-timeout 50m --ready-file /run/dqlite/ready
+                --bind "$POD_NAME:9001" --join "$DQLITE_NODES" --join-timeout 50m --ready-file /run/dqlite/ready \
+                --archive file:/mnt/backups/dqlite
           ports:
             - name: dqlite
               containerPort: 9001
@@ -113,12 +126,17 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/dqlite
+            - name: archive
+              mountPath: /mnt/backups/dqlite
             # for the unpacked engine
             - name: temporary
               mountPath: /tmp
             - name: run
               mountPath: /run/dqlite
       volumes:
+        - name: archive
+          persistentVolumeClaim:
+            claimName: dqlite-archive
         - name: temporary
           emptyDir: {}
         - name: run

@@ -14,6 +14,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
@@ -102,7 +103,8 @@ class DeployFilesTests {
 	void kubernetesFollowsItsSchemas() throws IOException {
 		Map<String, Schema> schemas = Map.of("Service", V1Service::validateJsonElement, "StatefulSet",
 				V1StatefulSet::validateJsonElement, "PodDisruptionBudget", V1PodDisruptionBudget::validateJsonElement,
-				"NetworkPolicy", V1NetworkPolicy::validateJsonElement);
+				"NetworkPolicy", V1NetworkPolicy::validateJsonElement, "PersistentVolumeClaim",
+				V1PersistentVolumeClaim::validateJsonElement);
 		for (Object document : new Yaml().loadAll(read("kubernetes.yaml"))) {
 			JsonObject resource = new Gson().toJsonTree(document).getAsJsonObject();
 			Objects.requireNonNull(schemas.get(resource.get("kind").getAsString())).check(resource);

@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the script, the probes and the hook of {@code deploy/kubernetes.yaml} without
  * Kubernetes. The names of the pods are replaced by loopback addresses, and the port and
- * the path of the volume by those of the test.
+ * the paths of the volumes by those of the test.
  */
 @Tag("slow")
 class StatefulSetTests {
@@ -45,6 +45,9 @@ class StatefulSetTests {
 
 	@TempDir
 	private Path directory;
+
+	@TempDir
+	private Path archive;
 
 	private JsonNode container;
 
@@ -122,6 +125,7 @@ class StatefulSetTests {
 		assertThat(second.exec(List.of("dqlite", "leader", "--json")).ok().out()).doesNotContain(second.name);
 		second.kill();
 		assertThat(sql("INSERT INTO t VALUES (4); SELECT 'sum ' || sum(x) FROM t")).contains("sum 7");
+		assertThat(this.archive).isNotEmptyDirectory();
 	}
 
 	private void awaitAllReady() {
@@ -269,6 +273,7 @@ class StatefulSetTests {
 				.replaceAll((pod) -> StatefulSetTests.this.pods.get(Integer.parseInt(pod.group(1))).name)
 				.replace(".dqlite:", ":")
 				.replace(":9001", ":" + StatefulSetTests.this.port)
+				.replace("/mnt/backups/dqlite", StatefulSetTests.this.archive.toString())
 				.replace("/run/dqlite", file("run").toString())
 				.replace("/var/lib/dqlite", volume().toString());
 		}
