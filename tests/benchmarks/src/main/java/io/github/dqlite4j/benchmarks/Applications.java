@@ -81,15 +81,10 @@ final class Applications implements Deployment {
 	}
 
 	private List<String> embeddedNode(int index) {
-		List<String> properties = new ArrayList<>(List.of(DQLITE + "database=" + Database.NAME,
-				DQLITE + "busy-timeout=60s", DQLITE + "node.data-dir=" + this.directory.resolve("node-" + index),
-				DQLITE + "node.address=" + this.nodes.get(index),
-				DQLITE + "node.join=" + String.join(",", this.nodes)));
-		this.settings.forEach((key, value) -> properties.add(DQLITE + "node." + key + "=" + value));
-		properties.add(DQLITE + "strict=" + this.setup.recommended());
-		if (this.setup.secret() != null) {
-			properties.add(DQLITE + "secret=${DQLITE_SECRET}");
-		}
+		List<String> properties = new ArrayList<>(
+				List.of(DQLITE + "database=" + Database.NAME, DQLITE + "busy-timeout=60s"));
+		this.setup.properties(this.nodes, index, this.directory, this.settings)
+			.forEach((key, value) -> properties.add(DQLITE + key + "=" + value));
 		return properties;
 	}
 

@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param single whether there is one server instead of three; dqlite's node is then
  * embedded in the JVM of its clients
- * @param recommended whether dqlite has strict, a secret and an archive, and PostgreSQL
+ * @param recommended whether dqlite has the configuration for production, and PostgreSQL
  * has TLS and archives its WAL
  */
 record Setup(boolean single, boolean recommended) {
 
 	static final Setup PLAIN_CLUSTER = new Setup(false, false);
 
-	private static final String STRICT = "&strict=true";
+	private static final String RECOMMENDED_KEYS = "&strict=true&abortOnError=true";
 
 	/**
 	 * Return the secret for a dqlite URL that ends with {@link #urlKeys()}.
 	 */
 	static @Nullable String secretFor(String url) {
-		return secret(url.contains(STRICT));
+		return secret(url.contains(RECOMMENDED_KEYS));
 	}
 
 	private static @Nullable String secret(boolean recommended) {
@@ -50,7 +50,7 @@ record Setup(boolean single, boolean recommended) {
 	}
 
 	String urlKeys() {
-		return this.recommended ? STRICT : "";
+		return this.recommended ? RECOMMENDED_KEYS : "";
 	}
 
 	int servers() {
@@ -67,6 +67,24 @@ record Setup(boolean single, boolean recommended) {
 			settings.putIfAbsent("archive", "file:" + Files.createDirectories(directory.resolve("archive")));
 		}
 		return settings;
+	}
+
+	/**
+	 * Return the properties below {@code spring.datasource.dqlite} for an application
+	 * that embeds one of the nodes.
+	 */
+	Map<String, String> properties(List<String> nodes, int index, Path directory, Map<String, String> nodeSettings) {
+		Map<String, String> properties = new LinkedHashMap<>();
+		properties.put("strict", Boolean.toString(this.recommended));
+		properties.put("abort-on-error", Boolean.toString(this.recommended));
+		if (secret() != null) {
+			properties.put("secret", "${DQLITE_SECRET}");
+		}
+		properties.put("node.address", nodes.get(index));
+		properties.put("node.join", String.join(",", nodes));
+		properties.put("node.data-dir", directory.resolve("node-" + index).toString());
+		nodeSettings.forEach((key, value) -> properties.put("node." + key, value));
+		return properties;
 	}
 
 	String title() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the nodes and clients of a run are configured.
  *
- * @param strict whether the clients set {@code strict}
+ * @param strict whether the clients set {@code strict} and {@code abortOnError}
  * @param secret the secret of the cluster, or {@code null} for plain text
  * @param archive whether the nodes write an archive
  * @param megabytes the memory limit of each node, or 0 for none
@@ -62,7 +62,8 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 * @param database its name
 	 */
 	public String url(List<String> nodes, String database) {
-		return "jdbc:dqlite://" + String.join(",", nodes) + "/" + database + "?strict=" + this.strict;
+		return "jdbc:dqlite://" + String.join(",", nodes) + "/" + database + "?strict=" + this.strict + "&abortOnError="
+				+ this.strict;
 	}
 
 	/**

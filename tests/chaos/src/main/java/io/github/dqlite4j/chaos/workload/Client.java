@@ -57,6 +57,13 @@ public final class Client {
 	}
 
 	/**
+	 * Return whether a failed statement aborts its transaction.
+	 */
+	boolean abortsOnError() {
+		return this.setup.strict();
+	}
+
+	/**
 	 * Run a transaction once.
 	 * @param mode the transaction mode
 	 * @param work the content of the transaction

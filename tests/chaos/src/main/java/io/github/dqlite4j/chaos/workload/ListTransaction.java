@@ -127,6 +127,11 @@ final class ListTransaction {
 		if (choice == 0) {
 			this.accesses.add(new Read(list, ListStatements.touch(connection, list)));
 		}
+		else if (choice == 1 && inTransaction && this.client.abortsOnError()) {
+			Savepoint savepoint = connection.setSavepoint();
+			provoke(connection, list);
+			connection.rollback(savepoint);
+		}
 		else if (choice == 1) {
 			provoke(connection, list);
 		}
