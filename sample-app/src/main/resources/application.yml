@@ -4,6 +4,7 @@ spring:
   datasource:
     dqlite:
       strict: true # follow PostgreSQL's rules
+      abort-on-error: true # a failed statement aborts its transaction
       unicode-order: false # sort by code point; true puts adam before Zoe
       versions:
         enabled: true

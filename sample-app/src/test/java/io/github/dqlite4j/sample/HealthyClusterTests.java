@@ -18,8 +18,8 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the logs of the cluster of {@code -Pcluster}, which has the recommended
- * configuration: three instances with {@code strict}, a secret and an archive.
+ * Tests the logs of the cluster of {@code -Pcluster}, which has the configuration for
+ * production.
  */
 @DisabledIfSystemProperty(named = "spring.profiles.active", matches = "h2")
 @Tag("slow")

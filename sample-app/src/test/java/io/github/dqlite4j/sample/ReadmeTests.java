@@ -77,9 +77,21 @@ class ReadmeTests {
 	}
 
 	@Test
-	void firstExampleAndSampleAreStrict() throws IOException {
-		assertThat(bind(blocks("yaml").get(0)).getStrict()).isTrue();
-		assertThat(bind(read("sample-app/src/main/resources/application.yml")).getStrict()).isTrue();
+	void speedsAreThoseOfTheBenchmarks() {
+		List<String> ratios = Pattern.compile("\\| [\\d.]+( to [\\d.]+)? \\|")
+			.matcher(this.readme)
+			.results()
+			.map(MatchResult::group)
+			.toList();
+		assertThat(ratios).isNotEmpty();
+		assertThat(read("docs/project/benchmarks.md").split("```")[0]).contains(ratios);
+	}
+
+	@Test
+	void sampleFollowsTheSameRulesWithoutItsCluster() throws IOException {
+		DqliteProperties properties = bind(read("sample-app/src/main/resources/application.yml"));
+		assertThat(properties.getStrict()).isTrue();
+		assertThat(properties.getAbortOnError()).isTrue();
 	}
 
 	@Test
