@@ -33,7 +33,7 @@ public final class WriteEffectQueries {
 	 */
 	public static final String MAY_ROLL_BACK = """
 			SELECT EXISTS (SELECT 1 FROM (SELECT sql FROM sqlite_schema UNION ALL SELECT sql FROM sqlite_temp_schema)
-				WHERE sql LIKE '%ROLLBACK%'), schema_version FROM pragma_schema_version""";
+				WHERE sql LIKE '%ROLLBACK%'), schema_version & 32767 FROM pragma_schema_version""";
 
 	/**
 	 * Selects the tables whose rows a foreign key deletes or changes.

@@ -193,6 +193,14 @@ final class KnownTables {
 	}
 
 	/**
+	 * Return a table if it was read before. This sends nothing.
+	 */
+	@Nullable Table known(String name) {
+		Map<String, Table> found = this.tables.getOrDefault(name.toLowerCase(Locale.ROOT), Map.of());
+		return found.getOrDefault("temp", found.get("main"));
+	}
+
+	/**
 	 * Return the labels of an enum. They are taken from a column, because only then the
 	 * version of the schema changes with them.
 	 */

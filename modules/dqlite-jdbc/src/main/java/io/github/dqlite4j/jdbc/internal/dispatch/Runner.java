@@ -74,7 +74,7 @@ public final class Runner {
 		this.translations = new Translations(this.executor, this.sessions, this.schemas, () -> this.shared);
 		this.sequences = new SequenceStatements(this.executor, this::options,
 				(statement, steps, deadline) -> SchemaStatements.run(this, statement, steps, deadline));
-		this.slow = new SlowStatements(this.sessions);
+		this.slow = new SlowStatements(this.sessions, this.translations::knownTable);
 	}
 
 	/**

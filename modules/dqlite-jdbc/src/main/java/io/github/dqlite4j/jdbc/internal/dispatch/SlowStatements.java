@@ -6,6 +6,7 @@ import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -13,6 +14,7 @@ import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -36,6 +38,8 @@ final class SlowStatements {
 
 	private final SessionHolder sessions;
 
+	private final Function<String, @Nullable Table> tables;
+
 	private final long thresholdNanos;
 
 	/**
@@ -48,7 +52,8 @@ final class SlowStatements {
 
 	private int innerDepth;
 
-	SlowStatements(SessionHolder sessions) {
+	SlowStatements(SessionHolder sessions, Function<String, @Nullable Table> tables) {
+		this.tables = tables;
 		this.sessions = sessions;
 		this.thresholdNanos = sessions.cluster().options().slowQueryThreshold().toNanos();
 	}
@@ -134,7 +139,7 @@ final class SlowStatements {
 					(timed.failure != null) ? ", failed with " + timed.failure.getSQLState() : "",
 					line(SqlTokens.withoutValues(timed.statement.sql()))
 							+ (timed.statement.has(SqlStatement.Trait.LOCKS_ROWS) ? " FOR UPDATE" : ""),
-					line(plan(timed)));
+					plan(timed));
 		}
 	}
 
@@ -149,11 +154,20 @@ final class SlowStatements {
 		try {
 			List<List<String>> steps = this.sessions.explain(QueryPlan.PREFIX + timed.sent, timed.parameters);
 			return steps.isEmpty() ? "none"
-					: steps.stream().map((step) -> step.get(3)).collect(Collectors.joining("; "));
+					: line(steps.stream().map((step) -> step.get(3)).collect(Collectors.joining("; ")))
+							+ proposal(timed, steps);
 		}
 		catch (IOException | EngineException | NotRepeatableException | IllegalArgumentException ex) {
 			return "not available now, use EXPLAIN";
 		}
+	}
+
+	private String proposal(Timed timed, List<List<String>> steps) {
+		if (timed.total() - timed.lockWaitNanos < this.thresholdNanos) {
+			return "";
+		}
+		List<String> indexes = MissingIndexes.of(timed.statement.sql(), steps, this.tables);
+		return indexes.isEmpty() ? "" : " | proposed index: " + line(String.join("; ", indexes));
 	}
 
 	private static String line(String text) {

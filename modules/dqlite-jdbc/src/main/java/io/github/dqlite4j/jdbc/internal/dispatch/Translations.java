@@ -179,6 +179,10 @@ final class Translations {
 		this.cache.clear();
 	}
 
+	@Nullable Table knownTable(String name) {
+		return this.tables.known(name);
+	}
+
 	long generation() {
 		return this.generation;
 	}
