@@ -10,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 public final class Parameters {
 
 	/**
+	 * How many versions of a schema the mark of a request tells apart. New statistics
+	 * raise the version by this number, and so keep its mark.
+	 */
+	public static final int SCHEMA_MARKS = 0x8000;
+
+	/**
 	 * No values.
 	 */
 	public static final Parameters NONE = new Parameters(new Object[0], -1);

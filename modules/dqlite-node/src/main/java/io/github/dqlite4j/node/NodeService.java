@@ -6,6 +6,7 @@ import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
+import io.github.dqlite4j.node.internal.statistics.StatisticsKeeper;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
@@ -24,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param membership the known members
  * @param handover the handover before it stops
  * @param indexes checks the indexes after an upgrade
+ * @param statistics updates the statistics of the query planner
  * @param archiver archives its commits, or {@code null}
  */
 record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, Transport transport, NodeAgent agent,
-		Membership membership, Handover handover, IndexUpgrade indexes, @Nullable Archiver archiver) {
+		Membership membership, Handover handover, IndexUpgrade indexes, StatisticsKeeper statistics,
+		@Nullable Archiver archiver) {
 
 	/**
 	 * Return why the node has stopped replicating.
@@ -47,6 +50,7 @@ record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, Tr
 	<E extends Exception> void stop(Collection<DatabaseName> databases, BeforeStop<E> before) throws E {
 		this.agent.close();
 		this.indexes.close();
+		this.statistics.close();
 		this.handover.holdBackWriters(databases);
 		try {
 			before.run();

@@ -34,6 +34,7 @@ import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.internal.restore.FirstData;
 import io.github.dqlite4j.node.internal.restore.SuccessorCheck;
+import io.github.dqlite4j.node.internal.statistics.StatisticsKeeper;
 import io.github.dqlite4j.node.membership.ClusterJoin;
 import io.github.dqlite4j.node.membership.Formation;
 import io.github.dqlite4j.node.membership.Handover;
@@ -364,16 +365,18 @@ final class NodeStartup {
 		NodeAgent agent = new NodeAgent(identity, own,
 				() -> NodeMemory.problem(new NodeClient(own, ANSWER_TIMEOUT), this.directory.path()), membership,
 				takeover, roles, transport, this.settings.time(NodeKey.ROLES_INTERVAL));
+		StatisticsKeeper statistics = new StatisticsKeeper(identity.id(), own);
 		boolean serves = false;
 		try {
 			agent.start();
 			indexes.atStart(deadline);
+			statistics.start();
 			ClusterIdentity known = cluster.identity();
 			logger.info("Started dqlite node {} at {} in {} ({}), built from commit {}", identity.displayId(),
 					identity.address(), this.directory.path(),
 					(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
 			NodeService service = new NodeService(identity, node, new FileWatch(this.directory.path(), node), transport,
-					agent, membership, new Handover(identity, own, transport), indexes,
+					agent, membership, new Handover(identity, own, transport), indexes, statistics,
 					startArchiver(own, membership, node));
 			serves = true;
 			return service;
@@ -382,6 +385,7 @@ final class NodeStartup {
 			if (!serves) {
 				agent.close();
 				indexes.close();
+				statistics.close();
 			}
 		}
 	}

@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -88,6 +89,29 @@ public final class NodeSession implements Closeable {
 	}
 
 	/**
+	 * Open a database of the bundled engine, as {@link #open(DatabaseName)} does.
+	 * @param database the database
+	 * @param lockWait how long a write waits for the lock
+	 * @throws IOException if the node refuses or does not answer
+	 */
+	public void open(DatabaseName database, Duration lockWait) throws IOException {
+		ask(Request.introduce(MEMBER_NAME, false, lockWait.toMillis()), Response.Empty.class);
+		ask(Request.open(database), Response.Empty.class);
+	}
+
+	/**
+	 * List the connections that have a database open.
+	 * @return all but those of nodes
+	 * @throws IOException if the node refuses or does not answer
+	 */
+	public List<OpenConnection> clients() throws IOException {
+		return OpenConnection.read(this.endpoint.toString(), ask(Request.connections(), RowBatch.class))
+			.stream()
+			.filter((connection) -> !connection.client().equals(MEMBER_NAME))
+			.toList();
+	}
+
+	/**
 	 * Run a query in the open database, as {@link #ask} does.
 	 * @param sql the query, whose first column is text
 	 * @param parameters the parameter values
@@ -95,15 +119,30 @@ public final class NodeSession implements Closeable {
 	 * @throws IOException if the node rejects the query or does not answer in time
 	 */
 	public List<String> texts(String sql, Parameters parameters) throws IOException {
+		return rows(sql, parameters).stream().map((row) -> row.get(0)).toList();
+	}
+
+	/**
+	 * Run a query in the open database, as {@link #ask} does.
+	 * @param sql a query that returns only texts
+	 * @param parameters its values
+	 * @return the rows
+	 * @throws IOException if the node refuses or does not answer
+	 */
+	public List<List<String>> rows(String sql, Parameters parameters) throws IOException {
 		Request request = Request.query(sql, parameters);
-		List<String> texts = new ArrayList<>();
+		List<List<String>> rows = new ArrayList<>();
 		RowBatch batch = ask(request, RowBatch.class);
 		while (true) {
 			while (batch.next()) {
-				texts.add(batch.getText(0));
+				List<String> row = new ArrayList<>();
+				for (int i = 0; i < batch.columnNames().size(); i++) {
+					row.add(batch.getText(i));
+				}
+				rows.add(row);
 			}
 			if (batch.isLast()) {
-				return texts;
+				return rows;
 			}
 			batch = expect(RowBatch.class, request,
 					Response.decodeFollowing(this.reader.read(this.channel.input()), batch));

@@ -89,6 +89,10 @@ final class JoinedStatements {
 			throws SQLException {
 		List<Response> outcomes = this.retry.run(sql, batch, false, deadline, (session) -> requireLeader(session,
 				session.executeBatch(sql, batch, this.sessions.timeouts().ofExchange(deadline))));
+		if (!outcomes.isEmpty() && outcomes.get(0) instanceof Response.Failure first
+				&& FailureKind.of(first) == FailureKind.STALE_SNAPSHOT && this.retry.renewSnapshot(deadline)) {
+			return batch(statement, sql, batch, deadline);
+		}
 		this.recording.add(statement, sql, batch.subList(0, outcomes.size()), outcomes);
 		return outcomes;
 	}

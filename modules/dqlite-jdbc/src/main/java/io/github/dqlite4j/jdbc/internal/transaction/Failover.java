@@ -6,6 +6,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.Objects;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.net.Deadline;
@@ -13,10 +14,12 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.replay.Exchanges;
 import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
+import io.github.dqlite4j.jdbc.internal.replay.Recording;
 import io.github.dqlite4j.jdbc.internal.replay.failover.FailoverReplay;
 import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
 import io.github.dqlite4j.jdbc.internal.session.Backoff;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,7 +114,7 @@ final class Failover {
 		}
 		boolean replayed = false;
 		try {
-			replayOnNextLeader(prepare(lost), loss, backoff, deadline);
+			replayOnNextLeader(prepare(lost, true), loss, backoff, deadline);
 			replayed = true;
 			this.sessions.cluster().failovers().replayed();
 			logger.debug("A transaction was replayed after the loss of {}: {}", lost.node(), loss.getMessage());
@@ -140,7 +143,7 @@ final class Failover {
 		}
 		boolean replayed = false;
 		try {
-			FailoverReplay replay = prepare(this.session);
+			FailoverReplay replay = prepare(this.session, true);
 			if (replay.addsOnlyEvents()) {
 				this.needsRoom = true;
 				this.sessions.discard();
@@ -160,6 +163,60 @@ final class Failover {
 			}
 		}
 		return replayed;
+	}
+
+	/**
+	 * Replay a transaction whose first write was refused for its old snapshot, if the
+	 * leader has written statistics since. An application with one writer expects no such
+	 * conflict.
+	 * @return whether it is open again; if not, it can only be rolled back
+	 */
+	boolean replayAfterStatistics(Backoff backoff, Deadline deadline) {
+		Session stale = this.session;
+		if (stale == null || stale != this.sessions.current() || !this.transaction.isUsable()) {
+			return false;
+		}
+		boolean keepsSession = true;
+		try {
+			FailoverReplay replay = prepare(stale, false);
+			keepsSession = false;
+			if (!hasNewStatistics(stale, this.sessions.timeouts().ofExchange(deadline))) {
+				keepsSession = true;
+				return false;
+			}
+			this.sessions.discard();
+			keepsSession = attempt(replay, backoff, deadline);
+			return keepsSession;
+		}
+		catch (NotRepeatableException | SQLException | IOException | EngineException ex) {
+			logger.debug("A transaction with an old snapshot was not replayed: {}", ex.getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			if (!keepsSession) {
+				this.sessions.discard();
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * This replaces the transaction of the session by an empty one.
+	 */
+	private static boolean hasNewStatistics(Session stale, Deadline deadline) throws IOException, EngineException {
+		long before = schemaVersion(stale, deadline);
+		stale.rollback(deadline);
+		long now = schemaVersion(stale, deadline);
+		stale.begin(Recording.START_SQL, deadline);
+		return now != before && (now - before) % Parameters.SCHEMA_MARKS == 0;
+	}
+
+	private static long schemaVersion(Session session, Deadline deadline) throws IOException, EngineException {
+		try (RowStream rows = session.query("PRAGMA schema_version", Parameters.NONE, () -> deadline)) {
+			return rows.next() ? rows.row().getLong(0) : 0;
+		}
 	}
 
 	/**
@@ -208,13 +265,14 @@ final class Failover {
 				&& !this.sessions.isClosed();
 	}
 
-	private FailoverReplay prepare(Session lost) throws NotRepeatableException {
+	private FailoverReplay prepare(Session lost, boolean mayHaveLocked) throws NotRepeatableException {
 		ConnectionOptions options = this.sessions.cluster().options();
 		if (!options.replay()) {
 			throw new NotRepeatableException(Refusal.DISABLED, "the connection has replay=false");
 		}
 		requireEngine(lost);
-		if (this.sessions.threadUse().hasUsedOtherConnection() && !this.transaction.recording().ignoresQueries()) {
+		if (mayHaveLocked && this.sessions.threadUse().hasUsedOtherConnection()
+				&& !this.transaction.recording().ignoresQueries()) {
 			throw new NotRepeatableException(Refusal.OTHER_CONNECTION,
 					"its thread has used another connection meanwhile");
 		}
@@ -229,7 +287,7 @@ final class Failover {
 		}
 		FailoverReplay replay = new FailoverReplay(this.transaction.recording());
 		// last, so that the option is only advised where it would help
-		if (this.transaction.recording().hasExplicitLock() && !options.replayLocked()) {
+		if (mayHaveLocked && this.transaction.recording().hasExplicitLock() && !options.replayLocked()) {
 			throw new NotRepeatableException(Refusal.LOCK, "it has taken a lock, which was free in between. "
 					+ "If your locks only guard what their own transactions read, set replayLocked=true");
 		}

@@ -223,6 +223,9 @@ public final class Retry {
 			if (commits && inside && EventRoom.isAtQuota(failure)) {
 				return this.transaction.failover().replayWithRoom(backoff, deadline);
 			}
+			if (inside && !commits && kind == FailureKind.STALE_SNAPSHOT) {
+				return renewSnapshot(deadline);
+			}
 			if (!kind.endsSession()) {
 				return awaitLock(kind, session, busy.earlier(deadline), backoff);
 			}
@@ -243,6 +246,16 @@ public final class Retry {
 							"The thread was interrupted while it waited for a leader; nothing was executed", ex)
 					: SqlExceptions.timedOut("The thread was interrupted while it waited for the write lock", ex);
 		}
+	}
+
+	/**
+	 * Move the transaction to a new snapshot, if new statistics have outdated its own.
+	 * @param deadline when to give up
+	 * @return whether the refused write can be repeated
+	 */
+	public boolean renewSnapshot(Deadline deadline) {
+		return this.transaction.failover()
+			.replayAfterStatistics(new Backoff(this.sessions.timeouts().ofLeaderSearch(deadline)), deadline);
 	}
 
 	/**

@@ -1,0 +1,71 @@
+package io.github.dqlite4j.node.internal.statistics;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.protocol.Parameters;
+
+/**
+ * The content of {@code sqlite_stat1}.
+ *
+ * @param schemaVersion the version of the schema when it was read
+ * @param tables the statistics by the names of their tables
+ */
+record StoredStatistics(int schemaVersion, Map<String, TableStatistics> tables) {
+
+	private static final String VERSION = "SELECT CAST(schema_version AS TEXT) FROM pragma_schema_version";
+
+	private static final String EXISTS = "SELECT name FROM sqlite_schema WHERE name = 'sqlite_stat1'";
+
+	private static final String ROWS = "SELECT format('%s', tbl), format('%s', idx), format('%s', stat) FROM sqlite_stat1";
+
+	static StoredStatistics read(NodeSession session) throws IOException {
+		int version = Integer.parseInt(session.texts(VERSION, Parameters.NONE).get(0));
+		Map<String, TableStatistics> tables = new HashMap<>();
+		if (!session.texts(EXISTS, Parameters.NONE).isEmpty()) {
+			for (List<String> row : session.rows(ROWS, Parameters.NONE)) {
+				tables.computeIfAbsent(row.get(0), (table) -> new TableStatistics(new HashMap<>()))
+					.byIndex()
+					.put(row.get(1), row.get(2));
+			}
+		}
+		return new StoredStatistics(version, tables);
+	}
+
+	TableStatistics of(String table) {
+		return this.tables.getOrDefault(table, TableStatistics.NONE);
+	}
+
+	/**
+	 * Return the statements that replace the statistics of some tables. Other connections
+	 * only load them with a new version of the schema. That version has the same mark, so
+	 * no translated statement is refused.
+	 */
+	List<String> replacing(Map<String, TableStatistics> changes) {
+		// this only creates sqlite_stat1
+		List<String> statements = new ArrayList<>(List.of("ANALYZE sqlite_schema"));
+		statements.add(changes.keySet()
+			.stream()
+			.map(StoredStatistics::literal)
+			.collect(Collectors.joining(", ", "DELETE FROM sqlite_stat1 WHERE tbl IN (", ")")));
+		List<String> rows = new ArrayList<>();
+		changes.forEach((table, statistics) -> statistics.byIndex()
+			.forEach((index, stat) -> rows.add("(%s, %s, '%s')".formatted(literal(table),
+					index.equals(TableStatistics.TABLE) ? "NULL" : literal(index), stat))));
+		if (!rows.isEmpty()) {
+			statements.add("INSERT INTO sqlite_stat1 VALUES " + String.join(", ", rows));
+		}
+		statements.add("PRAGMA schema_version = " + (this.schemaVersion + Parameters.SCHEMA_MARKS));
+		return statements;
+	}
+
+	private static String literal(String text) {
+		return "'" + text.replace("'", "''") + "'";
+	}
+
+}

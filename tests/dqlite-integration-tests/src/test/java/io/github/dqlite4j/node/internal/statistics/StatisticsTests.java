@@ -1,0 +1,318 @@
+package io.github.dqlite4j.node.internal.statistics;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.protocol.DatabaseName;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.ClusterProcesses;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * The statistics that the leader keeps. Most tests start its rounds themselves.
+ */
+class StatisticsTests {
+
+	private static final String TABLES = """
+			create table shop (id int primary key, name text, n int);
+			insert into shop values (0, 'a', 0), (1, 'b', 0);
+			create table sale (id bigint primary key, shop int references shop, status text, made timestamp, mail text);
+			create index by_status on sale (status); create index by_made on sale (made);
+			create index by_shop on sale (shop); create index by_mail on sale (lower(mail))""";
+
+	private static final String MONTH = "select id from sale where status = 'done' and made >= '2025-12-01' and made < '2026-01-01'";
+
+	@RegisterExtension
+	static final Nodes nodes = new Nodes();
+
+	private static ClusterProcesses cluster;
+
+	private final DatabaseName database = new DatabaseName(UUID.randomUUID().toString());
+
+	private final DatabaseStatistics statistics = new DatabaseStatistics(this.database, () -> 0);
+
+	private long logIndex;
+
+	private Connection connection;
+
+	@BeforeAll
+	static void startCluster() {
+		cluster = nodes.cluster();
+	}
+
+	@BeforeEach
+	void createTables() throws SQLException {
+		this.connection = DriverManager.getConnection(url());
+		execute(TABLES);
+	}
+
+	@AfterEach
+	void close() throws SQLException {
+		this.connection.close();
+	}
+
+	@Test
+	@Tag("slow")
+	void eachLeaderKeepsThemWithoutBeingAsked() throws Exception {
+		insert(1, 10_000);
+		Awaiting.until("the plan changes", () -> plan(MONTH).contains("by_made"));
+		changeLeader();
+		insert(10_001, 21_000);
+		Awaiting.until("the growth is noticed", () -> stat("by_made").startsWith("21000 "));
+	}
+
+	@Test
+	void preparedStatementOfAnOpenConnectionGetsTheNewPlan() throws Exception {
+		this.connection.setAutoCommit(false);
+		insert(1, 10_000);
+		for (int i = 0; i < 3; i++) {
+			assertThat(Sql.number(this.connection, MONTH + " limit 1")).as("first by status").isEqualTo(1);
+		}
+		this.connection.setAutoCommit(true);
+		update();
+		assertThat(Sql.number(this.connection, MONTH + " limit 1")).as("first by time").isEqualTo(31 * 24);
+	}
+
+	@Test
+	void nothingIsWrittenForSmallTablesOrSmallChanges() throws Exception {
+		insert(1, 9000);
+		assertUpdateWritesNothing();
+		insert(9001, 10_000);
+		update();
+		assertUpdateWritesNothing();
+		insert(10_001, 12_000);
+		assertUpdateWritesNothing();
+		assertThat(this.statistics.isDue(this.logIndex)).isFalse();
+	}
+
+	@Test
+	void rareValuesAndSmallTablesKeepTheirIndexes() throws Exception {
+		execute("create table fresh (id int primary key, a int, b int); create index by_a on fresh (a)");
+		insert(1, 30_000);
+		update();
+		assertThat("""
+				sale where status = 'new' => by_status
+				sale where status in ('a', 'b', 'c', 'd') => by_status
+				sale where status = 'new' order by made desc limit 20 => by_status
+				sale where status = 'new' order by id limit 20 => by_status
+				sale where status in ('a', 'b') order by id limit 20 => by_status
+				sale where status = 'new' and made < '2026-01-01' order by made limit 20 => by_status
+				sale where status = 'new' and id > 5 order by id limit 20 => by_status
+				sale join shop on shop.id = shop where status = 'new' => by_status
+				sale where lower(mail) = 'a' => by_mail
+				sale where lower(mail) like 'a%' => by_mail
+				sale where made in ('2025-12-01', '2025-12-02') => by_made
+				sale join shop on shop.id = shop where name = 'a' => by_shop
+				fresh where a = 1 => by_a
+				fresh f join fresh g on f.b = g.a => by_a
+				fresh f join fresh g on f.b = g.b => AUTOMATIC
+				sale s left join sale t on lower(s.status) = lower(t.status) => AUTOMATIC""".lines()).allSatisfy(
+				(line) -> assertThat(plan("select * from " + line.split(" => ")[0])).contains(line.split(" => ")[1]));
+	}
+
+	@Test
+	void theyFollowMigrations() throws Exception {
+		insert(1, 10_000);
+		update();
+		execute("alter table sale add \"it's\" int; create index by_new on sale (\"it's\" desc, made)");
+		update();
+		assertThat(stat("by_new")).startsWith("10000 10 1 ");
+		execute("update sale set \"it's\" = id % 100; alter table sale alter mail type varchar(50)");
+		execute("alter table sale rename to \"sale's\"; create virtual table words using fts5(word)");
+		update();
+		assertThat(stat("by_new")).startsWith("10000 100 1 ");
+		assertThat(Sql.rows(this.connection, "select tbl from sqlite_stat1")).contains("sale's").doesNotContain("sale");
+	}
+
+	@Test
+	void theyAreNoChangeOfVersions() throws Exception {
+		this.connection.close();
+		this.connection = DriverManager.getConnection(url() + "?versions=true");
+		insert(1, 10_000);
+		execute("call dolt_commit('-Am', 'first')");
+		execute("call dolt_branch('before')");
+		update();
+		assertThat(Sql.rows(this.connection, "select * from dolt_status")).isEmpty();
+		execute("call dolt_branch('after')");
+		assertThat(Sql.rows(url() + "/after", "select idx from sqlite_stat1")).contains("by_made");
+		for (String branch : List.of("before", "after")) {
+			Sql.execute(url() + "/" + branch, "update sale set status = 'new' where id = " + branch.length(),
+					"call dolt_commit('-Am', 'second')");
+			execute("call dolt_merge('" + branch + "')");
+			execute("call dolt_branch('-d', '" + branch + "')");
+		}
+		assertThat(Sql.number(this.connection, "select count(*) from sale where status = 'new'")).isEqualTo(2);
+		assertThat(Sql.rows(this.connection, "select * from dolt_status")).isEmpty();
+	}
+
+	@Test
+	void thoseOfAUserStayUntilTheTableHasGrownTenfold() throws Exception {
+		insert(1, 1100);
+		execute("analyze");
+		insert(1101, 10_000);
+		update();
+		assertThat(stat("by_status")).isEqualTo("1100 1100");
+		insert(10_001, 11_000);
+		update();
+		assertThat(stat("by_status")).startsWith("11000 ");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "begin deferred; select * from shop", "begin immediate" })
+	void writeGivesWayToAnOpenTransaction(String begin) throws Exception {
+		insert(1, 10_000);
+		execute(begin);
+		long version = Sql.number(url(), "pragma schema_version");
+		update();
+		assertThat(Sql.number(url(), "pragma schema_version")).isEqualTo(version);
+		execute("update shop set n = 1; commit");
+		update();
+		assertThat(plan(MONTH)).contains("by_made");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "update shop set n = 1", "update shop set n = 1 returning id",
+			"select * from shop for update; update shop set n = 1", "savepoint s; update shop set n = 1; release s" })
+	void snapshotThatTheyOvertakeCanStillWrite(String write) throws Exception {
+		execute("begin deferred; select * from shop");
+		writeAtOnce();
+		execute(write + "; commit");
+		assertThat(Sql.number(url(), "select sum(n) from shop")).isEqualTo(2);
+	}
+
+	@Test
+	void theyHideNoConflict() throws Exception {
+		execute("begin deferred; select * from shop");
+		writeAtOnce();
+		Sql.execute(url(), "update shop set n = 5");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute("update shop set n = 1"))
+			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"));
+		execute("rollback");
+		assertThat(Sql.number(this.connection, "select sum(n) from shop")).isEqualTo(10);
+	}
+
+	@Test
+	void transactionIsReplayedOnALeaderWithNewStatistics() throws Exception {
+		execute("begin deferred; select * from shop");
+		changeLeader();
+		writeAtOnce();
+		execute("update shop set n = 1; commit");
+		assertThat(Sql.number(url(), "select sum(n) from shop")).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 1", "2, 20", "4, 1", "4, 3", "4, 20", "8, 20" })
+	void onlyWriterNeverFails(int isolation, int batch) throws Exception {
+		FutureTask<Boolean> writes = new FutureTask<>(() -> {
+			for (int i = 0; i < 10; i++) {
+				writeAtOnce();
+			}
+			return true;
+		});
+		this.connection.setTransactionIsolation(isolation);
+		this.connection.setAutoCommit(false);
+		new Thread(writes).start();
+		int rows = 0;
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into sale (id) values (?)")) {
+			while (!writes.isDone()) {
+				assertThat(Sql.number(this.connection, "select count(*) from sale")).isEqualTo(rows);
+				for (int i = 0; i < batch; i++) {
+					insert.setInt(1, ++rows);
+					insert.addBatch();
+				}
+				insert.executeBatch();
+				this.connection.commit();
+			}
+		}
+		assertThat(writes.get()).isTrue();
+	}
+
+	/**
+	 * Write statistics without regard to open transactions, as for one that begins during
+	 * their commit.
+	 */
+	private void writeAtOnce() throws IOException {
+		try (NodeSession session = leaderSession()) {
+			session.open(this.database, Awaiting.DEADLINE);
+			session.ask(Request.execute("BEGIN IMMEDIATE", Parameters.NONE), Response.Result.class);
+			List<String> statements = StoredStatistics.read(session).replacing(Map.of("shop", TableStatistics.NONE));
+			session.ask(Request.execute(String.join(";", statements), Parameters.NONE), Response.Result.class);
+			session.ask(Request.execute("COMMIT", Parameters.NONE), Response.Result.class);
+		}
+	}
+
+	private void assertUpdateWritesNothing() throws Exception {
+		long before = Sql.number(this.connection, "pragma data_version");
+		update();
+		assertThat(Sql.number(this.connection, "pragma data_version")).isEqualTo(before);
+	}
+
+	private void update() throws IOException {
+		try (NodeSession session = leaderSession()) {
+			this.statistics.update(session, ++this.logIndex);
+		}
+	}
+
+	private static NodeSession leaderSession() throws IOException {
+		return new NodeSession(TcpAddress.of(NodeAddress.parse(cluster.leader().address())), Duration.ofMinutes(1));
+	}
+
+	private static void changeLeader() {
+		NodeProcess next = cluster.others(cluster.leader()).get(0);
+		cluster.transferLeadershipTo(next);
+	}
+
+	private void insert(int first, int last) throws SQLException {
+		execute("insert into sale select i, i % 2, 'done', timestamp '2026-01-01' - i * interval '1 hour', 'm' || i"
+				+ " from generate_series(" + first + ", " + last + ") i");
+	}
+
+	private String stat(String index) throws SQLException {
+		return String.join(";", Sql.rows(this.connection, "select stat from sqlite_stat1 where idx = '" + index + "'"));
+	}
+
+	private String plan(String query) throws SQLException {
+		return Sql.rows(this.connection, "explain " + query)
+			.stream()
+			.filter((step) -> !step.contains("COVERING INDEX by_made"))
+			.toList()
+			.toString();
+	}
+
+	private void execute(String sql) throws SQLException {
+		Sql.execute(this.connection, sql);
+	}
+
+	private String url() {
+		return cluster.url(this.database.value());
+	}
+
+}
