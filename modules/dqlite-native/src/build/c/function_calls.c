@@ -39,6 +39,16 @@ int argument_option(sqlite3_context *context, sqlite3_value *value, const char *
 	return -1;
 }
 
+bool call_is_interrupted(sqlite3_context *context)
+{
+	if (!sqlite3_is_interrupted(sqlite3_context_db_handle(context))) {
+		return false;
+	}
+	sqlite3_result_error(context, "interrupted", -1);
+	sqlite3_result_error_code(context, SQLITE_INTERRUPT);
+	return true;
+}
+
 static bool is_complete(sqlite3_context *context, sqlite3_str *text)
 {
 	if (sqlite3_str_errcode(text) == SQLITE_TOOBIG) {

@@ -22,6 +22,9 @@ int argument_int(sqlite3_value *value);
 /* Returns the position of a text among options that end with NULL. */
 int argument_option(sqlite3_context *context, sqlite3_value *value, const char *const *options);
 
+/* Makes the call fail if its statement has been interrupted. */
+bool call_is_interrupted(sqlite3_context *context);
+
 /* These two free the text. */
 void call_returns(sqlite3_context *context, sqlite3_str *text);
 void call_fails(sqlite3_context *context, sqlite3_str *message);

@@ -2,9 +2,32 @@
 
 enum { DEEPEST = 1000 };
 
-static void take_json_blanks(struct reader *r)
+struct outline {
+	const char *text;
+	struct json_part *parts;
+	int room;
+	int count;
+};
+
+static void add_part(struct outline *outline, const char *start)
 {
-	while (take_one_of(r, " \t\n\r")) {
+	if (outline->count < outline->room) {
+		outline->parts[outline->count] = (struct json_part){ (int)(start - outline->text), 1 };
+	}
+	outline->count++;
+}
+
+static void close_part(struct outline *outline, int index)
+{
+	if (index < outline->room) {
+		outline->parts[index].size = outline->count - index;
+	}
+}
+
+static inline void take_json_blanks(struct reader *r)
+{
+	while (r->at < r->end && (*r->at == ' ' || *r->at == '\t' || *r->at == '\n' || *r->at == '\r')) {
+		r->at++;
 	}
 }
 
@@ -61,9 +84,10 @@ static bool take_scalar(struct reader *r)
 			    : take_word(r, "true") || take_word(r, "false") || take_word(r, "null") || take_number(r);
 }
 
-static bool take_key(struct reader *r)
+static bool take_key(struct reader *r, struct outline *outline)
 {
 	take_json_blanks(r);
+	add_part(outline, r->at);
 	if (!take(r, '"') || !take_rest_of_string(r)) {
 		return false;
 	}
@@ -71,33 +95,43 @@ static bool take_key(struct reader *r)
 	return take(r, ':');
 }
 
-bool json_is_valid(struct reader text)
+int json_read(struct reader text, struct json_part *parts, int room)
 {
+	struct outline outline = { text.at, parts, room, 0 };
+	int open[DEEPEST];
 	char closers[DEEPEST];
 	int depth = 0;
 	do {
 		take_json_blanks(&text);
-		if (take_one_of(&text, "[{")) {
+		add_part(&outline, text.at);
+		if (take(&text, '[') || take(&text, '{')) {
 			if (depth == DEEPEST) {
-				return false;
+				return 0;
 			}
+			open[depth] = outline.count - 1;
 			closers[depth++] = text.at[-1] == '[' ? ']' : '}';
 			take_json_blanks(&text);
 			if (peek(&text) != closers[depth - 1]) {
 				continue;
 			}
 		} else if (!take_scalar(&text)) {
-			return false;
+			return 0;
 		}
 		for (take_json_blanks(&text); depth > 0 && take(&text, closers[depth - 1]); depth--) {
+			close_part(&outline, open[depth - 1]);
 			take_json_blanks(&text);
 		}
 		if (depth == 0) {
-			return text.at == text.end;
+			return text.at == text.end ? outline.count : 0;
 		}
 		if (!take(&text, ',')) {
-			return false;
+			return 0;
 		}
-	} while (closers[depth - 1] == ']' || take_key(&text));
-	return false;
+	} while (closers[depth - 1] == ']' || take_key(&text, &outline));
+	return 0;
+}
+
+bool json_is_valid(struct reader text)
+{
+	return json_read(text, NULL, 0) > 0;
 }

@@ -215,20 +215,23 @@ static bool find_next(struct matcher *m)
 	return (m->groups[0].from < from || take_at(m, &from) >= 0) && find(m, from);
 }
 
-/* Returns the empty result for finish, or NULL if the call has failed. */
-static sqlite3_str *begin(struct matcher *m, sqlite3_context *context, sqlite3_value **arguments)
+static void set_input(struct matcher *m, struct reader text, sqlite3_value *program)
 {
-	struct reader text;
-	if (!argument_text(context, arguments[0], &text)) {
-		return NULL;
-	}
-	*m = (struct matcher){ .text = text.at, .length = (int)bytes_left(&text) };
-	m->program = sqlite3_value_type(arguments[1]) == SQLITE_BLOB ? sqlite3_value_blob(arguments[1]) : NULL;
-	m->instructions = m->program != NULL ? sqlite3_value_bytes(arguments[1]) / (4 * FIELDS) : 0;
+	m->text = text.at;
+	m->length = (int)bytes_left(&text);
+	m->program = sqlite3_value_type(program) == SQLITE_BLOB ? sqlite3_value_blob(program) : NULL;
+	m->instructions = m->program != NULL ? sqlite3_value_bytes(program) / (4 * FIELDS) : 0;
+}
+
+/* Checks the header of the program, and allocates the paths. Returns false if the call has failed. */
+static bool prepare(struct matcher *m, sqlite3_context *context, struct reader text, sqlite3_value *program)
+{
+	*m = (struct matcher){ 0 };
+	set_input(m, text, program);
 	const int exit = word(m, 0, FIRST);
 	if (!require(m, exit > 0 && exit <= MOST_INSTRUCTIONS && word(m, 0, SECOND) <= MOST_GROUPS)) {
 		sqlite3_result_error(context, m->failure, -1);
-		return NULL;
+		return false;
 	}
 	/* In a round, each instruction adds at most one path or open instruction. */
 	const size_t count = (size_t)exit + 1;
@@ -236,14 +239,22 @@ static sqlite3_str *begin(struct matcher *m, sqlite3_context *context, sqlite3_v
 	m->paths = sqlite3_malloc64(size);
 	if (m->paths == NULL) {
 		sqlite3_result_error_nomem(context);
-		return NULL;
+		return false;
 	}
 	memset(m->paths, 0, size);
 	m->moved = m->paths + count;
 	m->open = (int *)(m->moved + count);
 	m->visited = m->open + count;
 	m->ends = (bool *)(m->visited + count);
-	return sqlite3_str_new(sqlite3_context_db_handle(context));
+	return true;
+}
+
+/* Returns the empty result for finish, or NULL if the call has failed. */
+static sqlite3_str *begin(struct matcher *m, sqlite3_context *context, sqlite3_value **arguments)
+{
+	struct reader text;
+	const bool is_ready = argument_text(context, arguments[0], &text) && prepare(m, context, text, arguments[1]);
+	return is_ready ? sqlite3_str_new(sqlite3_context_db_handle(context)) : NULL;
 }
 
 static void finish(struct matcher *m, sqlite3_context *context, sqlite3_str *result, bool is_null)
@@ -356,4 +367,148 @@ void sql_regexp_replace(sqlite3_context *context, sqlite3_value **arguments)
 	}
 	append_part(&m, result, (struct span){ copied, m.length });
 	finish(&m, context, result, false);
+}
+
+/*
+ * Whether there is a match does not depend on where the paths began. So a list of paths is a state, and a character always leads
+ * from it to the same next one. A statement remembers these moves, and after a few rows each character costs one lookup.
+ */
+enum { BEGINNING, MOST_STATES = 250, FOUND, NOT_FOUND, FAILED };
+
+enum { MOVES = 128 };
+
+struct state {
+	struct move {
+		unsigned key : 24; /* the code point plus 2: the end of the text is 1, and an unused move 0 */
+		unsigned target : 8;
+	} moves[MOVES];
+	unsigned hash;
+	int path_count;
+	struct path paths[];
+};
+
+struct automaton {
+	struct matcher matcher;
+	int exit;
+	int state_count;
+	struct state *states[MOST_STATES];
+};
+
+static void keep_states(struct automaton *a, int count)
+{
+	while (a->state_count > count) {
+		sqlite3_free(a->states[--a->state_count]);
+	}
+}
+
+static void free_automaton(void *automaton)
+{
+	struct automaton *a = automaton;
+	keep_states(a, 0);
+	sqlite3_free(a->matcher.paths);
+	sqlite3_free(a);
+}
+
+/* Finds or adds the state of the matcher's paths; there must be room for one. No move returns to BEGINNING, where START holds. */
+static int current_state(struct automaton *a, sqlite3_context *context)
+{
+	const struct matcher *m = &a->matcher;
+	const size_t size = (size_t)m->path_count * sizeof *m->paths;
+	unsigned hash = 0;
+	for (int i = 0; i < m->path_count; i++) {
+		hash = 31 * hash + (unsigned)m->paths[i].next;
+	}
+	for (int i = BEGINNING + 1; i < a->state_count; i++) {
+		const struct state *known = a->states[i];
+		if (known->hash == hash && known->path_count == m->path_count && memcmp(known->paths, m->paths, size) == 0) {
+			return i;
+		}
+	}
+	struct state *added = sqlite3_malloc64(sizeof *added + size);
+	if (added == NULL) {
+		sqlite3_result_error_nomem(context);
+		return FAILED;
+	}
+	*added = (struct state){ .hash = hash, .path_count = m->path_count };
+	memcpy(added->paths, m->paths, size);
+	a->states[a->state_count] = added;
+	return a->state_count++;
+}
+
+/* Returns where a character leads from a state. If all states are in use, it forgets them. */
+static int learn_move(struct automaton *a, sqlite3_context *context, int from, int at, int32_t point)
+{
+	struct matcher *m = &a->matcher;
+	m->path_count = a->states[from]->path_count;
+	memcpy(m->paths, a->states[from]->paths, (size_t)m->path_count * sizeof *m->paths);
+	m->paths[m->path_count++] = (struct path){ 1, 0 };
+	memset(m->visited, 0, ((size_t)a->exit + 1) * sizeof *m->visited);
+	m->round = 0;
+	m->steps = 0;
+	const bool found = advance(m, a->exit, at, point) >= 0;
+	if (m->failure != NULL) {
+		sqlite3_result_error(context, m->failure, -1);
+		return FAILED;
+	}
+	if (call_is_interrupted(context)) {
+		return FAILED;
+	}
+	const bool is_full = a->state_count == MOST_STATES;
+	if (is_full) {
+		keep_states(a, 1);
+		memset(a->states[BEGINNING]->moves, 0, MOVES * sizeof(struct move));
+	}
+	const bool is_over = point < 0 || (m->path_count == 0 && word(m, 1, OP) == START);
+	const int target = found ? FOUND : is_over ? NOT_FOUND : current_state(a, context);
+	if (!is_full && target != FAILED) {
+		const unsigned key = (unsigned)(point + 2);
+		a->states[from]->moves[key % MOVES] = (struct move){ key & 0xffffff, (unsigned char)target };
+	}
+	return target;
+}
+
+/* Returns NULL if the call has failed. */
+static struct automaton *new_automaton(sqlite3_context *context, sqlite3_value *program)
+{
+	static const char empty[] = "";
+	struct automaton *a = sqlite3_malloc64(sizeof *a);
+	if (a == NULL) {
+		sqlite3_result_error_nomem(context);
+		return NULL;
+	}
+	a->state_count = 0;
+	if (!prepare(&a->matcher, context, (struct reader){ empty, empty }, program) || current_state(a, context) == FAILED) {
+		free_automaton(a);
+		return NULL;
+	}
+	a->exit = word(&a->matcher, 0, FIRST);
+	return a;
+}
+
+void sql_regexp_like(sqlite3_context *context, sqlite3_value **arguments)
+{
+	struct reader text;
+	if (!argument_text(context, arguments[0], &text)) {
+		return;
+	}
+	struct automaton *kept = sqlite3_get_auxdata(context, 1);
+	struct automaton *a = kept != NULL ? kept : new_automaton(context, arguments[1]);
+	if (a == NULL) {
+		return;
+	}
+	set_input(&a->matcher, text, arguments[1]);
+	int state = BEGINNING;
+	for (int at = 0, next = 0; state < MOST_STATES; at = next) {
+		const bool is_ascii = at < a->matcher.length && (unsigned char)text.at[at] < 0x80;
+		const int32_t point = is_ascii ? text.at[next++] : take_at(&a->matcher, &next);
+		const unsigned key = (unsigned)(point + 2);
+		const struct move move = a->states[state]->moves[key % MOVES];
+		state = move.key == key ? (int)move.target : learn_move(a, context, state, at, point);
+	}
+	if (state != FAILED) {
+		sqlite3_result_int(context, state == FOUND);
+	}
+	if (kept == NULL) {
+		sqlite3_set_auxdata(context, 1, a, free_automaton);
+	}
 }

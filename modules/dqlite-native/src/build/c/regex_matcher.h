@@ -28,4 +28,7 @@ void sql_regexp_match(sqlite3_context *context, sqlite3_value **arguments);
 void sql_regexp_split(sqlite3_context *context, sqlite3_value **arguments);
 void sql_regexp_replace(sqlite3_context *context, sqlite3_value **arguments);
 
+/* Whether there is a match. It reads the text once and can be interrupted, so it has no limit of steps. */
+void sql_regexp_like(sqlite3_context *context, sqlite3_value **arguments);
+
 #endif

@@ -6,6 +6,7 @@
 #include "decimal_sums.h"
 #include "digests.h"
 #include "function_calls.h"
+#include "json_containment.h"
 #include "regex_matcher.h"
 #include "text_functions.h"
 #include "time_functions.h"
@@ -40,6 +41,10 @@ static const struct function functions[] = {
 	{ "dqlite_regexp_match", 2, 2, sql_regexp_match },
 	{ "dqlite_regexp_split", 2, 2, sql_regexp_split },
 	{ "dqlite_regexp_replace", 4, 4, sql_regexp_replace },
+	{ "dqlite_regexp_like", 2, 2, sql_regexp_like },
+	{ "dqlite_initcap", 2, 2, sql_initcap },
+	{ "dqlite_reverse", 1, 1, sql_reverse },
+	{ "dqlite_json_contains", 2, 2, sql_json_contains },
 	{ "dqlite_md5", 1, 1, sql_md5 },
 	{ "dqlite_sha256", 1, 1, sql_sha256 },
 	{ "dqlite_convert", 4, 3, sql_convert },

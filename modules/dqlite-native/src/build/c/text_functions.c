@@ -63,6 +63,61 @@ void sql_upper(sqlite3_context *context, sqlite3_value **arguments)
 	change_case(context, arguments[0], UPPER_CASE);
 }
 
+/* A code point is in a class if an odd number of its bounds are not above it. */
+static bool is_in_class(const unsigned char *bounds, int count, int32_t point)
+{
+	int low = 0;
+	for (int high = count; low < high;) {
+		const int middle = (low + high) / 2;
+		const unsigned char *bound = bounds + 3 * middle;
+		if (point < (bound[0] << 16 | bound[1] << 8 | bound[2])) {
+			high = middle;
+		} else {
+			low = middle + 1;
+		}
+	}
+	return low % 2 == 1;
+}
+
+void sql_initcap(sqlite3_context *context, sqlite3_value **arguments)
+{
+	struct reader text;
+	if (!argument_text(context, arguments[0], &text)) {
+		return;
+	}
+	const unsigned char *bounds = sqlite3_value_type(arguments[1]) == SQLITE_BLOB ? sqlite3_value_blob(arguments[1]) : NULL;
+	const int count = bounds != NULL ? sqlite3_value_bytes(arguments[1]) / 3 : 0;
+	sqlite3 *conn = sqlite3_context_db_handle(context);
+	sqlite3_str *changed = sqlite3_str_new(conn);
+	for (bool in_word = false; text.at < text.end && !sqlite3_is_interrupted(conn);) {
+		const int32_t point = letter_in_case(take_point(&text), in_word ? LOWER_CASE : UPPER_CASE);
+		append_point(changed, point);
+		in_word = is_in_class(bounds, count, point);
+	}
+	call_returns(context, changed);
+	call_is_interrupted(context);
+}
+
+void sql_reverse(sqlite3_context *context, sqlite3_value **arguments)
+{
+	struct reader text;
+	if (!argument_text(context, arguments[0], &text)) {
+		return;
+	}
+	const size_t length = bytes_left(&text);
+	char *reversed = sqlite3_malloc64(length + 1);
+	if (reversed == NULL) {
+		sqlite3_result_error_nomem(context);
+		return;
+	}
+	while (text.at < text.end) {
+		const char *character = text.at;
+		take_point(&text);
+		memcpy(reversed + bytes_left(&text), character, (size_t)(text.at - character));
+	}
+	sqlite3_result_text64(context, reversed, length, sqlite3_free, SQLITE_UTF8);
+}
+
 /* Stops counting above the limit. A long text takes a while, so this and the next function end at an interrupt. */
 static int count_spellings(sqlite3 *conn, struct reader text, enum letter_case folded)
 {
@@ -118,10 +173,7 @@ static void spell(sqlite3_context *context, sqlite3_value **arguments, enum spel
 		}
 		call_returns(context, bound);
 	}
-	if (sqlite3_is_interrupted(conn)) {
-		sqlite3_result_error(context, "interrupted", -1);
-		sqlite3_result_error_code(context, SQLITE_INTERRUPT);
-	}
+	call_is_interrupted(context);
 }
 
 void sql_spellings(sqlite3_context *context, sqlite3_value **arguments)

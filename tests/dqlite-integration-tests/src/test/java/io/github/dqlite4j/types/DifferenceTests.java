@@ -100,7 +100,7 @@ class DifferenceTests {
 					true  | create table t (n num); select sum(n) from t                          | t.n: Fractions
 					true  | create table saved as select name from item                           | saved: A table from
 					true  | select cast(data as text) from tree                                   | tree.data: A BLOB
-					true  | select name ~ '[[:alpha:]]' from item                                 | know only ASCII
+					true  | create table t (a text check (a ~ '[[:alpha:]]'))                     | know only ASCII
 					true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
 					true  | create table t (a numeric, b numeric generated always as (a / 3) stored) | decimals with 15 digits
 					true  | create table t (at timestamp check (at <= now()))                     | local times in UTC

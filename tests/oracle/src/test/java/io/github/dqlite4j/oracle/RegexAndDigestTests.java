@@ -1,6 +1,7 @@
 package io.github.dqlite4j.oracle;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,11 +118,70 @@ class RegexAndDigestTests {
 		}
 		List<String> differences = new ArrayList<>();
 		for (int i = Integer.getInteger("rounds", 500); i > 0 && differences.size() < 10; i--) {
-			String call = oneOf("regexp_match(s, ?)", "regexp_match(s, ?, 'i')", "regexp_split_to_array(s, ?)",
+			String call = oneOf("(s ~ ?)::text", "(s !~* ?)::text", "substring(s from ?)", "regexp_match(s, ?)",
+					"regexp_match(s, ?, 'i')", "regexp_split_to_array(s, ?)",
 					"regexp_replace(s, ?, '<\\1|\\2|\\&>', 'g')", "regexp_replace(s, ?, '\\\\-\\x\\')");
 			differences.addAll(differences("select " + call + " from subject order by id", pattern(2, true)));
+			String literal = oneOf("", "^a", "^") + pattern(1, false);
+			differences.addAll(differences("select id from subject where s ~ '" + literal + "' order by id"));
 		}
 		assertThat(differences).isEmpty();
+	}
+
+	@Test
+	void eachRowOfABatchHasItsOwnPattern() throws SQLException {
+		for (Connection connection : databases.all()) {
+			Sql.execute(connection, "create table batched (id int, found text)");
+			try (PreparedStatement insert = connection
+				.prepareStatement("insert into batched values (?, ('ab' ~ ('^' || ?))::text)")) {
+				String[] patterns = { null, "a", "b", null, ".b" };
+				for (int i = 0; i < patterns.length; i++) {
+					insert.setInt(1, i);
+					insert.setString(2, patterns[i]);
+					insert.addBatch();
+				}
+				insert.executeBatch();
+			}
+			assertThat(column(connection, "select found from batched order by id")).containsExactly("null", "true",
+					"false", "null", "true");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
+			(s) => s ~ '^ab\\w+$'
+			(s) => s ~ '^(ab|cd)'
+			(s) => s ~* '^12a'
+			(s) => s similar to 'ab%'
+			(btrim(s)) => btrim(s) ~ '^ab'
+			(n) where s ~ '^[a-z]+$' => n = 1 and s ~ '^[a-z]+$'
+			((s ~ 'a|b')) => (s ~ 'a|b') = true
+			(regexp_replace(s, '^\\s+', '')) => regexp_replace(s, '^\\s+', '') = 'a'
+			""")
+	void patternUsesItsIndex(String index, String condition) throws SQLException {
+		Connection connection = databases.ours().get(0);
+		Sql.execute(connection, "drop table if exists coded", "create table coded (n int, s text, other text)",
+				"create index wanted on coded " + index);
+		assertThat(String.join("\n", column(connection, "explain select * from coded where " + condition)))
+			.contains("SEARCH coded USING INDEX wanted");
+	}
+
+	/**
+	 * SQL that goes through a text character by character would copy a terabyte here.
+	 */
+	@ParameterizedTest
+	@CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
+			regexp_replace(s, '\\s+', '_', 'g') => é1_
+			regexp_replace(s, '[^0-9]', '', 'g') => 1
+			reverse(s) => `  1é`
+			initcap(s) => `É1  `
+			""")
+	void longTextIsChanged(String call, String part) throws SQLException {
+		for (Connection connection : databases.all()) {
+			assertThat(column(connection,
+					"select (" + call + " = repeat(?, 250000))::text from (select repeat('é1  ', 250000) s) t", part))
+				.containsExactly("true");
+		}
 	}
 
 	private static List<String> differences(String query, Object... parameters) throws SQLException {

@@ -66,7 +66,8 @@ final class FunctionTable {
 		add("LOWER UPPER INITCAP", "text -> text");
 		add("TRIM LTRIM RTRIM", "text text? -> text | bytea bytea -> bytea");
 		add("BTRIM", "text text? -> text | bytea bytea -> bytea", (args) -> "trim(" + String.join(", ", args) + ")");
-		add("SUBSTR SUBSTRING PG_SUBSTRING", "text int int? -> text | bytea int int? -> bytea");
+		add("SUBSTR SUBSTRING", "text int int? -> text | bytea int int? -> bytea");
+		add("PG_SUBSTRING", "text int int? -> text | bytea int int? -> bytea | text text -> text");
 		add("REPLACE TRANSLATE", "text text text -> text");
 		add("CONCAT", "any any* -> text");
 		add("CONCAT_WS", "text any any* -> text");

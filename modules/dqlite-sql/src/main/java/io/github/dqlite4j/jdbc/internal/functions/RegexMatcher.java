@@ -73,6 +73,20 @@ public final class RegexMatcher {
 	}
 
 	/**
+	 * Return whether the text has a match. The development node can't interrupt a
+	 * function, so the limit of steps applies here too.
+	 */
+	public boolean hasMatch() throws SQLException {
+		for (int at = 0;; at = this.text.offsetByCodePoints(at, 1)) {
+			this.paths.add(1, at);
+			boolean found = advance(first(0), at) >= 0;
+			if (found || at == this.text.length()) {
+				return found;
+			}
+		}
+	}
+
+	/**
 	 * Return as JSON the groups of the first match, or the match if there are no groups.
 	 */
 	public @Nullable String match() throws SQLException {

@@ -65,9 +65,12 @@ final class RegexReader {
 	}
 
 	static List<List<Piece>> read(String pattern, boolean ignoresCase) throws SQLException {
-		RegexReader reader = new RegexReader(pattern, ignoresCase, false);
-		List<List<Piece>> alternatives = reader.alternatives();
-		reader.require(reader.isAtEnd());
+		return new RegexReader(pattern, ignoresCase, false).read();
+	}
+
+	List<List<Piece>> read() throws SQLException {
+		List<List<Piece>> alternatives = alternatives();
+		require(isAtEnd());
 		return alternatives;
 	}
 

@@ -3,7 +3,9 @@ package io.github.dqlite4j.jdbc.internal.functions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +48,50 @@ public final class RegexSql {
 			conditions.add(writer.whole("(" + text + ")", writer.anchored(row)));
 		}
 		return "(" + String.join(" OR ", conditions) + ")";
+	}
+
+	/**
+	 * Return a condition that all texts with a match pass, and that an index can serve,
+	 * or an empty text. For {@code ^ab\d+} it is {@code text GLOB 'ab*'}.
+	 * @throws SQLException if the expression can't be translated (0A500)
+	 */
+	public static String prefixCondition(String text, String pattern, boolean ignoresCase) throws SQLException {
+		Set<String> conditions = new LinkedHashSet<>();
+		for (List<Piece> row : new RegexReader(pattern, ignoresCase, true).read()) {
+			String prefix = (row.indexOf(RegexReader.START) == 0) ? prefix(row.subList(1, row.size())) : "";
+			if (prefix.isEmpty()) {
+				return "";
+			}
+			conditions.add(glob("(" + text + ")", prefix + "*"));
+		}
+		return "(" + String.join(" OR ", conditions) + ")";
+	}
+
+	private static String prefix(List<Piece> pieces) {
+		StringBuilder prefix = new StringBuilder();
+		for (int i = 0; i < pieces.size() && pieces.get(i).characters().isSingle(); i++) {
+			Piece piece = pieces.get(i);
+			prefix.append(piece.times(piece.least()).glob());
+			if (!piece.isFixed()) {
+				break;
+			}
+		}
+		return prefix.toString();
+	}
+
+	/**
+	 * Return whether a pattern has a class of which the SQL knows only the part in ASCII.
+	 */
+	public static boolean hasAsciiClass(String pattern) {
+		return pattern.matches("(?s).*(\\\\[wWsS]|\\[:(?!x?digit)).*");
+	}
+
+	/**
+	 * Return whether {@link #replaceAll} copies the text for each of its characters.
+	 */
+	public static boolean replacesByCharacter(String pattern) throws SQLException {
+		List<Piece> row = RegexReader.read(pattern, false).get(0);
+		return row.size() == 1 && !(row.get(0).isOne() && row.get(0).characters().isSingle());
 	}
 
 	/**

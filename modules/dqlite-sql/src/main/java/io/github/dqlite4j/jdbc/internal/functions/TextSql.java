@@ -99,8 +99,15 @@ public final class TextSql {
 	/**
 	 * Fill or cut a text to a length.
 	 */
-	static String pad(boolean left, String text, String length, String filler) {
-		String padding = "substr(%s, 1, max((%s) - length(%s), 0))".formatted(repeat(filler, length), length, text);
+	public static String pad(boolean left, String text, String length, String filler) {
+		return pad(left, text, length, filler, length);
+	}
+
+	/**
+	 * Fill a text from a number of copies of the filler, or cut it.
+	 */
+	public static String pad(boolean left, String text, String length, String filler, String copies) {
+		String padding = "substr(%s, 1, max((%s) - length(%s), 0))".formatted(repeat(filler, copies), length, text);
 		String kept = "substr(%s, 1, max(%s, 0))".formatted(text, length);
 		return "(" + (left ? padding + " || " + kept : kept + " || " + padding) + ")";
 	}
@@ -142,7 +149,7 @@ public final class TextSql {
 	/**
 	 * Reverse a text.
 	 */
-	static String reverse(String text) {
+	public static String reverse(String text) {
 		return byCharacter(text, "substr(dqlite_rest, 1, 1) || dqlite_done", "substr(dqlite_rest, 2)");
 	}
 

@@ -1,10 +1,13 @@
 package io.github.dqlite4j.jdbc.internal.translation.backend;
 
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
@@ -28,6 +31,8 @@ public final class Slots {
 	public static final Slot STATEMENT_CLOCK = new Slot(0, null, null);
 
 	private final List<Slot> slots = new ArrayList<>();
+
+	private final Map<ByteBuffer, String> constants = new HashMap<>();
 
 	private @Nullable ZoneId usedZone;
 
@@ -59,6 +64,14 @@ public final class Slots {
 	public String add(Slot slot) {
 		this.slots.add(slot);
 		return "?" + this.slots.size();
+	}
+
+	/**
+	 * Return the SQL for bytes that are too long for a literal. Equal ones share a
+	 * parameter, so equal expressions get equal SQL.
+	 */
+	public String constant(byte[] bytes) {
+		return this.constants.computeIfAbsent(ByteBuffer.wrap(bytes), (key) -> add(new Slot(0, (none) -> bytes, null)));
 	}
 
 	/**

@@ -19,7 +19,6 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
-import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
@@ -54,7 +53,6 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.NumberPattern;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -178,8 +176,11 @@ public final class DialectCalls {
 						: call.text(0) + ", " + call.text(1)) + ")"));
 		add("PG_SUBSTRING", DialectCalls::substring);
 		add("TRANSLATE", (call) -> call.result(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
-		add("INITCAP", (call) -> call.result(TextSql.initcap(call.text(0), call.context.backend().caseFunction(true),
-				call.context.backend().caseFunction(false))));
+		add("INITCAP", (call) -> call.result(Texts.initcap(call.context, call.text(0))));
+		// these replace the SQL of the table, which is slow for long texts
+		add("LPAD RPAD", (call) -> call.result(Texts.pad(call.context, call.name().equals("lpad"), call.text(0),
+				call.sql(1), call.has(2) ? call.arguments.get(2) : null)));
+		add("REVERSE", (call) -> call.result(Texts.reverse(call.context, call.text(0))));
 		add("TO_HEX", (call) -> call.result("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
 			.formatted(call.sql(0), call.arguments.get(0).isInt() ? "0xffffffff" : "-1")));
 		add("MD5", DialectCalls::md5);
@@ -187,10 +188,8 @@ public final class DialectCalls {
 		add("CONVERT_TO", DialectCalls::utf8);
 		add("REGEXP_MATCH", (call) -> call.regex().match());
 		add("REGEXP_SPLIT_TO_ARRAY", (call) -> call.regex().split());
-		add("REGEXP_LIKE", (call) -> call.result(RegexSql.matches(call.text(0), call.pattern(), call.hasFlag(2, "i"))));
-		add("PG_SIMILAR",
-				(call) -> call.result(RegexSql.matches(call.text(0), RegexSql.ofSimilar(call.pattern()), false)));
-		add("REGEXP_REPLACE", DialectCalls::replace);
+		add("REGEXP_LIKE PG_SIMILAR", (call) -> call.result(call.regex().test()));
+		add("REGEXP_REPLACE", (call) -> call.result(call.regex().replace()));
 	}
 
 	private static void add(String names, Body body) {
@@ -283,11 +282,7 @@ public final class DialectCalls {
 	}
 
 	private String name() {
-		return switch (this.call.name()) {
-			case "REGEXP_LIKE" -> "A regular expression";
-			case "PG_SIMILAR" -> "SIMILAR TO";
-			default -> this.call.name().toLowerCase(Locale.ROOT);
-		};
+		return this.call.name().toLowerCase(Locale.ROOT);
 	}
 
 	private String literal(int index) throws SQLException {
@@ -297,17 +292,6 @@ public final class DialectCalls {
 					+ " instead of a literal", "Write the text into the statement");
 		}
 		return literal;
-	}
-
-	private String pattern() throws SQLException {
-		warnOfAsciiClasses();
-		return literal(1);
-	}
-
-	private void warnOfAsciiClasses() throws SQLException {
-		if (literal(1).matches("(?s).*(\\\\[wWsS]|\\[:(?!x?digit)).*")) {
-			Difference.ASCII_CLASS.appliesTo(name());
-		}
 	}
 
 	private boolean hasFlag(int index, String flag) throws SQLException {
@@ -510,39 +494,14 @@ public final class DialectCalls {
 
 	private Value substring() throws SQLException {
 		if (this.arguments.get(1).is(Kind.TEXT)) {
-			throw Unsupported.of("substring with a regular expression", "Use split_part, or position with substring");
+			return result(regex().substring());
 		}
 		boolean bytes = this.arguments.get(0).is(Kind.BYTEA);
 		return result(TextSql.substring(bytes ? sql(0) : text(0), sql(1), has(2) ? sql(2) : null));
 	}
 
 	private RegexCalls regex() {
-		return new RegexCalls(this.context, name(), this.arguments);
-	}
-
-	/**
-	 * Plain SQL comes first, because it also runs in definitions and on other engines.
-	 */
-	private Value replace() throws SQLException {
-		try {
-			return plainReplace();
-		}
-		catch (SQLException ex) {
-			if (!this.context.backend().hasTextFunctions() || this.context.isDefinition()) {
-				throw ex;
-			}
-			return regex().replace();
-		}
-	}
-
-	private Value plainReplace() throws SQLException {
-		if (!hasFlag(3, "g") && !literal(1).matches("\\^[^|]*+|[^|]*(?<!\\\\)\\$")) {
-			throw Unsupported.of("regexp_replace of the first match",
-					"Add the flag 'g', or use position with substring");
-		}
-		String sql = RegexSql.replaceAll(text(0), literal(1), literal(2));
-		warnOfAsciiClasses();
-		return result(sql);
+		return new RegexCalls(this.context, this.call, this.arguments);
 	}
 
 	private Value md5() throws SQLException {

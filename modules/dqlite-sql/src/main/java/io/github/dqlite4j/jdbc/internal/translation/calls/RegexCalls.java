@@ -1,29 +1,70 @@
 package io.github.dqlite4j.jdbc.internal.translation.calls;
 
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.RegexProgram;
+import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.text.KnownText;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Translates a function that needs the place of a match. {@code regexp_match(s, '^(.)')}
+ * Translates a function with a regular expression. {@code regexp_match(s, '^(.)')}
  * becomes {@code dqlite_regexp_match(s, ?1)}, with the {@link RegexProgram} as the
  * parameter.
+ * <p>
+ * Definitions and other engines get the plain SQL of {@link RegexSql}. So does a call
+ * that an index has stored in this way, because the engine finds that index by its text.
  *
  * @param context the statement
- * @param name the function of PostgreSQL
+ * @param call the call as it is written
  * @param arguments the text, the pattern and the others
  */
-public record RegexCalls(Context context, String name, List<Value> arguments) {
+public record RegexCalls(Context context, Expression.Call call, List<Value> arguments) {
+
+	/**
+	 * Return the condition for {@code ~} or SIMILAR TO.
+	 */
+	String test() throws SQLException {
+		String flags = flags(2, "i");
+		String text = text(0);
+		Spelling plain = () -> RegexSql.matches(text, syntax().apply(literal(1)), flags.contains("i"));
+		if (!this.context.backend().hasSecondFunctions()) {
+			return withWarning(plain.sql());
+		}
+		return unlessIndexed(ifSupported(plain), () -> {
+			String test = "dqlite_regexp_like(" + text + ", " + program(flags, false) + ")";
+			String prefix = this.arguments.get(0).origin().has(Trait.VOLATILE) ? null : ifSupported(
+					() -> RegexSql.prefixCondition(text, syntax().apply(literal(1)), flags.contains("i")));
+			return (prefix != null && !prefix.isEmpty()) ? "(" + prefix + " AND " + test + ")" : test;
+		});
+	}
+
+	/**
+	 * Return the first group of the first match, or the match if there are no groups.
+	 */
+	String substring() throws SQLException {
+		if (this.arguments.size() > 2 || this.arguments.get(0).is(Kind.BYTEA)) {
+			throw Unsupported.of("substring with a pattern and FOR, or with a pattern for bytes,",
+					"Give positions as numbers, or write substring(text from 'regular expression')");
+		}
+		return "(" + match().sql() + " ->> 0)";
+	}
 
 	public Value match() throws SQLException {
 		return array("dqlite_regexp_match", true);
@@ -33,12 +74,60 @@ public record RegexCalls(Context context, String name, List<Value> arguments) {
 		return array("dqlite_regexp_split", false);
 	}
 
-	public Value replace() throws SQLException {
+	String replace() throws SQLException {
+		if (!hasMatcher()) {
+			return withWarning(plainReplace());
+		}
+		String plain = ifSupported(this::plainReplace);
+		if (plain != null && (!this.context.backend().hasSecondFunctions()
+				|| !RegexSql.replacesByCharacter(literal(1)) && !RegexSql.hasAsciiClass(literal(1)))) {
+			return withWarning(plain);
+		}
+		return unlessIndexed(plain, this::compiledReplace);
+	}
+
+	private String plainReplace() throws SQLException {
+		if (flags(3, "g").isEmpty() && !literal(1).matches("\\^[^|]*+|[^|]*(?<!\\\\)\\$")) {
+			throw Unsupported.of("regexp_replace of the first match",
+					"Add the flag 'g', or use position with substring");
+		}
+		return RegexSql.replaceAll(text(0), literal(1), literal(2));
+	}
+
+	private String compiledReplace() throws SQLException {
 		String flags = flags(3, "gi");
 		String replacement = this.arguments.get(2).text();
 		boolean captures = replacement == null || replacement.matches("(?s).*\\\\[1-9].*");
-		return Value.of("dqlite_regexp_replace(" + text(0) + ", " + program(flags, captures) + ", " + text(2) + ", "
-				+ (flags.contains("g") ? 1 : 0) + ")", Kind.TEXT);
+		return "dqlite_regexp_replace(" + text(0) + ", " + program(flags, captures) + ", " + text(2) + ", "
+				+ (flags.contains("g") ? 1 : 0) + ")";
+	}
+
+	/**
+	 * Prefer the matcher. Plain SQL also takes a few patterns that are too large for it,
+	 * such as <code>a{300}</code>.
+	 */
+	private String unlessIndexed(@Nullable String plain, Spelling compiled) throws SQLException {
+		if (plain == null) {
+			return compiled.sql();
+		}
+		String sql = this.context.indexes().hasPart(plain) ? null : ifSupported(compiled);
+		return (sql != null) ? sql : withWarning(plain);
+	}
+
+	private static @Nullable String ifSupported(Spelling spelling) throws SQLException {
+		try {
+			return spelling.sql();
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			return null;
+		}
+	}
+
+	private String withWarning(String plain) throws SQLException {
+		if (RegexSql.hasAsciiClass(literal(1))) {
+			Difference.ASCII_CLASS.appliesTo(name());
+		}
+		return plain;
 	}
 
 	private Value array(String function, boolean captures) throws SQLException {
@@ -53,30 +142,75 @@ public record RegexCalls(Context context, String name, List<Value> arguments) {
 	private String flags(int index, String allowed) throws SQLException {
 		String flags = (index < this.arguments.size()) ? this.arguments.get(index).text() : "";
 		if (flags == null || !flags.matches("[" + allowed + "]*")) {
-			throw Unsupported.of(this.name + " with the flags " + text(index),
+			throw Unsupported.of(name() + " with the flags " + text(index),
 					"Write a literal with letters of '" + allowed + "'");
 		}
 		return flags;
 	}
 
+	private String literal(int index) throws SQLException {
+		String literal = this.arguments.get(index).text();
+		if (literal == null) {
+			throw Unsupported.of(withArgument(index) + " instead of a literal",
+					"Write the text into the statement" + (hasMatcher() ? ", or upgrade all nodes" : ""));
+		}
+		return literal;
+	}
+
+	private boolean hasMatcher() {
+		return this.context.backend().hasTextFunctions() && !this.context.isDefinition();
+	}
+
 	private String program(String flags, boolean captures) throws SQLException {
-		if (!this.context.backend().hasTextFunctions() || this.context.isDefinition()) {
-			throw Unsupported.of(this.name + " in a definition or on this engine",
+		if (!hasMatcher()) {
+			throw Unsupported.of(name() + " in a definition or on this engine",
 					"Use split_part, or position with substring");
 		}
-		Value pattern = this.arguments.get(1);
-		if (pattern.known() == null && !pattern.is(Kind.NULL)) {
-			throw Unsupported.of(this.name + " with a stored or calculated pattern", "Give a literal or a parameter");
+		KnownText pattern = KnownText.of(this.context, this.arguments.get(1));
+		if (pattern == null) {
+			if (this.arguments.get(1).is(Kind.NULL)) {
+				return "NULL";
+			}
+			throw Unsupported.of(withArgument(1) + " instead of a known pattern",
+					"Give a literal or a parameter, or join literals and one parameter with ||");
 		}
-		Slot.Conversion compiler = (given) -> RegexProgram.compile(TypedText.plain(given).toString(),
-				flags.contains("i"), captures);
-		String literal = pattern.text();
-		if (literal == null) {
-			return pattern.is(Kind.NULL) ? "NULL" : this.context.derive(pattern, compiler);
+		boolean ignoresCase = flags.contains("i");
+		UnaryOperator<String> syntax = syntax();
+		if (pattern.parameter() == 0) {
+			// the ranges of \w alone would add kilobytes to the text of the statement
+			return this.context.slots()
+				.constant(RegexProgram.compile(syntax.apply(pattern.start()), ignoresCase, captures));
 		}
-		// the ranges of \w alone would add kilobytes to the text of the statement
-		Object program = compiler.apply(literal);
-		return this.context.slots().add(new Slot(0, (none) -> program, null));
+		Slot.Conversion compiler = (given) -> RegexProgram.compile(syntax.apply(pattern.with(given)), ignoresCase,
+				captures);
+		return this.context.slots().add(new Slot(pattern.parameter(), compiler, null));
+	}
+
+	/**
+	 * Return what makes a regular expression of the pattern.
+	 */
+	private UnaryOperator<String> syntax() {
+		return this.call.name().equals("PG_SIMILAR") ? RegexSql::ofSimilar : UnaryOperator.identity();
+	}
+
+	private String withArgument(int index) {
+		return name() + " with " + Doubt.excerpt(this.call.arguments().get(index).place().text());
+	}
+
+	private String name() {
+		return switch (this.call.name()) {
+			case "REGEXP_LIKE" -> "A regular expression";
+			case "PG_SIMILAR" -> "SIMILAR TO";
+			case "PG_SUBSTRING" -> "substring by a regular expression";
+			default -> this.call.name().toLowerCase(Locale.ROOT);
+		};
+	}
+
+	@FunctionalInterface
+	private interface Spelling {
+
+		String sql() throws SQLException;
+
 	}
 
 }

@@ -272,7 +272,7 @@ public record SemanticDifferences(Context context) {
 			case "FORMAT" -> formatsAlike(arguments) ? null
 					: "join the parts with || or concat, or call printf for the formats of SQLite";
 			case "SUBSTRING" -> (arguments.size() > 1 && arguments.get(1).text() != null)
-					? "give positions as numbers, or use split_part" : null;
+					? "give positions as numbers, or write substring(text from pattern)" : null;
 			case "JSONB_INSERT",
 					"JSONB_SET" ->
 				(arguments.size() > 1 && String.valueOf(arguments.get(1).text()).startsWith("{")

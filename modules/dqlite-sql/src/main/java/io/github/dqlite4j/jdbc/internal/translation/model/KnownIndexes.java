@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -19,7 +20,10 @@ public final class KnownIndexes {
 
 	private final List<Expression.Cast> indexedCasts = new ArrayList<>();
 
+	private final Set<Table> tables = new HashSet<>();
+
 	void add(Table table) {
+		this.tables.add(table);
 		if (this.indexedExpressions.addAll(table.indexedExpressions())) {
 			table.indexes()
 				.stream()
@@ -42,6 +46,17 @@ public final class KnownIndexes {
 
 	public boolean has(String sql) {
 		return this.indexedExpressions.contains(Table.signature(sql));
+	}
+
+	/**
+	 * Return whether SQL occurs in a term or in the condition of an index.
+	 */
+	public boolean hasPart(String sql) {
+		String part = " " + Table.signature(sql) + " ";
+		return this.tables.stream()
+			.flatMap((table) -> table.indexes().stream())
+			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
+			.anyMatch((stored) -> (" " + Table.signature(stored) + " ").contains(part));
 	}
 
 	public List<Expression.Cast> casts() {

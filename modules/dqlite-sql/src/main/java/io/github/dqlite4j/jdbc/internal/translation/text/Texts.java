@@ -4,9 +4,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
+import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -14,6 +17,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Words;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Values as text, and parts of JSON.
@@ -86,6 +91,32 @@ public final class Texts {
 		String digits = DecimalSql.digits(context, value).sql();
 		return (value.column() != null && DecimalSql.mayBeText(context, value))
 				? "iif(typeof(%1$s) = 'text', %1$s, %2$s)".formatted(value.sql(), digits) : digits;
+	}
+
+	public static String initcap(Context context, String text) {
+		Backend backend = context.backend();
+		return backend.hasSecondFunctions()
+				? "dqlite_initcap(" + text + ", " + context.slots().constant(Words.characters()) + ")"
+				: TextSql.initcap(text, backend.caseFunction(true), backend.caseFunction(false));
+	}
+
+	/**
+	 * Stored SQL makes a copy of the filler for each character, which is too much for one
+	 * that may be long.
+	 */
+	public static String pad(Context context, boolean left, String text, String length, @Nullable Value filler)
+			throws SQLException {
+		String fill = (filler != null) ? text(context, filler) : "' '";
+		String stored = TextSql.pad(left, text, length, fill);
+		if (filler == null || filler.text() != null || context.isDefinition() || context.isStored()
+				|| context.indexes().hasPart(stored) || filler.origin().has(Trait.VOLATILE)) {
+			return stored;
+		}
+		return TextSql.pad(left, text, length, fill, "(" + length + ") / max(length(" + fill + "), 1) + 1");
+	}
+
+	public static String reverse(Context context, String text) {
+		return context.backend().hasSecondFunctions() ? "dqlite_reverse(" + text + ")" : TextSql.reverse(text);
 	}
 
 	/**
