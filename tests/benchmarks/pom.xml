@@ -507,6 +507,38 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pqueries: the queries of everyday reports, beside PostgreSQL -->
+			<id>queries</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>runtime</scope>
+				</dependency>
+			</dependencies>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-query-comparison</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.QueryComparison --postgresql ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pdecimals: the cost of wide decimals -->
 			<id>decimals</id>
 			<build>

@@ -87,14 +87,25 @@ static int32_t next_weight(struct cursor *c, enum level level)
 	}
 }
 
+/* Returns how many bytes at the start can't decide. The last equal one stays, because it may begin a contraction. */
+static int equal_ascii(const char *first, const char *second, int size)
+{
+	int count = 0;
+	while (count < size && first[count] == second[count] && (unsigned char)first[count] < 0x80) {
+		count++;
+	}
+	return count > 0 ? count - 1 : 0;
+}
+
 static int compare(bool folds, int first_size, const char *first, int second_size, const char *second)
 {
 	if (first_size == 0 || second_size == 0 || (first_size == second_size && memcmp(first, second, (size_t)first_size) == 0)) {
 		return first_size - second_size;
 	}
+	const int start = equal_ascii(first, second, first_size < second_size ? first_size : second_size);
 	for (enum level level = LETTERS; level <= CODE_POINTS; level++) {
-		struct cursor a = { .text = { first, first + first_size }, .folds = folds };
-		struct cursor b = { .text = { second, second + second_size }, .folds = folds };
+		struct cursor a = { .text = { first + start, first + first_size }, .folds = folds };
+		struct cursor b = { .text = { second + start, second + second_size }, .folds = folds };
 		int32_t weight;
 		do {
 			weight = next_weight(&a, level);

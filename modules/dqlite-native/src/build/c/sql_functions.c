@@ -50,6 +50,8 @@ static const struct function functions[] = {
 	{ "dqlite_convert", 4, 3, sql_convert },
 	{ "dqlite_now", 0, 0, sql_now },
 	{ "dqlite_shift", 3, 3, sql_shift },
+	{ "dqlite_microseconds", 2, 2, sql_microseconds },
+	{ "dqlite_add_interval", 6, 5, sql_add_interval },
 };
 
 static void call(sqlite3_context *context, int count, sqlite3_value **arguments)

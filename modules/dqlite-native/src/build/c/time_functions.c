@@ -13,6 +13,7 @@ enum { ZONE_ARGUMENT = 1, ENTRY_SIZE = 8, OFFSET_BITS = 20, OFFSET_BIAS = 1 << 1
 
 /* The 28 years up to this one have every calendar, and stand for all later years. */
 enum { LAST_YEAR_OF_ZONES = 2128 };
+static const int64_t LAST_YEAR_BEGINS = 4985971200;
 
 struct zone {
 	const char *entries;
@@ -52,15 +53,24 @@ static struct moment round_fraction(struct moment moment, int digits, bool stays
 	return stays_in_day && ends_day ? (struct moment){ moment.seconds, nanos - unit } : (struct moment){ moment.seconds + 1, 0 };
 }
 
+/* Returns a part of a timestamp with a Z behind it. Without the final 0, SQLite would add one for the next function. */
+static void return_text(sqlite3_context *context, const char timestamp[TIMESTAMP_LENGTH], int start, int length)
+{
+	char text[TIMESTAMP_LENGTH + 2];
+	memcpy(text, timestamp, TIMESTAMP_LENGTH);
+	text[TIMESTAMP_LENGTH] = 'Z';
+	text[start + length] = '\0';
+	sqlite3_result_text(context, text + start, -1, SQLITE_TRANSIENT);
+}
+
 /* Returns a part of the text of an instant, unless its year is out of range. */
 static bool return_part(sqlite3_context *context, struct moment moment, int start, int length)
 {
-	char text[TIMESTAMP_LENGTH + 1];
+	char text[TIMESTAMP_LENGTH];
 	if (!time_format(moment, text)) {
 		return false;
 	}
-	text[TIMESTAMP_LENGTH] = 'Z';
-	sqlite3_result_text(context, text + start, length, SQLITE_TRANSIENT);
+	return_text(context, text, start, length);
 	return true;
 }
 
@@ -82,7 +92,12 @@ const struct refusal *convert_time(sqlite3_context *context, struct reader text,
 	moment.seconds -= type == TYPE_INSTANT || type == TYPE_UTC ? parts.offset : 0;
 	const bool has_z = type == TYPE_INSTANT || (type == TYPE_TIMESTAMP && parts.has_z);
 	const int length = type == TYPE_DATE ? DATE_LENGTH : type == TYPE_TIME ? TIME_LENGTH : TIMESTAMP_LENGTH + has_z;
-	return return_part(context, moment, type == TYPE_TIME ? DATE_LENGTH + 1 : 0, length) ? NULL : &out_of_range;
+	const int start = type == TYPE_TIME ? DATE_LENGTH + 1 : 0;
+	if (parts.is_stored && moment.nanos == parts.wall.nanos) {
+		return_text(context, text.at, start, length);
+		return NULL;
+	}
+	return return_part(context, moment, start, length) ? NULL : &out_of_range;
 }
 
 static bool has_stored_form(struct reader text)
@@ -148,9 +163,10 @@ static struct transition transition(struct zone zone, size_t i)
 }
 
 /* SQLite keeps the note that a table is valid as long as the argument is the same. */
-static bool read_zone(sqlite3_context *context, sqlite3_value *value, struct zone *zone)
+static bool read_zone(sqlite3_context *context, sqlite3_value **arguments, int index, struct zone *zone)
 {
 	static char is_valid;
+	sqlite3_value *value = arguments[index];
 	if (sqlite3_value_type(value) != SQLITE_BLOB) {
 		return false;
 	}
@@ -160,7 +176,7 @@ static bool read_zone(sqlite3_context *context, sqlite3_value *value, struct zon
 	if (zone->entries == NULL || size == 0 || size % ENTRY_SIZE != 0) {
 		return false;
 	}
-	if (sqlite3_get_auxdata(context, ZONE_ARGUMENT) != NULL) {
+	if (sqlite3_get_auxdata(context, index) != NULL) {
 		return true;
 	}
 	for (size_t i = 0; i < zone->count; i++) {
@@ -169,7 +185,7 @@ static bool read_zone(sqlite3_context *context, sqlite3_value *value, struct zon
 			return false;
 		}
 	}
-	sqlite3_set_auxdata(context, ZONE_ARGUMENT, &is_valid, NULL);
+	sqlite3_set_auxdata(context, index, &is_valid, NULL);
 	return true;
 }
 
@@ -186,7 +202,7 @@ static int64_t with_same_calendar(int64_t seconds)
 /* A wall time in a gap gets the offset before it, and one in an overlap the offset after it. */
 static int offset_at(struct zone zone, int64_t seconds, bool is_wall)
 {
-	const int64_t wanted = with_same_calendar(seconds);
+	const int64_t wanted = seconds < LAST_YEAR_BEGINS ? seconds : with_same_calendar(seconds);
 	size_t low = 0;
 	for (size_t high = zone.count; high - low > 1;) {
 		const size_t middle = (low + high) / 2;
@@ -225,10 +241,99 @@ void sql_shift(sqlite3_context *context, sqlite3_value **arguments)
 	if (direction < 0) {
 		return;
 	}
-	if (!read_zone(context, arguments[ZONE_ARGUMENT], &zone)) {
+	if (!read_zone(context, arguments, ZONE_ARGUMENT, &zone)) {
 		refuse_value(context, not_a_zone, arguments[ZONE_ARGUMENT], NULL);
 	} else if (sqlite3_value_type(arguments[0]) != SQLITE_TEXT ||
 		   (argument_text(context, arguments[0], &text) && !shift(context, text, zone, direction == TO_UTC))) {
 		sqlite3_result_value(context, arguments[0]);
+	}
+}
+
+/* The types of dqlite_convert that a calculation can take its time as */
+enum operand_type { AS_WALL, AS_TIMESTAMP, AS_INSTANT };
+
+/* Returns false if the call has failed. */
+static bool read_operand(sqlite3_context *context, sqlite3_value *value, sqlite3_value *as, struct moment *moment, bool *has_z)
+{
+	static const char *const types[] = { [AS_WALL] = "wall", [AS_TIMESTAMP] = "timestamp", [AS_INSTANT] = "instant", NULL };
+	const int type = argument_option(context, as, types);
+	const bool is_text = sqlite3_value_type(value) == SQLITE_TEXT;
+	struct reader text;
+	if (type < 0 || (is_text && !argument_text(context, value, &text))) {
+		return false;
+	}
+	struct time_parts parts;
+	const enum time_syntax syntax = is_text ? time_parse(text, &parts) : TIME_MALFORMED;
+	if (syntax != TIME_VALID || !parts.has_date) {
+		refuse_value(context, syntax == TIME_OUT_OF_RANGE ? out_of_range : not_a_time, value, NULL);
+		return false;
+	}
+	*moment = (struct moment){ parts.wall.seconds - (type == AS_INSTANT ? parts.offset : 0), parts.wall.nanos };
+	*has_z = type == AS_INSTANT || (type == AS_TIMESTAMP && parts.has_z);
+	return true;
+}
+
+void sql_microseconds(sqlite3_context *context, sqlite3_value **arguments)
+{
+	struct moment moment;
+	bool has_z;
+	if (read_operand(context, arguments[0], arguments[1], &moment, &has_z)) {
+		sqlite3_result_int64(context, moment.seconds * MICROS_PER_SECOND + moment.nanos / 1000);
+	}
+}
+
+/* Keeps the wall time in a zone, if that has entries. Returns false as add_months does. */
+static bool move_date(struct moment *moment, struct zone zone, int months, int days)
+{
+	if (months == 0 && days == 0) {
+		return true;
+	}
+	moment->seconds += zone.count > 0 ? offset_at(zone, moment->seconds, false) : 0;
+	if (months != 0 && !add_months(moment, months)) {
+		return false;
+	}
+	moment->seconds += (int64_t)days * SECONDS_PER_DAY;
+	moment->seconds -= zone.count > 0 ? offset_at(zone, moment->seconds, true) : 0;
+	return true;
+}
+
+/* The year has a sign, as from SQLite's date(), so the text sorts before all stored times. */
+static void return_before_year_0(sqlite3_context *context, struct moment moment, bool has_z)
+{
+	char later[TIMESTAMP_LENGTH];
+	char text[TIMESTAMP_LENGTH + 3];
+	const int year = (int)year_of_second(moment.seconds);
+	add_months(&moment, YEAR_LIKE_0 * 12);
+	time_format(moment, later);
+	sqlite3_snprintf(sizeof text, text, "-%04d%.*s%s", -year, TIMESTAMP_LENGTH - 4, later + 4, has_z ? "Z" : "");
+	sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
+}
+
+void sql_add_interval(sqlite3_context *context, sqlite3_value **arguments)
+{
+	enum { TIME, TYPE, MONTHS, DAYS, MICROS, ZONE };
+	struct moment moment;
+	bool has_z;
+	if (!read_operand(context, arguments[TIME], arguments[TYPE], &moment, &has_z)) {
+		return;
+	}
+	struct zone zone = { 0 };
+	if (sqlite3_value_type(arguments[ZONE]) != SQLITE_NULL && !read_zone(context, arguments, ZONE, &zone)) {
+		refuse_value(context, not_a_zone, arguments[ZONE], NULL);
+		return;
+	}
+	/* As in PostgreSQL, the months may lead into a gap of the zone before the days are added. */
+	if (!move_date(&moment, zone, argument_int(arguments[MONTHS]), 0) || !move_date(&moment, zone, 0, argument_int(arguments[DAYS]))) {
+		return;
+	}
+	/* A second is borrowed, so that the fraction is never negative. */
+	const int64_t micros = sqlite3_value_int64(arguments[MICROS]);
+	const int64_t nanos = moment.nanos + micros % MICROS_PER_SECOND * 1000 + NANOS_PER_SECOND;
+	moment.seconds += micros / MICROS_PER_SECOND + nanos / NANOS_PER_SECOND - 1;
+	moment.nanos = (int)(nanos % NANOS_PER_SECOND);
+	if (moment.seconds >= first_day_of_year(0) * SECONDS_PER_DAY) {
+		return_part(context, moment, 0, TIMESTAMP_LENGTH + has_z);
+	} else if (moment.seconds >= first_day_of_year(FIRST_YEAR) * SECONDS_PER_DAY) {
+		return_before_year_0(context, moment, has_z);
 	}
 }

@@ -17,4 +17,8 @@ void sql_now(sqlite3_context *context, sqlite3_value **arguments);
 /* The class Zones of the driver describes the table of a zone. */
 void sql_shift(sqlite3_context *context, sqlite3_value **arguments);
 
+/* Their twin in Java is TimeArithmetic. */
+void sql_microseconds(sqlite3_context *context, sqlite3_value **arguments);
+void sql_add_interval(sqlite3_context *context, sqlite3_value **arguments);
+
 #endif

@@ -9,16 +9,24 @@ struct scanner {
 	bool is_out_of_range;
 };
 
+struct date {
+	int64_t year;
+	int64_t month;
+	int64_t day;
+	int64_t second; /* of that day */
+};
+
 bool is_leap_year(int64_t year)
 {
 	return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
 }
 
-/* It counts from 400 years earlier, where nothing is negative. */
+/* It counts from an earlier year, so that nothing is negative. */
 int64_t first_day_of_year(int64_t year)
 {
-	const int64_t years = year + 400;
-	return years * 365 + (years + 3) / 4 - (years + 99) / 100 + (years + 399) / 400 - DAYS_IN_400_YEARS - DAYS_BEFORE_1970;
+	const uint64_t years = (uint64_t)(year + YEAR_LIKE_0);
+	const uint64_t days = years * 365 + (years + 3) / 4 - (years + 99) / 100 + (years + 399) / 400;
+	return (int64_t)days - YEAR_LIKE_0 / 400 * DAYS_IN_400_YEARS - DAYS_BEFORE_1970;
 }
 
 int64_t year_of_second(int64_t seconds)
@@ -35,6 +43,50 @@ static int days_before_month(int64_t month, bool is_leap)
 {
 	static const int days[] = { 0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334, 365 };
 	return days[month - 1] + (is_leap && month > 2);
+}
+
+static int days_of_month(int64_t year, int64_t month)
+{
+	const bool is_leap = is_leap_year(year);
+	return days_before_month(month + 1, is_leap) - days_before_month(month, is_leap);
+}
+
+static inline bool exists(struct date date)
+{
+	return date.year >= 0 && date.year <= LAST_YEAR && date.month >= 1 && date.month <= 12 && date.day >= 1 &&
+	       (date.day <= 28 || date.day <= days_of_month(date.year, date.month));
+}
+
+static inline int64_t seconds_of(struct date date)
+{
+	const int64_t first = first_day_of_year(date.year) + days_before_month(date.month, is_leap_year(date.year));
+	return (first + date.day - 1) * SECONDS_PER_DAY + date.second;
+}
+
+static inline struct date date_of(int64_t seconds)
+{
+	const int64_t year = year_of_second(seconds);
+	const uint32_t second = (uint32_t)(seconds - first_day_of_year(year) * SECONDS_PER_DAY);
+	const int64_t day = second / SECONDS_PER_DAY;
+	const bool is_leap = is_leap_year(year);
+	int64_t month = day / 31 + 1;
+	month += day >= days_before_month(month + 1, is_leap);
+	return (struct date){ year, month, day - days_before_month(month, is_leap) + 1, second % SECONDS_PER_DAY };
+}
+
+bool add_months(struct moment *moment, int months)
+{
+	struct date date = date_of(moment->seconds);
+	const int64_t count = (date.year - FIRST_YEAR) * 12 + date.month - 1 + months;
+	if (count < 0) {
+		return false;
+	}
+	date.year = FIRST_YEAR + count / 12;
+	date.month = count % 12 + 1;
+	const int last = days_of_month(date.year, date.month);
+	date.day = date.day < last ? date.day : last;
+	moment->seconds = seconds_of(date);
+	return true;
 }
 
 static int64_t digits_ahead(struct reader text)
@@ -74,13 +126,11 @@ static bool scan_date(struct scanner *s, struct moment *wall)
 	expect(s, '-');
 	const int64_t month = number(s, 1, 2);
 	expect(s, '-');
-	const int64_t day = number(s, 1, 2);
-	const bool is_leap = is_leap_year(year);
-	if (year < 0 || year > LAST_YEAR || month < 1 || month > 12 || day < 1 ||
-	    day > days_before_month(month + 1, is_leap) - days_before_month(month, is_leap)) {
+	const struct date date = { year, month, number(s, 1, 2), 0 };
+	if (!exists(date)) {
 		s->is_out_of_range = true;
 	} else {
-		wall->seconds = (first_day_of_year(year) + days_before_month(month, is_leap) + day - 1) * SECONDS_PER_DAY;
+		wall->seconds = seconds_of(date);
 	}
 	return true;
 }
@@ -136,8 +186,51 @@ static bool scan_offset(struct scanner *s, struct time_parts *parts)
 	return true;
 }
 
+/* Tests 16 characters without a branch, which the compiler does in a few vector instructions. */
+static inline bool fits_stored_form(const char *text, int start)
+{
+	static const char least[] = "0000-00-00 00:00:00.000000000";
+	static const char most[] = "9999-19-39 29:59:59.999999999";
+	unsigned char outside = 0;
+	for (int i = start; i < start + 16; i++) {
+		outside |= (unsigned char)(text[i] - least[i]) > (unsigned char)(most[i] - least[i]);
+	}
+	return outside == 0;
+}
+
+static inline int two_digits(const char *at)
+{
+	return (at[0] - '0') * 10 + at[1] - '0';
+}
+
+static inline int four_digits(const char *at)
+{
+	return two_digits(at) * 100 + two_digits(at + 2);
+}
+
+/* Almost every row has a valid timestamp in its stored form, whose fields need no search. */
+static bool parse_stored(struct reader text, struct time_parts *parts)
+{
+	const char *t = text.at;
+	const bool has_z = bytes_left(&text) == TIMESTAMP_LENGTH + 1 && t[TIMESTAMP_LENGTH] == 'Z';
+	if ((!has_z && bytes_left(&text) != TIMESTAMP_LENGTH) || !fits_stored_form(t, 0) || !fits_stored_form(t, TIMESTAMP_LENGTH - 16)) {
+		return false;
+	}
+	const int second = two_digits(t + 11) * 3600 + two_digits(t + 14) * 60 + two_digits(t + 17);
+	const struct date date = { four_digits(t), two_digits(t + 5), two_digits(t + 8), second };
+	if (!exists(date) || second >= SECONDS_PER_DAY) {
+		return false;
+	}
+	const struct moment wall = { seconds_of(date), four_digits(t + 20) * 100000 + four_digits(t + 24) * 10 + t[28] - '0' };
+	*parts = (struct time_parts){ .wall = wall, .has_date = true, .has_offset = has_z, .has_z = has_z, .is_stored = true };
+	return true;
+}
+
 enum time_syntax time_parse(struct reader text, struct time_parts *parts)
 {
+	if (parse_stored(text, parts)) {
+		return TIME_VALID;
+	}
 	struct scanner s = { .text = text };
 	*parts = (struct time_parts){ 0 };
 	take_blanks(&s.text);
@@ -154,31 +247,37 @@ enum time_syntax time_parse(struct reader text, struct time_parts *parts)
 	return s.is_malformed || !is_blank_to_end(&s.text) ? TIME_MALFORMED : s.is_out_of_range ? TIME_OUT_OF_RANGE : TIME_VALID;
 }
 
-static inline void put_number(char *to, int digits, int64_t value)
+static inline void put_two_digits(char *to, uint32_t value)
 {
-	for (uint32_t rest = (uint32_t)value; digits > 0; rest /= 10) {
-		to[--digits] = (char)('0' + rest % 10);
-	}
+	static const char pairs[] = "00010203040506070809101112131415161718192021222324252627282930313233343536373839"
+				    "40414243444546474849505152535455565758596061626364656667686970717273747576777879"
+				    "8081828384858687888990919293949596979899";
+	memcpy(to, pairs + 2 * value, 2);
+}
+
+static inline void put_four_digits(char *to, uint32_t value)
+{
+	put_two_digits(to, value / 100);
+	put_two_digits(to + 2, value % 100);
 }
 
 bool time_format(struct moment moment, char text[TIMESTAMP_LENGTH])
 {
-	const int64_t year = year_of_second(moment.seconds);
-	if (year < 0 || year > LAST_YEAR) {
+	const struct date date = date_of(moment.seconds);
+	if (date.year < 0 || date.year > LAST_YEAR) {
 		return false;
 	}
-	const int64_t second = moment.seconds - first_day_of_year(year) * SECONDS_PER_DAY;
-	const int64_t day = second / SECONDS_PER_DAY;
-	const bool is_leap = is_leap_year(year);
-	int64_t month = day / 31 + 1;
-	month += day >= days_before_month(month + 1, is_leap);
+	const uint32_t second = (uint32_t)date.second;
+	const uint32_t nanos = (uint32_t)moment.nanos;
 	memcpy(text, "yyyy-mm-dd hh:mm:ss.nnnnnnnnn", TIMESTAMP_LENGTH);
-	put_number(text, 4, year);
-	put_number(text + 5, 2, month);
-	put_number(text + 8, 2, day - days_before_month(month, is_leap) + 1);
-	put_number(text + 11, 2, second / 3600 % 24);
-	put_number(text + 14, 2, second / 60 % 60);
-	put_number(text + 17, 2, second % 60);
-	put_number(text + 20, 9, moment.nanos);
+	put_four_digits(text, (uint32_t)date.year);
+	put_two_digits(text + 5, (uint32_t)date.month);
+	put_two_digits(text + 8, (uint32_t)date.day);
+	put_two_digits(text + 11, second / 3600);
+	put_two_digits(text + 14, second / 60 % 60);
+	put_two_digits(text + 17, second % 60);
+	put_four_digits(text + 20, nanos / 100000);
+	put_four_digits(text + 24, nanos / 10 % 10000);
+	text[28] = (char)('0' + nanos % 10);
 	return true;
 }

@@ -5,7 +5,13 @@
 
 #include "characters.h"
 
-enum { SECONDS_PER_DAY = 86400, NANOS_PER_SECOND = 1000000000, LARGEST_OFFSET = 18 * 3600 };
+enum { SECONDS_PER_DAY = 86400, MICROS_PER_SECOND = 1000000, NANOS_PER_SECOND = 1000000000, LARGEST_OFFSET = 18 * 3600 };
+
+/* A calculation may go back as far as those of SQLite and PostgreSQL. */
+enum { FIRST_YEAR = -4713 };
+
+/* A year that has the calendar of the year 0, and is further from it than FIRST_YEAR */
+enum { YEAR_LIKE_0 = 4800 };
 
 /* Of the stored forms. A timestamp is a date, a blank and a time. */
 enum { DATE_LENGTH = 10, TIME_LENGTH = 18, TIMESTAMP_LENGTH = 29 };
@@ -20,6 +26,7 @@ struct time_parts {
 	bool has_date;
 	bool has_offset;
 	bool has_z;
+	bool is_stored; /* whether the text is what time_format writes, perhaps with a Z */
 	int offset; /* in seconds */
 };
 
@@ -30,7 +37,10 @@ enum time_syntax time_parse(struct reader text, struct time_parts *parts);
 /* Writes a timestamp without a final 0. Returns false if its year is out of range. */
 bool time_format(struct moment moment, char text[TIMESTAMP_LENGTH]);
 
-/* Days count from 1970. The year is at least -1. */
+/* Keeps the day of the month as far as it exists. Returns false if the year is before FIRST_YEAR. */
+bool add_months(struct moment *moment, int months);
+
+/* Days count from 1970. The year is at least FIRST_YEAR - 1. */
 int64_t first_day_of_year(int64_t year);
 int64_t year_of_second(int64_t seconds);
 bool is_leap_year(int64_t year);

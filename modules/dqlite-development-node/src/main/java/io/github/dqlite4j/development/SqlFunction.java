@@ -79,6 +79,14 @@ final class SqlFunction extends Function {
 		};
 	}
 
+	@Nullable Object valueOrNull(int index) throws SQLException {
+		return (value_type(index) != Codes.SQLITE_NULL) ? value(index) : null;
+	}
+
+	long bigint(int index) throws SQLException {
+		return value_long(index);
+	}
+
 	String text(int index) throws SQLException {
 		return Objects.requireNonNullElse(value_text(index), "");
 	}

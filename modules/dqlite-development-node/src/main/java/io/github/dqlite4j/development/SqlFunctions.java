@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.internal.values.JsonContainment;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Spellings;
+import io.github.dqlite4j.jdbc.internal.values.TimeArithmetic;
 import io.github.dqlite4j.jdbc.internal.values.UnicodeCollation;
 import io.github.dqlite4j.jdbc.internal.values.Words;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
@@ -52,6 +53,11 @@ final class SqlFunctions {
 				FLAGS);
 		add("now", 0, (x) -> now());
 		add("shift", 3, (x) -> Zones.shift(x.value(0), x.value(1), x.text(2)));
+		add("microseconds", 2, (x) -> TimeArithmetic.of(x.value(0), x.text(1)).microseconds());
+		Function.create(connection, "dqlite_add_interval",
+				new SqlFunction(5, (x) -> TimeArithmetic.of(x.value(0), x.text(1))
+					.plus(x.integer(2), x.integer(3), x.bigint(4), x.valueOrNull(5))),
+				6, FLAGS);
 		Function.create(connection, "dqlite_fail", new SqlFunction(0, (x) -> {
 			throw SqlExceptions.data(x.text(1), x.text(0));
 		}), 2, DIRECT_ONLY);

@@ -34,6 +34,8 @@ public final class Analysis {
 
 	private final TypeCheck types = new TypeCheck(this);
 
+	private final ZonedSeries series = new ZonedSeries(this);
+
 	private boolean checked = true;
 
 	private boolean usesLabels;
@@ -130,6 +132,13 @@ public final class Analysis {
 	 */
 	public TypeCheck types() {
 		return this.types;
+	}
+
+	/**
+	 * Return the series of dates that have a zone.
+	 */
+	public ZonedSeries series() {
+		return this.series;
 	}
 
 	/**

@@ -53,6 +53,13 @@ public interface Environment {
 	boolean isStrict();
 
 	/**
+	 * Return whether the engine can convert between local times and instants.
+	 */
+	default boolean convertsTimes() {
+		return false;
+	}
+
+	/**
 	 * Return whether to report what PostgreSQL would refuse.
 	 */
 	boolean checksStatement();

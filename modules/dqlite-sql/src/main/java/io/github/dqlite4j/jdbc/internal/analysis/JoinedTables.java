@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding.Column;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -109,9 +110,23 @@ public final class JoinedTables {
 		if (join.words().contains("LEFT") || join.words().contains("FULL")) {
 			right.makeNullable();
 		}
+		result.shared().forEach(this::preferInstant);
 		addAll(right, shared.isEmpty() ? right.columns
 				: right.columns.stream().filter((column) -> position(column, shared) == shared.size()).toList());
 		return result;
+	}
+
+	/**
+	 * The shared column of a local time and an instant is an instant.
+	 */
+	private void preferInstant(Shared shared) {
+		Column left = shared.left().get(0);
+		Column right = shared.right();
+		if (left.facts().type().kind() == Kind.TIMESTAMP && right.facts().type().kind() == Kind.INSTANT) {
+			this.columns.replaceAll((column) -> column.isSame(left)
+					? new Column(right.table().asNullable(), right.index(), false) : column);
+			this.merged.add(right.name());
+		}
 	}
 
 	private Join describe(JoinedTables right, Query.Join join, List<String> names) {
@@ -215,6 +230,10 @@ public final class JoinedTables {
 		if (join != null) {
 			Column column = join.column(name.name());
 			return (column != null) ? column : Binding.Unresolved.UNCERTAIN;
+		}
+		Column shared = (qualifier == null && this.merged.contains(name.name())) ? column(name.name()) : null;
+		if (shared != null) {
+			return shared;
 		}
 		boolean uncertain = false;
 		for (FromItem item : this.items) {

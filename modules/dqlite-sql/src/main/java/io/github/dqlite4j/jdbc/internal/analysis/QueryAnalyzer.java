@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
@@ -49,6 +47,7 @@ final class QueryAnalyzer {
 	}
 
 	void statement(Statement statement, Namespace outer) throws SQLException {
+		this.analysis.series().enter(statement, outer);
 		if (statement instanceof Query query) {
 			query(query, outer);
 		}
@@ -136,7 +135,7 @@ final class QueryAnalyzer {
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select) {
 				RowType row = select(select, (query.parts().size() == 1) ? query.order() : List.of(), names);
-				parts.add(parts.isEmpty() ? withZoneOfSeries(query, row) : row);
+				parts.add(parts.isEmpty() ? this.analysis.series().firstRow(query, row) : row);
 			}
 			else {
 				for (Expression.Group row : ((Query.Values) part).rows()) {
@@ -163,12 +162,6 @@ final class QueryAnalyzer {
 		this.traits = around;
 		this.expressions.ascend();
 		return result;
-	}
-
-	private RowType withZoneOfSeries(Query query, RowType first) {
-		SeriesBounds series = SeriesBounds.of(query);
-		return (series != null && series.gainsZone(this.analysis))
-				? new RowType(List.of(new RowType.Field("", Facts.of(SqlType.of(Kind.INSTANT)))), true, null) : first;
 	}
 
 	private RowType values(Expression.Group row, Namespace names) throws SQLException {

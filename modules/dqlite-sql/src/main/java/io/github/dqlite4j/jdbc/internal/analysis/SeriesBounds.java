@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param start the first argument
  * @param end the second one
  */
-public record SeriesBounds(Expression start, Expression end) {
+record SeriesBounds(Expression start, Expression end) {
 
 	/**
 	 * Return the bounds, or {@code null} for any other query.
 	 */
-	public static @Nullable SeriesBounds of(Query query) {
+	static @Nullable SeriesBounds of(Query query) {
 		boolean series = query.parts().size() == 2 && query.parts().get(1) instanceof Query.Select next
 				&& next.from().tables().anyMatch((table) -> table.name().equals("dqlite_series"));
 		if (series && query.parts().get(0) instanceof Query.Select first
@@ -37,7 +37,7 @@ public record SeriesBounds(Expression start, Expression end) {
 	 * no series of dates, and prefers {@code timestamptz} unless a bound is a
 	 * {@code timestamp}.
 	 */
-	public boolean gainsZone(Analysis analysis) {
+	boolean gainsZone(Analysis analysis) {
 		Kind first = analysis.of(this.start).type().kind();
 		Kind last = analysis.of(this.end).type().kind();
 		Set<Kind> open = Set.of(Kind.DATE, Kind.TEXT, Kind.MOMENT);

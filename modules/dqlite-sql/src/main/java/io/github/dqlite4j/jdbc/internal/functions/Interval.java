@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param months keep the day of the month, as far as it exists
  * @param days keep the local time
  * @param microseconds the time that passes
+ * @param total its {@link #length()}, if that is quicker to calculate than from the parts
  */
-public record Interval(String months, String days, String microseconds) {
+public record Interval(String months, String days, String microseconds, @Nullable String total) {
 
 	static final long SECOND = 1_000_000;
 
@@ -39,6 +40,13 @@ public record Interval(String months, String days, String microseconds) {
 
 	private static final Pattern ISO = Pattern
 		.compile("p(?=.)(\\d++y)?(?:(\\d++)m)?((?:\\d++[wd]){0,2})(?:t((?:[\\d.]++[hms]){1,3}))?");
+
+	/**
+	 * Create an interval of its parts.
+	 */
+	public Interval(String months, String days, String microseconds) {
+		this(months, days, microseconds, null);
+	}
 
 	/**
 	 * Read a text such as {@code 1 year 2 days 03:00}, {@code 5 minutes ago} or
@@ -126,6 +134,14 @@ public record Interval(String months, String days, String microseconds) {
 	}
 
 	/**
+	 * Like {@link #ofLength}, but keep the total. Stored SQL adds the parts up again.
+	 */
+	public static Interval ofTotal(String total) {
+		Interval parts = ofLength(total);
+		return new Interval(NONE, parts.days, parts.microseconds, total);
+	}
+
+	/**
 	 * Return whether all parts are literals.
 	 */
 	public boolean isConstant() {
@@ -209,6 +225,9 @@ public record Interval(String months, String days, String microseconds) {
 	 * Return the microseconds by which intervals are compared.
 	 */
 	public String length() {
+		if (this.total != null) {
+			return this.total;
+		}
 		return "(" + sum(
 				product(sum(product(this.months, Integer.toString(DAYS_OF_A_MONTH)), this.days), Long.toString(DAY)),
 				this.microseconds) + ")";

@@ -52,7 +52,7 @@ public final class EngineErrors {
 	private static final Remedies ADVICE = new Remedies(EngineErrors::start,
 			"""
 					unknown database => a schema is not understood here: write the name without it
-					CALL (generate_series|unnest)\\b => put it into FROM
+					CALL unnest\\b => put it into FROM
 					no such function: (\\w*to_ts|ts_) => search words in a table of FTS5: CREATE VIRTUAL TABLE name USING fts5(column)
 					no such function: (array_|\\w+_to_array|cardinality) => use unnest and array_agg, or another function for arrays of docs/definitions.md
 					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL

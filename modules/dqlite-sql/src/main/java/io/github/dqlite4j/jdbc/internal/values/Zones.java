@@ -109,7 +109,7 @@ public final class Zones {
 		}
 	}
 
-	private static LongBuffer entries(Object zone) throws SQLException {
+	static LongBuffer entries(Object zone) throws SQLException {
 		if (!(zone instanceof byte[] bytes) || bytes.length == 0 || bytes.length % Long.BYTES != 0) {
 			throw NO_TABLE.of(zone, null);
 		}
@@ -123,7 +123,7 @@ public final class Zones {
 		return table;
 	}
 
-	private static int offsetAt(LongBuffer table, LocalDateTime time, boolean wall) {
+	static int offsetAt(LongBuffer table, LocalDateTime time, boolean wall) {
 		long second = withSameCalendar(time).toEpochSecond(ZoneOffset.UTC);
 		int low = 0;
 		int high = table.limit();

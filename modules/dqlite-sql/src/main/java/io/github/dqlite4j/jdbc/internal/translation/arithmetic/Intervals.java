@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Calculates with intervals. The engine has no such values, so one that is neither added
  * to a time, compared, sorted, selected nor taken apart is refused.
  * <p>
- * {@code made + interval '1 day'} becomes
+ * Without {@link TimeFunctions}, {@code made + interval '1 day'} becomes
  * {@code … date(substr(…, 1, 10), '1 days') || substr(…, 11, 19) …}: the date moves, and
  * the time of day keeps all its digits.
  */
@@ -184,8 +184,7 @@ public final class Intervals {
 	static Value between(Context context, Value from, Value to, @Nullable String sql) {
 		boolean instants = from.is(Kind.INSTANT) || to.is(Kind.INSTANT);
 		Value difference = Value.of((sql != null) ? sql : LEFT_OVER,
-				instants ? Interval.between(CalendarTimes.utc(context, from), CalendarTimes.utc(context, to))
-						: Interval.between(CalendarTimes.wall(context, from), CalendarTimes.wall(context, to)));
+				TimeFunctions.between(context, from, to, instants));
 		if (sql == null || !context.backend().convertsTimes()) {
 			return difference;
 		}
@@ -214,6 +213,19 @@ public final class Intervals {
 
 	public static Value add(Context context, Value given, Interval interval) {
 		Value time = ClockSql.precise(context, given);
+		Value quick = TimeFunctions.add(context, time, interval);
+		Value sum = (quick != null) ? quick : addInParts(context, time, interval);
+		if (!context.backend().checksValues() || !interval.isConstant() || time.column() == null) {
+			return sum;
+		}
+		return sum.derived("iif(" + time.sql() + " IS NULL, NULL, "
+				+ context.backend()
+					.required(sum.sql(), SqlState.DATETIME_FIELD_OVERFLOW,
+							"A time with its interval is beyond the year 9999. Use an earlier one")
+				+ ")");
+	}
+
+	private static Value addInParts(Context context, Value time, Interval interval) {
 		Value sum;
 		if (time.is(Kind.TIME)) {
 			sum = Value.of("substr(" + CalendarSql.plusTime(CalendarTimes.wall(context, time), interval) + ", 12)",
@@ -236,14 +248,7 @@ public final class Intervals {
 			sum = Value.of(mayBeInstant ? "(" + sql + " || iif(" + time.sql() + " GLOB '*Z', 'Z', ''))" : sql,
 					Kind.TIMESTAMP);
 		}
-		if (!context.backend().checksValues() || !interval.isConstant() || time.column() == null) {
-			return sum;
-		}
-		return sum.derived("iif(" + time.sql() + " IS NULL, NULL, "
-				+ context.backend()
-					.required(sum.sql(), SqlState.DATETIME_FIELD_OVERFLOW,
-							"A time with its interval is beyond the year 9999. Use an earlier one")
-				+ ")");
+		return sum;
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -95,8 +96,7 @@ public final class SqliteCalls {
 					? CaseFolding.of(this.context, name.equals("LOWER"), first(), write(List.of(first().sql()))) : null;
 			case "POW", "POWER" -> power(finite(name));
 			case "SQRT", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH", "ATANH" -> finite(name);
-			case "DATE", "TIME", "DATETIME", "STRFTIME", "JULIANDAY", "UNIXEPOCH" -> clock(name);
-			default -> null;
+			default -> SqliteTimeFunctions.has(name) ? clock(name) : null;
 		};
 		return (special != null) ? special : other(name);
 	}

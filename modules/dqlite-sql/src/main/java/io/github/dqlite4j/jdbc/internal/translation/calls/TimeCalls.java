@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
+import io.github.dqlite4j.jdbc.internal.translation.arithmetic.TimeFunctions;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -116,8 +117,8 @@ public final class TimeCalls {
 		boolean epoch = field.equals("epoch");
 		String sql = required((time.interval() != null) ? time.interval().field(field)
 				: (time.is(Kind.TIME) && !Set.of("hour", "minute", "second").contains(field)) ? null
-						: CalendarSql.field((epoch && time.is(Kind.INSTANT)) ? CalendarTimes.utc(this.context, time)
-								: CalendarTimes.wall(this.context, time), field),
+						: epoch ? TimeFunctions.epoch(this.context, time)
+								: CalendarSql.field(CalendarTimes.wall(this.context, time), field),
 				field);
 		if (this.name.equals("date_part")) {
 			return result("CAST(" + sql + " AS REAL)");

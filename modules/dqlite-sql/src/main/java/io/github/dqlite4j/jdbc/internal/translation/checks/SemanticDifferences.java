@@ -99,7 +99,7 @@ public record SemanticDifferences(Context context) {
 			String name = column.right().name();
 			Value shared = scope.value(column.right());
 			for (Binding.Column earlier : column.left()) {
-				Comparisons.requireOneForm(name, shared, scope.value(earlier));
+				Comparisons.requireOneForm(name, scope.held(column.right()), scope.held(earlier));
 			}
 			if (shared.is(Kind.JSON)) {
 				differs("Sharing the JSON in " + name, source.place(), "join with ON");

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation.indexes;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.EqualRange;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
@@ -142,9 +144,29 @@ public final class IndexConditions {
 	}
 
 	private String both(Value left, String operator, Value right, String test) throws SQLException {
+		if (left.kind().isTemporal() && !Collections.disjoint(tables(left), tables(right))) {
+			// no index finds a row by another time of that row, as in shipped > made
+			return test;
+		}
 		String mirrored = Objects.requireNonNull(MIRRORED.get(operator));
 		return and(left, this.conditions.of(left, operator, right),
 				and(right, this.conditions.of(right, mirrored, left), test));
+	}
+
+	/**
+	 * Return the stored tables in FROM whose columns a value uses outside of its
+	 * subqueries.
+	 */
+	private Set<Query.Source> tables(Value value) {
+		Set<Query.Source> tables = Collections.newSetFromMap(new IdentityHashMap<>());
+		Expression node = value.origin().node();
+		for (Expression part : (node != null) ? node.walk() : List.<Expression>of()) {
+			if (this.context.analysis().binding(part) instanceof Binding.Column column
+					&& column.table().row().table() != null && column.table().source() != null) {
+				tables.add(column.table().source());
+			}
+		}
+		return tables;
 	}
 
 	/**

@@ -1,8 +1,11 @@
 package io.github.dqlite4j.jdbc.internal.translation.model;
 
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
@@ -37,6 +40,12 @@ public final class Scope {
 	 */
 	private final Map<Object, Relation> relations;
 
+	/**
+	 * By source and position, how to get the instants of columns that hold their local
+	 * times. Inner scopes share them.
+	 */
+	private final Map<Object, Map<Integer, UnaryOperator<String>>> localTimes;
+
 	private List<Value> results = List.of();
 
 	private boolean withKeys;
@@ -67,6 +76,7 @@ public final class Scope {
 		this.outer = outer;
 		this.view = view;
 		this.relations = (outer != null && view.isEmpty()) ? outer.relations : new IdentityHashMap<>(4);
+		this.localTimes = (outer != null) ? outer.localTimes : new IdentityHashMap<>(2);
 	}
 
 	public Scope enter(Namespace inner) {
@@ -113,6 +123,27 @@ public final class Scope {
 	 */
 	public void define(Object node, Relation relation) {
 		this.relations.put(node, relation);
+		this.localTimes.remove(node);
+	}
+
+	/**
+	 * Note that a source has local times in the place of a column of instants.
+	 */
+	public void holdAsLocalTime(Binding.Column column, UnaryOperator<String> toInstant) {
+		this.localTimes.computeIfAbsent(Objects.requireNonNull(column.table().source()), (source) -> new HashMap<>())
+			.put(column.index(), toInstant);
+	}
+
+	private @Nullable UnaryOperator<String> toInstant(Binding.Column column) {
+		return this.localTimes.getOrDefault(column.table().source(), Map.of()).get(column.index());
+	}
+
+	/**
+	 * Return a column as its source holds it.
+	 */
+	public Value held(Binding.Column column) {
+		return (toInstant(column) != null) ? Value.of(Quoting.identifier(column.name()), Kind.TIMESTAMP)
+				: value(column);
 	}
 
 	public @Nullable Relation defined(Query.CommonTable table) {
@@ -170,8 +201,9 @@ public final class Scope {
 		if (table.isDistinctOn()) {
 			return value.withSql("dqlite_" + column.index());
 		}
-		return table.isSetReturning() ? value
-				: value.withSql(column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written);
+		String sql = column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written;
+		UnaryOperator<String> toInstant = toInstant(column);
+		return table.isSetReturning() ? value : value.withSql((toInstant != null) ? toInstant.apply(sql) : sql);
 	}
 
 	public Relation.Output output(Binding.Column column) {
@@ -206,7 +238,9 @@ public final class Scope {
 	 * Return whether the engine would not give the columns of {@link #star}.
 	 */
 	public boolean mustList(@Nullable String table, boolean strict) {
-		return this.withKeys || this.names.isReturned(table) || tables().mustList(table, strict);
+		return this.withKeys || this.names.isReturned(table) || tables().mustList(table, strict)
+				|| !this.localTimes.isEmpty()
+						&& this.names.star(table).columns().stream().anyMatch((column) -> toInstant(column) != null);
 	}
 
 	/**

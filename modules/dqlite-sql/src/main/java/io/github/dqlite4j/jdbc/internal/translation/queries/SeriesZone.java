@@ -2,14 +2,17 @@ package io.github.dqlite4j.jdbc.internal.translation.queries;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
-import io.github.dqlite4j.jdbc.internal.analysis.SeriesBounds;
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
+import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
@@ -22,9 +25,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
  */
 final class SeriesZone {
 
-	private static final Set<String> OF_SQLITE = Set.of("STRFTIME", "DATETIME", "TIME", "JULIANDAY", "UNIXEPOCH",
-			"TIMEDIFF");
-
 	private SeriesZone() {
 	}
 
@@ -32,36 +32,47 @@ final class SeriesZone {
 	 * Replace the first row of a query, if it is such a series.
 	 */
 	static void put(Context context, Query query, SelectList first, Scope scope) throws SQLException {
-		SeriesBounds series = SeriesBounds.of(query);
-		if (series != null && context.backend().convertsTimes() && series.gainsZone(context.analysis())
-				&& !sharesLocalTime(context.analysis())
-				&& context.analysis().expressions().stream().noneMatch(SeriesZone::readsInUtc)) {
-			Value start = new Expressions(context, scope).of(series.start());
-			first.values().set(0, Casts.exactCast(context, start, "timestamptz"));
+		Expression start = context.analysis().series().start(query);
+		if (start != null) {
+			first.values().set(0, Casts.exactCast(context, new Expressions(context, scope).of(start), "timestamptz"));
 		}
 	}
 
 	/**
-	 * SQLite's own functions would read midnight in Berlin as the day before. A statement
-	 * that has one is not PostgreSQL's.
+	 * Let USING and NATURAL join such a series with local times. They compare texts, so
+	 * the series brings its local time along, and the other table keeps its index. In
+	 * {@code SELECT d FROM days JOIN x USING (d)}, {@code days} becomes
+	 * {@code (SELECT local(d) AS d FROM days)}, and the result column {@code utc(d)}.
 	 */
-	private static boolean readsInUtc(Expression part) {
-		return part instanceof Expression.Call call
-				&& (OF_SQLITE.contains(call.name()) || call.name().equals("DATE") && call.arguments().size() > 1);
+	static void share(Context context, Splice text, JoinedTables.Join join, Scope scope) throws SQLException {
+		if (context.analysis().series().isEmpty()) {
+			return;
+		}
+		for (JoinedTables.Shared shared : join.shared()) {
+			List<Binding.Column> columns = Stream.concat(shared.left().stream(), Stream.of(shared.right())).toList();
+			boolean local = columns.stream().anyMatch((column) -> scope.value(column).is(Kind.TIMESTAMP));
+			for (Binding.Column column : columns) {
+				Value value = scope.held(column);
+				if (local && value.is(Kind.INSTANT) && value.column() == null && !column.table().isSetReturning()) {
+					SharedDecimals.replace(text, column, local(context.backend(), Quoting.identifier(column.name())),
+							" LIMIT -1 OFFSET 0");
+					scope.holdAsLocalTime(column, (sql) -> instant(context.backend(), sql));
+				}
+			}
+		}
 	}
 
 	/**
-	 * Return whether USING or NATURAL joins an instant with a local time. That would be
-	 * refused, while a series that stays local finds the right rows.
+	 * When the clocks go back, a local time means the later of two instants. The earlier
+	 * one stays as it is, and equals no local time.
 	 */
-	private static boolean sharesLocalTime(Analysis analysis) {
-		return analysis.clauses(Query.Source.class)
-			.stream()
-			.flatMap((source) -> analysis.of(source).join().shared().stream())
-			.anyMatch((shared) -> Stream.concat(shared.left().stream(), Stream.of(shared.right()))
-				.map((column) -> column.facts().type().kind())
-				.toList()
-				.containsAll(List.of(Kind.INSTANT, Kind.TIMESTAMP)));
+	private static String local(Backend backend, String instant) {
+		String local = backend.time(backend.toLocal(instant, false), TimeForm.LOCAL);
+		return "iif(" + instant(backend, local) + " = " + instant + ", " + local + ", " + instant + ")";
+	}
+
+	private static String instant(Backend backend, String local) {
+		return backend.convert(backend.toUtc(local), "instant", -1, null);
 	}
 
 }

@@ -36,7 +36,7 @@ final class SharedDecimals {
 					.toList()) {
 					Value value = scope.value(column).withSql(Quoting.identifier(column.name()));
 					replace(text, column, value.is(Form.DIGITS) ? Comparisons.group(context, value)
-							: "CAST(" + value.sql() + " AS NUMERIC)");
+							: "CAST(" + value.sql() + " AS NUMERIC)", "");
 				}
 			}
 		}
@@ -51,11 +51,15 @@ final class SharedDecimals {
 		return !WideDecimals.areSpelledAlike(one.type(), other.type());
 	}
 
-	private static void replace(Splice text, Binding.Column column, String sql) throws SQLException {
+	/**
+	 * Read the table of a column through a query that has other SQL for it.
+	 * @param end what follows the table in that query
+	 */
+	static void replace(Splice text, Binding.Column column, String sql, String end) throws SQLException {
 		Query.Source source = column.table().source();
 		RowType row = column.table().row();
 		if (source == null || source.arguments() != null || !row.complete()) {
-			throw Unsupported.of("USING or NATURAL with the decimal " + column.name() + " of this table",
+			throw Unsupported.of("USING or NATURAL with the column " + column.name() + " of this table",
 					"Join with ON");
 		}
 		StringJoiner start = new StringJoiner(", ", "SELECT ", " FROM ");
@@ -63,10 +67,10 @@ final class SharedDecimals {
 			start.add(((i == column.index()) ? sql + " AS " : "") + Quoting.identifier(row.fields().get(i).name()));
 		}
 		if (source.query() != null) {
-			text.wrap(source.query().place(), (query) -> start + "(" + query + ")");
+			text.wrap(source.query().place(), (query) -> start + "(" + query + ")" + end);
 		}
 		else {
-			text.wrap(source.place(), (table) -> "(" + start + table + ")"
+			text.wrap(source.place(), (table) -> "(" + start + table + end + ")"
 					+ ((source.alias() == null) ? " AS " + Quoting.identifier(source.name()) : ""));
 		}
 	}

@@ -154,6 +154,7 @@ public final class Sources {
 			else {
 				scope.define(source, relation(source, scope));
 			}
+			SeriesZone.share(this.context, this.text, analyzed.join(), scope);
 			new SemanticDifferences(this.context).inJoin(source, analyzed.join(), scope);
 			SharedDecimals.put(this.context, this.text, analyzed.join(), scope);
 		}

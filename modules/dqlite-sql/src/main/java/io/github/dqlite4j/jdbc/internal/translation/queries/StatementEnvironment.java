@@ -85,6 +85,11 @@ public record StatementEnvironment(Context context, Catalog catalog) implements 
 	}
 
 	@Override
+	public boolean convertsTimes() {
+		return this.context.backend().convertsTimes();
+	}
+
+	@Override
 	public boolean checksStatement() {
 		return this.context.isStrictStatement() || this.context.failsClosed();
 	}
