@@ -472,3 +472,30 @@ void decimal_modulo(struct decimal *a, struct decimal *b)
 	align(a, b);
 	divide_limbs(a, b, &quotient);
 }
+
+/* Newton's method on the limbs as an integer. It starts above the root, and falls until it has reached its whole part. */
+void decimal_root(struct decimal *d)
+{
+	if (d->length == 0) {
+		return;
+	}
+	const int scale = d->scale;
+	struct decimal root;
+	struct decimal next;
+	append_zeros(d, scale + 2);
+	decimal_of_integer(&next, 1, 0);
+	append_zeros(&next, (count_digits(d) + 1) / 2);
+	do {
+		struct decimal rest;
+		struct decimal divisor;
+		decimal_copy(&root, &next);
+		decimal_copy(&rest, d);
+		decimal_copy(&divisor, &root);
+		divide_limbs(&rest, &divisor, &next);
+		decimal_add(&next, &root);
+		divide_by_limb(&next, 2);
+	} while (compare_limbs(&next, &root) < 0);
+	root.scale = scale + 1;
+	decimal_round(&root, scale, ROUND_NEAREST);
+	decimal_copy(d, &root);
+}

@@ -77,4 +77,7 @@ void decimal_multiply(struct decimal *a, struct decimal *b);
 void decimal_divide(struct decimal *a, struct decimal *b);
 void decimal_modulo(struct decimal *a, struct decimal *b);
 
+/* The square root of a number that is in range and not negative, rounded to its scale */
+void decimal_root(struct decimal *d);
+
 #endif

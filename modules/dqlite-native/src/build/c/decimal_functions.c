@@ -248,6 +248,26 @@ void sql_divisor(sqlite3_context *context, sqlite3_value **arguments)
 	}
 }
 
+void sql_root(sqlite3_context *context, sqlite3_value **arguments)
+{
+	struct decimal d;
+	if (read_named(context, arguments[0], NULL, &d) && !d.negative) {
+		decimal_root(&d);
+		call_returns_decimal(context, &d);
+	}
+}
+
+/* After an overflow, SQLite calculates with the operands as doubles. Their rounding can leave the result just below 2^63. */
+void sql_bigint(sqlite3_context *context, sqlite3_value **arguments)
+{
+	static const struct refusal overflow = { "22003", "of a calculation is out of range for bigint. Cast an operand to numeric" };
+	if (sqlite3_value_type(arguments[0]) == SQLITE_FLOAT && fabs(sqlite3_value_double(arguments[0])) >= 0x1p63 - 0x1p12) {
+		refuse_value(context, overflow, arguments[0], NULL);
+	} else {
+		sqlite3_result_value(context, arguments[0]);
+	}
+}
+
 int decimal_collation(void *unused, int length_a, const void *a, int length_b, const void *b)
 {
 	(void)unused;

@@ -24,6 +24,8 @@ void sql_round(sqlite3_context *context, sqlite3_value **arguments);
 void sql_number(sqlite3_context *context, sqlite3_value **arguments);
 void sql_fit(sqlite3_context *context, sqlite3_value **arguments);
 void sql_divisor(sqlite3_context *context, sqlite3_value **arguments);
+void sql_root(sqlite3_context *context, sqlite3_value **arguments);
+void sql_bigint(sqlite3_context *context, sqlite3_value **arguments);
 
 /* Numbers by their value, and after them other texts by their bytes */
 int decimal_collation(void *unused, int length_a, const void *a, int length_b, const void *b);

@@ -151,3 +151,84 @@ void average_last(sqlite3_context *context)
 	average_current(context);
 	release(context);
 }
+
+/* The sum comes first, so that the functions above find it in the same context. */
+struct variance {
+	struct sum sum;
+	struct decimal squares;
+};
+
+static void change_variance(sqlite3_context *context, int count, sqlite3_value **arguments, int sign)
+{
+	struct decimal d;
+	struct decimal square;
+	if (sqlite3_value_type(arguments[0]) == SQLITE_NULL ||
+	    !argument_decimal(context, arguments[0], count > 1 ? argument_int(arguments[1]) : 0, &d)) {
+		return;
+	}
+	decimal_copy(&square, &d);
+	decimal_multiply(&square, &d);
+	struct variance *variance = sqlite3_aggregate_context(context, sizeof *variance);
+	if (variance == NULL) {
+		sqlite3_result_error_nomem(context);
+	} else if (result_is_in_range(context, &square)) {
+		(sign > 0 ? decimal_add : decimal_subtract)(&variance->squares, &square);
+		change(context, count, arguments, sign);
+	}
+}
+
+static void variance_add(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	change_variance(context, count, arguments, 1);
+}
+
+static void variance_remove(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	change_variance(context, count, arguments, -1);
+}
+
+/* (n * sum of squares - square of sum) / (n * degrees of freedom). Only the division rounds, and zero has no scale. */
+static void variance_current(sqlite3_context *context)
+{
+	struct variance *variance = sqlite3_aggregate_context(context, 0);
+	struct decimal sum;
+	const int64_t values = variance != NULL ? add_up(&variance->sum, &sum) : 0;
+	const int64_t degrees = values - (intptr_t)sqlite3_user_data(context);
+	if (degrees <= 0) {
+		return;
+	}
+	struct decimal result;
+	struct decimal operand;
+	decimal_of_integer(&result, values, 0);
+	decimal_multiply(&result, &variance->squares);
+	decimal_round(&result, 2 * sum.scale, ROUND_TO_ZERO);
+	decimal_copy(&operand, &sum);
+	decimal_multiply(&operand, &sum);
+	decimal_subtract(&result, &operand);
+	if (result.length == 0) {
+		result.scale = 0;
+	} else {
+		decimal_of_integer(&operand, (total)values * degrees, 0);
+		decimal_divide(&result, &operand);
+	}
+	call_returns_decimal(context, &result);
+}
+
+static void variance_last(sqlite3_context *context)
+{
+	variance_current(context);
+	release(context);
+}
+
+int decimal_variances_register(sqlite3 *conn, int flags)
+{
+	int rv = SQLITE_OK;
+	for (intptr_t is_sample = 0; is_sample <= 1; is_sample++) {
+		for (int arguments = 1; arguments <= 2 && rv == SQLITE_OK; arguments++) {
+			rv = sqlite3_create_window_function(conn, is_sample ? "dqlite_var_samp" : "dqlite_var_pop", arguments, flags,
+							    (void *)is_sample, variance_add, variance_last, variance_current,
+							    variance_remove, NULL);
+		}
+	}
+	return rv;
+}

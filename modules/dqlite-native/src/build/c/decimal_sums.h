@@ -1,7 +1,7 @@
 #ifndef DQLITE4J_DECIMAL_SUMS_H
 #define DQLITE4J_DECIMAL_SUMS_H
 
-/* The aggregate and window functions dqlite_sum and dqlite_avg */
+/* The aggregate and window functions dqlite_sum, dqlite_avg, dqlite_var_samp and dqlite_var_pop */
 
 #include <sqlite3.h>
 
@@ -14,5 +14,7 @@ void average_current(sqlite3_context *context);
 /* These two also free the state. */
 void sum_last(sqlite3_context *context);
 void average_last(sqlite3_context *context);
+
+int decimal_variances_register(sqlite3 *conn, int flags);
 
 #endif

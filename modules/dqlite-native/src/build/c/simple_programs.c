@@ -17,7 +17,7 @@ static const char cheap_functions[] = " abs avg coalesce count current_date curr
 				      " json_array json_object julianday last_insert_rowid length lower max min nullif octet_length"
 				      " quote random round sign strftime substr substring sum time total typeof unixepoch upper"
 				      " dqlite_add_interval dqlite_microseconds"
-				      " iif dqlite_add dqlite_avg dqlite_convert dqlite_decimal dqlite_divide dqlite_divisor"
+				      " iif dqlite_add dqlite_avg dqlite_bigint dqlite_convert dqlite_decimal dqlite_divide dqlite_divisor"
 				      " dqlite_fail dqlite_fit dqlite_glob dqlite_lower dqlite_modulo dqlite_multiply dqlite_now"
 				      " dqlite_number dqlite_round dqlite_shift dqlite_subtract dqlite_sum dqlite_upper ";
 

@@ -5,6 +5,7 @@
 #include "decimal_functions.h"
 #include "decimal_sums.h"
 #include "digests.h"
+#include "double_aggregates.h"
 #include "function_calls.h"
 #include "json_containment.h"
 #include "regex_matcher.h"
@@ -32,6 +33,8 @@ static const struct function functions[] = {
 	{ "dqlite_number", 1, 1, sql_number },
 	{ "dqlite_fit", 5, 4, sql_fit },
 	{ "dqlite_divisor", 1, 1, sql_divisor },
+	{ "dqlite_root", 1, 1, sql_root },
+	{ "dqlite_bigint", 1, 1, sql_bigint },
 	{ "dqlite_lower", 1, 1, sql_lower },
 	{ "dqlite_upper", 1, 1, sql_upper },
 	{ "dqlite_spellings", 2, 2, sql_spellings },
@@ -93,6 +96,8 @@ int sql_functions_register(sqlite3 *conn)
 	}
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_sum", sum_last, sum_current) : rv;
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_avg", average_last, average_current) : rv;
+	rv = rv == SQLITE_OK ? decimal_variances_register(conn, FLAGS | SQLITE_DETERMINISTIC) : rv;
+	rv = rv == SQLITE_OK ? double_aggregates_register(conn, FLAGS | SQLITE_DETERMINISTIC) : rv;
 	rv = rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_unicode", SQLITE_UTF8, NULL, unicode_collation) : rv;
 	rv = rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_unicode_nocase", SQLITE_UTF8, NULL, unicode_nocase_collation) : rv;
 	return rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_decimal", SQLITE_UTF8, NULL, decimal_collation) : rv;

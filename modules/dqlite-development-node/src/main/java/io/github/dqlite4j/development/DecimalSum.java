@@ -1,24 +1,23 @@
 package io.github.dqlite4j.development;
 
 import java.math.BigDecimal;
-import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import org.sqlite.Function;
-import org.sqlite.core.Codes;
+import io.github.dqlite4j.jdbc.internal.values.Distributions;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The aggregate and window functions {@code dqlite_sum} and {@code dqlite_avg}. SQLite's
- * JDBC driver clones the registered instance for each group.
+ * The state of {@code dqlite_sum}, {@code dqlite_avg} and the variances of decimals.
  */
-final class DecimalSum extends Function.Window {
+final class DecimalSum implements SqlAggregate.State {
 
-	private final boolean average;
+	private final Result result;
 
 	private BigDecimal total = BigDecimal.ZERO;
+
+	private BigDecimal squares = BigDecimal.ZERO;
 
 	private long count;
 
@@ -26,87 +25,62 @@ final class DecimalSum extends Function.Window {
 	 * How many values have each scale. A result has the largest scale of those that are
 	 * still in the window.
 	 */
-	private TreeMap<Integer, Long> scales = new TreeMap<>();
+	private final TreeMap<Integer, Long> scales = new TreeMap<>();
 
-	DecimalSum(boolean average) {
-		this.average = average;
+	DecimalSum(Result result) {
+		this.result = result;
 	}
 
 	@Override
-	public Object clone() throws CloneNotSupportedException {
-		DecimalSum copy = (DecimalSum) super.clone();
-		copy.scales = new TreeMap<>();
-		return copy;
+	public void change(SqlAggregate arguments, int sign) throws SQLException {
+		Object value = arguments.value(0);
+		if (value != null) {
+			change(Decimals.scaled(value, (arguments.count() > 1) ? arguments.integer(1) : 0), sign);
+		}
+	}
+
+	private void change(BigDecimal value, long sign) throws SQLException {
+		if (this.result == Result.VAR_POP || this.result == Result.VAR_SAMP) {
+			BigDecimal square = Decimals.checked(value.pow(2));
+			this.squares = (sign > 0) ? this.squares.add(square) : this.squares.subtract(square);
+		}
+		this.total = (sign > 0) ? this.total.add(value) : this.total.subtract(value);
+		this.count += sign;
+		this.scales.merge(value.scale(), sign, (before, change) -> (before + change != 0) ? before + change : null);
 	}
 
 	@Override
-	protected void xStep() throws SQLException {
-		change(1);
-	}
-
-	@Override
-	protected void xInverse() throws SQLException {
-		change(-1);
-	}
-
-	private void change(long sign) throws SQLException {
-		if (value_type(0) == Codes.SQLITE_NULL) {
-			return;
+	public @Nullable BigDecimal answer() throws SQLException {
+		if (this.count == 0) {
+			return null;
 		}
-		try {
-			BigDecimal value = Decimals.scaled(value(), (args() > 1) ? SqlFunction.nearestInt(value_long(1)) : 0);
-			this.total = (sign > 0) ? this.total.add(value) : this.total.subtract(value);
-			this.count += sign;
-			this.scales.merge(value.scale(), sign, (before, change) -> (before + change != 0) ? before + change : null);
-		}
-		catch (SQLDataException ex) {
-			error(SqlFunction.message(ex));
-		}
-	}
-
-	private Object value() throws SQLException {
-		return switch (value_type(0)) {
-			case Codes.SQLITE_INTEGER -> value_long(0);
-			case Codes.SQLITE_FLOAT -> value_double(0);
-			case Codes.SQLITE_TEXT -> Objects.requireNonNullElse(value_text(0), "");
-			default -> Objects.requireNonNullElse(value_blob(0), new byte[0]);
+		BigDecimal sum = Decimals.checked(this.total.setScale(this.scales.lastKey()));
+		return switch (this.result) {
+			case SUM -> sum;
+			case AVG -> Decimals.divide(sum, BigDecimal.valueOf(this.count));
+			case VAR_POP, VAR_SAMP ->
+				Distributions.variance(this.count, sum, this.squares, this.result == Result.VAR_SAMP);
 		};
 	}
 
-	@Override
-	protected void xValue() throws SQLException {
-		if (this.count == 0) {
-			result();
-			return;
+	/**
+	 * Return the result for decimals with commas between them.
+	 */
+	static @Nullable BigDecimal ofList(String list, Result result) throws SQLException {
+		DecimalSum sum = new DecimalSum(result);
+		for (String value : list.split(",", -1)) {
+			sum.change(Decimals.of(value), 1);
 		}
-		try {
-			result(answer(this.total.setScale(this.scales.lastKey()), this.count, this.average).toPlainString());
-		}
-		catch (SQLDataException ex) {
-			error(SqlFunction.message(ex));
-		}
+		return sum.answer();
 	}
 
 	/**
-	 * Return the sum or the average of decimals with commas between them.
+	 * The functions, by their names.
 	 */
-	static BigDecimal ofList(String list, boolean average) throws SQLException {
-		String[] values = list.split(",", -1);
-		BigDecimal total = BigDecimal.ZERO;
-		for (String value : values) {
-			total = total.add(Decimals.of(value));
-		}
-		return answer(total, values.length, average);
-	}
+	enum Result {
 
-	private static BigDecimal answer(BigDecimal total, long count, boolean average) throws SQLException {
-		BigDecimal sum = Decimals.checked(total);
-		return average ? Decimals.divide(sum, BigDecimal.valueOf(count)) : sum;
-	}
+		SUM, AVG, VAR_POP, VAR_SAMP
 
-	@Override
-	protected void xFinal() throws SQLException {
-		xValue();
 	}
 
 }

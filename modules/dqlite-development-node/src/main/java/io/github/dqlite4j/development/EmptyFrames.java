@@ -10,14 +10,15 @@ import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * Keeps {@link DecimalSum} out of windows whose first frame may be empty. SQLite's JDBC
+ * Keeps {@link SqlAggregate} out of windows whose first frame may be empty. SQLite's JDBC
  * driver aborts the process when a window function is asked for its value before it has
  * seen a row. There, the built-in {@code group_concat} collects the values, and a plain
  * function adds them up.
  */
 final class EmptyFrames {
 
-	private static final Set<String> SUMS = Set.of("dqlite_sum", "dqlite_avg");
+	private static final Set<String> SUMS = Set.of("dqlite_sum", "dqlite_avg", "dqlite_var_pop", "dqlite_var_samp",
+			"dqlite_double_var_pop", "dqlite_double_var_samp", "dqlite_percentile");
 
 	private final List<SqlToken> tokens;
 
@@ -69,7 +70,9 @@ final class EmptyFrames {
 			int window = SUMS.contains(name) ? endOfWindow(i) : -1;
 			safe.append(sql, copied, token.start());
 			if (window >= 0) {
-				safe.append(name).append("_of_list(group_concat(dqlite_summand");
+				safe.append(name)
+					.append("_of_list(group_concat(")
+					.append(name.startsWith("dqlite_double") ? "dqlite_double_summand" : "dqlite_summand");
 				closing[this.ends[i + 1]]++;
 				closing[window]++;
 			}

@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Locale;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher;
@@ -14,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
+import io.github.dqlite4j.jdbc.internal.values.Distributions;
 import io.github.dqlite4j.jdbc.internal.values.JsonContainment;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Spellings;
@@ -73,6 +76,8 @@ final class SqlFunctions {
 		add("round", 3, (x) -> Decimals.round(Decimals.of(x.value(0)), x.integer(1), Decimals.mode(x.text(2))));
 		add("number", 1, (x) -> Decimals.number(Decimals.of(x.value(0))));
 		add("divisor", 1, (x) -> divisor(x.value(0)));
+		add("root", 1, (x) -> Decimals.root(Decimals.of(x.value(0))));
+		add("bigint", 1, (x) -> Decimals.bigint(x.value(0)));
 		Function.create(
 				this.connection, "dqlite_fit", new SqlFunction(4, (x) -> Decimals
 					.fit(Decimals.of(x.value(0), x.name(4)), x.integer(1), x.integer(2), x.text(3), x.name(4))),
@@ -92,16 +97,26 @@ final class SqlFunctions {
 	}
 
 	private void addSums() throws SQLException {
-		for (int arguments = 1; arguments <= 2; arguments++) {
-			Function.create(this.connection, "dqlite_sum", new DecimalSum(false), arguments, FLAGS);
-			Function.create(this.connection, "dqlite_avg", new DecimalSum(true), arguments, FLAGS);
+		for (DecimalSum.Result result : DecimalSum.Result.values()) {
+			addWindow(result.name().toLowerCase(Locale.ROOT), () -> new DecimalSum(result),
+					(x) -> DecimalSum.ofList(x.text(0), result));
 		}
+		addWindow("double_var_pop", () -> new DoubleVariance(false), (x) -> DoubleVariance.ofList(x.text(0), false));
+		addWindow("double_var_samp", () -> new DoubleVariance(true), (x) -> DoubleVariance.ofList(x.text(0), true));
+		Function.create(this.connection, "dqlite_percentile", new SqlAggregate(Percentile::new), 2, FLAGS);
 		// for EmptyFrames
 		add("summand", 1, (x) -> Decimals.of(x.value(0)));
 		Function.create(this.connection, "dqlite_summand",
 				new SqlFunction(1, (x) -> Decimals.scaled(x.value(0), x.integer(1))), 2, FLAGS);
-		add("sum_of_list", 1, (x) -> DecimalSum.ofList(x.text(0), false));
-		add("avg_of_list", 1, (x) -> DecimalSum.ofList(x.text(0), true));
+		add("double_summand", 2, (x) -> Double.toString(Distributions.toDouble(x.value(0))));
+	}
+
+	private void addWindow(String name, Supplier<SqlAggregate.State> start, SqlFunction.Body ofList)
+			throws SQLException {
+		for (int arguments = 1; arguments <= 2; arguments++) {
+			Function.create(this.connection, "dqlite_" + name, new SqlAggregate(start), arguments, FLAGS);
+		}
+		add(name + "_of_list", 1, ofList);
 	}
 
 	private void addTexts() throws SQLException {

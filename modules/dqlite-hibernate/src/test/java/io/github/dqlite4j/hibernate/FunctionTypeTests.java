@@ -68,7 +68,9 @@ class FunctionTypeTests {
 				Class<?> declared = Objects.requireNonNull(selection.getExpressible())
 					.getExpressibleJavaType()
 					.getJavaTypeClass();
-				Object value = session.createSelectionQuery(hql, Object.class).getSingleResult();
+				// the variance of a sample needs two rows
+				String rows = call.name().matches("stddev.*|var.*") ? ", (select 1 n union all select 2 n) twice" : "";
+				Object value = session.createSelectionQuery(hql + rows, Object.class).getSingleResult();
 				softly.assertThat(value).as(hql).isInstanceOf(declared);
 				boolean typed = selection.getExpressible() instanceof JdbcMapping mapping
 						&& mapping.getJdbcType().getJdbcTypeCode() != Types.JAVA_OBJECT;
@@ -155,6 +157,18 @@ class FunctionTypeTests {
 			assertThat(select(session, day + " union select date(created)")).hasToString("2026-03-04");
 			assertThat(select(session, "(select sum(x.v) from (select strpos('ab', 'b') v) x)"))
 				.isEqualTo(new BigDecimal(2));
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aDateIsNotTakenForDays(boolean strict, TestDatabase database) {
+		LocalDate date = LocalDate.of(2026, 3, 1);
+		create(database, strict).inSession((session) -> {
+			assertThat(holds(session, "make_date(2026, 3, 4) - :p = make_date(2026, 3, 3)", 1)).isTrue();
+			assertThat(holds(session, "(cast(make_date(2026, 3, 4) as LocalDate) - :p) by day = 3", date)).isTrue();
+			assertThatException().isThrownBy(() -> holds(session, "make_date(2026, 3, 4) - :p is null", date))
+				.withMessageContaining("is not an integer");
 		});
 	}
 

@@ -32,6 +32,11 @@ final class FunctionAnswers {
 			dqlite_round('-1234.56', #, 'floor')
 			dqlite_number(#)
 			dqlite_divisor(#)
+			dqlite_root(#)
+			dqlite_bigint(#)
+			dqlite_var_samp(column1, 2), dqlite_var_pop(column1) FROM (VALUES (#), (0.2), (3))
+			dqlite_double_var_samp(column1), dqlite_double_var_pop(column1) FROM (VALUES (#), (0.2), (3))
+			dqlite_percentile(column1, 0.7) FROM (VALUES (#), (0.2), (3))
 			dqlite_fit(#, 38, 2, 'exact', 'c')
 			dqlite_fit(#, 0, -1, 'near', 'c')
 			dqlite_convert(#, 'integer', 64, 'c')
@@ -60,6 +65,10 @@ final class FunctionAnswers {
 			dqlite_md5(#)
 			hex(dqlite_sha256(#))
 			hex(dqlite_regexp_match(#, @))
+			dqlite_regexp_like(#, @)
+			hex(dqlite_reverse(#))
+			hex(dqlite_initcap(#, x'000000410010ffff'))
+			dqlite_json_contains(#, '{"é": [1.1]}')
 			hex(dqlite_regexp_split(#, @))
 			hex(dqlite_regexp_replace(#, @, 'é\\1', 1))
 			# < 'Ök' COLLATE dqlite_unicode, # < 'OK' COLLATE dqlite_unicode_nocase
@@ -84,6 +93,8 @@ final class FunctionAnswers {
 			dqlite_convert(#, 'first', -1, NULL)
 			dqlite_convert(#, 'last', -1, NULL)
 			dqlite_shift(#, x'8000000000080000000065a0bc081c207ffffffffff80e10', 'local')
+			dqlite_microseconds(#, 'instant')
+			dqlite_add_interval(#, 'timestamp', -13, 2, -1, NULL)
 			dqlite_shift(#, x'80000000000702e0', 'utc')
 			""";
 

@@ -9,6 +9,7 @@ import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.function.CommonFunctionFactory;
+import org.hibernate.dialect.function.InverseDistributionFunction;
 import org.hibernate.query.sqm.function.NamedSqmFunctionDescriptor;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
@@ -177,6 +178,8 @@ public final class DqliteFunctions {
 		}
 		this.factory.windowFunctions();
 		this.factory.hypotheticalOrderedSetAggregates();
+		this.registry.register("percentile_cont",
+				new InverseDistributionFunction("percentile_cont", FunctionParameterType.NUMERIC, this.types));
 		for (String name : List.of("var_pop", "var_samp", "variance", "stddev_pop", "stddev_samp", "stddev")) {
 			this.registry.register(name, new VarianceFunction(name, this.types));
 		}

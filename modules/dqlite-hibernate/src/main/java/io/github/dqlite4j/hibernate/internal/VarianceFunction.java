@@ -69,8 +69,11 @@ public final class VarianceFunction extends AbstractSqmSelfRenderingFunctionDesc
 	public void renderAggregates(SqlAppender sql, List<? extends SqlAstNode> arguments, @Nullable Predicate filter,
 			SqlAstTranslator<?> walker, Runnable window) {
 		if (arguments.get(0) instanceof Distinct) {
-			throw new UnsupportedOperationException(getName()
-					+ " on dqlite does not accept DISTINCT. Select the distinct values in a subquery in FROM");
+			// the squares of 2 and -2 would count once, so this needs the driver's
+			// function
+			new PatternRenderer(getName() + "(?1)").render(sql, arguments, filter, walker);
+			window.run();
+			return;
 		}
 		int last = this.parts.size() - 1;
 		for (PatternRenderer aggregate : this.parts.subList(0, last)) {

@@ -23,9 +23,9 @@ class ForeignSqlTests {
 
 	@Test
 	void adviceIsAppendedToTheMessage() {
-		SQLSyntaxErrorException ex = new SQLSyntaxErrorException("no such function: stddev (1)", "42000", 1);
-		assertThat(EngineErrors.explain(ex, SqlParser.parse("select stddev(a) from t").get(0)).getMessage()).isEqualTo(
-				"no such function: stddev (1). In dqlite (SQLite), calculate it from count, sum(x) and sum(x * x)");
+		SQLSyntaxErrorException ex = new SQLSyntaxErrorException("no such function: corr (1)", "42000", 1);
+		assertThat(EngineErrors.explain(ex, SqlParser.parse("select corr(a, b) from t").get(0)).getMessage()).isEqualTo(
+				"no such function: corr (1). In dqlite (SQLite), calculate it from count, sum(x) and sum(x * x)");
 	}
 
 	@Test

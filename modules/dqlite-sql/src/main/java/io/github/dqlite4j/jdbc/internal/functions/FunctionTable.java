@@ -157,6 +157,9 @@ final class FunctionTable {
 		add("SUM", "int -> bigint | numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE,
 				Trait.NEEDS_TYPE);
 		add("AVG", "numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE, Trait.NEEDS_TYPE);
+		add("STDDEV STDDEV_SAMP STDDEV_POP VARIANCE VAR_SAMP VAR_POP", "numeric -> numeric | float -> float",
+				Trait.AGGREGATE);
+		add("PG_PERCENTILE_CONT", "float float text -> float", Trait.AGGREGATE, Trait.EXTENSION);
 		add("TOTAL", "float -> float", Trait.AGGREGATE, Trait.EXTENSION);
 		add("MIN MAX",
 				"same -> same | +bool -> bool | +uuid -> uuid | +bytea -> first | +json -> json | +same same same* -> same",
@@ -245,8 +248,10 @@ final class FunctionTable {
 				+ "JSONB_EXTRACT JSONB_INSERT JSONB_OBJECT JSONB_PATCH JSONB_REMOVE JSONB_REPLACE", "any* -> any",
 				Trait.SQLITE);
 		add("JSON_GROUP_ARRAY JSON_GROUP_OBJECT JSONB_GROUP_ARRAY JSONB_GROUP_OBJECT MEDIAN MODE PERCENTILE "
-				+ "PERCENTILE_CONT PERCENTILE_DISC STDEV VARIANCE DQLITE_SUM DQLITE_AVG", "any* -> any", Trait.SQLITE,
+				+ "PERCENTILE_CONT PERCENTILE_DISC STDEV DQLITE_SUM DQLITE_AVG", "any* -> any", Trait.SQLITE,
 				Trait.AGGREGATE);
+		add("DQLITE_VAR_SAMP DQLITE_VAR_POP DQLITE_DOUBLE_VAR_SAMP DQLITE_DOUBLE_VAR_POP DQLITE_PERCENTILE",
+				"any* -> any", Trait.SQLITE, Trait.AGGREGATE);
 		add("BM25 HIGHLIGHT SNIPPET OFFSETS MATCHINFO OPTIMIZE", "any* -> any", Trait.SQLITE, Trait.FULL_TEXT);
 		add("DQLITE_NOW", "-> any", Trait.SQLITE, Trait.STABLE);
 	}

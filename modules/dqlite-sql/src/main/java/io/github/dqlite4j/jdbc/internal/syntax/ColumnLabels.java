@@ -21,6 +21,9 @@ public final class ColumnLabels {
 			Map.entry("character varying", "varchar"), Map.entry("timestamp with time zone", "timestamptz"),
 			Map.entry("timestamp without time zone", "timestamp"), Map.entry("time without time zone", "time"));
 
+	private static final Map<String, String> RESPELLED = Map.of("PG_SUBSTRING", "substring", "PG_PERCENTILE_CONT",
+			"percentile_cont");
+
 	private ColumnLabels() {
 	}
 
@@ -75,8 +78,8 @@ public final class ColumnLabels {
 			boolean operator = call.name().equals("PG_SIMILAR")
 					|| bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS")
 							|| call.name().startsWith("JSONB_EXISTS") || call.name().equals("ARRAYOVERLAP"));
-			return (call.castType() != null) ? name(call.arguments().get(0)) : operator ? ""
-					: call.name().equals("PG_SUBSTRING") ? "substring" : call.name().toLowerCase(Locale.ROOT);
+			return (call.castType() != null) ? name(call.arguments().get(0))
+					: operator ? "" : RESPELLED.getOrDefault(call.name(), call.name().toLowerCase(Locale.ROOT));
 		}
 		if (bare instanceof Expression.Case choice) {
 			List<Expression> results = choice.results();

@@ -43,6 +43,14 @@ public sealed interface DialectExpression extends Expression, Spelling {
 	}
 
 	/**
+	 * {@code percentile_cont(fraction) WITHIN GROUP (ORDER BY value)}, without its
+	 * FILTER.
+	 */
+	record Percentile(Place place, Expression fraction, Expression value,
+			boolean descending) implements DialectExpression {
+	}
+
+	/**
 	 * {@code AT TIME ZONE}.
 	 */
 	record InZone(Place place, Expression time, Expression zone) implements DialectExpression {

@@ -135,6 +135,26 @@ final class DialectExpressionParser {
 		return this.cursor.foreign(new DialectExpression.Overlaps(from(first), first.items(), second));
 	}
 
+	/**
+	 * Read the order behind WITHIN GROUP, and return its term. NULL is left out wherever
+	 * it sorts.
+	 */
+	Expression percentile(int start, Expression fraction) throws SQLException {
+		this.cursor.expect('(');
+		this.cursor.expect("ORDER", "BY");
+		Expression value = this.expressions.expression();
+		boolean descending = !this.cursor.skip("ASC") && this.cursor.skip("DESC");
+		if (!this.cursor.skip("NULLS", "FIRST")) {
+			this.cursor.skip("NULLS", "LAST");
+		}
+		this.cursor.expect(')');
+		if (fraction instanceof DialectExpression.Constructed) {
+			throw this.cursor.unsupported("percentile_cont of an array", "Call it once for each fraction");
+		}
+		this.cursor.foreign(new DialectExpression.Percentile(this.cursor.since(start), fraction, value, descending));
+		return value;
+	}
+
 	boolean isAtQuantifier() {
 		return this.cursor.is(1, '(') && QUANTIFIERS.contains(this.cursor.operator());
 	}

@@ -31,6 +31,13 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	}
 
 	/**
+	 * Return whether this is one of {@code + - * / %}, or a minus sign.
+	 */
+	default boolean isArithmetic() {
+		return this instanceof Unary sign && sign.operator().equals("-");
+	}
+
+	/**
 	 * Return the type of a cast, or {@code null} for another expression. It may be
 	 * {@code CAST(a AS int)}, or the {@code pg_cast(a, 'int')} that stands for
 	 * {@code a::int}.
@@ -164,9 +171,7 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 
 		private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
-		/**
-		 * Return whether the operator is one of {@code + - * / %}.
-		 */
+		@Override
 		public boolean isArithmetic() {
 			return this.operator.length() == 1 && "+-*/%".contains(this.operator);
 		}

@@ -472,6 +472,11 @@ final class ExpressionParser {
 		}
 		List<Expression> order = order();
 		this.cursor.expect(')');
+		boolean percentile = name.equals("PERCENTILE_CONT") && arguments.size() == 1 && !distinct && order.isEmpty()
+				&& this.cursor.skip("WITHIN", "GROUP");
+		if (percentile) {
+			order = List.of(this.foreign.percentile(start, arguments.get(0)));
+		}
 		int argumentsEnd = this.cursor.since(start).end();
 		Expression filter = null;
 		if (this.cursor.is(1, '(') && this.cursor.skip("FILTER")) {
@@ -482,6 +487,10 @@ final class ExpressionParser {
 		}
 		Expression.Window window = ((this.cursor.is(1, '(') || this.cursor.isName(1)) && this.cursor.skip("OVER"))
 				? window() : null;
+		if (percentile && window != null) {
+			throw this.cursor.unsupported("percentile_cont with OVER",
+					"Calculate it with GROUP BY in a subquery, and join that");
+		}
 		return new Expression.Call(this.cursor.since(start), name, distinct, arguments, order, argumentsEnd, filter,
 				window);
 	}

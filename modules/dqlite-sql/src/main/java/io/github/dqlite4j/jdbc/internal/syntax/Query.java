@@ -33,11 +33,18 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	 * {@code LIMIT 20, 10}.
 	 */
 	public boolean isOffset(Expression term) {
-		if (this.limit.size() < 2) {
+		return isOffset(this.limit, term);
+	}
+
+	/**
+	 * Return whether a term is the offset among those of a LIMIT.
+	 */
+	public static boolean isOffset(List<Expression> limit, Expression term) {
+		if (limit.size() < 2) {
 			return false;
 		}
-		Place between = this.place.part(this.limit.get(0).place().end(), this.limit.get(1).place().start());
-		return term == this.limit.get(new SqlTokens(between.text()).is(',') ? 0 : 1);
+		Place between = term.place().part(limit.get(0).place().end(), limit.get(1).place().start());
+		return term == limit.get(new SqlTokens(between.text()).is(',') ? 0 : 1);
 	}
 
 	/**

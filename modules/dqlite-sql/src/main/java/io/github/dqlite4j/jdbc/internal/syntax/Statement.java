@@ -44,7 +44,8 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 	 * An UPDATE, or a DELETE if it has no assignments.
 	 */
 	record Change(List<Query.CommonTable> with, Query.Source target, List<Assignment> assignments, Query.From from,
-			@Nullable Expression where, List<Query.Item> returning, List<Expression> order) implements Statement {
+			@Nullable Expression where, List<Query.Item> returning, List<Expression> order,
+			List<Expression> limit) implements Statement {
 
 		/**
 		 * The name of the column that marks the condition of a DELETE with USING.

@@ -177,8 +177,7 @@ public final class StatementParser {
 		Expression where = this.queries.condition("WHERE");
 		List<Query.Item> returning = returning();
 		List<Expression> order = this.expressions.order();
-		this.queries.limit();
-		return new Statement.Change(with, target, assignments, from, where, returning, order);
+		return new Statement.Change(with, target, assignments, from, where, returning, order, this.queries.limit());
 	}
 
 	private List<Query.Item> returning() throws SQLException {

@@ -57,7 +57,7 @@ public final class EngineErrors {
 					no such function: (array_|\\w+_to_array|cardinality) => use unnest and array_agg, or another function for arrays of docs/definitions.md
 					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
 					no such function: row\\b => write (a, b) in a comparison, and json_object('a', a) for a value
-					no such function: (stddev|var_|variance|covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
+					no such function: (covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
 					no such function: pg_try_advisory => all keys share the write lock, so none can be tested: wait with pg_advisory_xact_lock and then check whether the work is done, or use @LeaderOnly
 					no such function: pg_advisory => a lock ends with its transaction: run SELECT pg_advisory_xact_lock(key) in one, or use @LeaderOnly
 					no such function: pg_notify => events take the place of notifications: see docs/events.md

@@ -32,6 +32,9 @@ public final class Decimals {
 	private static final Refusal NOT_KEPT = new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 			"has more than the 15 digits that its column keeps: round it or declare the column as DECIMAL_TEXT(p,s)");
 
+	private static final Refusal OVERFLOW = new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+			"of a calculation is out of range for bigint. Cast an operand to numeric");
+
 	private static final int MOST_DIGITS = 1000;
 
 	private static final int DOUBLE_EXPONENT = 307;
@@ -179,6 +182,27 @@ public final class Decimals {
 			}
 		}
 		return number.signum() * Math.max(Double.MIN_VALUE, Math.min(near, Double.MAX_VALUE));
+	}
+
+	/**
+	 * Return the square root at the scale of a number, or {@code null} if it is negative.
+	 */
+	public static @Nullable BigDecimal root(BigDecimal number) {
+		int scale = number.scale();
+		return (number.signum() < 0) ? null
+				: new BigDecimal(number.setScale(2 * scale + 2).unscaledValue().sqrt(), scale + 1).setScale(scale,
+						RoundingMode.HALF_UP);
+	}
+
+	/**
+	 * Return the result of an operator on integers, unless it has overflowed. SQLite then
+	 * calculates with doubles, whose rounding can leave it just below 2^63.
+	 */
+	public static Object bigint(Object result) throws SQLException {
+		if (result instanceof Double number && Math.abs(number) >= 0x1p63 - 0x1p12) {
+			throw OVERFLOW.of(result, null);
+		}
+		return result;
 	}
 
 	static double nearest(BigDecimal number) {

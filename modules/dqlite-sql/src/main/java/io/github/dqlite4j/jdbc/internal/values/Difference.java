@@ -32,6 +32,9 @@ public enum Difference {
 			"In a CHECK, a generated column, an index or a trigger, this drops the fraction that a query keeps. "
 					+ "Cast an operand to double precision or to integer"),
 
+	STORED_LIMIT("In a trigger, a negative LIMIT gives all rows, and a negative OFFSET counts as 0. "
+			+ "PostgreSQL refuses both. Write greatest(n, 0)"),
+
 	APPROXIMATE("Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),

@@ -18,7 +18,7 @@ class FunctionReferenceTests {
 	/**
 	 * The parser makes these of operators and keywords.
 	 */
-	private static final Set<String> RESPELLED = Set.of("PG_SUBSTRING", "PG_SIMILAR");
+	private static final Set<String> RESPELLED = Set.of("PG_SUBSTRING", "PG_SIMILAR", "PG_PERCENTILE_CONT");
 
 	@Test
 	void manualListsEachFunctionWithItsArguments() throws IOException {

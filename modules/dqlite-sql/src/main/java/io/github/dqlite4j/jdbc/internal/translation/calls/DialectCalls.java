@@ -88,6 +88,10 @@ public final class DialectCalls {
 		add("BIT_AND", (call) -> call.bits("min"));
 		add("BIT_OR", (call) -> call.bits("max"));
 		add("BIT_XOR", (call) -> call.bits("sum"));
+		add("STDDEV STDDEV_SAMP STDDEV_POP VARIANCE VAR_SAMP VAR_POP",
+				(call) -> new DistributionCalls(call.context, call.call, call.arguments, call.text).variance());
+		add("PG_PERCENTILE_CONT",
+				(call) -> new DistributionCalls(call.context, call.call, call.arguments, call.text).percentile());
 		add("NUM_NONNULLS", (call) -> call.count("NOTNULL"));
 		add("NUM_NULLS", (call) -> call.count("ISNULL"));
 		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", (call) -> call.json("json_object"));

@@ -232,9 +232,7 @@ public final class SqliteCalls {
 			return Value.of(sums ? DecimalSql.rounded(sql, scale) : sql, SqlType.decimal(scale), Form.STORED)
 				.softIf(value.soft());
 		}
-		String arguments = this.call.distinct()
-				? "DISTINCT " + DecimalSql.collated(this.context, DecimalSql.digits(this.context, value).sql())
-				: DecimalSql.operand(this.context, value) + ", " + value.type().leastScale();
+		String arguments = DecimalSql.aggregated(this.context, value, this.call.distinct());
 		Place whole = this.call.place();
 		Place start = new Place(whole.sql(), whole.start(), this.call.arguments().get(0).place().end());
 		return DecimalSql.result(this.text.put(start, (sums ? "dqlite_sum(" : "dqlite_avg(") + arguments).text(), scale,

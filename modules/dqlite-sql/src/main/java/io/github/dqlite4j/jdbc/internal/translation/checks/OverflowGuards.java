@@ -2,32 +2,23 @@ package io.github.dqlite4j.jdbc.internal.translation.checks;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * With {@code strict}, refuses a calculation with integers that exceeds 64 bits, where
- * SQLite would go on with a double. Further operators keep that double, so only the
- * outermost one is checked, and only if the sizes of the operands allow an overflow.
+ * SQLite would go on with a double. {@code id + 1} becomes {@code dqlite_bigint(id + 1)},
+ * if the sizes of the operands allow an overflow.
  * <p>
- * {@code id * 2 + 1} becomes
- * {@code iif(typeof(id * 2 + 1) = 'real' AND typeof(id) = 'integer', dqlite_fail(…), id * 2 + 1)}.
- * <p>
- * The engine finds an index on an expression, and a partial one, by their text. So an
- * indexed expression is not checked. In a condition, only a quotient or remainder is,
- * which would hide that its dividend was too large.
+ * The engine finds an index on an expression, and a partial one, by their text. So a
+ * calculation that occurs in an index is not checked.
  */
 public final class OverflowGuards {
 
@@ -40,13 +31,16 @@ public final class OverflowGuards {
 	private static final Set<String> COUNTS = Set.of("COUNT", "ROW_NUMBER", "RANK", "DENSE_RANK");
 
 	/**
-	 * Longer SQL is not repeated, or nested calculations would triple with each level.
+	 * The engine limits the depth of an expression, which each check adds to.
 	 */
-	private static final int LONG = 200;
+	private static final int CHECKS_IN_A_CHAIN = 32;
 
 	private final Context context;
 
-	private final Map<Expression, Integers> integers = new IdentityHashMap<>(0);
+	/**
+	 * The greatest absolute value of each expression.
+	 */
+	private final Map<Expression, Double> bounds = new IdentityHashMap<>(0);
 
 	private final Set<Expression> unchecked = Collections.newSetFromMap(new IdentityHashMap<>(0));
 
@@ -54,35 +48,21 @@ public final class OverflowGuards {
 		this.context = context;
 	}
 
-	private boolean isActive() {
-		return this.context.isStrictStatement() && this.context.backend().checksValues();
-	}
-
 	/**
-	 * Note an expression before its operands are translated.
+	 * Note an operator of a chain such as {@code a + b + c}, and how many follow it.
 	 */
-	public void enter(Expression expression) {
-		if (!isActive()) {
-			return;
-		}
-		if (this.context.indexes().has(expression)) {
-			this.unchecked.addAll(expression.walk());
-		}
-		else if (!operator(expression).isEmpty()
-				&& this.context.analysis().of(expression).type().kind() == Kind.INTEGER) {
-			Expression.operands(expression).forEach((operand) -> this.unchecked.add(operand.bare()));
+	public void inChain(Expression.Binary operator, int following) {
+		if (following >= CHECKS_IN_A_CHAIN) {
+			this.unchecked.add(operator);
 		}
 	}
 
 	/**
-	 * Note the condition of WHERE, ON or HAVING before it is translated.
+	 * Note an expression that is stored as a type, which may check the range itself.
 	 */
-	public void enterCondition(Expression condition) {
-		if (isActive()) {
-			condition.walk()
-				.stream()
-				.filter((part) -> !operator(part).equals("/") && !operator(part).equals("%"))
-				.forEach(this.unchecked::add);
+	public void storedAs(Expression expression, SqlType type) {
+		if (type.kind() == Kind.INTEGER && !type.copied()) {
+			this.unchecked.add(expression.bare());
 		}
 	}
 
@@ -90,91 +70,64 @@ public final class OverflowGuards {
 	 * Return a value with its guard, if it needs one. Its operands must have come before.
 	 */
 	public Value apply(Expression expression, Value value) {
-		if (!isActive() || !value.is(Kind.INTEGER) || !value.is(Form.STORED) || value.type().copied()) {
+		if (!this.context.isStrictStatement() || !this.context.backend().hasSecondFunctions()
+				|| !isInteger(expression, value)) {
 			return value;
 		}
-		Integers result = (operator(expression).isEmpty() || value.known() != null) ? operand(expression, value)
-				: calculation(expression);
-		if (result == null) {
-			return value;
-		}
-		this.integers.put(expression, result);
-		return (result.mayOverflow() && !this.unchecked.contains(expression)) ? value.withSql(guarded(value, result))
-				: value;
+		boolean calculated = expression.isArithmetic() && value.known() == null
+				&& Expression.operands(expression)
+					.stream()
+					.map(Expression::bare)
+					.allMatch((operand) -> this.bounds.containsKey(operand) || operand instanceof Expression.Literal);
+		double bound = calculated ? ofCalculation(expression) : ofOperand(expression, value);
+		this.bounds.put(expression, Math.min(bound, BIGINT));
+		boolean checked = calculated && bound >= BIGINT && !isHarmless(expression)
+				&& !this.unchecked.contains(expression) && !this.context.indexes().calculates(expression, value.sql());
+		return checked ? value.withSql("dqlite_bigint(" + value.sql() + ")") : value;
 	}
 
-	private String guarded(Value value, Integers result) {
-		if (value.sql().length() > LONG || value.origin().has(Trait.SUBQUERY) || value.origin().has(Trait.VOLATILE)) {
-			return this.context.backend().convert(value.sql(), "integer", Long.SIZE, "the calculation");
-		}
-		// a program without strict can store a fraction in a column of integers
-		StringBuilder overflows = new StringBuilder("typeof(" + value.sql() + ") = 'real'");
-		result.inputs()
-			.forEach((input) -> overflows.append(" AND typeof(").append(input.sql()).append(") = 'integer'"));
-		String subject = result.inputs()
-			.stream()
-			.flatMap((input) -> Stream.ofNullable(input.column()))
-			.map(Table.Column::fullName)
-			.findFirst()
-			.orElse("integers");
-		return this.context.backend()
-			.unless(overflows.toString(), SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-					"A calculation with " + subject + " is out of range for bigint. Cast an operand to numeric",
-					value.sql());
+	/**
+	 * Only the analysis knows the type of {@code id + '1'}.
+	 */
+	private boolean isInteger(Expression expression, Value value) {
+		SqlType type = (value.is(Kind.UNKNOWN) && expression.isArithmetic())
+				? this.context.analysis().of(expression).type() : value.type();
+		return type.kind() == Kind.INTEGER && !type.copied() && value.is(Form.STORED);
 	}
 
-	private static Integers operand(Expression expression, Value value) {
+	private static double ofOperand(Expression expression, Value value) {
 		if (value.known() != null) {
-			return new Integers((value.known().literal() instanceof Long number) ? Math.abs((double) number) : BIGINT,
-					false, List.of());
+			return (value.known().literal() instanceof Long number) ? Math.abs((double) number) : BIGINT;
 		}
-		// the column of a recursive query can outgrow its 32 bits
-		boolean small = value.isInt() && (value.column() != null || !(expression instanceof Expression.Name));
+		// the column of a recursive query, or abs(qty * qty), can outgrow its 32 bits
+		boolean small = value.isInt() && (value.column() != null
+				|| !(expression instanceof Expression.Name) && !value.origin().hasPart(Expression::isArithmetic));
 		boolean counts = expression instanceof Expression.Call call && COUNTS.contains(call.name());
-		return new Integers(small ? INTEGER : counts ? MOST_ROWS : BIGINT, false, List.of(value));
+		return small ? INTEGER : counts ? MOST_ROWS : BIGINT;
 	}
 
-	private @Nullable Integers calculation(Expression expression) {
-		List<Expression> operands = Expression.operands(expression);
-		Expression last = operands.get(operands.size() - 1).bare();
-		Integers left = (operands.size() == 1) ? new Integers(0, false, List.of())
-				: this.integers.get(operands.get(0).bare());
-		Integers right = this.integers.get(last);
-		if (left == null || right == null) {
-			return null;
-		}
-		String operator = operator(expression);
-		double bound = switch (operator) {
-			case "*" -> left.bound() * right.bound();
-			case "/" -> left.bound();
-			case "%" -> right.bound();
-			default -> left.bound() + right.bound();
+	private double ofCalculation(Expression expression) {
+		double first = bound(Expression.operands(expression).get(0));
+		return !(expression instanceof Expression.Binary binary) ? first : switch (binary.operator()) {
+			case "*" -> first * bound(binary.right());
+			case "/" -> first;
+			case "%" -> bound(binary.right());
+			default -> first + bound(binary.right());
 		};
-		// a quotient only overflows with the divisor -1
-		boolean safe = bound < BIGINT || operator.equals("%")
-				|| operator.equals("/") && last instanceof Expression.Literal;
-		return new Integers(bound, !safe || left.mayOverflow() || right.mayOverflow(),
-				Stream.concat(left.inputs().stream(), right.inputs().stream()).toList());
+	}
+
+	private double bound(Expression operand) {
+		return this.bounds.getOrDefault(operand.bare(), BIGINT);
 	}
 
 	/**
-	 * Return the operator of a calculation, or an empty text.
+	 * A quotient only overflows with the divisor -1, and a remainder never. The step of
+	 * {@code generate_series} that overflows just ends the series.
 	 */
-	private static String operator(Expression expression) {
-		if (expression instanceof Expression.Binary binary && binary.isArithmetic()) {
-			return binary.operator();
-		}
-		return (expression instanceof Expression.Unary sign && sign.operator().equals("-")) ? "-" : "";
-	}
-
-	/**
-	 * What is known of the values of an expression.
-	 *
-	 * @param bound their greatest absolute value
-	 * @param mayOverflow whether a step of their calculation can exceed 64 bits
-	 * @param inputs the operands that are neither literals nor parameters
-	 */
-	private record Integers(double bound, boolean mayOverflow, List<Value> inputs) {
+	private static boolean isHarmless(Expression expression) {
+		return expression instanceof Expression.Binary binary && (binary.operator().equals("%")
+				|| binary.operator().equals("/") && binary.right() instanceof Expression.Literal
+				|| binary.left() instanceof Expression.Name name && name.isWord("dqlite_item"));
 	}
 
 }

@@ -97,6 +97,10 @@ final class ExpressionRewriter {
 		if (expression instanceof DialectExpression.ComparedItems test) {
 			return compared(test);
 		}
+		if (expression instanceof DialectExpression.Percentile percentile) {
+			return "pg_percentile_cont(%s, %s, '%s')".formatted(this.text.of(percentile.value()),
+					this.text.of(percentile.fraction()), percentile.descending() ? "desc" : "asc");
+		}
 		if (expression instanceof DialectExpression.Power power) {
 			return "power(" + this.text.of(power.base()) + ", " + this.text.of(power.exponent()) + ")";
 		}

@@ -22,8 +22,17 @@ public final class KnownIndexes {
 
 	private final Set<Table> tables = new HashSet<>();
 
+	private final Set<String> calculations = new HashSet<>();
+
 	void add(Table table) {
 		this.tables.add(table);
+		table.indexes()
+			.stream()
+			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
+			.flatMap((term) -> term.walk().stream())
+			.filter(Expression::isArithmetic)
+			.map(Table::signature)
+			.forEach(this.calculations::add);
 		if (this.indexedExpressions.addAll(table.indexedExpressions())) {
 			table.indexes()
 				.stream()
@@ -57,6 +66,16 @@ public final class KnownIndexes {
 			.flatMap((table) -> table.indexes().stream())
 			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
 			.anyMatch((stored) -> (" " + Table.signature(stored) + " ").contains(part));
+	}
+
+	/**
+	 * Return whether arithmetic occurs in a term or the condition of an index, as it is
+	 * written or as it is translated.
+	 */
+	public boolean calculates(Expression written, String sql) {
+		return !this.calculations.isEmpty() && sql.length() < LONGEST_INDEXED
+				&& (this.calculations.contains(Table.signature(written))
+						|| this.calculations.contains(Table.signature(sql)));
 	}
 
 	public List<Expression.Cast> casts() {

@@ -152,6 +152,14 @@ public final class DecimalSql {
 		return mayBeText(context, value) ? "(" + value.sql() + ") + 0" : argument(context, value);
 	}
 
+	/**
+	 * Return the arguments of one of the node's aggregates. DISTINCT allows only one.
+	 */
+	public static String aggregated(Context context, Value value, boolean distinct) throws SQLException {
+		return distinct ? "DISTINCT " + collated(context, digits(context, value).sql())
+				: operand(context, value) + ", " + value.type().leastScale();
+	}
+
 	public static Value calculate(Context context, Value left, String operator, Value right) throws SQLException {
 		int scale = (scale(left) < 0 || scale(right) < 0 || operator.equals("/")) ? -1
 				: operator.equals("*") ? scale(left) + scale(right) : Math.max(scale(left), scale(right));

@@ -102,6 +102,14 @@ public final class Expressions {
 		return value;
 	}
 
+	/**
+	 * Translate an expression that the caller will convert for a column.
+	 */
+	public Value toStore(Expression expression, SqlType type) throws SQLException {
+		this.overflows.storedAs(expression, type);
+		return orArray(expression);
+	}
+
 	List<Value> orArrays(List<Expression> expressions) throws SQLException {
 		List<Value> values = new ArrayList<>(expressions.size());
 		for (Expression expression : expressions) {
@@ -120,11 +128,10 @@ public final class Expressions {
 		Expression first = expression;
 		while (first instanceof Expression.Binary binary && !binary.isComparison()) {
 			this.context.descend(1);
-			this.overflows.enter(binary);
+			this.overflows.inChain(binary, chain.size());
 			chain.push(binary);
 			first = binary.left();
 		}
-		this.overflows.enter(first);
 		int levels = levels(first);
 		int collations = this.textOrder.mark();
 		int mark = this.operands.mark();
@@ -193,7 +200,6 @@ public final class Expressions {
 	 */
 	public String filter(Expression condition) throws SQLException {
 		this.searches = IndexConditions.in(this.context, this.scope, condition);
-		this.overflows.enterCondition(condition);
 		return DecimalSql.number(this.context, of(condition));
 	}
 

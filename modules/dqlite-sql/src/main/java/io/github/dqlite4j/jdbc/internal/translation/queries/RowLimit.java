@@ -9,11 +9,15 @@ import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Translates the number of LIMIT or OFFSET. SQLite ignores a negative one, so
@@ -25,7 +29,22 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
  * @param term the number as it is written
  * @param isOffset whether it counts the rows to skip
  */
-record RowLimit(Context context, Expression term, boolean isOffset) {
+public record RowLimit(Context context, Expression term, boolean isOffset) {
+
+	/**
+	 * Check the LIMIT of an UPDATE or DELETE. Only SQLite has it, so NULL stays an error,
+	 * and does not come to mean all rows.
+	 */
+	public static void put(Context context, Splice text, Statement.Change change, Scope scope) throws SQLException {
+		if (!context.isStrictStatement() || context.isDefinition()) {
+			return;
+		}
+		for (Expression term : change.limit()) {
+			Value count = new Expressions(context, scope).of(term);
+			text.put(term, new RowLimit(context, term, Query.isOffset(change.limit(), term)).checked(count,
+					DecimalSql.number(context, count)));
+		}
+	}
 
 	/**
 	 * Return the SQL of the number.
@@ -36,6 +55,9 @@ record RowLimit(Context context, Expression term, boolean isOffset) {
 		Value count = new Expressions(this.context, scope).of(this.term);
 		this.context.analysis().types().limit(this.term);
 		if (this.context.isDefinition()) {
+			if (this.context.isStrictTrigger() && mayBeNegative()) {
+				Difference.STORED_LIMIT.appliesTo("A calculated LIMIT or OFFSET");
+			}
 			return DecimalSql.number(this.context, count);
 		}
 		boolean rounds = count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL);
@@ -45,6 +67,13 @@ record RowLimit(Context context, Expression term, boolean isOffset) {
 		}
 		// NULL is no limit, which the engine writes as -1
 		return (hidden || count.is(Kind.NULL) || count.known() == null) ? "coalesce(" + sql + ", -1)" : sql;
+	}
+
+	private boolean mayBeNegative() {
+		Expression bare = this.term.bare();
+		List<Expression> floors = (bare instanceof Expression.Call call && call.name().matches("GREATEST|MAX"))
+				? call.arguments() : List.of(bare);
+		return !asksForAllRows() && floors.stream().noneMatch(Expression.Literal.class::isInstance);
 	}
 
 	private String checked(Value count, String sql) throws SQLException {

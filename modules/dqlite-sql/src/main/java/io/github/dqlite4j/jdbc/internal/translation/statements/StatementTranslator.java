@@ -31,6 +31,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.JoinKeys;
+import io.github.dqlite4j.jdbc.internal.translation.queries.RowLimit;
 import io.github.dqlite4j.jdbc.internal.translation.queries.SelectList;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
@@ -239,6 +240,7 @@ public final class StatementTranslator {
 			expressions.putFilter(this.text, change.where());
 		}
 		expressions.putOrder(this.text, change.order());
+		RowLimit.put(this.context, this.text, change, outer);
 		new SemanticDifferences(this.context).inReturning(change);
 		if (table != null && change.assignments().isEmpty()) {
 			SemanticDifferences.inDelete(change, table);

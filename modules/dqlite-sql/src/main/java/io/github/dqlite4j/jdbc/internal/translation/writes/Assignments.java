@@ -10,6 +10,7 @@ import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -73,7 +74,7 @@ public final class Assignments {
 			return defaultSql(column);
 		}
 		if (!(expression instanceof Expression.Parameter parameter)) {
-			return sql(column, expressions.orArray(expression));
+			return sql(column, expressions.toStore(expression, (column != null) ? column.type() : SqlType.UNKNOWN));
 		}
 		if (column == null) {
 			return parameter.place().text();
