@@ -93,6 +93,9 @@ public final class Distributions {
 
 		private double squaredDeviations;
 
+		/**
+		 * Include a value, by the method of Youngs and Cramer.
+		 */
 		public void add(double value) {
 			double earlier = this.count++;
 			this.sum += value;
@@ -102,6 +105,9 @@ public final class Distributions {
 			}
 		}
 
+		/**
+		 * Return the variance, or {@code null} if there are too few values.
+		 */
 		public @Nullable Double variance(boolean sample) throws SQLException {
 			if (!Double.isFinite(this.sum) || !Double.isFinite(this.squaredDeviations)) {
 				throw outOfRange();

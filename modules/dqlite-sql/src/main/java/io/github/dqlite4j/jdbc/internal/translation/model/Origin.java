@@ -81,10 +81,7 @@ public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition
 					|| Signatures.has(call.name(), SqlFunction.Trait.VOLATILE) && !COUNTERS.contains(call.name()))) {
 				return true;
 			}
-			// the argument of these is in a subquery already
-			if (call == null || !Set.of("INITCAP", "REVERSE").contains(call.name())) {
-				parts.addAll(Expression.operands(parts.get(i)));
-			}
+			parts.addAll(Expression.operands(parts.get(i)));
 		}
 		return false;
 	}
