@@ -34,9 +34,16 @@ record TableMeasurement(NodeSession session, String table) {
 	 */
 	private static final long DEFAULT_ROWS_PER_VALUE = 10;
 
+	/**
+	 * SQLite does not see that LIMIT ends a scan early. With true figures, it would get
+	 * the newest 20 lines of a join by going through all customers and their orders, and
+	 * sorting. So a parent is said to have more children than it has.
+	 */
+	private static final long CHILDREN_FACTOR = 3;
+
 	private static final int SAMPLED_VALUES = 10_000;
 
-	private static final String INDEXES = "SELECT name FROM pragma_index_list(?) WHERE NOT partial";
+	private static final String INDEXES = "SELECT name, CAST(\"unique\" AS TEXT) FROM pragma_index_list(?) WHERE NOT partial";
 
 	/**
 	 * Selects the SQL and the kind of each term of an index.
@@ -50,29 +57,57 @@ record TableMeasurement(NodeSession session, String table) {
 			SELECT ifnull(sum(n) / count(*), %s) FROM (
 			SELECT count(*) AS n FROM %s INDEXED BY %s WHERE %s IS NOT NULL GROUP BY %s LIMIT %s)""";
 
+	private static final String NULLS = "SELECT count(*) FROM (SELECT 1 FROM %s INDEXED BY %s WHERE %s IS NULL LIMIT %s)";
+
 	TableStatistics run() throws IOException {
 		long rows = Math.max(LEAST_ROWS, number("SELECT count(*) FROM " + quote(this.table)));
 		Map<String, String> byIndex = new HashMap<>();
 		byIndex.put(TableStatistics.TABLE, TableStatistics.stat(List.of(rows)));
 		// the queries of versions are written for SQLite's assumptions about indexes
 		if (rows >= TableStatistics.LARGE && !this.table.startsWith("vc_")) {
-			for (String index : this.session.texts(INDEXES, Parameters.of(this.table))) {
-				byIndex.put(index, TableStatistics.stat(figures(index, rows)));
+			Map<String, List<Long>> measured = new HashMap<>();
+			for (List<String> index : this.session.rows(INDEXES, Parameters.of(this.table))) {
+				measured.put(index.get(0), figures(index.get(0), index.get(1).equals("1"), rows));
 			}
+			allowForNulls(measured, rows);
+			measured.forEach((index, figures) -> byIndex.put(index, TableStatistics.stat(figures)));
 		}
 		return new TableStatistics(byIndex);
+	}
+
+	/**
+	 * SQLite expects twice as many rows for IS NULL as for a value. If each coupon has
+	 * one order, it would read all orders without a coupon for each customer of a join.
+	 * So a column with many NULLs gets 3/4 of the highest figure that a key of a join may
+	 * have: {@code coupon IS NULL} loses against that key, and {@code coupon = ?} wins.
+	 */
+	private void allowForNulls(Map<String, List<Long>> measured, long rows) throws IOException {
+		long ofJoins = measured.values()
+			.stream()
+			.mapToLong((figures) -> figures.get(1))
+			.filter((figure) -> figure <= rows / LEAST_ROWS * CHILDREN_FACTOR)
+			.reduce(DEFAULT_ROWS_PER_VALUE, Math::max);
+		for (Map.Entry<String, List<Long>> index : measured.entrySet()) {
+			List<String> term = this.session.rows(TERMS, Parameters.of(this.table, index.getKey())).get(0);
+			if (!term.get(1).equals("expression")) {
+				long nulls = number(
+						NULLS.formatted(quote(this.table), quote(index.getKey()), term.get(0), ofJoins * 3 / 4));
+				index.getValue().set(1, Math.max(index.getValue().get(1), nulls));
+			}
+		}
 	}
 
 	/**
 	 * Return the rows of an index, followed by those for one value of its first term, of
 	 * its first two terms, and so on.
 	 */
-	private List<Long> figures(String index, long rows) throws IOException {
+	private List<Long> figures(String index, boolean unique, long rows) throws IOException {
 		List<Long> figures = new ArrayList<>(List.of(rows));
 		List<String> columns = new ArrayList<>();
 		boolean measurable = true;
 		long figure = rows / LEAST_VALUES;
-		for (List<String> term : this.session.rows(TERMS, Parameters.of(this.table, index))) {
+		List<List<String>> terms = this.session.rows(TERMS, Parameters.of(this.table, index));
+		for (List<String> term : terms) {
 			columns.add(term.get(0));
 			measurable &= figure > 1 && !term.get(1).equals("expression");
 			figure = Math.min(figure, measurable ? rowsPerValue(index, columns) : DEFAULT_ROWS_PER_VALUE);
@@ -84,6 +119,9 @@ record TableMeasurement(NodeSession session, String table) {
 			figures.add(figure);
 			// at a limit, a further column must still promise fewer rows
 			figure = Math.max(1, figure * 3 / 4);
+		}
+		if (terms.get(0).get(1).equals("reference") && !(unique && terms.size() == 1)) {
+			figures.set(1, figures.get(1) * CHILDREN_FACTOR);
 		}
 		return figures;
 	}

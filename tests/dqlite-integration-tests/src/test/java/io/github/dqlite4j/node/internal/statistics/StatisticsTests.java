@@ -139,12 +139,34 @@ class StatisticsTests {
 	}
 
 	@Test
+	void columnThatIsMostlyNullDoesNotDrawAJoinAwayFromItsKey() throws Exception {
+		insert(1, 30_000);
+		execute("alter table sale add coupon int; update sale set coupon = id where id % 3 = 0;"
+				+ "create index by_coupon on sale (coupon)");
+		update();
+		assertThat(plan("select * from shop left join sale on shop = shop.id and coupon is null")).contains("by_shop");
+		assertThat(plan("select * from sale where shop = 1 and status = 'done' and coupon = 3")).contains("by_coupon");
+	}
+
+	@Test
+	void pageOfAJoinIsStillReadInTheOrderOfItsIndex() throws Exception {
+		insert(1, 10_000);
+		execute("create table line (id bigint not null primary key, sale_id bigint, n int); create index on line (sale_id);"
+				+ "insert into line select i, 1 + i % 10000, 1 from generate_series(1, 19000) i");
+		update();
+		assertThat(plan("select * from line join sale on sale.id = sale_id join shop on shop.id = shop"
+				+ " order by line.id desc limit 20"))
+			.contains("SCAN line")
+			.doesNotContain("ORDER BY");
+	}
+
+	@Test
 	void theyFollowMigrations() throws Exception {
 		insert(1, 10_000);
 		update();
 		execute("alter table sale add \"it's\" int; create index by_new on sale (\"it's\" desc, made)");
 		update();
-		assertThat(stat("by_new")).startsWith("10000 10 1 ");
+		assertThat(stat("by_new")).as("three quarters of the figure of by_shop").startsWith("10000 22 1 ");
 		execute("update sale set \"it's\" = id % 100; alter table sale alter mail type varchar(50)");
 		execute("alter table sale rename to \"sale's\"; create virtual table words using fts5(word)");
 		update();
