@@ -47,12 +47,13 @@ class IndexProposalTests {
 		Sql.execute(url, """
 				create type mood as enum ('sad', 'ok');
 				create table t (id bigint primary key, status text, name varchar(20), n int, made timestamp,
-				  seen timestamptz, day date, code char(8), ref uuid, mood mood, "Order" int, doc jsonb);
+				  seen timestamptz, day date, code char(8), ref uuid, mood mood, "Order" int, doc jsonb,
+				  total numeric(12, 2));
 				create index by_status on t (status); create index by_made on t (made);
 				create table u (id bigint primary key, t_id bigint, made timestamp);
 				create view v as select id, n + 1 as n from t;
 				insert into t values (1, 'private', 'private', 1, '2026-01-01', '2026-01-02', '2026-01-01', 'a',
-				  '00000000-0000-0000-0000-000000000007', 'ok', 1, '{}');
+				  '00000000-0000-0000-0000-000000000007', 'ok', 1, '{}', 12.5);
 				insert into u values (1, 1, '2026-01-01')""");
 	}
 
@@ -86,6 +87,8 @@ class IndexProposalTests {
 			select * from t where @ and mood = 'ok'                                        | t (mood)
 			select * from t where @ and ref = '00000000-0000-0000-0000-000000000007'       | t (ref)
 			select * from t where @ and "Order" in (1, 2)                                  | t (Order)
+			select * from t where @ and total = 12.5                                       | t (total)
+			select * from t where @ order by total desc limit 5                            | t (total)
 			update t set n = 2 where @ and name = 'private'                                | t (name)
 			delete from t where @ and seen < '2027-01-01'                                  | t (seen)
 			select * from t left join u on u.t_id = t.id where @                           | u (t_id)

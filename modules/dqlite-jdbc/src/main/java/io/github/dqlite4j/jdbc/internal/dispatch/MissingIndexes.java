@@ -41,7 +41,8 @@ final class MissingIndexes {
 	 */
 	private static final Set<Kind> EXACT = Set.of(Kind.INTEGER, Kind.TEXT, Kind.UUID, Kind.BOOLEAN);
 
-	private static final Set<Kind> ORDERED = Set.of(Kind.INTEGER, Kind.DATE, Kind.TIMESTAMP, Kind.INSTANT);
+	private static final Set<Kind> ORDERED = Set.of(Kind.INTEGER, Kind.DECIMAL, Kind.DATE, Kind.TIMESTAMP,
+			Kind.INSTANT);
 
 	private final Query.Source source;
 
