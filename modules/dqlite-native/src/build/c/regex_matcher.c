@@ -458,7 +458,8 @@ static int learn_move(struct automaton *a, sqlite3_context *context, int from, i
 		keep_states(a, 1);
 		memset(a->states[BEGINNING]->moves, 0, MOVES * sizeof(struct move));
 	}
-	const bool is_over = point < 0 || (m->path_count == 0 && word(m, 1, OP) == START);
+	/* The empty pattern has no first instruction. */
+	const bool is_over = point < 0 || (m->path_count == 0 && a->exit > 1 && word(m, 1, OP) == START);
 	const int target = found ? FOUND : is_over ? NOT_FOUND : current_state(a, context);
 	if (!is_full && target != FAILED) {
 		const unsigned key = (unsigned)(point + 2);

@@ -25,10 +25,7 @@ public record Slot(int source, @Nullable Conversion conversion, @Nullable String
 			if (this.key != null) {
 				throw nullInKey(this.key);
 			}
-			if (this.conversion != null) {
-				this.conversion.noteNull();
-			}
-			return null;
+			return (this.conversion != null) ? this.conversion.ofNull() : null;
 		}
 		return (this.conversion != null) ? this.conversion.apply(argument) : TypedText.plain(argument);
 	}
@@ -61,9 +58,10 @@ public record Slot(int source, @Nullable Conversion conversion, @Nullable String
 		@Nullable Object apply(Object value) throws SQLException;
 
 		/**
-		 * Learn that the parameter is NULL, which is never converted.
+		 * Return what the engine gets if the parameter is NULL.
 		 */
-		default void noteNull() {
+		default @Nullable Object ofNull() {
+			return null;
 		}
 
 	}

@@ -91,6 +91,7 @@ public final class EngineErrors {
 					HAVING clause on a non-aggregate => add GROUP BY, or select an aggregate
 					ON CONFLICT clause does not match => list the columns and the condition exactly as the key or unique index has them
 					misuse of (aggregate|window) => calculate it in a subquery of FROM, and use that column
+					integer overflow => the result has more than 64 bits: cast the argument of sum or abs to numeric
 					row value misused => a row can only be compared with a row of the same size: name its columns
 					""");
 

@@ -94,7 +94,7 @@ public final class Distributions {
 		private double squaredDeviations;
 
 		/**
-		 * Include a value, by the method of Youngs and Cramer.
+		 * Include a value.
 		 */
 		public void add(double value) {
 			double earlier = this.count++;

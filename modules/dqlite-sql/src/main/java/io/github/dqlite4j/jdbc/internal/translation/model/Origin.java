@@ -81,9 +81,20 @@ public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition
 					|| Signatures.has(call.name(), SqlFunction.Trait.VOLATILE) && !COUNTERS.contains(call.name()))) {
 				return true;
 			}
-			parts.addAll(Expression.operands(parts.get(i)));
+			// initcap(max(name)) may move into a subquery, where its column still tells
+			// whose rows are meant. reverse(count(*)) has no such column
+			if (call == null || !Set.of("INITCAP", "REVERSE").contains(call.name())
+					|| call.walk().stream().anyMatch(Origin::countsRows)) {
+				parts.addAll(Expression.operands(parts.get(i)));
+			}
 		}
 		return false;
+	}
+
+	private static boolean countsRows(Expression part) {
+		return part instanceof Expression.Call call
+				&& (call.window() != null || Signatures.isAggregate(call.name(), call.arguments().size())
+						&& call.walk().stream().noneMatch(Expression.Name.class::isInstance));
 	}
 
 	/**

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the number of LIMIT or OFFSET. SQLite ignores a negative one, so
@@ -42,7 +43,7 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		for (Expression term : change.limit()) {
 			Value count = new Expressions(context, scope).of(term);
 			text.put(term, new RowLimit(context, term, Query.isOffset(change.limit(), term)).checked(count,
-					DecimalSql.number(context, count)));
+					DecimalSql.number(context, count), null));
 		}
 	}
 
@@ -63,10 +64,12 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		boolean rounds = count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL);
 		String sql = DecimalSql.number(this.context, rounds ? Casts.exactCast(this.context, count, "bigint") : count);
 		if (this.context.isStrictStatement() && !count.is(Kind.NULL)) {
-			sql = checked(count, sql);
+			sql = checked(count, sql, -1L);
 		}
 		// NULL is no limit, which the engine writes as -1
-		return (hidden || count.is(Kind.NULL) || count.known() == null) ? "coalesce(" + sql + ", -1)" : sql;
+		Value.Known known = count.known();
+		boolean mayBeNull = count.is(Kind.NULL) || known == null || known.parameter() > 0 && !count.is(Kind.INTEGER);
+		return (hidden || mayBeNull) ? "coalesce(" + sql + ", -1)" : sql;
 	}
 
 	private boolean mayBeNegative() {
@@ -76,10 +79,10 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		return !asksForAllRows() && floors.stream().noneMatch(Expression.Literal.class::isInstance);
 	}
 
-	private String checked(Value count, String sql) throws SQLException {
+	private String checked(Value count, String sql, @Nullable Long ofNull) throws SQLException {
 		Value.Known known = count.known();
 		if (known != null && known.parameter() > 0 && count.is(Kind.INTEGER)) {
-			return this.context.derive(count, notNegative(this.isOffset));
+			return this.context.derive(count, new NotNegative(this.isOffset, ofNull));
 		}
 		int least = asksForAllRows() ? -1 : 0;
 		Object literal = (known != null) ? known.literal() : null;
@@ -105,18 +108,6 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		return !this.isOffset && results.stream().anyMatch((result) -> result.place().text().equals("-1"));
 	}
 
-	/**
-	 * The check is cached with the translation, so it must not hold on to the context.
-	 */
-	private static Slot.Conversion notNegative(boolean isOffset) {
-		return (value) -> {
-			if (value instanceof Number number && number.longValue() < 0) {
-				throw SqlErrors.data(message(isOffset, value), state(isOffset));
-			}
-			return TypedText.plain(value);
-		};
-	}
-
 	private static String state(boolean isOffset) {
 		return isOffset ? SqlState.INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE
 				: SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE;
@@ -125,6 +116,22 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 	private static String message(boolean isOffset, Object value) {
 		return (isOffset ? "OFFSET" : "LIMIT") + " must not be negative, but is " + value + ". Write greatest(n, 0)"
 				+ (isOffset ? "" : " for no rows, or nullif(n, -1) if -1 stands for all rows");
+	}
+
+	/**
+	 * Checks a parameter. It is cached with the translation, so it must not hold on to
+	 * the context, and also gets the NULL of a later execution.
+	 */
+	private record NotNegative(boolean isOffset, @Nullable Long ofNull) implements Slot.Conversion {
+
+		@Override
+		public Object apply(Object value) throws SQLException {
+			if (value instanceof Number number && number.longValue() < 0) {
+				throw SqlErrors.data(message(this.isOffset, value), state(this.isOffset));
+			}
+			return TypedText.plain(value);
+		}
+
 	}
 
 }

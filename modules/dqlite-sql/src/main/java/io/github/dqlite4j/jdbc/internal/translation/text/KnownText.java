@@ -52,15 +52,9 @@ public record KnownText(String start, int parameter, String end) {
 			KnownText right = of(context, binary.right());
 			return (left != null && right != null) ? left.followedBy(right) : null;
 		}
-		return castType(node).matches("(?i)text|varchar") ? of(context, Expression.operands(node).get(0)) : null;
-	}
-
-	private static String castType(Expression node) {
-		if (node instanceof Expression.Call call && call.name().equals("PG_CAST") && call.arguments().size() == 2
-				&& call.arguments().get(1) instanceof Expression.Literal type) {
-			return type.value();
-		}
-		return (node instanceof Expression.Cast cast) ? cast.type().text() : "";
+		String cast = node.castType();
+		return (cast != null && cast.matches("(?i)text|varchar")) ? of(context, Expression.operands(node).get(0))
+				: null;
 	}
 
 	private @Nullable KnownText followedBy(KnownText next) {

@@ -288,8 +288,9 @@ public final class Assignments {
 		}
 
 		@Override
-		public void noteNull() {
+		public @Nullable Object ofNull() {
 			Difference.NULL_AS_ID.appliesTo(this.stored.name());
+			return null;
 		}
 
 	}
