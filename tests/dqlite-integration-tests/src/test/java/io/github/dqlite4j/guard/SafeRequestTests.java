@@ -322,10 +322,11 @@ class SafeRequestTests {
 	 * The engine sends these errors after the columns that it has already written.
 	 */
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-			SELECT json('{'), 1 AS a_long_name                        | malformed JSON (1)
-			SELECT 1, 'x' UNION ALL SELECT abs(-9223372036854775808), 'y' | integer overflow (1). In dqlite (SQLite), the result has more than 64 bits: cast the argument of sum or abs to numeric
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '~',
+			textBlock = """
+					SELECT json('{'), 1 AS a_long_name                        | malformed JSON (1)
+					SELECT 1, 'x' UNION ALL SELECT abs(-9223372036854775808), 'y' | integer overflow (1). In dqlite (SQLite), the result has more than 64 bits: cast the argument of sum or abs to numeric
+					""")
 	void reportsErrorsOfARunningQuery(String sql, String message) throws SQLException {
 		node.attempt((connection) -> {
 			for (boolean autoCommit : new boolean[] { true, false }) {
