@@ -65,14 +65,26 @@ record TableMeasurement(NodeSession session, String table) {
 		byIndex.put(TableStatistics.TABLE, TableStatistics.stat(List.of(rows)));
 		// the queries of versions are written for SQLite's assumptions about indexes
 		if (rows >= TableStatistics.LARGE && !this.table.startsWith("vc_")) {
-			Map<String, List<Long>> measured = new HashMap<>();
-			for (List<String> index : this.session.rows(INDEXES, Parameters.of(this.table))) {
-				measured.put(index.get(0), figures(index.get(0), index.get(1).equals("1"), rows));
+			Map<Index, List<Long>> measured = new HashMap<>();
+			for (Index index : indexes()) {
+				measured.put(index, figures(index, rows));
 			}
 			allowForNulls(measured, rows);
-			measured.forEach((index, figures) -> byIndex.put(index, TableStatistics.stat(figures)));
+			measured.forEach((index, figures) -> byIndex.put(index.name(), TableStatistics.stat(figures)));
 		}
 		return new TableStatistics(byIndex);
+	}
+
+	private List<Index> indexes() throws IOException {
+		List<Index> indexes = new ArrayList<>();
+		for (List<String> index : this.session.rows(INDEXES, Parameters.of(this.table))) {
+			List<List<String>> terms = this.session.rows(TERMS, Parameters.of(this.table, index.get(0)));
+			// it may have been dropped meanwhile
+			if (!terms.isEmpty()) {
+				indexes.add(new Index(index.get(0), index.get(1).equals("1"), terms));
+			}
+		}
+		return indexes;
 	}
 
 	/**
@@ -81,17 +93,17 @@ record TableMeasurement(NodeSession session, String table) {
 	 * So a column with many NULLs gets 3/4 of the highest figure that a key of a join may
 	 * have: {@code coupon IS NULL} loses against that key, and {@code coupon = ?} wins.
 	 */
-	private void allowForNulls(Map<String, List<Long>> measured, long rows) throws IOException {
+	private void allowForNulls(Map<Index, List<Long>> measured, long rows) throws IOException {
 		long ofJoins = measured.values()
 			.stream()
 			.mapToLong((figures) -> figures.get(1))
 			.filter((figure) -> figure <= rows / LEAST_ROWS * CHILDREN_FACTOR)
 			.reduce(DEFAULT_ROWS_PER_VALUE, Math::max);
-		for (Map.Entry<String, List<Long>> index : measured.entrySet()) {
-			List<String> term = this.session.rows(TERMS, Parameters.of(this.table, index.getKey())).get(0);
+		for (Map.Entry<Index, List<Long>> index : measured.entrySet()) {
+			List<String> term = index.getKey().terms().get(0);
 			if (!term.get(1).equals("expression")) {
 				long nulls = number(
-						NULLS.formatted(quote(this.table), quote(index.getKey()), term.get(0), ofJoins * 3 / 4));
+						NULLS.formatted(quote(this.table), quote(index.getKey().name()), term.get(0), ofJoins * 3 / 4));
 				index.getValue().set(1, Math.max(index.getValue().get(1), nulls));
 			}
 		}
@@ -101,16 +113,16 @@ record TableMeasurement(NodeSession session, String table) {
 	 * Return the rows of an index, followed by those for one value of its first term, of
 	 * its first two terms, and so on.
 	 */
-	private List<Long> figures(String index, boolean unique, long rows) throws IOException {
+	private List<Long> figures(Index index, long rows) throws IOException {
 		List<Long> figures = new ArrayList<>(List.of(rows));
 		List<String> columns = new ArrayList<>();
 		boolean measurable = true;
 		long figure = rows / LEAST_VALUES;
-		List<List<String>> terms = this.session.rows(TERMS, Parameters.of(this.table, index));
+		List<List<String>> terms = index.terms();
 		for (List<String> term : terms) {
 			columns.add(term.get(0));
 			measurable &= figure > 1 && !term.get(1).equals("expression");
-			figure = Math.min(figure, measurable ? rowsPerValue(index, columns) : DEFAULT_ROWS_PER_VALUE);
+			figure = Math.min(figure, measurable ? rowsPerValue(index.name(), columns) : DEFAULT_ROWS_PER_VALUE);
 			if (term.get(1).equals("reference")) {
 				// a parent is said to have LEAST_ROWS, so a join must expect as many
 				// values
@@ -120,7 +132,7 @@ record TableMeasurement(NodeSession session, String table) {
 			// at a limit, a further column must still promise fewer rows
 			figure = Math.max(1, figure * 3 / 4);
 		}
-		if (terms.get(0).get(1).equals("reference") && !(unique && terms.size() == 1)) {
+		if (terms.get(0).get(1).equals("reference") && !(index.unique() && terms.size() == 1)) {
 			figures.set(1, figures.get(1) * CHILDREN_FACTOR);
 		}
 		return figures;
@@ -137,6 +149,9 @@ record TableMeasurement(NodeSession session, String table) {
 
 	private static String quote(String name) {
 		return '"' + name.replace("\"", "\"\"") + '"';
+	}
+
+	private record Index(String name, boolean unique, List<List<String>> terms) {
 	}
 
 }

@@ -277,6 +277,32 @@ class StatisticsTests {
 		assertThat(writes.get()).isTrue();
 	}
 
+	@Test
+	void indexesMayBeDroppedDuringAMeasurement() throws Exception {
+		insert(1, 10_000);
+		FutureTask<Boolean> changes = new FutureTask<>(() -> {
+			for (int i = 0; i < 30; i++) {
+				execute("create index passing on sale (mail)");
+				execute("drop index passing");
+			}
+			return true;
+		});
+		new Thread(changes).start();
+		try (NodeSession session = leaderSession()) {
+			session.open(this.database, Awaiting.DEADLINE);
+			while (!changes.isDone()) {
+				try {
+					new TableMeasurement(session, "sale").run();
+				}
+				catch (IOException ex) {
+					// only such a failure leaves the table to the next round
+					assertThat(ex).hasMessageContaining("no such index");
+				}
+			}
+		}
+		assertThat(changes.get()).isTrue();
+	}
+
 	/**
 	 * Write statistics without regard to open transactions, as for one that begins during
 	 * their commit.
