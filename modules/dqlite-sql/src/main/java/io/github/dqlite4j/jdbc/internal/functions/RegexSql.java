@@ -95,13 +95,15 @@ public final class RegexSql {
 	}
 
 	/**
-	 * Return the regular expression for a pattern of SIMILAR TO.
+	 * Return the regular expression for a pattern of SIMILAR TO, in which an escaped
+	 * double quote only divides parts.
 	 */
 	public static String ofSimilar(String pattern) {
 		Matcher special = Pattern.compile("\\\\.|\\[\\^?+]?+(?:\\[:\\w++:]|[^]])*+]|[%_.^$]").matcher(pattern);
 		return "^(" + special.replaceAll((match) -> Matcher.quoteReplacement(switch (match.group()) {
 			case "%" -> ".*";
 			case "_" -> ".";
+			case "\\\"" -> ")(";
 			case ".", "^", "$" -> "\\" + match.group();
 			default -> match.group();
 		})) + ")$";
