@@ -9,6 +9,9 @@
 /* The most characters that a double has as a text, since it may have an exponent */
 enum { DOUBLE_LENGTH = 24 };
 
+/* The size that refuses a bigint or a JSON number that a double would change */
+enum { EXACT = -2 };
+
 enum { UUID_BYTES = 16, UUID_LENGTH = 36 };
 
 /* Each function for a type sets the result of the call and returns NULL, or returns why the value is not valid. */
@@ -27,6 +30,10 @@ static const struct refusal not_a_uuid = { "22P02", "is not a UUID: write 32 hex
 static const struct refusal not_json = { "22P02", "is not JSON: correct its syntax, and nest it at most 1000 deep" };
 static const struct refusal not_an_integer = { "22P02", "is not an integer: write it like -1234" };
 static const struct refusal not_a_double = { "22003", "is out of range for a double: use a column of the type DECIMAL_TEXT(p,s)" };
+
+static const struct refusal rounded_json = {
+	"22023", "is a JSON number that its column would round: declare the column as JSON_TEXT, or put the number into an object"
+};
 
 static const struct refusal not_an_operand = {
 	"42883", "can't be calculated with as a number: calculate in the application or with date functions"
@@ -152,7 +159,7 @@ static const struct refusal *to_integer(struct conversion *c)
 		whole = sqlite3_value_int64(c->value);
 	} else if (c->kind == SQLITE_FLOAT) {
 		const double real = sqlite3_value_double(c->value);
-		fits = real >= -0x1p63 && real < 0x1p63;
+		fits = c->size == EXACT ? !may_be_overflow(real) : real >= -0x1p63 && real < 0x1p63;
 		whole = fits ? (int64_t)rint(real) : 0;
 	} else if (is_integer_text(c->text)) {
 		struct decimal d;
@@ -188,6 +195,23 @@ static const struct refusal *to_double(const struct conversion *c)
 	return NULL;
 }
 
+static const struct refusal *to_json(const struct conversion *c)
+{
+	if (!json_is_valid(c->text)) {
+		return &not_json;
+	}
+	struct decimal d;
+	const enum decimal_syntax syntax = decimal_of_text(&d, c->text.at, bytes_left(&c->text));
+	if (c->size != EXACT || syntax == DECIMAL_NOT_A_NUMBER) {
+		return unchanged(c);
+	}
+	int64_t whole;
+	if (syntax == DECIMAL_VALID && decimal_to_integer(&d, &whole)) {
+		return integer(c, whole);
+	}
+	return syntax == DECIMAL_VALID && decimal_survives_double(&d) ? to_double(c) : &rounded_json;
+}
+
 static const struct refusal *convert(struct conversion *c, enum stored_type type)
 {
 	switch (type) {
@@ -199,7 +223,7 @@ static const struct refusal *convert(struct conversion *c, enum stored_type type
 	case TYPE_UUID:
 		return to_uuid(c);
 	case TYPE_JSON:
-		return c->kind != SQLITE_TEXT || json_is_valid(c->text) ? unchanged(c) : &not_json;
+		return c->kind == SQLITE_TEXT ? to_json(c) : unchanged(c);
 	case TYPE_TEXT:
 		return to_text(c);
 	case TYPE_INTEGER:

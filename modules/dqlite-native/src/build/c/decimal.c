@@ -244,25 +244,46 @@ enum decimal_syntax decimal_of_text(struct decimal *d, const char *text, size_t 
 	return DECIMAL_VALID;
 }
 
+static void round_double(struct decimal *d, double value, int digits)
+{
+	/* The point is that of the process's locale. */
+	char text[48];
+	snprintf(text, sizeof text, "%.*e", digits - 1, value);
+	const char *exponent = strrchr(text, 'e');
+	int64_t unscaled = 0;
+	for (const char *at = text; at < exponent; at++) {
+		unscaled = is_digit(*at) ? unscaled * 10 + (*at - '0') : unscaled;
+	}
+	int scale = digits - 1 - atoi(exponent + 1);
+	for (; scale > 0 && unscaled % 10 == 0; scale--) {
+		unscaled /= 10;
+	}
+	decimal_of_integer(d, value < 0 ? -unscaled : unscaled, greater(scale, 0));
+	append_zeros(d, greater(-scale, 0));
+}
+
 void decimal_of_double(struct decimal *d, double value)
 {
-	struct short_decimal found = { 0, 0 };
-	if (!short_decimal_of_double(&found, value, 0)) {
-		/* The point is that of the process's locale. */
-		char text[48];
-		snprintf(text, sizeof text, "%.*e", DECIMAL_DOUBLE_DIGITS - 1, value);
-		const char *exponent = strrchr(text, 'e');
-		for (const char *at = text; at < exponent; at++) {
-			found.unscaled = is_digit(*at) ? found.unscaled * 10 + (*at - '0') : found.unscaled;
-		}
-		found.scale = DECIMAL_DOUBLE_DIGITS - 1 - atoi(exponent + 1);
-		for (; found.scale > 0 && found.unscaled % 10 == 0; found.scale--) {
-			found.unscaled /= 10;
-		}
-		found.unscaled = value < 0 ? -found.unscaled : found.unscaled;
+	struct short_decimal found;
+	if (short_decimal_of_double(&found, value, 0)) {
+		decimal_of_integer(d, found.unscaled, found.scale);
+	} else {
+		round_double(d, value, DECIMAL_DOUBLE_DIGITS);
 	}
-	decimal_of_integer(d, found.unscaled, greater(found.scale, 0));
-	append_zeros(d, greater(-found.scale, 0));
+}
+
+bool decimal_survives_double(struct decimal *d)
+{
+	enum { DIGITS_OF_ANY_DOUBLE = 17 };
+	const double near = decimal_to_double(d);
+	for (int digits = 1; digits <= DIGITS_OF_ANY_DOUBLE && isfinite(near); digits++) {
+		struct decimal shortest;
+		round_double(&shortest, near, digits);
+		if (decimal_to_double(&shortest) == near) {
+			return decimal_compare(&shortest, d) == 0;
+		}
+	}
+	return false;
 }
 
 void decimal_copy(struct decimal *to, const struct decimal *from)

@@ -58,6 +58,9 @@ bool decimal_to_integer(const struct decimal *d, int64_t *value);
 /* The nearest one */
 double decimal_to_double(const struct decimal *d);
 
+/* Whether the shortest text of that double has the same value: true for 0.1, false for 0.10000000000000001. May add zeros. */
+bool decimal_survives_double(struct decimal *d);
+
 /* The number of digits before the point; -2 for 0.001 */
 int decimal_magnitude(const struct decimal *d);
 

@@ -258,10 +258,15 @@ void sql_root(sqlite3_context *context, sqlite3_value **arguments)
 }
 
 /* After an overflow, SQLite calculates with the operands as doubles. Their rounding can leave the result just below 2^63. */
+bool may_be_overflow(double result)
+{
+	return fabs(result) >= 0x1p63 - 0x1p12;
+}
+
 void sql_bigint(sqlite3_context *context, sqlite3_value **arguments)
 {
 	static const struct refusal overflow = { "22003", "of a calculation is out of range for bigint. Cast an operand to numeric" };
-	if (sqlite3_value_type(arguments[0]) == SQLITE_FLOAT && fabs(sqlite3_value_double(arguments[0])) >= 0x1p63 - 0x1p12) {
+	if (sqlite3_value_type(arguments[0]) == SQLITE_FLOAT && may_be_overflow(sqlite3_value_double(arguments[0]))) {
 		refuse_value(context, overflow, arguments[0], NULL);
 	} else {
 		sqlite3_result_value(context, arguments[0]);

@@ -14,6 +14,9 @@ bool argument_decimal(sqlite3_context *context, sqlite3_value *value, int least_
 bool result_is_in_range(sqlite3_context *context, const struct decimal *d);
 void call_returns_decimal(sqlite3_context *context, const struct decimal *d);
 
+/* Whether an operator on integers gives such a double beyond 64 bits */
+bool may_be_overflow(double result);
+
 void sql_decimal(sqlite3_context *context, sqlite3_value **arguments);
 void sql_add(sqlite3_context *context, sqlite3_value **arguments);
 void sql_subtract(sqlite3_context *context, sqlite3_value **arguments);

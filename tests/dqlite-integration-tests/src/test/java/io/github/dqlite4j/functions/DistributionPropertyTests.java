@@ -58,6 +58,21 @@ class DistributionPropertyTests {
 			long most = Long.MAX_VALUE / factor;
 			assertThat(nodes.value("dqlite_bigint(? * ?)", most, factor)).isEqualTo(most * factor);
 			assertThat(nodes.value("dqlite_bigint(? * ?)", most + 1, factor)).asString().contains("22003");
+			assertThat(nodes.value("dqlite_convert(? * ?, 'integer', -2, 'c')", most + 1, factor)).asString()
+				.contains("22003");
+		}
+	}
+
+	@Test
+	void jsonNumbersKeepTheirValueOrFail() throws IOException {
+		String stored = "dqlite_convert(?, 'json', -2, 'c')";
+		Random numbers = new Random(Long.getLong("seed", 1));
+		for (int i = 0; i < ROUNDS; i++) {
+			nodes.value(stored, this.random.number());
+			nodes.value(stored, (numbers.nextLong() >> numbers.nextInt(64)) + "e" + numbers.nextInt(-340, 320));
+			double number = numbers.nextDouble(0.1, 1000);
+			assertThat(nodes.value(stored, " " + number)).isEqualTo(number);
+			assertThat(nodes.value(stored, number + "000001")).asString().contains("22023");
 		}
 	}
 

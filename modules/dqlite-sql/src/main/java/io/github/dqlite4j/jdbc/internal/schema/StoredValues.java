@@ -164,23 +164,6 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	}
 
 	/**
-	 * Convert the operand of a cast to JSON. Unlike a plain value, it may lose zeros at
-	 * its end, because applied scripts have {@code '0.50'::jsonb}.
-	 */
-	public @Nullable Object ofJsonCast(Object value) throws SQLException {
-		Object plain = TypedText.plain(value);
-		boolean keepsValue = plain instanceof String text && isNumber(text) && fitsNumber(Decimals.of(text));
-		return keepsValue ? convert(plain, "json", -1) : apply(value);
-	}
-
-	private static boolean fitsNumber(BigDecimal written) {
-		double near = written.doubleValue();
-		return Decimals.number(written) instanceof Long || Double.isFinite(near)
-				&& (written.stripTrailingZeros().precision() <= Decimals.DOUBLE_DIGITS && near != 0
-						|| BigDecimal.valueOf(near).compareTo(written) == 0);
-	}
-
-	/**
 	 * A column that is declared as JSON makes a number of a document that is only one.
 	 */
 	private @Nullable Object json(Object plain) throws SQLException {

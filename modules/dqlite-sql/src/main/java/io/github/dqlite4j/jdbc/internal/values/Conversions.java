@@ -14,6 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Conversions {
 
+	/**
+	 * The size that refuses a bigint or a JSON number that a double would change. Earlier
+	 * engines take it for no limit, so a statement with it can be replayed on them.
+	 */
+	public static final int EXACT = -2;
+
 	private static final Refusal NO_BOOLEAN = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
 			"is not a boolean: use true or false");
 
@@ -22,6 +28,9 @@ public final class Conversions {
 
 	private static final Refusal NO_JSON = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
 			"is not JSON: correct its syntax, and nest it at most 1000 deep");
+
+	private static final Refusal ROUNDED_JSON = new Refusal(SqlState.INVALID_PARAMETER_VALUE,
+			"is a JSON number that its column would round: declare the column as JSON_TEXT, or put the number into an object");
 
 	private static final Refusal NO_INTEGER = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
 			"is not an integer: write it like -1234");
@@ -54,7 +63,7 @@ public final class Conversions {
 	 * {@code text}, {@code integer}, {@code double} or {@code number}; or {@code first}
 	 * or {@code last} for the bounds of the spellings of a stored time
 	 * @param size the digits of a second, the characters of a text or the bits of an
-	 * integer; -1 for no limit
+	 * integer; -1 for no limit, or {@link #EXACT}
 	 * @param name what to name in the error if the value is not valid, or {@code null} to
 	 * return such a value unchanged
 	 * @return the stored form
@@ -70,9 +79,9 @@ public final class Conversions {
 			case "last" -> Times.last(value);
 			case "boolean" -> toBoolean(value);
 			case "uuid" -> toUuid(value);
-			case "json" -> (value instanceof String text && !JsonSyntax.isValid(text)) ? NO_JSON : value;
+			case "json" -> (value instanceof String text) ? toJson(text, size) : value;
 			case "text" -> (size > 0) ? toText(value, size) : value;
-			case "integer" -> toInteger(value, (size == 16 || size == 32) ? size : 64);
+			case "integer" -> toInteger(value, size);
 			case "double" -> toDouble(value);
 			case "number" -> (value instanceof Number) ? value : NO_OPERAND;
 			default -> throw Refusal.UNKNOWN_OPTION.of(type, null);
@@ -107,6 +116,20 @@ public final class Conversions {
 		return digits.insert(20, '-').insert(16, '-').insert(12, '-').insert(8, '-').toString();
 	}
 
+	private static Object toJson(String text, int size) {
+		if (!JsonSyntax.isValid(text)) {
+			return NO_JSON;
+		}
+		if (size != EXACT || !Decimals.isNumeric(text)) {
+			return text;
+		}
+		BigDecimal number = Decimals.parse(text);
+		if (number != null && Decimals.number(number) instanceof Long whole) {
+			return whole;
+		}
+		return (number != null && Decimals.survivesDouble(number)) ? toDouble(text) : ROUNDED_JSON;
+	}
+
 	private static Object toText(Object value, int size) {
 		if (value instanceof String text) {
 			if (text.length() <= size || text.codePointCount(0, text.length()) <= size) {
@@ -130,13 +153,15 @@ public final class Conversions {
 				: number.toString().length();
 	}
 
-	private static Object toInteger(Object value, int bits) {
+	private static Object toInteger(Object value, int size) {
+		int bits = (size == 16 || size == 32) ? size : 64;
 		Long whole;
 		if (value instanceof Long number) {
 			whole = number;
 		}
 		else if (value instanceof Double number) {
-			whole = (number >= -0x1p63 && number < 0x1p63) ? Long.valueOf((long) Math.rint(number)) : null;
+			boolean fits = (size == EXACT) ? !Decimals.mayBeOverflow(number) : number >= -0x1p63 && number < 0x1p63;
+			whole = fits ? Long.valueOf((long) Math.rint(number)) : null;
 		}
 		else if (value instanceof String text && INTEGER.matcher(text).matches()) {
 			BigDecimal number = Decimals.parse(text);

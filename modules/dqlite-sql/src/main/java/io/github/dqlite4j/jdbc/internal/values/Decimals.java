@@ -195,14 +195,36 @@ public final class Decimals {
 	}
 
 	/**
-	 * Return the result of an operator on integers, unless it has overflowed. SQLite then
-	 * calculates with doubles, whose rounding can leave it just below 2^63.
+	 * Return the result of an operator on integers, unless it has overflowed.
 	 */
 	public static Object bigint(Object result) throws SQLException {
-		if (result instanceof Double number && Math.abs(number) >= 0x1p63 - 0x1p12) {
+		if (result instanceof Double number && mayBeOverflow(number)) {
 			throw OVERFLOW.of(result, null);
 		}
 		return result;
+	}
+
+	/**
+	 * After an overflow, SQLite calculates with doubles, whose rounding can leave the
+	 * result just below 2^63.
+	 */
+	static boolean mayBeOverflow(double result) {
+		return Math.abs(result) >= 0x1p63 - 0x1p12;
+	}
+
+	/**
+	 * Return whether the shortest text of the nearest double has the same value, as for
+	 * 0.1 but not for 0.10000000000000001.
+	 */
+	static boolean survivesDouble(BigDecimal number) {
+		double near = nearest(number);
+		for (int digits = 1; Double.isFinite(near); digits++) {
+			BigDecimal shortest = new BigDecimal(near, new MathContext(digits, RoundingMode.HALF_EVEN));
+			if (nearest(shortest) == near) {
+				return shortest.compareTo(number) == 0;
+			}
+		}
+		return false;
 	}
 
 	static double nearest(BigDecimal number) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -87,6 +88,7 @@ public final class SqliteCalls {
 			case "LAG", "LEAD", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> neighbour();
 			case "ABS" -> absolute();
 			case "SIGN" -> sign();
+			case "QUOTE" -> (this.arguments.size() == 1) ? quotedDecimal() : null;
 			case "ROW" ->
 				Value.of(other(name).sql(), SqlType.UNKNOWN, Form.ROW).around(Texts.row(this.context, this.arguments));
 			case "SET_CONFIG" -> searchPath();
@@ -111,6 +113,17 @@ public final class SqliteCalls {
 
 	private String write(List<String> sql) throws SQLException {
 		return this.text.put(this.call.arguments(), sql).text();
+	}
+
+	/**
+	 * SQLite would make a double of a wide decimal.
+	 */
+	private @Nullable Value quotedDecimal() throws SQLException {
+		if (!first().isWide() || first().type().copied() || !this.context.backend().hasExactDecimals()) {
+			return null;
+		}
+		this.context.findings().note(Feature.WIDE_DECIMAL);
+		return result("ifnull(" + DecimalTexts.trimmed(Texts.text(this.context, first())) + ", 'NULL')");
 	}
 
 	private Value other(String name) throws SQLException {

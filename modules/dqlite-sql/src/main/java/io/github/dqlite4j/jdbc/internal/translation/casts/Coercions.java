@@ -28,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import org.jspecify.annotations.Nullable;
 
@@ -92,19 +93,30 @@ public final class Coercions {
 				yield (type.copied() && (value.type().copied() || value.is(Form.UNTYPED)))
 						? CopiedValues.ifNumber(value, number) : number;
 			}
-			case INTEGER -> checked(
-					context, value.is(Kind.DECIMAL)
-							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
-					"integer", type.size(), refusing);
+			case INTEGER -> checked(context,
+					value.is(Kind.DECIMAL) ? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql()
+							: value.sql(),
+					"integer", mayHaveOverflowed(value, type) ? Conversions.EXACT : type.size(), refusing);
 			case TEXT -> (type.size() > 0) ? checked(context, Texts.stored(context, value), "text", type.size(), name)
 					: Texts.stored(context, value);
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);
-			case JSON -> checked(context, value.sql(), "json", -1, refusing);
+			case JSON -> checked(context, value.sql(), "json",
+					(type.keepsText() || type.copied()) ? -1 : Conversions.EXACT, refusing);
 			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
 		};
+	}
+
+	/**
+	 * SQLite makes a double of {@code -9223372036854775807 - 5}, which would fit a
+	 * bigint.
+	 */
+	private static boolean mayHaveOverflowed(Value value, SqlType type) {
+		Expression source = value.origin().node();
+		return source != null && source.bare().isArithmetic() && (value.is(Kind.INTEGER) || value.is(Kind.UNKNOWN))
+				&& type.size() != Short.SIZE && type.size() != Integer.SIZE && !type.copied();
 	}
 
 	/**

@@ -59,6 +59,8 @@ public final class OverflowGuards {
 
 	/**
 	 * Note an expression that is stored as a type, which may check the range itself.
+	 * Without a guard, {@code SET n = n + 1} can be replayed on a leader of an earlier
+	 * release.
 	 */
 	public void storedAs(Expression expression, SqlType type) {
 		if (type.kind() == Kind.INTEGER && !type.copied()) {

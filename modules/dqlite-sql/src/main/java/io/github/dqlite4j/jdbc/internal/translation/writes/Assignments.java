@@ -73,13 +73,6 @@ public final class Assignments {
 		if (column != null && isDefault(expression)) {
 			return defaultSql(column);
 		}
-		if (column != null && isJsonCastOfGivenValue(column.type(), expression.bare())) {
-			Value text = expressions.orArray(Expression.operands(expression.bare()).get(0));
-			if (text.known() != null && text.is(Kind.TEXT)) {
-				StoredValues stored = new StoredValues(column.type(), column.fullName(), true);
-				return sql(column, Value.of("(" + this.context.derive(text, stored::ofJsonCast) + ")", Kind.JSON));
-			}
-		}
 		if (!(expression instanceof Expression.Parameter parameter)) {
 			return sql(column, expressions.toStore(expression, (column != null) ? column.type() : SqlType.UNKNOWN));
 		}
@@ -90,20 +83,6 @@ public final class Assignments {
 			.knownAs(new Value.Known(parameter.number(), null));
 		return this.spellings.note(column, given, this.context.slots()
 			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null)));
-	}
-
-	/**
-	 * In {@code SET doc = ?::jsonb}, only the column knows that it would round a document
-	 * that is a long number.
-	 */
-	private boolean isJsonCastOfGivenValue(SqlType type, Expression expression) {
-		String cast = expression.castType();
-		if (cast == null || type.kind() != Kind.JSON || type.keepsText() || !this.context.isStrict()
-				|| this.context.isDefinition() || SqlType.declared(cast).kind() != Kind.JSON) {
-			return false;
-		}
-		Expression operand = Expression.operands(expression).get(0);
-		return operand instanceof Expression.Literal || operand instanceof Expression.Parameter;
 	}
 
 	String sql(Table.@Nullable Column column, Value given) throws SQLException {
