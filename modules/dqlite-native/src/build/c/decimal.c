@@ -276,14 +276,15 @@ bool decimal_survives_double(struct decimal *d)
 {
 	enum { DIGITS_OF_ANY_DOUBLE = 17 };
 	const double near = decimal_to_double(d);
-	for (int digits = 1; digits <= DIGITS_OF_ANY_DOUBLE && isfinite(near); digits++) {
-		struct decimal shortest;
-		round_double(&shortest, near, digits);
-		if (decimal_to_double(&shortest) == near) {
-			return decimal_compare(&shortest, d) == 0;
-		}
+	const int digits = decimal_significant_digits(d);
+	if (digits > DIGITS_OF_ANY_DOUBLE || !isfinite(near)) {
+		return false;
 	}
-	return false;
+	struct decimal error;
+	round_double(&error, near, DIGITS_OF_ANY_DOUBLE + 1);
+	const int last_place = decimal_magnitude(d) - digits;
+	decimal_subtract(&error, d);
+	return error.length == 0 || decimal_magnitude(&error) <= last_place;
 }
 
 void decimal_copy(struct decimal *to, const struct decimal *from)

@@ -37,6 +37,8 @@ public final class Decimals {
 
 	private static final int MOST_DIGITS = 1000;
 
+	private static final int DIGITS_OF_ANY_DOUBLE = 17;
+
 	private static final int DOUBLE_EXPONENT = 307;
 
 	private static final Pattern NUMERIC = Pattern
@@ -213,18 +215,18 @@ public final class Decimals {
 	}
 
 	/**
-	 * Return whether the shortest text of the nearest double has the same value, as for
-	 * 0.1 but not for 0.10000000000000001.
+	 * Return whether a number can be a text of its nearest double: it has at most 17
+	 * digits, and is off by less than one in the last of them. SQLite's own texts are not
+	 * always the shortest or the nearest.
 	 */
 	static boolean survivesDouble(BigDecimal number) {
 		double near = nearest(number);
-		for (int digits = 1; Double.isFinite(near); digits++) {
-			BigDecimal shortest = new BigDecimal(near, new MathContext(digits, RoundingMode.HALF_EVEN));
-			if (nearest(shortest) == near) {
-				return shortest.compareTo(number) == 0;
-			}
+		BigDecimal digits = number.stripTrailingZeros();
+		if (digits.precision() > DIGITS_OF_ANY_DOUBLE || !Double.isFinite(near)) {
+			return false;
 		}
-		return false;
+		BigDecimal kept = new BigDecimal(near, new MathContext(DIGITS_OF_ANY_DOUBLE + 1, RoundingMode.HALF_EVEN));
+		return kept.subtract(number).abs().compareTo(digits.ulp()) < 0;
 	}
 
 	static double nearest(BigDecimal number) {
