@@ -217,8 +217,10 @@ class PostgreSqlExportTests {
 		export();
 		psql().failed(3, "These tables already have rows: person (2)");
 		assertThat(psql("-vreplace=on").ok().err()).doesNotContain("WARNING");
+		// the server may still be dropping the temporary sequence of psql
 		String state = "select (select json_agg(t order by id) from team t), (select json_agg(p) from person p), (select json_agg(o) from "
-				+ odd + " o), (select json_agg(nextval(oid) order by relname) from pg_class where relkind = 'S')";
+				+ odd
+				+ " o), (select json_agg(nextval(oid) order by relname) from pg_class where relkind = 'S' and relpersistence = 'p')";
 		List<String> loaded = Sql.rows(this.target, state);
 		Sql.execute(this.target, "drop schema public, \"Sales\" cascade; create schema public", migration, use);
 		assertThat(loaded).isEqualTo(Sql.rows(this.target, state));
