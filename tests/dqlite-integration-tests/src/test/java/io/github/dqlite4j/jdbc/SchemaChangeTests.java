@@ -54,6 +54,22 @@ class SchemaChangeTests extends AbstractMetadataTests {
 		this.other.close();
 	}
 
+	@Test
+	void joinsAKnownViewToATableOfANewerSchema() throws SQLException {
+		select("select a from v");
+		change("create table later (c); insert into later values ('C')");
+		assertThat(select("select a, c from v, later")).isEqualTo(Map.of("a", "A", "c", "C"));
+	}
+
+	@Test
+	void refusesNothingBecauseOfATableThatTurnsOutToBeOutdated() throws SQLException {
+		change("create table price (amount numeric(30, 2))");
+		execute("select amount from price");
+		change("drop table price; create table price (amount text); insert into price values ('low');"
+				+ "create table later (c); insert into later values ('C')");
+		assertThat(select("select c from price, later where amount = 'low'")).isEqualTo(Map.of("c", "C"));
+	}
+
 	private void change(String sql) throws SQLException {
 		try (Statement statement = this.other.createStatement()) {
 			statement.execute(sql);

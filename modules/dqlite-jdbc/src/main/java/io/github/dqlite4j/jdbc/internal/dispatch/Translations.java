@@ -243,10 +243,24 @@ final class Translations {
 		if (this.schemas.affects(statement)) {
 			checkKnownSchemas(statement, deadline);
 		}
-		Translated translated = translate(statement, arguments, variants, deadline);
+		try {
+			Translated translated = translate(statement, arguments, variants, deadline);
+			if (this.generation == this.tables.generation() && hasSameFunctions()) {
+				return translated;
+			}
+		}
+		catch (SQLException ex) {
+			if (this.generation == this.tables.generation() || !mayDependOnSchema(ex)) {
+				throw ex;
+			}
+		}
 		// another table may have been read from a newer schema than the first one
-		return (this.generation == this.tables.generation() && hasSameFunctions()) ? translated
-				: of(statement, arguments, deadline);
+		return of(statement, arguments, deadline);
+	}
+
+	private static boolean mayDependOnSchema(SQLException failure) {
+		return failure.getErrorCode() == 0 && (isRefusal(failure) || failure instanceof SQLSyntaxErrorException
+				|| SqlState.NOT_SUPPORTED.equals(failure.getSQLState()));
 	}
 
 	/**

@@ -1,8 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.translation.queries;
 
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Environment;
@@ -22,7 +24,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells the analysis of one statement about the schema, the parameters and the target.
  */
-public record StatementEnvironment(Context context, Catalog catalog) implements Environment {
+public final class StatementEnvironment implements Environment {
+
+	private final Context context;
+
+	private final Catalog catalog;
+
+	/**
+	 * The rules must get the very tables and views that were analyzed, even if the
+	 * catalog has met a newer schema since.
+	 */
+	private final Map<TableName, @Nullable Table> found = new HashMap<>();
+
+	private StatementEnvironment(Context context, Catalog catalog) {
+		this.context = context;
+		this.catalog = catalog;
+	}
 
 	/**
 	 * Return the context of a statement, whose analysis has this environment.
@@ -42,7 +59,11 @@ public record StatementEnvironment(Context context, Catalog catalog) implements 
 	@Override
 	public @Nullable Table find(@Nullable String schema, String name) throws SQLException {
 		String lower = name.toLowerCase(Locale.ROOT);
-		return (lower.startsWith("sqlite_") || lower.startsWith("pragma_")) ? null : this.catalog.table(schema, name);
+		TableName key = new TableName(schema, lower);
+		if (!lower.startsWith("sqlite_") && !lower.startsWith("pragma_") && !this.found.containsKey(key)) {
+			this.found.put(key, this.catalog.table(schema, name));
+		}
+		return this.found.get(key);
 	}
 
 	@Override
@@ -92,6 +113,9 @@ public record StatementEnvironment(Context context, Catalog catalog) implements 
 	@Override
 	public boolean checksStatement() {
 		return this.context.isStrictStatement() || this.context.failsClosed();
+	}
+
+	private record TableName(@Nullable String schema, String name) {
 	}
 
 }
