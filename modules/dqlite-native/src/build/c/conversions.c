@@ -12,6 +12,9 @@ enum { DOUBLE_LENGTH = 24 };
 /* The size that refuses a bigint or a JSON number that a double would change */
 enum { EXACT = -2 };
 
+/* The same for a JSON number that SQLite may have written from a double */
+enum { DOUBLE_TEXT = -3 };
+
 enum { UUID_BYTES = 16, UUID_LENGTH = 36 };
 
 /* Each function for a type sets the result of the call and returns NULL, or returns why the value is not valid. */
@@ -200,16 +203,20 @@ static const struct refusal *to_json(const struct conversion *c)
 	if (!json_is_valid(c->text)) {
 		return &not_json;
 	}
+	if (c->size != EXACT && c->size != DOUBLE_TEXT) {
+		return unchanged(c);
+	}
 	struct decimal d;
 	const enum decimal_syntax syntax = decimal_of_text(&d, c->text.at, bytes_left(&c->text));
-	if (c->size != EXACT || syntax == DECIMAL_NOT_A_NUMBER) {
+	if (syntax == DECIMAL_NOT_A_NUMBER) {
 		return unchanged(c);
 	}
 	int64_t whole;
 	if (syntax == DECIMAL_VALID && decimal_to_integer(&d, &whole)) {
 		return integer(c, whole);
 	}
-	return syntax == DECIMAL_VALID && decimal_survives_double(&d) ? to_double(c) : &rounded_json;
+	const bool kept = syntax == DECIMAL_VALID && (c->size == EXACT ? decimal_survives_double(&d) : decimal_is_text_of_double(&d));
+	return kept ? to_double(c) : &rounded_json;
 }
 
 static const struct refusal *convert(struct conversion *c, enum stored_type type)

@@ -272,9 +272,28 @@ void decimal_of_double(struct decimal *d, double value)
 	}
 }
 
+enum { DIGITS_OF_ANY_DOUBLE = 17 };
+
 bool decimal_survives_double(struct decimal *d)
 {
-	enum { DIGITS_OF_ANY_DOUBLE = 17 };
+	const double near = decimal_to_double(d);
+	const int written = decimal_significant_digits(d);
+	if (written > DIGITS_OF_ANY_DOUBLE || !isfinite(near)) {
+		return false;
+	}
+	for (int digits = 1; digits <= written; digits++) {
+		struct decimal shortest;
+		round_double(&shortest, near, digits);
+		if (decimal_to_double(&shortest) == near) {
+			return decimal_compare(&shortest, d) == 0;
+		}
+	}
+	/* At a power of two, the shortest text need not be the rounded one. */
+	return true;
+}
+
+bool decimal_is_text_of_double(struct decimal *d)
+{
 	const double near = decimal_to_double(d);
 	const int digits = decimal_significant_digits(d);
 	if (digits > DIGITS_OF_ANY_DOUBLE || !isfinite(near)) {

@@ -65,9 +65,9 @@ class DistributionPropertyTests {
 
 	@Test
 	void jsonNumbersKeepTheirValueOrFail() throws IOException {
-		String stored = "dqlite_convert(?, 'json', -2, 'c')";
 		Random numbers = new Random(Long.getLong("seed", 1));
 		for (int i = 0; i < ROUNDS; i++) {
+			String stored = "dqlite_convert(?, 'json', " + (-2 - i % 2) + ", 'c')";
 			nodes.value(stored, this.random.number());
 			nodes.value(stored, (numbers.nextLong() >> numbers.nextInt(64)) + "e" + numbers.nextInt(-340, 320));
 			double number = numbers.nextDouble(0.1, 1000);

@@ -36,6 +36,8 @@ public final class Analysis {
 
 	private final ZonedSeries series = new ZonedSeries(this);
 
+	private final DoubleTexts doubleTexts = new DoubleTexts(this);
+
 	private boolean checked = true;
 
 	private boolean usesLabels;
@@ -132,6 +134,13 @@ public final class Analysis {
 	 */
 	public TypeCheck types() {
 		return this.types;
+	}
+
+	/**
+	 * Return where doubles may become texts.
+	 */
+	public DoubleTexts doubleTexts() {
+		return this.doubleTexts;
 	}
 
 	/**

@@ -215,11 +215,31 @@ public final class Decimals {
 	}
 
 	/**
+	 * Return whether the shortest text of the nearest double has the same value, as for
+	 * 0.1 but not for 0.10000000000000001.
+	 */
+	static boolean survivesDouble(BigDecimal number) {
+		double near = nearest(number);
+		if (!Double.isFinite(near)) {
+			return false;
+		}
+		int written = number.stripTrailingZeros().precision();
+		for (int digits = 1; digits <= written; digits++) {
+			BigDecimal shortest = new BigDecimal(near, new MathContext(digits, RoundingMode.HALF_EVEN));
+			if (nearest(shortest) == near) {
+				return shortest.compareTo(number) == 0;
+			}
+		}
+		// at a power of two, the shortest text need not be the rounded one
+		return true;
+	}
+
+	/**
 	 * Return whether a number can be a text of its nearest double: it has at most 17
 	 * digits, and is off by less than one in the last of them. SQLite's own texts are not
 	 * always the shortest or the nearest.
 	 */
-	static boolean survivesDouble(BigDecimal number) {
+	static boolean isTextOfDouble(BigDecimal number) {
 		double near = nearest(number);
 		BigDecimal digits = number.stripTrailingZeros();
 		if (digits.precision() > DIGITS_OF_ANY_DOUBLE || !Double.isFinite(near)) {
