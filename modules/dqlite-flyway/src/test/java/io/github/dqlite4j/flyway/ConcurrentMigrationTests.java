@@ -117,12 +117,14 @@ class ConcurrentMigrationTests {
 			assertThatExceptionOfType(FlywayException.class)
 				.isThrownBy(new WriteLock(waiter, new LockRetries(0))::acquire);
 			log.next();
+			// an attempt counts if the holder commits just after it
+			RetryStrategy.setNumberOfRetries(1);
 			Future<Boolean> locked = executor.submit(() -> {
 				new WriteLock(waiter, new LockRetries(50)).acquire();
 				return true;
 			});
 			log.next();
-			assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> locked.get(1, TimeUnit.SECONDS));
+			assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> locked.get(3, TimeUnit.SECONDS));
 			holder.commit();
 			assertThat(locked.get()).isTrue();
 		}
