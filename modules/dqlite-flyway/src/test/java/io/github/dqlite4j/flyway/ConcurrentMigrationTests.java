@@ -105,6 +105,8 @@ class ConcurrentMigrationTests {
 
 	@Test
 	void attemptsDoNotCountWhileTheHolderWorks(TestDatabase database) throws Exception {
+		// Flyway logs nothing until it has been configured
+		database.flyway();
 		ExecutorService executor = Executors.newSingleThreadExecutor();
 		try (CapturedLog log = CapturedLog.of(WriteLock.class);
 				Connection holder = database.connect();
