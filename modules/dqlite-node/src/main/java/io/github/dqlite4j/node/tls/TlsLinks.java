@@ -64,6 +64,10 @@ final class TlsLinks implements Closeable {
 		return thread;
 	}
 
+	boolean isClosed() {
+		return this.closed;
+	}
+
 	TlsFailureLog failures() {
 		return this.failures;
 	}

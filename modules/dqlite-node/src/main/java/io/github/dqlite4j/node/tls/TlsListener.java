@@ -88,11 +88,12 @@ final class TlsListener implements Closeable {
 				admit(this.server.accept());
 			}
 			catch (IOException ex) {
-				if (!this.server.isClosed()) {
-					// probably too many open files, some of which may be closed soon
-					this.links.failures().report("a new client of port " + this.server.getLocalPort(), ex);
-					LockSupport.parkNanos(PAUSE_NANOS);
+				if (this.links.isClosed() || this.server.isClosed()) {
+					return;
 				}
+				// probably too many open files, some of which may be closed soon
+				this.links.failures().report("a new client of port " + this.server.getLocalPort(), ex);
+				LockSupport.parkNanos(PAUSE_NANOS);
 			}
 		}
 	}

@@ -11,9 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.sun.jna.Memory;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -35,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -111,6 +116,37 @@ class TlsShortageTests {
 			}
 		});
 		assertRecovers();
+	}
+
+	@Test
+	void clientThatConnectsDuringTheStopCausesNoWarning() throws Exception {
+		Logger logger = (Logger) LoggerFactory.getLogger(TlsFailureLog.class);
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		CompletableFuture<Socket> late = new CompletableFuture<>();
+		try {
+			listen(new ServerSocket() {
+				@Override
+				public Socket accept() {
+					return late.join();
+				}
+
+				@Override
+				public void close() throws IOException {
+					late.complete(new Socket());
+					Awaiting.until("the listener has met the client",
+							() -> TlsShortageTests.this.threads.element().getState() == Thread.State.TIMED_WAITING
+									|| !TlsShortageTests.this.threads.element().isAlive());
+					super.close();
+				}
+			});
+			this.accepting.close();
+		}
+		finally {
+			logger.detachAppender(log);
+		}
+		assertThat(log.list).noneMatch((event) -> event.getThreadName().equals(this.threads.element().getName()));
 	}
 
 	@Test
