@@ -18,6 +18,7 @@
 #include "page_file.h"
 #include "responses.h"
 #include "shortage.h"
+#include "spare_descriptors.h"
 
 /* The disk gets a file, and gets its space back, in portions. A burst of gigabytes would hold up the writes of the log. */
 enum { BLOCK = 64 << 10, PORTION = 16 << 20 };
@@ -56,6 +57,7 @@ struct temporary_file *temporary_file_create(struct temporary_room *room, enum t
 static void *close_descriptor(void *fd)
 {
 	close((int)(intptr_t)fd);
+	spare_descriptors_refill();
 	return NULL;
 }
 
@@ -73,7 +75,7 @@ static void empty(struct temporary_file *file)
 	if (file->fd >= 0 && pthread_create(&closer, NULL, close_descriptor, (void *)(intptr_t)file->fd) == 0) {
 		pthread_detach(closer);
 	} else if (file->fd >= 0) {
-		close(file->fd);
+		close_descriptor((void *)(intptr_t)file->fd);
 	}
 	*file = (struct temporary_file){ .room = file->room, .use = file->use, .fd = -1 };
 }

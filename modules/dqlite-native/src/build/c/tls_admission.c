@@ -52,11 +52,11 @@ static void serve_waiting(uv_async_t *signal)
 	struct dqlite_node *node = CONTAINER_OF(signal, struct dqlite_node, tls_admission.signal);
 	struct admitted_client client;
 	while (take_next(&node->tls_admission, &client)) {
-		spare_descriptors_refill();
 		uv_stream_t *stream;
-		if (!node->running || transport__stream(&node->loop, client.descriptor, &stream) != 0) {
+		if (!node->running || !spare_descriptors_refill() || transport__stream(&node->loop, client.descriptor, &stream) != 0) {
 			tls_link_end(client.descriptor);
 			close(client.descriptor);
+			spare_descriptors_refill();
 			continue;
 		}
 		/* Its first request is read in a later round of the loop. */

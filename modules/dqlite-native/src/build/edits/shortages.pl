@@ -8,7 +8,7 @@ needs 'large-messages';
 needs 'late-snapshots';
 include "src/$_.c", 'shortage.h' for qw(command gateway server vfs lib/buffer),
 	map { "raft/$_" } qw(client heap tick uv_finalize uv_fs uv_list uv_os uv_prepare uv_recv uv_snapshot uv_truncate uv_work);
-include "src/$_.c", 'spare_descriptors.h' for qw(gateway server raft/uv_list raft/uv_os);
+include "src/$_.c", 'spare_descriptors.h' for qw(gateway server vfs raft/uv_list raft/uv_os);
 
 # Who waits, and who fails
 my $policy = sub {
@@ -63,13 +63,15 @@ change 'src/raft/uv_os.c', qr/\treturn uv_fs_close\(.*\n/, <<'C';
 	return rv;
 C
 change 'src/raft/uv_list.c', qr/(?=\tif \(n < 0\))/, "\tspare_descriptors_refill();\n";
+change 'src/vfs.c', qr/^static void vfsShmClose\(.*?\K(?=^\})/ms, "\tspare_descriptors_refill();\n";
 change 'src/server.c', qr/^static void listenCb\(.*?\K(?=\tif \(!t->running\))/ms, <<'C';
 	spare_descriptors_refill();
 	if (status != 0) {
 		shortage_on_failed_accept(t, -status);
 	}
 C
-# A new database would keep a spare descriptor for good.
+# A new connection or database would keep a spare descriptor for good.
+change 'src/server.c', qr/\trv = uv_accept\(listener, stream\);\s*if \(rv != 0\K/, ' || !spare_descriptors_refill()';
 change 'src/gateway.c', qr/(?=\trc = registry__get_or_create\(g->registry, request\.filename)/, <<'C';
 	if (registry__get(g->registry, request.filename) == NULL && !spare_descriptors_refill()) {
 		shortage_report(req);

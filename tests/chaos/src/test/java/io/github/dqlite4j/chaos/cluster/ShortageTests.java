@@ -88,13 +88,13 @@ class ShortageTests {
 			Sql.number(connection, "SELECT count(*) FROM t");
 			String limit = limitDescriptors(node, Long.toString(open.count() + 10));
 			NodeAddress address = NodeAddress.parse(node.address());
-			for (int i = 0; i < 8; i++) {
+			for (int i = 0; i < 24; i++) {
 				for (int j = 0; j < 15; j++) {
 					leaked.add(new Socket(address.host(), address.port()));
 				}
 				write(connection, 2_000_000);
 			}
-			assertThat(this.acknowledged).as(node::log).hasSize(8);
+			assertThat(this.acknowledged).as(node::log).hasSize(24);
 			limitDescriptors(node, limit);
 		}
 		finally {
