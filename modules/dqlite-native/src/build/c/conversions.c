@@ -12,7 +12,7 @@ enum { DOUBLE_LENGTH = 24 };
 /* The size that refuses a bigint or a JSON number that a double would change */
 enum { EXACT = -2 };
 
-/* The same for a JSON number that SQLite may have written from a double */
+/* The same for a JSON number, unless it is SQLite's own text of that double */
 enum { DOUBLE_TEXT = -3 };
 
 enum { UUID_BYTES = 16, UUID_LENGTH = 36 };
@@ -198,6 +198,21 @@ static const struct refusal *to_double(const struct conversion *c)
 	return NULL;
 }
 
+/* SQLite's texts are not always the shortest or the nearest. It writes 17 digits, and the driver also asks for 16. */
+static bool is_text_of_double(struct decimal *d)
+{
+	const double near = decimal_to_double(d);
+	for (int digits = 16; digits <= 17; digits++) {
+		char text[4 * DOUBLE_LENGTH];
+		struct decimal written;
+		sqlite3_snprintf(sizeof text, text, "%!.*g", digits, near);
+		if (decimal_of_text(&written, text, strlen(text)) == DECIMAL_VALID && decimal_compare(&written, d) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static const struct refusal *to_json(const struct conversion *c)
 {
 	if (!json_is_valid(c->text)) {
@@ -215,7 +230,7 @@ static const struct refusal *to_json(const struct conversion *c)
 	if (syntax == DECIMAL_VALID && decimal_to_integer(&d, &whole)) {
 		return integer(c, whole);
 	}
-	const bool kept = syntax == DECIMAL_VALID && (c->size == EXACT ? decimal_survives_double(&d) : decimal_is_text_of_double(&d));
+	const bool kept = syntax == DECIMAL_VALID && (decimal_survives_double(&d) || (c->size == DOUBLE_TEXT && is_text_of_double(&d)));
 	return kept ? to_double(c) : &rounded_json;
 }
 

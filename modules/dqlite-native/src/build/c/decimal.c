@@ -272,10 +272,9 @@ void decimal_of_double(struct decimal *d, double value)
 	}
 }
 
-enum { DIGITS_OF_ANY_DOUBLE = 17 };
-
 bool decimal_survives_double(struct decimal *d)
 {
+	enum { DIGITS_OF_ANY_DOUBLE = 17 };
 	const double near = decimal_to_double(d);
 	const int written = decimal_significant_digits(d);
 	if (written > DIGITS_OF_ANY_DOUBLE || !isfinite(near)) {
@@ -290,20 +289,6 @@ bool decimal_survives_double(struct decimal *d)
 	}
 	/* At a power of two, the shortest text need not be the rounded one. */
 	return true;
-}
-
-bool decimal_is_text_of_double(struct decimal *d)
-{
-	const double near = decimal_to_double(d);
-	const int digits = decimal_significant_digits(d);
-	if (digits > DIGITS_OF_ANY_DOUBLE || !isfinite(near)) {
-		return false;
-	}
-	struct decimal error;
-	round_double(&error, near, DIGITS_OF_ANY_DOUBLE + 1);
-	const int last_place = decimal_magnitude(d) - digits;
-	decimal_subtract(&error, d);
-	return error.length == 0 || decimal_magnitude(&error) <= last_place;
 }
 
 void decimal_copy(struct decimal *to, const struct decimal *from)

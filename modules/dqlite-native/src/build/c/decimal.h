@@ -58,12 +58,6 @@ bool decimal_to_integer(const struct decimal *d, int64_t *value);
 /* The nearest one */
 double decimal_to_double(const struct decimal *d);
 
-/*
- * Whether the number can be a text of that double: it has at most 17 digits, and is off by less than one in the last of them.
- * SQLite's own texts are not always the shortest or the nearest. This may change the number.
- */
-bool decimal_is_text_of_double(struct decimal *d);
-
 /* Whether the shortest text of that double has the same value: true for 0.1, false for 0.10000000000000001. May add zeros. */
 bool decimal_survives_double(struct decimal *d);
 

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
-import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.internal.values.Distributions;
@@ -51,9 +50,7 @@ final class SqlFunctions {
 		addDecimals();
 		addSums();
 		addTexts();
-		Function.create(connection, "dqlite_convert",
-				new SqlFunction(3, (x) -> Conversions.convert(x.value(0), x.text(1), x.integer(2), x.name(3))), 4,
-				FLAGS);
+		Function.create(connection, "dqlite_convert", new SqlFunction(3, new ConvertFunction(connection)), 4, FLAGS);
 		add("now", 0, (x) -> now());
 		add("shift", 3, (x) -> Zones.shift(x.value(0), x.value(1), x.text(2)));
 		add("microseconds", 2, (x) -> TimeArithmetic.of(x.value(0), x.text(1)).microseconds());

@@ -76,4 +76,18 @@ class DistributionPropertyTests {
 		}
 	}
 
+	@Test
+	void textsThatSqliteWritesBecomeTheirDouble() throws IOException {
+		Random numbers = new Random(Long.getLong("seed", 1));
+		for (int i = 0; i < ROUNDS; i++) {
+			// a whole number of up to 64 bits would become an integer
+			int exponent = numbers.nextBoolean() ? numbers.nextInt(-1070, 20) : numbers.nextInt(64, 1023);
+			double number = Math.scalb(numbers.nextDouble(1, 2), exponent) * (numbers.nextBoolean() ? 1 : -1);
+			for (String text : new String[] { "json_quote(?1)", "?1 || ''",
+					"iif(printf('%!.16g', ?1) + 0 = ?1, printf('%!.16g', ?1), ?1)" }) {
+				assertThat(nodes.value("dqlite_convert(" + text + ", 'json', -3, 'c')", number)).isEqualTo(number);
+			}
+		}
+	}
+
 }

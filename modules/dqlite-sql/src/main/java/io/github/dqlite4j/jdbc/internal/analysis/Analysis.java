@@ -36,8 +36,6 @@ public final class Analysis {
 
 	private final ZonedSeries series = new ZonedSeries(this);
 
-	private final DoubleTexts doubleTexts = new DoubleTexts(this);
-
 	private boolean checked = true;
 
 	private boolean usesLabels;
@@ -134,13 +132,6 @@ public final class Analysis {
 	 */
 	public TypeCheck types() {
 		return this.types;
-	}
-
-	/**
-	 * Return where doubles may become texts.
-	 */
-	public DoubleTexts doubleTexts() {
-		return this.doubleTexts;
 	}
 
 	/**

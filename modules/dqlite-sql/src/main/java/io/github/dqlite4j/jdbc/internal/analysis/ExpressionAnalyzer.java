@@ -134,7 +134,6 @@ final class ExpressionAnalyzer {
 				.byCodePointIf(rows.row().at(0).byCodePoint());
 		}
 		Facts facts = NodeTypes.of(expression, operands);
-		this.analysis.doubleTexts().note(expression, facts.type().kind());
 		if (expression instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) {
 			facts = facts.collated(unary.collation())
 				.with(Trait.COLLATE)

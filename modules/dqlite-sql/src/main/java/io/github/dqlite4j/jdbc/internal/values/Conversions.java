@@ -21,7 +21,8 @@ public final class Conversions {
 	public static final int EXACT = -2;
 
 	/**
-	 * Like {@link #EXACT}, for a JSON number that SQLite may have written from a double.
+	 * Like {@link #EXACT}, but a JSON number may also be SQLite's own text of its double.
+	 * Only a node can check that.
 	 */
 	public static final int DOUBLE_TEXT = -3;
 
@@ -68,7 +69,7 @@ public final class Conversions {
 	 * {@code text}, {@code integer}, {@code double} or {@code number}; or {@code first}
 	 * or {@code last} for the bounds of the spellings of a stored time
 	 * @param size the digits of a second, the characters of a text or the bits of an
-	 * integer; -1 for no limit, {@link #EXACT} or {@link #DOUBLE_TEXT}
+	 * integer; -1 for no limit, or {@link #EXACT}
 	 * @param name what to name in the error if the value is not valid, or {@code null} to
 	 * return such a value unchanged
 	 * @return the stored form
@@ -125,16 +126,14 @@ public final class Conversions {
 		if (!JsonSyntax.isValid(text)) {
 			return NO_JSON;
 		}
-		if (size != EXACT && size != DOUBLE_TEXT || !Decimals.isNumeric(text)) {
+		if (size != EXACT || !Decimals.isNumeric(text)) {
 			return text;
 		}
 		BigDecimal number = Decimals.parse(text);
 		if (number != null && Decimals.number(number) instanceof Long whole) {
 			return whole;
 		}
-		boolean kept = number != null
-				&& ((size == EXACT) ? Decimals.survivesDouble(number) : Decimals.isTextOfDouble(number));
-		return kept ? toDouble(text) : ROUNDED_JSON;
+		return (number != null && Decimals.survivesDouble(number)) ? toDouble(text) : ROUNDED_JSON;
 	}
 
 	private static Object toText(Object value, int size) {

@@ -37,8 +37,6 @@ public final class Decimals {
 
 	private static final int MOST_DIGITS = 1000;
 
-	private static final int DIGITS_OF_ANY_DOUBLE = 17;
-
 	private static final int DOUBLE_EXPONENT = 307;
 
 	private static final Pattern NUMERIC = Pattern
@@ -232,21 +230,6 @@ public final class Decimals {
 		}
 		// at a power of two, the shortest text need not be the rounded one
 		return true;
-	}
-
-	/**
-	 * Return whether a number can be a text of its nearest double: it has at most 17
-	 * digits, and is off by less than one in the last of them. SQLite's own texts are not
-	 * always the shortest or the nearest.
-	 */
-	static boolean isTextOfDouble(BigDecimal number) {
-		double near = nearest(number);
-		BigDecimal digits = number.stripTrailingZeros();
-		if (digits.precision() > DIGITS_OF_ANY_DOUBLE || !Double.isFinite(near)) {
-			return false;
-		}
-		BigDecimal kept = new BigDecimal(near, new MathContext(DIGITS_OF_ANY_DOUBLE + 1, RoundingMode.HALF_EVEN));
-		return kept.subtract(number).abs().compareTo(digits.ulp()) < 0;
 	}
 
 	static double nearest(BigDecimal number) {

@@ -103,21 +103,10 @@ public final class Coercions {
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);
 			case JSON -> checked(context, value.sql(), "json",
-					(type.keepsText() || type.copied()) ? -1 : exactness(context, value), refusing);
+					(type.keepsText() || type.copied()) ? -1 : JsonNumbers.check(context, value), refusing);
 			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
 		};
-	}
-
-	/**
-	 * The analysis has not seen how the earlier parts of a WITH that writes have made
-	 * their rows.
-	 */
-	private static int exactness(Context context, Value json) {
-		Expression source = json.origin().node();
-		boolean ofEarlierPart = context.earlierParts() != null && (source == null || !json.origin().isConstant());
-		return (ofEarlierPart || context.analysis().doubleTexts().mayReach(source)) ? Conversions.DOUBLE_TEXT
-				: Conversions.EXACT;
 	}
 
 	/**

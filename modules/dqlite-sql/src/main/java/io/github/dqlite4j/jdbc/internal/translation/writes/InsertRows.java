@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -407,7 +408,9 @@ public final class InsertRows {
 			Value first = (relation.complete() && rows.hasOnePart()) ? rows.firstValues().get(i) : null;
 			Value value = (first != null && first.known() != null && !first.is(Form.DIGITS)) ? first
 					: relation.at(i).withSql(columns.get(i));
-			values.add(this.assignments.sql(column(i), value));
+			// the check of a JSON number depends on where its digits come from
+			values.add(this.assignments.sql(column(i),
+					(first != null && first.is(Kind.JSON)) ? value.from(first.origin()) : value));
 		}
 		guard(values);
 		this.context.sequences().number(() -> this.context.origins().add(Addition.ROW_NUMBER, "row_number() OVER ()"));
