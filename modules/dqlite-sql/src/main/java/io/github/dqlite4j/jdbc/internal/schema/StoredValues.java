@@ -170,8 +170,9 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 		if (!this.type.keepsText() && plain instanceof String text && isNumber(text)) {
 			Number number = Decimals.number(Decimals.of(text));
 			if (!number.toString().equals(text.strip())) {
+				Number stored = (number instanceof Long) ? number : Double.valueOf(text);
 				throw SqlErrors.data(
-						"The JSON number " + SqlErrors.shorten(text) + " would be stored as " + number + " in "
+						"The JSON number " + SqlErrors.shorten(text) + " would be stored as " + stored + " in "
 								+ this.name + ". Declare the column as JSON_TEXT, or put the number into an object",
 						SqlState.INVALID_PARAMETER_VALUE);
 			}
