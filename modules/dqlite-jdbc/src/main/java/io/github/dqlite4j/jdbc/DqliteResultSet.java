@@ -162,7 +162,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		BigDecimal decimal = TypedValues.decimal(type(column), row, column - 1);
 		return (decimal != null && Math.abs(decimal.scale()) < Short.MAX_VALUE) ? decimal.toPlainString()
 				: (row.type(column - 1) == ValueType.TEXT) ? shown(row, column)
-						: ColumnReader.getString(row, column - 1);
+						: TypedValues.text(type(column), row, column - 1);
 	}
 
 	private String shown(RowBatch row, int column) {

@@ -87,6 +87,18 @@ class DifferenceTests {
 					true  | alter table given add unique (n) deferrable initially deferred        | : Only foreign keys
 					true  | create table t (a int references tree deferrable initially deferred)  |
 					true  | select sqrt(price) from item                                          | sqrt: Roots
+					true  | select ?[float 0.1]::text                                             | A double: Its last digits
+					true  | create table t (f real); select json_agg(t) from t                    | t.f: Its last digits
+					true  | create table t (f real); select round(f::numeric, 2)::text from t     |
+					true  | select md5(random()::text)                                            |
+					true  | update item set doc = doc -> 'a'                                      | item.doc: A JSON document
+					true  | update item set doc = coalesce(name::jsonb, '1')                      | item.doc: A JSON document
+					true  | update item set doc = coalesce(?[text 1]::jsonb, doc)                 |
+					true  | update item set doc = jsonb_set(doc - 'b', '{a}', doc -> 'b')         |
+					true  | select doc::numeric from item                                         | item.doc: A JSON document
+					true  | update item set doc = to_jsonb(name)                                  |
+					true  | insert into item (id, doc) select 1, jsonb_agg(name) from land        |
+					true  | create table t (a json_text); update t set a = a -> 'a'               |
 					true  | delete from tree where id > 1                                         | tree: DELETE neither
 					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type
 					true  | create table shift (starts timetz)                                    | : Values of this type
@@ -165,6 +177,22 @@ class DifferenceTests {
 				if (read) {
 					statement.getGeneratedKeys().close();
 				}
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "5e-324, getString: A JSON document", "0.30000000000000004,", "100," })
+	void aJsonNumberIsLoggedIfJavaWritesOtherDigits(String number, String message) throws Throwable {
+		assertLogs(message, () -> {
+			try (Connection connection = DriverManager.getConnection(url + "?strict=true");
+					Statement statement = connection.createStatement()) {
+				connection.setAutoCommit(false);
+				statement.execute("insert into item (id, doc) values (1, '" + number + "'::jsonb)");
+				ResultSet row = statement.executeQuery("select doc from item");
+				row.next();
+				assertThat(Double.valueOf(row.getString(1))).isEqualTo(Double.valueOf(number));
+				connection.rollback();
 			}
 		});
 	}

@@ -108,7 +108,9 @@ final class ExpressionAnalyzer {
 			if (this.analysis.isChecked() && column.table().row().repeats(column.name())) {
 				Difference.AMBIGUOUS.appliesTo(name.name());
 			}
-			return column.facts();
+			// after FULL JOIN with USING, the name stands for two columns
+			return (column.table().nullable() && name.qualifier() == null) ? column.facts().withAnyValues()
+					: column.facts();
 		}
 		if (binding instanceof Binding.ResultColumn result) {
 			return result.query().result(result.index()).with(Trait.ALIAS);
@@ -131,6 +133,7 @@ final class ExpressionAnalyzer {
 			SqlType single = (rows.row().fields().size() == 1) ? rows.row().at(0).type() : SqlType.UNKNOWN;
 			return Facts.of(subquery.exists() ? SqlType.of(Kind.BOOLEAN) : single)
 				.with(rows.traits())
+				.with(rows.row().at(0).doubleText())
 				.byCodePointIf(rows.row().at(0).byCodePoint());
 		}
 		Facts facts = NodeTypes.of(expression, operands);
@@ -152,6 +155,7 @@ final class ExpressionAnalyzer {
 		}
 		List<Facts> sources = (expression instanceof Expression.Case choice)
 				? choice.results().stream().map(this.analysis::of).toList() : operands;
+		facts = facts.with(DoubleText.of(expression, facts, sources));
 		for (Facts source : sources) {
 			facts = facts.byCodePointIf(source.byCodePoint());
 		}

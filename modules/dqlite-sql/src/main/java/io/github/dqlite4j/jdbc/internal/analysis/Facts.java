@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param traits what it contains
  * @param byCodePoint whether it has the collation {@code "C"} by the rules of PostgreSQL,
  * where {@code lower(a)} keeps the collation of the column {@code a}
+ * @param doubleText whether it may be SQLite's text of a double
  */
 public record Facts(Operand operand, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits,
-		boolean byCodePoint) {
+		boolean byCodePoint, DoubleText doubleText) {
 
 	static final Facts UNKNOWN = of(SqlType.UNKNOWN);
 
@@ -31,12 +32,13 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	}
 
 	static Facts of(Operand operand) {
-		return new Facts(operand, null, null, Set.of(), false);
+		return new Facts(operand, null, null, Set.of(), false, DoubleText.of(operand, null));
 	}
 
 	static Facts of(Table table, Table.Column column) {
-		return new Facts(Operand.of(column.type()), column, table.collation(column), Set.of(),
-				isByCodePoint(table.collation(column)));
+		Operand operand = Operand.of(column.type());
+		return new Facts(operand, column, table.collation(column), Set.of(), isByCodePoint(table.collation(column)),
+				DoubleText.of(operand, column));
 	}
 
 	/**
@@ -63,11 +65,31 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 		}
 		Set<Trait> all = EnumSet.copyOf(more);
 		all.addAll(this.traits);
-		return new Facts(this.operand, this.column, this.collation, all, this.byCodePoint);
+		return new Facts(this.operand, this.column, this.collation, all, this.byCodePoint, this.doubleText);
+	}
+
+	Facts with(DoubleText text) {
+		return (text == this.doubleText) ? this
+				: new Facts(this.operand, this.column, this.collation, this.traits, this.byCodePoint, text);
+	}
+
+	/**
+	 * Return a column that may also get values from elsewhere, as in a recursive query.
+	 */
+	Facts withAnyValues() {
+		return with(DoubleText.POSSIBLE);
+	}
+
+	/**
+	 * Return a column whose JSON is written again, as it is to find duplicates.
+	 */
+	Facts respelled() {
+		return (type().kind() == SqlType.Kind.JSON && this.doubleText != DoubleText.NEVER) ? with(DoubleText.POSSIBLE)
+				: this;
 	}
 
 	Facts collated(@Nullable String name) {
-		return new Facts(this.operand, this.column, name, this.traits, this.byCodePoint);
+		return new Facts(this.operand, this.column, name, this.traits, this.byCodePoint, this.doubleText);
 	}
 
 	/**
@@ -81,7 +103,8 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	Facts byCodePointIf(boolean condition) {
 		boolean text = type().kind() == SqlType.Kind.TEXT || type().kind() == SqlType.Kind.UNKNOWN
 				|| type().kind() == SqlType.Kind.ARRAY;
-		return (condition && text) ? new Facts(this.operand, this.column, this.collation, this.traits, true) : this;
+		return (condition && text)
+				? new Facts(this.operand, this.column, this.collation, this.traits, true, this.doubleText) : this;
 	}
 
 	/**
@@ -98,7 +121,7 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	 */
 	Facts fromOutside() {
 		return new Facts(Operand.of(type()), this.column, this.collation,
-				has(Trait.JSON_TEXT) ? Set.of(Trait.JSON_TEXT) : Set.of(), this.byCodePoint);
+				has(Trait.JSON_TEXT) ? Set.of(Trait.JSON_TEXT) : Set.of(), this.byCodePoint, this.doubleText);
 	}
 
 	/**

@@ -149,7 +149,9 @@ final class QueryAnalyzer {
 		this.expressions.analyze(query.limit(), names);
 		this.traits.remove(Facts.Trait.AGGREGATE);
 		this.traits.remove(Facts.Trait.WINDOW);
-		Analysis.OfQuery result = new Analysis.OfQuery(names, combine(parts), this.traits);
+		RowType row = combine(parts);
+		Analysis.OfQuery result = new Analysis.OfQuery(names,
+				query.removesDuplicates() ? row.map(Facts::respelled) : row, this.traits);
 		this.analysis.putClause(query, result);
 		for (Expression term : (query.parts().size() > 1) ? query.order() : List.<Expression>of()) {
 			Binding labelled = (term instanceof Expression.Name name && name.qualifier() == null)
@@ -327,7 +329,7 @@ final class QueryAnalyzer {
 			if (parts.size() > 1) {
 				List<Facts> column = parts.stream().map((part) -> part.at(index)).toList();
 				this.analysis.types().common("A column of UNION or VALUES", column);
-				facts = NodeTypes.common(column).collated(facts.collation());
+				facts = NodeTypes.common(column).collated(facts.collation()).with(DoubleText.ofAny(column));
 			}
 			boolean byCodePoint = parts.stream().anyMatch((part) -> part.at(index).byCodePoint());
 			fields.add(new RowType.Field(field.name(), facts.byCodePointIf(byCodePoint).fromOutside(), field.label()));

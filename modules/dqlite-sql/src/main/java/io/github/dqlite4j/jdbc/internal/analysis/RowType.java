@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.analysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -73,6 +74,12 @@ public record RowType(List<Field> fields, boolean complete, @Nullable Table tabl
 	RowType named(List<String> names) {
 		return names.isEmpty() ? this : new RowType(
 				IntStream.range(0, names.size()).mapToObj((i) -> new Field(names.get(i), at(i))).toList(), true, null);
+	}
+
+	RowType map(UnaryOperator<Facts> change) {
+		return new RowType(this.fields.stream()
+			.map((field) -> new Field(field.name, change.apply(field.facts), field.label))
+			.toList(), this.complete, this.table);
 	}
 
 	/**

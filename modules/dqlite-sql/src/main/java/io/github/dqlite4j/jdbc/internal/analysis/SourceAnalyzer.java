@@ -46,7 +46,7 @@ final class SourceAnalyzer {
 			this.commonTables.put(table,
 					(declared != null) ? RowType.of(declared) : this.queries.query(table.query(), names, (first) -> {
 						if (table.readsItself()) {
-							this.commonTables.put(table, first.named(table.columns()));
+							this.commonTables.put(table, first.named(table.columns()).map(Facts::withAnyValues));
 						}
 					}).row().named(table.columns()));
 		}

@@ -29,6 +29,14 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	}
 
 	/**
+	 * Return whether it compares rows, or has DISTINCT.
+	 */
+	public boolean removesDuplicates() {
+		return comparesRows()
+				|| this.parts.stream().anyMatch((part) -> part instanceof Select select && select.distinct());
+	}
+
+	/**
 	 * Return whether an expression of {@link #limit()} is the offset. That comes first in
 	 * {@code LIMIT 20, 10}.
 	 */

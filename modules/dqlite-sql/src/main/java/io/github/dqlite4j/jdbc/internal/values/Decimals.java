@@ -216,7 +216,7 @@ public final class Decimals {
 	 * Return whether the shortest text of the nearest double has the same value, as for
 	 * 0.1 but not for 0.10000000000000001.
 	 */
-	static boolean survivesDouble(BigDecimal number) {
+	public static boolean survivesDouble(BigDecimal number) {
 		double near = nearest(number);
 		if (!Double.isFinite(near)) {
 			return false;

@@ -37,6 +37,14 @@ public enum Difference {
 
 	APPROXIMATE("Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
 
+	DOUBLE_AS_TEXT(
+			"Its last digits in a text or in JSON can differ from PostgreSQL's, and the float 0.1 is written as 0.10000000149011612. "
+					+ "Round it first, as in round(x::numeric, 2)"),
+
+	JSON_NUMBER(
+			"A JSON document that is only a number is held as a double, so its last digits can change. Objects and arrays are not affected. "
+					+ "If you store such numbers, declare the column as JSON_TEXT"),
+
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 
 	COPY("A table from CREATE TABLE … AS does not limit lengths and precisions, keeps values that are not of its types, rounds a NUMERIC beyond 15 digits, and has TEXT for an enum or a CHAR(n). If you need those, use ALTER COLUMN … TYPE"),

@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.DoubleText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -30,6 +31,7 @@ import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,10 +105,25 @@ public final class Coercions {
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);
 			case JSON -> checked(context, value.sql(), "json",
-					(type.keepsText() || type.copied()) ? -1 : JsonNumbers.check(context, value), refusing);
+					(type.keepsText() || type.copied()) ? -1 : jsonNumberCheck(context, value, name), refusing);
 			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
 		};
+	}
+
+	/**
+	 * Choose the check of a document that is a bare number, which the column holds as a
+	 * double. SQLite's text of a double must become that double again, and can't be told
+	 * from a number that was written with the same digits.
+	 */
+	private static int jsonNumberCheck(Context context, Value json, String name) {
+		if (json.origin().doubleText() != DoubleText.POSSIBLE) {
+			return Conversions.EXACT;
+		}
+		if (context.isStrictStatement() && !json.is(Kind.UNKNOWN)) {
+			Difference.JSON_NUMBER.appliesTo(name);
+		}
+		return Conversions.DOUBLE_TEXT;
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import io.github.dqlite4j.jdbc.internal.analysis.DoubleText;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
@@ -19,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param node the expression, or {@code null} for a value that a rule has made up
  * @param traits what the analysis has found in it
  * @param additions what rules have added to it, also inside its subqueries
+ * @param doubleText whether it may be SQLite's text of a double
  */
-public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> additions) {
+public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition> additions, DoubleText doubleText) {
 
-	static final Origin NONE = new Origin(null, Set.of(), List.of());
+	static final Origin NONE = new Origin(null, Set.of(), List.of(), DoubleText.POSSIBLE);
 
 	/**
 	 * The volatile functions that give the same value in a subquery.
@@ -31,6 +33,10 @@ public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition
 			"LAST_INSERT_ROWID", "CHANGES", "TOTAL_CHANGES");
 
 	private static final int MOST_REPEATED = 2;
+
+	public Origin with(DoubleText text) {
+		return new Origin(this.node, this.traits, this.additions, text);
+	}
 
 	public boolean has(Trait trait) {
 		return this.traits.contains(trait);

@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.DoubleText;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
@@ -46,11 +48,12 @@ public final class Origins {
 	}
 
 	public Origin of(Expression node, int mark) {
-		return new Origin(node, this.analysis.of(node).traits(), since(mark));
+		Facts facts = this.analysis.of(node);
+		return new Origin(node, facts.traits(), since(mark), facts.doubleText());
 	}
 
 	public Origin of(Query query, int mark) {
-		return new Origin(null, this.analysis.of(query).traits(), since(mark));
+		return new Origin(null, this.analysis.of(query).traits(), since(mark), DoubleText.POSSIBLE);
 	}
 
 	private List<Addition> since(int mark) {

@@ -296,8 +296,8 @@ public final class Expressions {
 			return ArrayValues.cast(this.context, given, type);
 		}
 		Value value = this.context.findings()
-			.note(Feature.DIALECT_SYNTAX,
-					Casts.exactCast(this.context, Calls.fraction(this.context, operand, given), type));
+			.note(Feature.DIALECT_SYNTAX, Casts.exactCast(this.context,
+					Calls.fraction(this.context, operand, given).from(given.origin()), type));
 		return (value.known() != null && given.origin().beginsWithMinus()) ? value.withSql("(" + value.sql() + ")")
 				: value;
 	}

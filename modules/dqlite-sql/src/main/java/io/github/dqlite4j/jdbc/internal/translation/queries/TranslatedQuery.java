@@ -494,12 +494,6 @@ public final class TranslatedQuery {
 		return this.parts.size() == 1;
 	}
 
-	public boolean removesDuplicates() {
-		return this.query.comparesRows() || this.query.parts()
-			.stream()
-			.anyMatch((part) -> part instanceof Query.Select select && select.distinct());
-	}
-
 	boolean mayBeSeveral() {
 		if (this.query.limit().size() == 1 && this.query.limit().get(0).place().text().equals("1")) {
 			return false;

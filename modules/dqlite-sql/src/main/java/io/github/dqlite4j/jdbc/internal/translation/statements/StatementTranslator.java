@@ -171,7 +171,8 @@ public final class StatementTranslator {
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
 			boolean calculated = (exact || this.context.findings().has(Feature.DIALECT_SYNTAX) && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
+			boolean typed = isDecimal(value) || time || calculated
+					|| exact && (value.is(Kind.UUID) || value.is(Kind.JSON) || value.isInt())
 					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value)
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;

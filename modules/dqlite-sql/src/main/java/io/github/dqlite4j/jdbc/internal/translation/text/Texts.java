@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.Words;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,9 @@ public final class Texts {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
 		if (value.is(Kind.DOUBLE) && (context.isStrictStatement() || value.soft())) {
+			if (context.isStrictStatement() && !value.origin().has(Trait.VOLATILE)) {
+				Difference.DOUBLE_AS_TEXT.appliesTo((value.column() != null) ? value.column().fullName() : "A double");
+			}
 			return "rtrim(replace((" + ((context.isDefinition() || !context.isStrictStatement()) ? value.sql()
 					: SHORTEST.formatted(value.sql())) + ") || 'e', '.0e', 'e'), 'e')";
 		}

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -83,6 +84,15 @@ public final class Assignments {
 			.knownAs(new Value.Known(parameter.number(), null));
 		return this.spellings.note(column, given, this.context.slots()
 			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null)));
+	}
+
+	/**
+	 * Return the SQL that stores a result column of a query.
+	 * @param index its position, or -1 if that is not known
+	 */
+	String sql(Table.@Nullable Column column, Value value, Query query, int index) throws SQLException {
+		return sql(column, (index < 0) ? value
+				: value.from(value.origin().with(this.context.analysis().of(query).row().at(index).doubleText())));
 	}
 
 	String sql(Table.@Nullable Column column, Value given) throws SQLException {
@@ -206,9 +216,11 @@ public final class Assignments {
 				}
 			}
 			else if (assignment.value() instanceof Expression.Subquery subquery) {
-				text.put(subquery.query().place(), TranslatedQuery.of(this.context, subquery.query(), scope)
-					.write((index, value) -> sql((index >= 0 && index < names.size()) ? column(names.get(index)) : null,
-							value)));
+				text.put(subquery.query().place(),
+						TranslatedQuery.of(this.context, subquery.query(), scope)
+							.write((index, value) -> sql(
+									(index >= 0 && index < names.size()) ? column(names.get(index)) : null, value,
+									subquery.query(), index)));
 			}
 			else {
 				expressions.put(text, assignment.value());

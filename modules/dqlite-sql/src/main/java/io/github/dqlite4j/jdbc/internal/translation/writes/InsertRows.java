@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -391,10 +390,10 @@ public final class InsertRows {
 		TranslatedQuery rows = TranslatedQuery.of(this.context, query, this.scope);
 		Relation relation = rows.relation();
 		if (this.names.isEmpty() || relation.complete() && (relation.columns().size() != this.names.size()
-				|| this.defaults.isEmpty() && !rows.removesDuplicates() && !this.unique.applies()
+				|| this.defaults.isEmpty() && !query.removesDuplicates() && !this.unique.applies()
 						&& !this.times.appliesToInserts() && !keepsSpellings(rows) && query.order().isEmpty()
 						&& query.parts().get(0) instanceof Query.Select select && select.groups().isEmpty())) {
-			String sql = rows.write((index, value) -> this.assignments.sql(column(index), value));
+			String sql = rows.write((index, value) -> this.assignments.sql(column(index), value, query, index));
 			this.text.put(query.place(), sql);
 			count(sql);
 			return;
@@ -408,9 +407,7 @@ public final class InsertRows {
 			Value first = (relation.complete() && rows.hasOnePart()) ? rows.firstValues().get(i) : null;
 			Value value = (first != null && first.known() != null && !first.is(Form.DIGITS)) ? first
 					: relation.at(i).withSql(columns.get(i));
-			// the check of a JSON number depends on where its digits come from
-			values.add(this.assignments.sql(column(i),
-					(first != null && first.is(Kind.JSON)) ? value.from(first.origin()) : value));
+			values.add(this.assignments.sql(column(i), value, query, i));
 		}
 		guard(values);
 		this.context.sequences().number(() -> this.context.origins().add(Addition.ROW_NUMBER, "row_number() OVER ()"));
