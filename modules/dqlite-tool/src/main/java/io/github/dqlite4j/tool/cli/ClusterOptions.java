@@ -125,16 +125,22 @@ public final class ClusterOptions {
 			.anyMatch(key::equals);
 	}
 
+	/**
+	 * Return whether {@code --option} gives a key a value.
+	 * @param key the key
+	 * @return whether it does
+	 */
+	public boolean hasOption(OptionKey key) {
+		return this.options.keySet().stream().flatMap((name) -> OptionKey.of(name).stream()).anyMatch(key::equals);
+	}
+
 	private ConnectionOptions resolve(@Nullable String defaultDatabase, @Nullable String defaultNodes) {
 		Properties properties = new Properties();
 		this.options.forEach(properties::setProperty);
 		try {
 			ConnectionOptions parsed = DqliteUrl.parse(url(defaultDatabase, defaultNodes), properties);
 			String chosen = this.database;
-			boolean patient = this.options.keySet()
-				.stream()
-				.flatMap((key) -> OptionKey.of(key).stream())
-				.anyMatch(OptionKey.LEADER_TIMEOUT::equals);
+			boolean patient = hasOption(OptionKey.LEADER_TIMEOUT);
 			ConnectionOptions.Builder builder = parsed.withSecret(ClusterSecret.fromEnvironment()).toBuilder();
 			if (chosen != null) {
 				builder.database(chosen.strip());

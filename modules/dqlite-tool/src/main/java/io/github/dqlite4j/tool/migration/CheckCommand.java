@@ -258,9 +258,20 @@ public final class CheckCommand implements Callable<Integer> {
 			.replaceAll((found) -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));
 	}
 
-	private static Connection connect(DevelopmentNode node) throws SQLException {
+	/**
+	 * Only {@code strict} is passed on. Other options, such as those for TLS, are meant
+	 * for a cluster.
+	 */
+	private Connection connect(DevelopmentNode node) throws SQLException {
+		String url = "jdbc:dqlite://" + node.address() + "/check";
+		if (this.cluster.hasOption(OptionKey.STRICT)) {
+			url += "?strict=" + this.cluster.connectionOptions(url).strict();
+		}
+		else if (!this.output.isJson()) {
+			this.output.err().println("Checking without strict. If the application uses it, add -o strict=true.");
+		}
 		DqliteDataSource dataSource = new DqliteDataSource();
-		dataSource.setUrl("jdbc:dqlite://" + node.address() + "/check");
+		dataSource.setUrl(url);
 		return dataSource.getConnection();
 	}
 

@@ -45,6 +45,18 @@ class CheckCommandTests {
 	}
 
 	@Test
+	void findsWhatOnlyStrictRefusesIfThatIsSet() throws IOException {
+		script("V1__a.sql", "create table t (a varchar(2));\ninsert into t values ('abc');");
+		String scripts = this.directory.toString();
+		assertThat(Tool.run("check", "-o", "strict=true", scripts).out()).contains(":2: insert", "longer than 2");
+		assertThat(Tool.run("check", "-o", "strict=maybe", scripts).err()).contains("strict", "maybe");
+		assertThat(Tool.run("check", "-o", "strict=false", scripts).err()).isEmpty();
+		Tool unset = Tool.run("check", "-o", "sslRootCert=ca.pem", scripts);
+		assertThat(unset.out()).contains("No problems found");
+		assertThat(unset.err()).contains("add -o strict=true");
+	}
+
+	@Test
 	void beginsWithTheNewestBaseline() throws IOException {
 		script("V1__a.sql", "create table t (a int);");
 		script("B1__old.sql", "create table t (a int);");
