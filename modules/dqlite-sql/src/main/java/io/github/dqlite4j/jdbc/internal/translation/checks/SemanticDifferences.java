@@ -273,11 +273,10 @@ public record SemanticDifferences(Context context) {
 					: "join the parts with || or concat, or call printf for the formats of SQLite";
 			case "SUBSTRING" -> (arguments.size() > 1 && arguments.get(1).text() != null)
 					? "give positions as numbers, or write substring(text from pattern)" : null;
-			case "JSONB_INSERT",
-					"JSONB_SET" ->
-				(arguments.size() > 1 && String.valueOf(arguments.get(1).text()).startsWith("{")
-						&& (arguments.size() > 4 || call.name().equals("JSONB_INSERT")))
-								? "use json_set or json_insert with a path such as '$.key[0]'" : null;
+			case "JSONB_INSERT", "JSONB_SET" -> (arguments.size() > 1 && String.valueOf(arguments.get(1).text())
+				.startsWith("{") && (arguments.size() > 4 || call.name().equals("JSONB_INSERT")))
+						? "use jsonb_set for a key, or json_array_insert(document, '$.key[0]', json(value)) for an array"
+						: null;
 			case "JSON_OBJECT", "JSONB_OBJECT" ->
 				String.valueOf(first.text()).startsWith("{") ? "list the keys and values in json_build_object" : null;
 			case "TRIM", "LTRIM", "RTRIM", "BTRIM" ->
