@@ -96,6 +96,12 @@ class DifferenceTests {
 					true  | update item set doc = coalesce(?[text 1]::jsonb, doc)                 |
 					true  | update item set doc = jsonb_set(doc - 'b', '{a}', doc -> 'b')         |
 					true  | select doc::numeric from item                                         | item.doc: A JSON document
+					true  | update item set doc = ?[text 1.0410958904109588]                      | item.doc: A JSON document
+					true  | update item set doc = ?[text 1.0410958904109588]::jsonb               | the cast: A JSON document
+					true  | update item set doc = ?[text 19.99]                                   |
+					true  | update item set doc = to_jsonb(array[1, 2])                           |
+					true  | create table t (a json_text); insert into t select doc from item      | item.doc: A JSON document
+					true  | create table t (a json_text); update t set a = '1.0410958904109588'   |
 					true  | update item set doc = to_jsonb(name)                                  |
 					true  | insert into item (id, doc) select 1, jsonb_agg(name) from land        |
 					true  | create table t (a json_text); update t set a = a -> 'a'               |
@@ -182,7 +188,7 @@ class DifferenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "5e-324, getString: A JSON document", "0.30000000000000004,", "100," })
+	@CsvSource({ "5e-324, getString: A JSON document", "0.3,", "100," })
 	void aJsonNumberIsLoggedIfJavaWritesOtherDigits(String number, String message) throws Throwable {
 		assertLogs(message, () -> {
 			try (Connection connection = DriverManager.getConnection(url + "?strict=true");

@@ -31,7 +31,7 @@ public enum DoubleText {
 	/**
 	 * What returns an object or an array, if it returns JSON.
 	 */
-	private static final Set<String> BUILDING = Set.of("||", "-", "#-", "JSON_AGG", "JSONB_AGG", "JSON_OBJECT_AGG",
+	private static final Set<String> BUILDING = Set.of("||", "-", "JSON_AGG", "JSONB_AGG", "JSON_OBJECT_AGG",
 			"JSONB_OBJECT_AGG", "JSON_BUILD_OBJECT", "JSONB_BUILD_OBJECT", "JSON_BUILD_ARRAY", "JSONB_BUILD_ARRAY",
 			"JSONB_SET", "JSONB_PATH_QUERY_ARRAY", "ROW_TO_JSON");
 
@@ -66,8 +66,8 @@ public enum DoubleText {
 		if (operation.castType() != null && first == kind) {
 			return given;
 		}
-		boolean quotes = name.startsWith("TO_JSON") && first == Kind.TEXT;
-		return (kind == Kind.JSON && (quotes || BUILDING.contains(name))) ? IF_DERIVED : POSSIBLE;
+		boolean wraps = name.startsWith("TO_JSON") && (first == Kind.TEXT || first == Kind.ARRAY);
+		return (kind == Kind.JSON && (wraps || BUILDING.contains(name))) ? IF_DERIVED : POSSIBLE;
 	}
 
 	/**

@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.internal.functions;
 
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
+
 /**
  * Compares, joins and takes apart documents of JSON, with the functions of SQLite.
  */
@@ -66,10 +68,15 @@ public final class JsonSql {
 	 */
 	public static String equal(String left, String right, boolean functions) {
 		String scalars = "SELECT iif(type = 'integer', atom + 0.0, atom) FROM json_tree(%s)";
-		return test("json(" + left + ")", "json(" + right + ")",
-				"CASE WHEN dqlite_left = dqlite_right THEN 1 WHEN EXISTS (" + scalars.formatted("dqlite_left")
-						+ " EXCEPT " + scalars.formatted("dqlite_right") + ") THEN 0 ELSE "
-						+ canonical("dqlite_left", functions) + " = " + canonical("dqlite_right", functions) + " END");
+		// a column holds a bare number as a double, whose text may have other digits
+		String number = "dqlite_convert(%s, 'json', " + Conversions.EXACT + ", NULL)";
+		String sameDouble = !functions ? "" : " OR 'real' IN (typeof(dqlite_left), typeof(dqlite_right)) AND "
+				+ number.formatted("dqlite_left") + " = " + number.formatted("dqlite_right");
+		return test(left, right,
+				"CASE WHEN json(dqlite_left) = json(dqlite_right)" + sameDouble + " THEN 1 WHEN EXISTS ("
+						+ scalars.formatted("dqlite_left") + " EXCEPT " + scalars.formatted("dqlite_right")
+						+ ") THEN 0 ELSE " + canonical("dqlite_left", functions) + " = "
+						+ canonical("dqlite_right", functions) + " END");
 	}
 
 	/**

@@ -27,6 +27,16 @@ import org.jspecify.annotations.Nullable;
 public record StoredValues(SqlType type, String name, boolean strict) implements Slot.Conversion {
 
 	/**
+	 * The name of a value that is cast, and not stored.
+	 */
+	public static final String CAST = "the cast";
+
+	/**
+	 * SQLite may write a double of more digits with 17.
+	 */
+	private static final int REWRITTEN_DIGITS = 13;
+
+	/**
 	 * PostgreSQL has no more digits after the seconds.
 	 */
 	private static final int MICROSECONDS = 6;
@@ -177,6 +187,9 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 						SqlState.INVALID_PARAMETER_VALUE);
 			}
 		}
+		if (this.strict && (!this.type.keepsText() || this.name.equals(CAST)) && isLongFraction(plain)) {
+			Difference.JSON_NUMBER.appliesTo(this.name);
+		}
 		String repeated = (this.strict && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
 		if (repeated != null) {
 			throw SqlErrors.data(
@@ -185,6 +198,11 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 					SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE);
 		}
 		return this.strict ? convert(plain, "json", -1) : plain;
+	}
+
+	private static boolean isLongFraction(Object plain) {
+		String text = isNumber(plain) ? plain.toString() : "";
+		return text.contains(".") && text.chars().filter(Character::isDigit).count() > REWRITTEN_DIGITS;
 	}
 
 	/**

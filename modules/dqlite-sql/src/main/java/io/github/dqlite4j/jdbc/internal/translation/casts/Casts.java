@@ -171,10 +171,8 @@ public final class Casts {
 					: Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
 			return DecimalSql.fit(context, number, type, "text", CAST);
 		}
-		if (value.is(Kind.JSON) && value.column() != null && !value.type().keepsText() && context.isStrictStatement()) {
-			Difference.JSON_NUMBER.appliesTo(value.column().fullName());
-		}
-		return DecimalSql.fit(context, textOf(context, value), type, "text", CAST);
+		return DecimalSql.fit(context, textOf(context, value.withSql(Texts.document(context, value))), type, "text",
+				CAST);
 	}
 
 	/**

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Coercions {
 
-	static final String CAST = "the cast";
+	static final String CAST = StoredValues.CAST;
 
 	private static final long EXACT_IN_A_DOUBLE = 1L << 53;
 
@@ -104,7 +104,8 @@ public final class Coercions {
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);
-			case JSON -> checked(context, value.sql(), "json",
+			case JSON -> checked(context,
+					(type.keepsText() && !name.equals(CAST)) ? Texts.document(context, value) : value.sql(), "json",
 					(type.keepsText() || type.copied()) ? -1 : jsonNumberCheck(context, value, name), refusing);
 			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
