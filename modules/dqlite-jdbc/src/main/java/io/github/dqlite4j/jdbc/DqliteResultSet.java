@@ -159,10 +159,13 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		if (isArray(column)) {
 			return Objects.toString(array(column), null);
 		}
+		if (this.query != null && row.type(column - 1) == ValueType.FLOAT) {
+			this.query.noteShown(column - 1, row.getDouble(column - 1));
+		}
 		BigDecimal decimal = TypedValues.decimal(type(column), row, column - 1);
 		return (decimal != null && Math.abs(decimal.scale()) < Short.MAX_VALUE) ? decimal.toPlainString()
 				: (row.type(column - 1) == ValueType.TEXT) ? shown(row, column)
-						: TypedValues.text(type(column), row, column - 1);
+						: ColumnReader.getString(row, column - 1);
 	}
 
 	private String shown(RowBatch row, int column) {

@@ -18,8 +18,6 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
-import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -60,19 +58,6 @@ final class TypedValues {
 			// the engine stores any value in any column
 			return null;
 		}
-	}
-
-	/**
-	 * Return a value as a text. Java does not always write the digits that a JSON number
-	 * had: JDK 17 writes 2e23 as 1.9999999999999998E23.
-	 */
-	static @Nullable String text(@Nullable SqlType type, RowBatch row, int column) {
-		if (type != null && type.kind() == SqlType.Kind.JSON && row.type(column) == ValueType.FLOAT
-				&& Double.isFinite(row.getDouble(column))
-				&& !Decimals.survivesDouble(BigDecimal.valueOf(row.getDouble(column)))) {
-			Difference.JSON_NUMBER.appliesTo("getString");
-		}
-		return ColumnReader.getString(row, column);
 	}
 
 	/**
@@ -165,19 +150,16 @@ final class TypedValues {
 	 * @param origin the column of a table that the engine names
 	 */
 	static @Nullable CatalogColumn declaration(@Nullable SqlType type, @Nullable CatalogColumn origin, String name) {
-		if (type == null || type.kind() == SqlType.Kind.JSON) {
-			return origin;
-		}
-		if (origin != null && origin.table().equals("vc_type")) {
+		if (type != null && origin != null && origin.table().equals("vc_type")) {
 			// this table only lends an affinity to the rows of another version
 			return declaration(type, null, name);
 		}
-		if (type.kind() == SqlType.Kind.UUID) {
+		if (type != null && type.kind() == SqlType.Kind.UUID) {
 			return new CatalogColumn((origin != null) ? origin.table() : "", (origin != null) ? origin.name() : name,
 					CatalogType.UUID, "UUID", UUID_LENGTH, 0, origin != null && origin.nullable(), false,
 					origin != null && origin.generated());
 		}
-		if (origin != null && (type.kind() != SqlType.Kind.DECIMAL || origin.type().isNumeric())) {
+		if (type == null || origin != null && (type.kind() != SqlType.Kind.DECIMAL || origin.type().isNumeric())) {
 			return origin;
 		}
 		ArrayType array = type.array();

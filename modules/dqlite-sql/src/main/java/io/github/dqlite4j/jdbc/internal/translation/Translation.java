@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;
@@ -19,6 +20,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
 import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
 import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +116,7 @@ public final class Translation {
 			SqlType type = (column != null) ? column.type() : SqlType.UNKNOWN;
 			boolean time = type.kind().isTemporal();
 			boolean typed = time || List.of(Kind.DECIMAL, Kind.BOOLEAN, Kind.UUID, Kind.ARRAY).contains(type.kind());
-			return new ResultColumn(typed ? type : null, time, false, null);
+			return new ResultColumn(typed ? type : null, time, false, false, null);
 		}).toList();
 		return new Translation(query, List.of(), null, results, true);
 	}
@@ -186,6 +189,17 @@ public final class Translation {
 			return Interval.shown(text);
 		}
 		return (column < this.results.size() && this.results.get(column).time()) ? TimeValue.withoutZeros(text) : text;
+	}
+
+	/**
+	 * Note that a double is read as a text. Java does not always write the digits that a
+	 * JSON number had: JDK 17 writes 2e23 as 1.9999999999999998E23.
+	 */
+	public void noteShown(int column, double number) {
+		if (column < this.results.size() && this.results.get(column).json() && Double.isFinite(number)
+				&& !Decimals.survivesDouble(BigDecimal.valueOf(number))) {
+			Difference.JSON_NUMBER.appliesTo("getString");
+		}
 	}
 
 	/**

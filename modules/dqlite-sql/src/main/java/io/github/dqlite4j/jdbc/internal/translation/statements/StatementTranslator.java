@@ -171,13 +171,12 @@ public final class StatementTranslator {
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
 			boolean calculated = (exact || this.context.findings().has(Feature.DIALECT_SYNTAX) && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			boolean typed = isDecimal(value) || time || calculated
-					|| exact && (value.is(Kind.UUID) || value.is(Kind.JSON) || value.isInt())
+			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
 					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value)
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
 			types.add(new ResultColumn(type, value.kind().isTemporal(), value.interval() != null,
-					strict ? relation.columns().get(types.size()).label() : null));
+					exact && value.is(Kind.JSON), strict ? relation.columns().get(types.size()).label() : null));
 		}
 		return types;
 	}
