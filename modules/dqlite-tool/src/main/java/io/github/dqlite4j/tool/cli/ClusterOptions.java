@@ -119,9 +119,9 @@ public final class ClusterOptions {
 	 */
 	public boolean sets(OptionKey key) {
 		String[] parts = url(ANY_DATABASE, null).split("[?&;]");
-		return Stream
-			.concat(this.options.keySet().stream(), Stream.of(parts).skip(1).map((part) -> part.split("=", 2)[0]))
-			.flatMap((name) -> OptionKey.of(name).stream())
+		return hasOption(key) || Stream.of(parts)
+			.skip(1)
+			.flatMap((part) -> OptionKey.of(part.split("=", 2)[0]).stream())
 			.anyMatch(key::equals);
 	}
 
