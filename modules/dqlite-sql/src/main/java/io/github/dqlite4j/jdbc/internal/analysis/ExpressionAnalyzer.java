@@ -108,9 +108,7 @@ final class ExpressionAnalyzer {
 			if (this.analysis.isChecked() && column.table().row().repeats(column.name())) {
 				Difference.AMBIGUOUS.appliesTo(name.name());
 			}
-			// after FULL JOIN with USING, the name stands for two columns
-			return (column.table().nullable() && name.qualifier() == null) ? column.facts().withAnyValues()
-					: column.facts();
+			return column.facts();
 		}
 		if (binding instanceof Binding.ResultColumn result) {
 			return result.query().result(result.index()).with(Trait.ALIAS);

@@ -39,6 +39,10 @@ public record FromItem(String name, RowType row, Query.@Nullable Source source, 
 		return new FromItem(this.name, this.row, this.source, true);
 	}
 
+	FromItem withAnyValues() {
+		return new FromItem(this.name, this.row.map(Facts::withAnyValues), this.source, this.nullable);
+	}
+
 	boolean isSame(FromItem other) {
 		return this.source == other.source && this.name.equals(other.name);
 	}

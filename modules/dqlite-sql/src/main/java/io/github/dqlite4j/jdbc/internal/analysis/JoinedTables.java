@@ -105,6 +105,9 @@ public final class JoinedTables {
 		this.shares |= !shared.isEmpty();
 		if (join.keepsRight()) {
 			this.merged.addAll(shared);
+			// a shared column now also has the values of the right side
+			this.columns.replaceAll((column) -> (position(column, shared) < shared.size())
+					? new Column(column.table().withAnyValues(), column.index(), false) : column);
 			makeNullable();
 		}
 		if (join.words().contains("LEFT") || join.words().contains("FULL")) {

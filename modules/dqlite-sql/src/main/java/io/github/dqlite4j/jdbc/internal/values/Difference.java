@@ -43,7 +43,7 @@ public enum Difference {
 
 	JSON_NUMBER(
 			"A JSON document that is only a number is held as a double, so its last digits can change, also in comparisons. Objects and arrays are not affected. "
-					+ "If you store such numbers, declare the column as JSON_TEXT, and write those of 17 digits again"),
+					+ "If you store such numbers, declare the column as JSON_TEXT. Read those that it has with getString before that change, and write them again after it"),
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 

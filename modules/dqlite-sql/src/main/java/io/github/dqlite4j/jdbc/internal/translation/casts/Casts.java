@@ -171,8 +171,8 @@ public final class Casts {
 					: Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
 			return DecimalSql.fit(context, number, type, "text", CAST);
 		}
-		return DecimalSql.fit(context, textOf(context, value.withSql(Texts.document(context, value))), type, "text",
-				CAST);
+		Coercions.warnOfJsonNumber(context, value);
+		return DecimalSql.fit(context, textOf(context, value), type, "text", CAST);
 	}
 
 	/**

@@ -104,12 +104,26 @@ public final class Coercions {
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);
-			case JSON -> checked(context,
-					(type.keepsText() && !name.equals(CAST)) ? Texts.document(context, value) : value.sql(), "json",
-					(type.keepsText() || type.copied()) ? -1 : jsonNumberCheck(context, value, name), refusing);
+			case JSON -> {
+				if (type.keepsText() && !name.equals(CAST)) {
+					warnOfJsonNumber(context, value);
+				}
+				yield checked(context, value.sql(), "json",
+						(type.keepsText() || type.copied()) ? -1 : jsonNumberCheck(context, value, name), refusing);
+			}
 			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
 		};
+	}
+
+	/**
+	 * Warn if a value is a column that holds a bare JSON number as a double. Its digits
+	 * are left as they are: a copy with better ones would no longer equal the column.
+	 */
+	static void warnOfJsonNumber(Context context, Value value) {
+		if (value.is(Kind.JSON) && value.column() != null && !value.type().keepsText() && context.isStrictStatement()) {
+			Difference.JSON_NUMBER.appliesTo(value.column().fullName());
+		}
 	}
 
 	/**

@@ -97,19 +97,6 @@ public final class Texts {
 				? "iif(typeof(%1$s) = 'text', %1$s, %2$s)".formatted(value.sql(), digits) : digits;
 	}
 
-	/**
-	 * Return a column of JSON with a bare number as its shortest text, and any other
-	 * value as it is.
-	 */
-	public static String document(Context context, Value value) {
-		if (!value.is(Kind.JSON) || value.column() == null || value.type().keepsText()
-				|| !context.isStrictStatement()) {
-			return value.sql();
-		}
-		Difference.JSON_NUMBER.appliesTo(value.column().fullName());
-		return "iif(typeof(%1$s) = 'real', (%2$s) || '', %1$s)".formatted(value.sql(), SHORTEST.formatted(value.sql()));
-	}
-
 	public static String initcap(Context context, String text) {
 		Backend backend = context.backend();
 		return backend.hasSecondFunctions()
