@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether a value may be the text that SQLite makes of a double. It writes
  * 1.0410958904109588 with a 9 at the end. There that digit means nothing, while in a
- * literal it must be kept. Any stored text may have been made by SQLite.
+ * literal it must be kept. Any stored text or wide decimal may have been made by SQLite.
  */
 public enum DoubleText {
 
@@ -41,6 +41,7 @@ public enum DoubleText {
 	static DoubleText of(Operand value, Table.@Nullable Column column) {
 		return switch (value.kind()) {
 			case DOUBLE -> IF_DERIVED;
+			case DECIMAL -> (column != null && column.type().keepsText()) ? POSSIBLE : NEVER;
 			case JSON -> (column != null && !column.type().keepsText()) ? IF_DERIVED : POSSIBLE;
 			case TEXT, ARRAY, BINARY, BYTEA, UNKNOWN -> value.isUntyped() ? NEVER : POSSIBLE;
 			default -> NEVER;
