@@ -275,7 +275,8 @@ public record SemanticDifferences(Context context) {
 					? "give positions as numbers, or write substring(text from pattern)" : null;
 			case "JSONB_INSERT", "JSONB_SET" -> (arguments.size() > 1 && String.valueOf(arguments.get(1).text())
 				.startsWith("{") && (arguments.size() > 4 || call.name().equals("JSONB_INSERT")))
-						? "use jsonb_set for a key, or json_array_insert(document, '$.key[0]', json(value)) for an array"
+						? "use jsonb_set for a new key, or json_array_insert(document, '$.key[0]', json(value)) if the array has that position "
+								+ "and the value is not NULL. Write [#-1] for -1, and [#] to append"
 						: null;
 			case "JSON_OBJECT", "JSONB_OBJECT" ->
 				String.valueOf(first.text()).startsWith("{") ? "list the keys and values in json_build_object" : null;
