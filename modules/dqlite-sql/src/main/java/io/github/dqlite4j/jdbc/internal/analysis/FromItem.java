@@ -39,8 +39,8 @@ public record FromItem(String name, RowType row, Query.@Nullable Source source, 
 		return new FromItem(this.name, this.row, this.source, true);
 	}
 
-	FromItem withAnyValues() {
-		return new FromItem(this.name, this.row.map(Facts::withAnyValues), this.source, this.nullable);
+	FromItem with(DoubleText digits) {
+		return new FromItem(this.name, this.row.map((facts) -> facts.with(digits)), this.source, this.nullable);
 	}
 
 	boolean isSame(FromItem other) {

@@ -105,9 +105,8 @@ public final class JoinedTables {
 		this.shares |= !shared.isEmpty();
 		if (join.keepsRight()) {
 			this.merged.addAll(shared);
-			// a shared column now also has the values of the right side
 			this.columns.replaceAll((column) -> (position(column, shared) < shared.size())
-					? new Column(column.table().withAnyValues(), column.index(), false) : column);
+					? either(column, right.column(column.name())) : column);
 			makeNullable();
 		}
 		if (join.words().contains("LEFT") || join.words().contains("FULL")) {
@@ -117,6 +116,16 @@ public final class JoinedTables {
 		addAll(right, shared.isEmpty() ? right.columns
 				: right.columns.stream().filter((column) -> position(column, shared) == shared.size()).toList());
 		return result;
+	}
+
+	/**
+	 * Return a shared column that also has the values of the right side, which may be
+	 * unknown.
+	 */
+	private static Column either(Column left, @Nullable Column right) {
+		DoubleText digits = (right != null) ? DoubleText.ofAny(List.of(left.facts(), right.facts()))
+				: DoubleText.POSSIBLE;
+		return new Column(left.table().with(digits), left.index(), false);
 	}
 
 	/**
