@@ -12,13 +12,12 @@
 
 	<artifactId>benchmarks</artifactId>
 	<name>benchmarks</name>
-	<description>How fast the driver is, compared with PostgreSQL, the wire and go-dqlite</description>
+	<description>How fast the driver is, compared with PostgreSQL and the previous release</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<jmh.version>1.37</jmh.version>
-		<go.directory>${project.build.directory}/go</go.directory>
 		<comparison.args/>
 		<comparison.jvm/>
 		<failover.args/>
@@ -161,7 +160,6 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
 					<systemPropertyVariables>
-						<benchmarks.go>${go.directory}/peer</benchmarks.go>
 						<benchmarks.tool>${dqlite.tool.jar}</benchmarks.tool>
 					</systemPropertyVariables>
 				</configuration>
@@ -170,46 +168,6 @@
 	</build>
 
 	<profiles>
-		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pcomparison: the table of docs/project/benchmarks.md -->
-			<id>comparison</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>build-go-peer</id>
-								<phase>package</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>sh</executable>
-									<arguments>
-										<argument>${project.basedir}/src/build/build-go-peer.sh</argument>
-										<argument>${project.basedir}/src/main/go</argument>
-										<argument>${go.directory}</argument>
-									</arguments>
-								</configuration>
-							</execution>
-							<execution>
-								<id>run-comparison</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>java</executable>
-									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.Comparison --go ${go.directory}/peer ${comparison.args}</commandlineArgs>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
 		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Ppostgresql: the comparison with PostgreSQL in docs/project/benchmarks.md -->
 			<id>postgresql</id>

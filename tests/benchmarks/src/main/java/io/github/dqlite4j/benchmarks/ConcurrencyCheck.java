@@ -96,7 +96,6 @@ public final class ConcurrencyCheck {
 				update.executeUpdate();
 				connection.commit();
 			}
-			return 0;
 		});
 		for (Connection connection : connections) {
 			connection.close();

@@ -42,11 +42,8 @@ final class Database implements AutoCloseable {
 
 	private final Connection connection;
 
-	private final int rows;
-
-	private Database(Connection connection, int rows) {
+	private Database(Connection connection) {
 		this.connection = connection;
-		this.rows = rows;
 	}
 
 	/**
@@ -56,7 +53,7 @@ final class Database implements AutoCloseable {
 	 * @throws SQLException if a statement failed
 	 */
 	static Database create(String url, int rows) throws SQLException {
-		Database database = new Database(Servers.connect(url), rows);
+		Database database = new Database(Servers.connect(url));
 		try (Statement statement = database.connection.createStatement()) {
 			statement.execute("""
 					CREATE TABLE item (id INTEGER PRIMARY KEY, stock INTEGER NOT NULL, price REAL NOT NULL,
@@ -95,10 +92,6 @@ final class Database implements AutoCloseable {
 	 */
 	static long key(long operation, int rows) {
 		return 1 + operation * KEY_STRIDE % rows;
-	}
-
-	int rows() {
-		return this.rows;
 	}
 
 	/**

@@ -10,11 +10,7 @@ import java.util.List;
 /**
  * Runs workloads with the driver, as an application would.
  */
-final class JdbcContender implements Contender {
-
-	private static final int BUSY = 5;
-
-	private final Peer peer;
+final class JdbcContender implements AutoCloseable {
 
 	private final int rows;
 
@@ -28,8 +24,7 @@ final class JdbcContender implements Contender {
 
 	private final List<Connection> writers = new ArrayList<>();
 
-	JdbcContender(Peer peer, String url, int rows) throws SQLException {
-		this.peer = peer;
+	JdbcContender(String url, int rows) throws SQLException {
 		this.rows = rows;
 		this.connection = Servers.connect(url);
 		this.select = this.connection.prepareStatement(Database.SELECT);
@@ -40,13 +35,13 @@ final class JdbcContender implements Contender {
 		}
 	}
 
-	@Override
-	public Peer peer() {
-		return this.peer;
-	}
-
-	@Override
-	public Measurement run(Workload workload, int operations) throws SQLException, InterruptedException {
+	/**
+	 * Run a workload.
+	 * @param operations the number of operations; ignored for {@link Workload#SCAN},
+	 * which reads all rows
+	 * @return the result, without the time for preparations
+	 */
+	Measurement run(Workload workload, int operations) throws SQLException, InterruptedException {
 		return switch (workload) {
 			case POINT_SELECT -> pointSelects(operations);
 			case READ_ONLY_TRANSACTION -> readOnlyTransactions(operations);
@@ -66,7 +61,7 @@ final class JdbcContender implements Contender {
 		for (int i = 0; i < operations; i++) {
 			checksum += stock(this.select, i);
 		}
-		return new Measurement(operations, System.nanoTime() - start, checksum, 0);
+		return new Measurement(operations, System.nanoTime() - start, checksum);
 	}
 
 	private long stock(PreparedStatement select, int operation) throws SQLException {
@@ -90,13 +85,13 @@ final class JdbcContender implements Contender {
 		long nanos = System.nanoTime() - start;
 		this.connection.setAutoCommit(true);
 		this.connection.setReadOnly(false);
-		return new Measurement(operations, nanos, checksum, 0);
+		return new Measurement(operations, nanos, checksum);
 	}
 
 	private Measurement autocommitInserts(int operations) throws SQLException {
 		long start = System.nanoTime();
 		insertRows(operations);
-		return new Measurement(operations, System.nanoTime() - start, 0, 0);
+		return new Measurement(operations, System.nanoTime() - start, 0);
 	}
 
 	private void insertRows(int operations) throws SQLException {
@@ -113,7 +108,7 @@ final class JdbcContender implements Contender {
 		this.connection.commit();
 		long nanos = System.nanoTime() - start;
 		this.connection.setAutoCommit(true);
-		return new Measurement(operations, nanos, 0, 0);
+		return new Measurement(operations, nanos, 0);
 	}
 
 	private Measurement batchInsert(int operations) throws SQLException {
@@ -127,7 +122,7 @@ final class JdbcContender implements Contender {
 		this.connection.commit();
 		long nanos = System.nanoTime() - start;
 		this.connection.setAutoCommit(true);
-		return new Measurement(operations, nanos, 0, 0);
+		return new Measurement(operations, nanos, 0);
 	}
 
 	private void bindSale(PreparedStatement statement, int operation) throws SQLException {
@@ -142,7 +137,7 @@ final class JdbcContender implements Contender {
 		try (PreparedStatement scan = this.connection.prepareStatement(Database.SCAN);
 				ResultSet items = scan.executeQuery()) {
 			long checksum = sum(items);
-			return new Measurement(this.rows, System.nanoTime() - start, checksum, 0);
+			return new Measurement(this.rows, System.nanoTime() - start, checksum);
 		}
 	}
 
@@ -155,7 +150,7 @@ final class JdbcContender implements Contender {
 				checksum += sum(items);
 			}
 		}
-		return new Measurement(operations, System.nanoTime() - start, checksum, 0);
+		return new Measurement(operations, System.nanoTime() - start, checksum);
 	}
 
 	private static long sum(ResultSet items) throws SQLException {
@@ -169,15 +164,12 @@ final class JdbcContender implements Contender {
 	private Measurement concurrentWriters(int operations) throws SQLException, InterruptedException {
 		return concurrently(operations, Database.INSERT, (insert, operation) -> {
 			bindSale(insert, operation);
-			return insertWithRetries(insert);
+			insert.executeUpdate();
 		});
 	}
 
 	private Measurement concurrentReaders(int operations) throws SQLException, InterruptedException {
-		return concurrently(operations, Database.SELECT, (select, operation) -> {
-			stock(select, operation);
-			return 0;
-		});
+		return concurrently(operations, Database.SELECT, this::stock);
 	}
 
 	private Measurement concurrently(int operations, String sql, Work work) throws SQLException, InterruptedException {
@@ -191,24 +183,6 @@ final class JdbcContender implements Contender {
 			statement.close();
 		}
 		return measurement;
-	}
-
-	/**
-	 * Insert a row, and retry after each "database is locked" error. The driver should
-	 * never throw one.
-	 */
-	private static long insertWithRetries(PreparedStatement insert) throws SQLException {
-		for (long busy = 0;; busy++) {
-			try {
-				insert.executeUpdate();
-				return busy;
-			}
-			catch (SQLException ex) {
-				if (ex.getErrorCode() != BUSY) {
-					throw ex;
-				}
-			}
-		}
 	}
 
 	@Override
@@ -225,11 +199,7 @@ final class JdbcContender implements Contender {
 	@FunctionalInterface
 	private interface Work {
 
-		/**
-		 * Run the operation.
-		 * @return the number of "database is locked" errors
-		 */
-		long run(PreparedStatement statement, int operation) throws SQLException;
+		void run(PreparedStatement statement, int operation) throws SQLException;
 
 	}
 

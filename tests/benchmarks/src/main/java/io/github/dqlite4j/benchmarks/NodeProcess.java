@@ -165,13 +165,6 @@ final class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Return the CPU clock of the node.
-	 */
-	CpuClock cpuClock() {
-		return new CpuClock(this.process.pid());
-	}
-
-	/**
 	 * Return the CPU time of the node, including threads that have ended.
 	 */
 	Duration cpuTime() {

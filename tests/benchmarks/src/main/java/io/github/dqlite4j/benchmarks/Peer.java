@@ -6,34 +6,14 @@ package io.github.dqlite4j.benchmarks;
 enum Peer {
 
 	/**
-	 * A plain socket that sends prepared frames and reads the responses.
-	 */
-	WIRE("wire limit"),
-
-	/**
 	 * The driver.
 	 */
 	JDBC("driver"),
 
 	/**
-	 * The {@code database/sql} driver of go-dqlite.
-	 */
-	GO("go-dqlite"),
-
-	/**
 	 * PostgreSQL's JDBC driver, in the comparison with PostgreSQL.
 	 */
-	POSTGRESQL("PostgreSQL"),
-
-	/**
-	 * Like {@link #WIRE}, with the node in the same process.
-	 */
-	WIRE_IN_PROCESS("wire limit, in process"),
-
-	/**
-	 * Like {@link #JDBC}, with the node in the same process.
-	 */
-	JDBC_IN_PROCESS("driver, in process");
+	POSTGRESQL("PostgreSQL");
 
 	private final String title;
 

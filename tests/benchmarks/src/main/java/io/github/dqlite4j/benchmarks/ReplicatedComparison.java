@@ -229,7 +229,7 @@ public final class ReplicatedComparison {
 				Each<Database> databases = new Each<>(peers,
 						(peer) -> Database.create(servers.of(peer).url(Route.DIRECT, 0), rows));
 				Each<JdbcContender> contenders = new Each<>(peers,
-						(peer) -> new JdbcContender(peer, servers.of(peer).url(Route.DIRECT, 0), rows))) {
+						(peer) -> new JdbcContender(servers.of(peer).url(Route.DIRECT, 0), rows))) {
 			for (Workload workload : this.options.statements()) {
 				Turns.Slice slice = (peer) -> slice(workload, contenders.of(peer), databases.of(peer));
 				this.turns.round(STATEMENT_SLICES, slice);

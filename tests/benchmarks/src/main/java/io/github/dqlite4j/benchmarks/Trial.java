@@ -70,7 +70,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 		String url = servers.url(Route.DIRECT, 0);
 		Sql.execute(url, "DROP TABLE IF EXISTS item", "DROP TABLE IF EXISTS sale");
 		Database database = Database.create(url, Database.ROWS);
-		JdbcContender contender = new JdbcContender(Peer.JDBC, url, Database.ROWS);
+		JdbcContender contender = new JdbcContender(url, Database.ROWS);
 		int operations = workload.operations((workload == Workload.BATCH_INSERT) ? 1 : STEP);
 		return new Trial((duration) -> {
 			long nanos = 0;
@@ -86,7 +86,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 				nanos += measurement.nanos();
 				done += measurement.operations();
 			}
-			return new Measurement(done, nanos, 0, 0);
+			return new Measurement(done, nanos, 0);
 		}, List.of(contender, database));
 	}
 
@@ -108,7 +108,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 				nanos += System.nanoTime() - start;
 				Sql.rows(connection, "CALL dolt_branch('-D', 'b')");
 			}
-			return new Measurement(done, nanos, 0, 0);
+			return new Measurement(done, nanos, 0);
 		}, List.of(connection));
 	}
 
@@ -124,7 +124,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 		return new Trial((duration) -> {
 			long start = System.nanoTime();
 			Sql.execute(connection, "UPDATE t SET v = substr(v, 2) || substr(v, 1, 1)");
-			return new Measurement(1, System.nanoTime() - start, 0, 0);
+			return new Measurement(1, System.nanoTime() - start, 0);
 		}, List.of(connection));
 	}
 

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.benchmarks;
 
-import java.util.List;
-
 /**
  * The workloads.
  */
@@ -10,7 +8,7 @@ enum Workload {
 	/**
 	 * Reads two columns of a row by its primary key with a prepared statement.
 	 */
-	POINT_SELECT("point select", 20_000, Target.ofWire(0.9), Target.ofGo(1.2)),
+	POINT_SELECT("point select", 20_000),
 
 	/**
 	 * Like {@link #POINT_SELECT}, each in its own read-only transaction.
@@ -30,24 +28,23 @@ enum Workload {
 	/**
 	 * Inserts single rows in one transaction.
 	 */
-	ROW_INSERT("insert, row at a time in one transaction", 20_000, Target.ofWire(0.9), Target.ofGo(1.2)),
+	ROW_INSERT("insert, row at a time in one transaction", 20_000),
 
 	/**
-	 * Inserts rows in one transaction in the fastest way: as a batch, if the contender
-	 * supports it.
+	 * Inserts rows in one transaction as a batch.
 	 */
-	BATCH_INSERT("insert, batch in one transaction", 50_000, Target.ofGo(6)),
+	BATCH_INSERT("insert, batch in one transaction", 50_000),
 
 	/**
 	 * Reads all rows of a table. Each row counts as an operation.
 	 */
-	SCAN("scan", Database.ROWS, Target.ofGo(1.5)),
+	SCAN("scan", Database.ROWS),
 
 	/**
 	 * Inserts rows with eight threads, each with its own connection. Each insert is
 	 * committed individually.
 	 */
-	CONCURRENT_WRITERS("8 writers, each insert committed", 4_000, Target.ofGo(4)),
+	CONCURRENT_WRITERS("8 writers, each insert committed", 4_000),
 
 	/**
 	 * Like {@link #POINT_SELECT}, with eight threads, each with its own connection.
@@ -63,12 +60,9 @@ enum Workload {
 
 	private final int operations;
 
-	private final List<Target> targets;
-
-	Workload(String title, int operations, Target... targets) {
+	Workload(String title, int operations) {
 		this.title = title;
 		this.operations = operations;
-		this.targets = List.of(targets);
 	}
 
 	String title() {
@@ -83,10 +77,6 @@ enum Workload {
 		return (int) Math.max(1, this.operations * scale);
 	}
 
-	List<Target> targets() {
-		return this.targets;
-	}
-
 	/**
 	 * Return whether a run inserts sales.
 	 */
@@ -95,24 +85,6 @@ enum Workload {
 			case AUTOCOMMIT_INSERT, ROW_INSERT, BATCH_INSERT, CONCURRENT_WRITERS -> true;
 			case POINT_SELECT, READ_ONLY_TRANSACTION, RANGE_SELECT, SCAN, CONCURRENT_READERS -> false;
 		};
-	}
-
-	/**
-	 * The target for the driver.
-	 *
-	 * @param peer the contender to compare with
-	 * @param ratio the speed of the driver divided by that of the contender
-	 */
-	record Target(Peer peer, double ratio) {
-
-		static Target ofWire(double ratio) {
-			return new Target(Peer.WIRE, ratio);
-		}
-
-		static Target ofGo(double ratio) {
-			return new Target(Peer.GO, ratio);
-		}
-
 	}
 
 }

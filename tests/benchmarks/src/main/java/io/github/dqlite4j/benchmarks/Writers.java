@@ -1,6 +1,5 @@
 package io.github.dqlite4j.benchmarks;
 
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,15 +31,13 @@ final class Writers {
 	static Measurement run(int operations, Write write) throws InterruptedException {
 		AtomicInteger next = new AtomicInteger();
 		long start = System.nanoTime();
-		List<Long> errors = inThreads(Workload.THREADS, (writer) -> () -> {
-			long busy = 0;
+		inThreads(Workload.THREADS, (writer) -> () -> {
 			for (int operation = next.incrementAndGet(); operation <= operations; operation = next.incrementAndGet()) {
-				busy += write.run(writer, operation);
+				write.run(writer, operation);
 			}
-			return busy;
+			return null;
 		});
-		long nanos = System.nanoTime() - start;
-		return new Measurement(operations, nanos, 0, errors.stream().mapToLong(Long::longValue).sum());
+		return new Measurement(operations, System.nanoTime() - start, 0);
 	}
 
 	/**
@@ -78,9 +75,8 @@ final class Writers {
 		 * Run the operation.
 		 * @param writer the index of the thread
 		 * @param operation the number of the operation
-		 * @return the number of "database is locked" errors
 		 */
-		long run(int writer, int operation) throws IOException, SQLException;
+		void run(int writer, int operation) throws SQLException;
 
 	}
 

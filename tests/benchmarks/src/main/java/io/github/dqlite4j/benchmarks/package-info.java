@@ -1,5 +1,5 @@
 /**
- * Compares the speed of the driver with that of a plain socket and of go-dqlite.
+ * Measures the driver and the node, also beside PostgreSQL and the previous release.
  */
 @NullMarked
 package io.github.dqlite4j.benchmarks;

@@ -88,7 +88,7 @@ class ReplicatedComparisonTests {
 	@Tag("slow")
 	void runsOnOneEmbeddedNodeWithoutFarClients() throws Exception {
 		assertThat(run("--topologies single --warm-up 0.1 --scale 0.01 --workloads "
-				+ "identity_1,select_16,text_batch_insert,text_batch_update,save_far,row_insert"))
+				+ "identity_1,select_16,text_batch_insert,text_batch_update,save_far,statements"))
 			.contains("| save with an identity column | 1 | ", "| point select | 16 | ",
 					"inserts with text keys | 1 | ", "updates by text keys | 1 | ", "| insert, row at a time",
 					"Checked on dqlite")

@@ -16,36 +16,16 @@ class ResultsTests {
 
 	private void add(Peer peer, long... nanosByRound) {
 		for (long nanos : nanosByRound) {
-			this.results.add(Workload.SCAN, peer, new Measurement(1000, nanos, 0, 0));
+			this.results.add(Workload.SCAN, peer, new Measurement(1000, nanos, 0));
 		}
 	}
 
 	@Test
 	void comparesSpeedsInEachRound() {
 		add(Peer.JDBC, 10, 20, 300);
-		add(Peer.GO, 20, 20, 900);
-		Results.Ratio ratio = this.results.ratio(Workload.SCAN, Peer.JDBC, Peer.GO);
+		add(Peer.POSTGRESQL, 20, 20, 900);
+		Results.Ratio ratio = this.results.ratio(Workload.SCAN, Peer.JDBC, Peer.POSTGRESQL);
 		assertThat(ratio).isEqualTo(new Results.Ratio(2, 1, 3));
-	}
-
-	@Test
-	void reportsAReachedTarget() {
-		add(Peer.JDBC, 10);
-		add(Peer.GO, 15);
-		assertThat(Report.of(this.results)).contains("1.50 (1.50 … 1.50) | ≥ 1.5 × go-dqlite: reached");
-	}
-
-	@Test
-	void reportsAMissedTarget() {
-		add(Peer.JDBC, 10);
-		add(Peer.GO, 14);
-		assertThat(Report.of(this.results)).contains("1.40 (1.40 … 1.40) | ≥ 1.5 × go-dqlite: missed");
-	}
-
-	@Test
-	void reportsTheCpuUsageOfTheNode() {
-		this.results.add(Workload.SCAN, Peer.WIRE, new Measurement(1000, 10, 0, 0).withNodeShare(0.964));
-		assertThat(Report.of(this.results)).contains("| scan | 0.96 | – | – |");
 	}
 
 	@Test
@@ -64,7 +44,7 @@ class ResultsTests {
 	@Test
 	void reportsMissingMeasurements() {
 		add(Peer.JDBC, 10);
-		assertThat(Report.of(this.results)).contains("– | ≥ 1.5 × go-dqlite: not measured");
+		assertThat(Report.ofReplicated(this.results)).contains("| scan | 100,000,000,000 | – | – |");
 	}
 
 }
