@@ -497,31 +497,6 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pdecimals: the cost of wide decimals -->
-			<id>decimals</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>run-decimals-check</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>java</executable>
-									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.DecimalCost ${comparison.args}</commandlineArgs>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Plarge: time and memory of operations on a whole large database -->
 			<id>large</id>
 			<dependencies>

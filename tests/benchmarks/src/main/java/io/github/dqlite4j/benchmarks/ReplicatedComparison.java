@@ -78,9 +78,6 @@ public final class ReplicatedComparison {
 		if (!this.options.statements().isEmpty()) {
 			statements(setup);
 		}
-		if (this.options.decimalSum()) {
-			decimalSum(setup);
-		}
 	}
 
 	private Each<Servers> start(Setup setup, Duration betweenNodes) throws IOException, SQLException {
@@ -251,17 +248,6 @@ public final class ReplicatedComparison {
 			database.prepare();
 		}
 		return measurement;
-	}
-
-	private void decimalSum(Setup setup) throws IOException, SQLException, InterruptedException {
-		int rows = (int) Math.max(1, DecimalSum.ROWS * this.options.scale());
-		this.out.printf("%nDecimals.%n%n%s", Report.loadHeader(List.of(), this.options.peers()));
-		try (Each<Servers> servers = start(setup, Duration.ZERO);
-				Each<Load> loads = new Each<>(this.options.peers(),
-						(peer) -> new DecimalSum(peer, servers.of(peer).url(Route.DIRECT, 0), rows))) {
-			measure(new DecimalSum.Size(rows), loads, this.options.duration(), List.of());
-			check(setup, servers);
-		}
 	}
 
 	/**

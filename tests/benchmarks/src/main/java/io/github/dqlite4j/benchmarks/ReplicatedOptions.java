@@ -13,7 +13,6 @@ import java.util.stream.Stream;
  * @param statements the workloads of single statements to run
  * @param transactions the workloads of transactions to run
  * @param stack the workloads of the whole stack to run
- * @param decimalSum whether to run the sum of decimals
  * @param peers the databases to measure
  * @param rounds the number of rounds
  * @param scale the fraction of the default number of single statements
@@ -27,9 +26,8 @@ import java.util.stream.Stream;
  * @param jitLevel the highest tier of the JIT compiler in the applications
  */
 record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> transactions, List<StackWorkload> stack,
-		boolean decimalSum, List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp,
-		List<Duration> betweenNodes, int processes, Map<String, String> nodeSettings, List<Setup> setups,
-		Duration slice, int jitLevel) {
+		List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp, List<Duration> betweenNodes,
+		int processes, Map<String, String> nodeSettings, List<Setup> setups, Duration slice, int jitLevel) {
 
 	static final String USAGE = """
 			usage: ReplicatedComparison SCRIPT [options]
@@ -39,7 +37,6 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			                         stack: http_mixed, http_save
 			                         statements: point_select, read_only_transaction, range_select, autocommit_insert,
 			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
-			                         in no group: decimal_sum
 			  --databases A,B        dqlite, postgresql (default: both)
 			  --topologies A,B       cluster: three servers; single: one, with dqlite embedded (default: both)
 			  --configurations A,B   recommended (default): strict, abortOnError, secret or TLS, archive; plain: none
@@ -48,7 +45,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			  --rounds NUMBER        number of rounds (default: 3)
 			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
 			  --warm-up SECONDS      warm-up of the stack; flushes get a third, new servers a fifth (default: 75)
-			  --scale FRACTION       fraction of the default number of statements and decimals, at most 1 (default: 1)
+			  --scale FRACTION       fraction of the default number of statements, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)
 			  --node KEY=VALUE       setting of the dqlite nodes, such as library=FILE; can be repeated
@@ -59,12 +56,11 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 	 * @throws IllegalArgumentException if an argument is invalid
 	 */
 	static ReplicatedOptions of(Arguments arguments) {
-		List<String> known = new ArrayList<>(List.of("statements", "transactions", "stack", DecimalSum.NAME));
+		List<String> known = new ArrayList<>(List.of("statements", "transactions", "stack"));
 		Stream.<Enum<?>[]>of(Workload.values(), TransactionWorkload.values(), StackWorkload.values())
 			.flatMap(Stream::of)
 			.forEach((workload) -> known.add(name(workload)));
-		List<String> names = arguments.choices("--workloads", "statements,transactions,stack," + DecimalSum.NAME,
-				known);
+		List<String> names = arguments.choices("--workloads", "statements,transactions,stack", known);
 		List<Peer> peers = arguments.choices("--databases", "dqlite,postgresql", List.of("dqlite", "postgresql"))
 			.stream()
 			.distinct()
@@ -80,9 +76,8 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 		}
 		return new ReplicatedOptions(chosen(Workload.values(), "statements", names),
 				chosen(TransactionWorkload.values(), "transactions", names),
-				chosen(StackWorkload.values(), "stack", names), names.contains(DecimalSum.NAME), peers,
-				arguments.count("--rounds", 3), scale, millis(1000 * arguments.positive("--seconds", 2)),
-				millis(1000 * arguments.positive("--warm-up", 75)),
+				chosen(StackWorkload.values(), "stack", names), peers, arguments.count("--rounds", 3), scale,
+				millis(1000 * arguments.positive("--seconds", 2)), millis(1000 * arguments.positive("--warm-up", 75)),
 				arguments.numbers("--between-nodes", "0,2").stream().map(ReplicatedOptions::millis).toList(),
 				arguments.count("--processes", 3), arguments.settings("--node"), setups(arguments),
 				millis(1000 * arguments.positive("--slice", 0.25)), jitLevel);

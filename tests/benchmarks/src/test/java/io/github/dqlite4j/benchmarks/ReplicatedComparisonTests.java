@@ -130,14 +130,6 @@ class ReplicatedComparisonTests {
 
 	@Test
 	@Tag("slow")
-	void sumsDecimalsAlone() throws Exception {
-		assertThat(run("--topologies cluster --configurations plain --workloads decimal_sum --scale 0.01"))
-			.contains("| sum of 10,000 decimals | 1 | ")
-			.doesNotContain("Statements", "Transactions", "Checked");
-	}
-
-	@Test
-	@Tag("slow")
 	void runsRequestsOnThreeInstances() throws Exception {
 		assertThat(run("--topologies cluster --workloads stack --warm-up 0.1 --jit-level 1"))
 			.contains("| HTTP, nine reads to one save | 16 | ", "| HTTP, save | 16 | ", "Checked on dqlite");
