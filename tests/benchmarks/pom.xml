@@ -440,31 +440,6 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pindexes: queries by an index, on tables of two sizes -->
-			<id>indexes</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>run-indexes-check</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>java</executable>
-									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.IndexCheck ${comparison.args}</commandlineArgs>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pqueries: the queries of everyday reports, beside PostgreSQL -->
 			<id>queries</id>
 			<dependencies>
