@@ -572,50 +572,6 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pedits: what each edit of the engine for speed or memory gains -->
-			<id>edits</id>
-			<properties>
-				<engine.cache>${user.home}/.cache/dqlite4j</engine.cache>
-				<engines.directory>${project.build.directory}/engines</engines.directory>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>build-engines</id>
-								<phase>package</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>sh</executable>
-									<arguments>
-										<argument>${maven.multiModuleProjectDirectory}/modules/dqlite-native/src/test/without/build-without.sh</argument>
-										<argument>${engines.directory}</argument>
-										<argument>${engine.cache}</argument>
-									</arguments>
-								</configuration>
-							</execution>
-							<execution>
-								<id>run-edit-comparison</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>java</executable>
-									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.EditComparison ${engines.directory} ${comparison.args}</commandlineArgs>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pprevious-release: this build beside the last release -->
 			<id>previous-release</id>
 			<build>

@@ -12,7 +12,6 @@ import java.util.Map;
 import io.github.dqlite4j.benchmarks.stack.StackApplication;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.TemporaryDirectory;
-import io.github.dqlite4j.testing.WritePath;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +60,7 @@ final class Applications implements Deployment {
 		this.setup = setup;
 		this.nodes = NodeProcess.addresses().subList(0, setup.servers());
 		this.settings = setup.nodeSettings(options.nodeSettings(), this.directory);
-		this.postgresql = (peer == Peer.POSTGRESQL)
-				? new Servers(peer, setup, Duration.ZERO, script, Map.of(), WritePath.USUAL) : null;
+		this.postgresql = (peer == Peer.POSTGRESQL) ? new Servers(peer, setup, Duration.ZERO, script, Map.of()) : null;
 		this.url = (this.postgresql != null) ? this.postgresql.url(Route.DIRECT, 0)
 				: Database.url(String.join(",", this.nodes)) + setup.urlKeys();
 		try {

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TimeZone;
 
 import io.github.dqlite4j.testing.Sql;
-import io.github.dqlite4j.testing.WritePath;
 
 /**
  * Runs the queries of everyday reports on one embedded node and on PostgreSQL in turns,
@@ -89,7 +88,7 @@ public final class QueryComparison {
 	}
 
 	private Servers start(Peer peer) throws IOException {
-		return new Servers(peer, new Setup(true, true), Duration.ZERO, this.script, Map.of(), WritePath.USUAL);
+		return new Servers(peer, new Setup(true, true), Duration.ZERO, this.script, Map.of());
 	}
 
 	/**

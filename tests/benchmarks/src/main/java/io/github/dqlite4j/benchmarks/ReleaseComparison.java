@@ -7,8 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
+
+import io.github.dqlite4j.benchmarks.Results.Ratio;
 
 /**
  * Measures this build beside an earlier release. Each has its own driver, dialect and
@@ -115,9 +119,26 @@ public final class ReleaseComparison {
 			}
 		}
 		for (int kind = 0; kind < TrialProcess.COSTS.size(); kind++) {
-			out.println("| " + workload + " | " + TrialProcess.COSTS.get(kind) + EditComparison
-				.cells(EditComparison.column(costs[0], kind), EditComparison.column(costs[1], kind)));
+			out.println("| " + workload + " | " + TrialProcess.COSTS.get(kind)
+					+ cells(column(costs[0], kind), column(costs[1], kind)));
 		}
+	}
+
+	private static double[] column(double[][] rounds, int kind) {
+		return Stream.of(rounds).mapToDouble((costs) -> costs[kind]).toArray();
+	}
+
+	/**
+	 * Compare the costs in each round: the median of the ratios, and their middle half.
+	 */
+	static String cells(double[] release, double[] build) {
+		double[] ratios = new double[release.length];
+		Arrays.setAll(ratios, (round) -> build[round] / release[round]);
+		Arrays.sort(ratios);
+		int quarter = ratios.length / 4;
+		return String.format(Locale.ROOT, " | %,.2f | %,.2f | %.2f (%.2f … %.2f) |", Ratio.of(release).median(),
+				Ratio.of(build).median(), Ratio.of(ratios).median(), ratios[quarter],
+				ratios[ratios.length - 1 - quarter]);
 	}
 
 }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.github.dqlite4j.testing.TemporaryDirectory;
-import io.github.dqlite4j.testing.WritePath;
 
 /**
  * Compares dqlite with PostgreSQL in each {@link Setup}. The same code runs alternately
@@ -81,8 +80,8 @@ public final class ReplicatedComparison {
 	}
 
 	private Each<Servers> start(Setup setup, Duration betweenNodes) throws IOException, SQLException {
-		return new Each<>(this.options.peers(), (peer) -> new Servers(peer, setup, betweenNodes, this.script,
-				this.options.nodeSettings(), WritePath.USUAL));
+		return new Each<>(this.options.peers(),
+				(peer) -> new Servers(peer, setup, betweenNodes, this.script, this.options.nodeSettings()));
 	}
 
 	/**

@@ -22,7 +22,6 @@ import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
-import io.github.dqlite4j.testing.WritePath;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,16 +57,11 @@ final class Servers implements Deployment {
 	 * @throws IOException if a server does not start
 	 */
 	Servers(Peer peer, Duration betweenNodes, String script, Map<String, String> nodeSettings) throws IOException {
-		this(peer, betweenNodes, script, nodeSettings, WritePath.USUAL);
+		this(peer, Setup.PLAIN_CLUSTER, betweenNodes, script, nodeSettings);
 	}
 
-	Servers(Peer peer, Duration betweenNodes, String script, Map<String, String> nodeSettings, WritePath path)
+	Servers(Peer peer, Setup setup, Duration betweenNodes, String script, Map<String, String> nodeSettings)
 			throws IOException {
-		this(peer, Setup.PLAIN_CLUSTER, betweenNodes, script, nodeSettings, path);
-	}
-
-	Servers(Peer peer, Setup setup, Duration betweenNodes, String script, Map<String, String> nodeSettings,
-			WritePath path) throws IOException {
 		this.peer = peer;
 		this.setup = setup;
 		this.settings = setup.nodeSettings(nodeSettings, this.directory);
@@ -88,9 +82,7 @@ final class Servers implements Deployment {
 				this.stops.push(embed(direct.get(0))::close);
 			}
 			else {
-				List<String> wrapper = new ArrayList<>(setup.environment());
-				wrapper.addAll(path.wrapper(this.directory));
-				this.nodes.addAll(NodeProcess.startCluster(this.directory, forServers, direct, wrapper,
+				this.nodes.addAll(NodeProcess.startCluster(this.directory, forServers, direct, setup.environment(),
 						NodeProcess.flags(this.settings)));
 				this.nodes.forEach((node) -> this.stops.push(node::close));
 				this.nodes.forEach((node) -> this.pids.add(node.pid()));
@@ -157,20 +149,14 @@ final class Servers implements Deployment {
 	}
 
 	/**
-	 * Add further tables and megabytes, and use up the first log files, which a node
-	 * prepares in another way than all later ones.
+	 * Use up the first log files, which a node prepares in another way than all later
+	 * ones.
 	 */
-	void fill(int tables, int megabytes) throws SQLException {
+	void fill() throws SQLException {
 		try (Connection connection = connect(url(Route.DIRECT, 0))) {
-			connection.setAutoCommit(false);
-			for (int i = 0; i < tables; i++) {
-				Sql.execute(connection, "CREATE TABLE other" + i + " (id INTEGER PRIMARY KEY, a TEXT, b TEXT UNIQUE)");
-			}
-			connection.setAutoCommit(true);
 			Sql.execute(connection, "CREATE TABLE ballast (id INTEGER PRIMARY KEY, content BLOB)");
-			for (int i = 0; i < Math.max(32, megabytes); i++) {
-				Sql.execute(connection,
-						"INSERT OR REPLACE INTO ballast VALUES (" + Math.min(i, megabytes) + ", randomblob(1000000))");
+			for (int i = 0; i < 32; i++) {
+				Sql.execute(connection, "INSERT OR REPLACE INTO ballast VALUES (0, randomblob(1000000))");
 			}
 		}
 	}
@@ -194,17 +180,6 @@ final class Servers implements Deployment {
 	 */
 	double cpuNanos() {
 		return NodeProcess.cpuNanos(this.nodes);
-	}
-
-	/**
-	 * Return the resident memory of all dqlite nodes in bytes.
-	 */
-	long memory() throws IOException {
-		long sum = 0;
-		for (NodeProcess node : this.nodes) {
-			sum += node.memory();
-		}
-		return sum;
 	}
 
 	@Override

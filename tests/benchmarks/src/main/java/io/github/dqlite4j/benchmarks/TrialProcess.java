@@ -68,7 +68,7 @@ public final class TrialProcess implements AutoCloseable {
 		PrintStream out = System.out;
 		ChildProcess.stopAllAtExit();
 		try (Servers servers = new Servers(Peer.JDBC, Duration.ZERO, "", Map.of())) {
-			servers.fill(0, 0);
+			servers.fill();
 			out.println("ready " + DqliteDriver.class.getProtectionDomain().getCodeSource().getLocation() + ", "
 					+ ClassLoader.getSystemResource("io/github/dqlite4j/native/versions.txt"));
 			serve(servers, new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), out);

@@ -30,6 +30,13 @@ class ReleaseComparisonTests {
 	}
 
 	@Test
+	void comparesTheSidesRoundByRound() {
+		double[] release = { 10, 20, 40, 10, 10 };
+		double[] build = { 90, 30, 48, 5, 20 };
+		assertThat(ReleaseComparison.cells(release, build)).isEqualTo(" | 10.00 | 30.00 | 1.50 (1.20 … 2.00) |");
+	}
+
+	@Test
 	void refusesToMeasureWithoutTheRelease(@TempDir Path release) {
 		Arguments arguments = new Arguments(ReleaseComparison.USAGE, List.of());
 		assertThatIllegalArgumentException().isThrownBy(() -> new ReleaseComparison(release, arguments))
