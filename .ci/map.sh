@@ -3,56 +3,121 @@
 
 driver=modules/dqlite-jdbc/src/main/java/io/github/dqlite4j
 
+# The packages of the integration tests that the jobs integration-sql and integration-engine run. The job integration has the others.
+sql_packages='alter|definitions|functions|jdbc|roundtrip|sequence|types|versioned'
+engine_packages='engine|fixtures|guard'
+
 # map PATH: sets two variables. The first pattern that matches counts.
 #
-#   input    which jobs of .ci/run can be affected, as one of these or several with commas:
-#              all           every job
-#              code MODULE   the jobs of that module, and of all modules that use it
-#              tests MODULE  the jobs of that module
-#              page NAME     the jobs of the modules whose tests name it
-#              job NAME      that job
-#   subject  which tests build/test-change.sh runs, as its function tests_of says
+#   affected  the jobs of .ci/run that are about this path, or "all". Others may use it too, but only --all runs those for it.
+#   subject   which tests build/test-change.sh runs, as its function tests_of says
+#
+# Call read_pages first.
 map() {
 	local module=${1%%/src/*}
 	case $1 in
-		build/sample-check.sh) input='job readme' subject=everything ;;
-		build/tutorial-check.sh) input='job tutorial' subject=everything ;;
-		build/* | .ci/* | .mvn/* | modules/dqlite-bom/* | tests/dqlite-test-support/*) input=all subject=everything ;;
-		# these two modules have no tests of their own
-		dqlite-spring-boot-starter/*) input=all subject='module sample-app' ;;
-		modules/dqlite-development-node/pom.xml) input=all subject=development-node ;;
-		*/pom.xml) input=all subject="module ${1%/*}" ;;
-		docs/tutorial.md) input='job tutorial,page tutorial.md' subject='manual tutorial.md' ;;
-		docs/upgrading/*) input='page upgrading' subject="manual upgrading" ;;
-		docs/* | README.md | CONTRIBUTING.md | SECURITY.md) input="page ${1##*/}" subject="manual ${1##*/}" ;;
-		deploy/*) input='page deploy' subject='page deploy' ;;
+		build/sample-check.sh) affected=readme subject=everything ;;
+		build/tutorial-check.sh) affected=tutorial subject=everything ;;
+		build/with-s3.sh) affected=s3 subject=everything ;;
+		build/with-libc.sh | build/jvm-on-musl.c) affected='musl old-glibc' subject=everything ;;
+		build/previous-release.sh | build/earlier-driver.sh | build/release-cache.sh) affected=upgrade subject=everything ;;
+		build/run-postgresql.sh) affected='postgresql tool' subject=everything ;;
+		.ci/run | build/jobs.sh | build/local-repository.sh | build/prepare.bsh | build/test-jvm/*) affected=all subject=everything ;;
+		build/* | .ci/*) affected=compatibility-tests subject='module tests/compatibility-tests' ;;
+		.github/*) affected=workflows subject=nothing ;;
+		.mvn/* | modules/dqlite-bom/* | tests/dqlite-test-support/*) affected=all subject=everything ;;
+		docs/upgrading/*) affected=${readers[upgrading]:-} subject='manual upgrading' ;;
+		docs/* | README.md | CONTRIBUTING.md | SECURITY.md)
+			affected=${readers[${1##*/}]:-} subject="manual ${1##*/}"
+			[ "$1" != docs/tutorial.md ] || affected+=' tutorial'
+			[ "$1" != docs/api.md ] || affected+=' api-calls'
+			;;
+		deploy/*) affected="${readers[deploy]:-} alerts" subject='page deploy' ;;
+		*/src/test/*) map_test "$1" ;;
 		*/src/*) map_source "$1" ;;
-		*) input=all subject=everything ;;
+		*/pom.xml) module=${1%/*} && map_source "$1" ;;
+		*) affected=all subject=everything ;;
 	esac
+	[[ $1 != */src/*.java ]] || affected+=' api-calls'
+	[[ $1 != */src/* ]] || [ -e "$module/pom.xml" ] || affected=all subject=everything
 }
 
 map_source() {
 	case $1 in
-		# other modules use these tests as a library
-		tests/dqlite-integration-tests/*) input="code $module" ;;
-		*/src/test/*) input="tests $module" ;;
-		*) input="code $module" ;;
-	esac
-	case $1 in
-		*/src/test/java/*/Abstract*) subject="module $module" ;;
-		*/src/test/java/*Tests.java) subject="class $1" ;;
-		*/src/test/record/* | modules/dqlite-sql/src/main/*) subject=sql ;;
+		modules/dqlite-sql/*) subject=sql ;;
 		$driver/jdbc/internal/execution/* | $driver/jdbc/internal/transaction/*) subject=transactions ;;
 		$driver/jdbc/internal/session/* | $driver/jdbc/internal/replay/*) subject=transactions ;;
 		$driver/jdbc/*/*) subject=sql ;;
 		$driver/jdbc/*) subject=jdbc ;;
-		modules/dqlite-jdbc/src/main/*) subject=client ;;
-		modules/dqlite-native/src/build/*) subject=engine ;;
-		modules/dqlite-node/src/main/*) subject=node ;;
+		modules/dqlite-jdbc/*) subject=client ;;
+		modules/dqlite-native/*) subject=engine ;;
+		modules/dqlite-node/*) subject=node ;;
+		# these two modules have no tests of their own
 		modules/dqlite-development-node/*) subject=development-node ;;
+		dqlite-spring-boot-starter/*) subject='module sample-app' ;;
 		*) subject="module $module" ;;
 	esac
-	[ -e "$module/pom.xml" ] || input=all subject=everything
+	own_job "$1"
+	case $subject in
+		sql) affected+=' integration-sql oracle-tests postgresql compatibility-tests versions hibernate flyway liquibase' ;;
+		jdbc) affected+=' integration-sql development-node compatibility-tests r2dbc hibernate' ;;
+		transactions | client) affected+=' integration integration-sql development-node alone r2dbc autoconfigure chaos upgrade' ;;
+		engine)
+			affected+=' integration integration-engine integration-sql alone node chaos upgrade'
+			affected+=' engine-suite sanitized-tests sanitized-chaos statements musl old-glibc'
+			;;
+		node) affected+=' integration integration-engine chaos upgrade tool s3' ;;
+		development-node) affected+=' integration compatibility-tests' ;;
+		*/dqlite-versions) affected+=' integration-sql postgresql upgrade tutorial' ;;
+		*/dqlite-hibernate) affected+=' boot-4.0 oracle-tests' ;;
+		*/dqlite-flyway | */dqlite-liquibase) affected+=' boot-4.0 library-tests' ;;
+		*/dqlite-r2dbc) affected+=' reactive-tests' ;;
+		*/dqlite-tool) affected+=' tutorial' ;;
+		*-autoconfigure) affected+=' boot-4.0 library-tests reactive-tests sample alerts tutorial' ;;
+		*sample-app) affected+=' browser alerts readme tutorial' ;;
+		*/oracle) affected+=' postgresql' ;;
+		*/chaos) affected+=' sanitized-chaos statements' ;;
+		*/dqlite-integration-tests) affected=all ;;
+	esac
+}
+
+# A test belongs to the job of its module or package, and to those that run it in another way.
+map_test() {
+	case $1 in
+		*/src/test/java/*/Abstract*) subject="module $module" ;;
+		*/src/test/java/*Tests.java) subject="class $1" ;;
+		*/src/test/record/*) subject=sql ;;
+		*) subject="module $module" ;;
+	esac
+	own_job "$1"
+	case $1 in
+		*/dqlite-integration-tests/*/testing/*) affected=all ;;
+		*/upgrade/*) affected+=' upgrade' ;;
+		*/LargeTransactionTests.java | */DelayedAcknowledgementTests.java | */ManyWritersTests.java) affected+=' alone' ;;
+		*/OtherLibcCheck.java) affected+=' musl old-glibc' ;;
+		*/Archive*Tests.java) affected+=' s3' ;;
+		modules/dqlite-native/src/test/suite/*) affected=engine-suite ;;
+		tests/oracle/*) affected+=' postgresql' ;;
+		sample-app/*) affected+=' browser alerts' ;;
+	esac
+}
+
+# own_job PATH: sets "affected" to the job that runs the slow tests of its module, or of its package
+own_job() {
+	local module=${1%%/src/*}
+	module=${module%/pom.xml}
+	case $module in
+		*/dqlite-integration-tests)
+			affected=integration
+			[[ ! $1 =~ /test/(record|resources|java/.*/($sql_packages))/ ]] || affected=integration-sql
+			[[ ! $1 =~ /test/java/.*/($engine_packages)/ ]] || affected=integration-engine
+			;;
+		*/dqlite-jdbc) affected=driver ;;
+		*/oracle) affected=oracle-tests ;;
+		*-autoconfigure) affected=autoconfigure ;;
+		sample-app | *-starter) affected=sample ;;
+		*) affected=${module##*/} && affected=${affected#dqlite-} ;;
+	esac
 }
 
 # Prints a line with a source of a test and the NAME of a page for each path in it, such as "docs/tool.md" or "deploy".
@@ -61,24 +126,12 @@ readers_of_pages() {
 		sed -E 's/:.(.*).$/ \1/' | uniq
 }
 
-# artifacts_of JOB: prints the modules whose tests or jars it runs
-artifacts_of() {
-	case $1 in
-		integration | sanitized-tests | upgrade | development-node | alone) echo dqlite-integration-tests ;;
-		engine-suite) echo dqlite-native ;;
-		boot-4.0) echo dqlite-{hibernate,flyway,liquibase,spring-boot-autoconfigure} reactive-tests ;;
-		driver) echo dqlite-jdbc ;;
-		sanitized-chaos | statements) echo chaos ;;
-		autoconfigure) echo dqlite-spring-boot-autoconfigure ;;
-		readme | sample | browser | alerts) echo sample-app ;;
-		postgresql) echo oracle-tests ;;
-		s3) echo dqlite-{s3,tool,spring-boot-autoconfigure} ;;
-		musl) echo dqlite-{tool,node,integration-tests} ;;
-		old-glibc) echo dqlite-tool ;;
-		benchmarks) echo benchmarks dqlite-tool ;;
-		tutorial) echo dqlite-{spring-boot-starter,versions,tool} ;;
-		api-calls) echo "${!module_of[@]}" ;;
-		# the others are named after their module
-		*) [ -n "${module_of[$1]:-}" ] && echo "$1" || echo "dqlite-$1" ;;
-	esac
+# Finds the jobs whose tests name each page.
+read_pages() {
+	local reader page affected
+	declare -gA readers=()
+	while read -r reader page; do
+		own_job "$reader"
+		readers[$page]+=" $affected"
+	done < <(readers_of_pages)
 }

@@ -1,34 +1,7 @@
-# Remembers each job that has passed by the hash of its inputs. For bash, in the root of the project.
+# Tells whether the files of a job have changed, and remembers each job by their hash. For bash, in the root of the project.
 . .ci/map.sh
+# A job gets an empty file there when it is chosen, and the file gets the time when it has passed.
 passed=$HOME/.cache/dqlite4j/passed
-
-# By artifact: its directory, and the artifacts that its POM names
-declare -A module_of used_by
-for module in $(modules); do
-	artifact=$(artifact_in "$module")
-	module_of[$artifact]=$module
-	used_by[$artifact]=$(sed -n 's|^\t\t\t*<artifactId>\([a-z0-9-]*\)</artifactId>|\1|p' "$module/pom.xml")
-done
-
-# inputs_of JOB: prints the inputs of the map that affect it
-inputs_of() {
-	local artifacts artifact
-	local -A seen
-	artifacts=($(artifacts_of "$1"))
-	printf '%s\n' all "job $1"
-	for artifact in "${artifacts[@]}"; do
-		echo "tests ${module_of[$artifact]:?is no module. Add the job $1 to artifacts_of in .ci/map.sh.}"
-		echo "${pages_of[${module_of[$artifact]}]:-}"
-	done
-	# these modules, and all of ours that they use in any scope
-	while [ ${#artifacts[@]} != 0 ]; do
-		artifact=${artifacts[0]} artifacts=("${artifacts[@]:1}")
-		[ -n "${module_of[$artifact]:-}" ] && [ -z "${seen[$artifact]:-}" ] || continue
-		seen[$artifact]=true
-		artifacts+=(${used_by[$artifact]})
-		echo "code ${module_of[$artifact]}"
-	done
-}
 
 # Prints a tree of Git with the files of the work tree, also those that are not committed.
 work_tree() (
@@ -38,45 +11,53 @@ work_tree() (
 	cp -p "$index" "$GIT_INDEX_FILE" && git add --all && git write-tree
 )
 
-# files_in TREE: prints a line for each file, with its input, a tab, and its mode, hash and path
+# files_in TREE: prints a line for each file, with the jobs that it affects, a tab, and its mode, hash and path
 files_in() {
-	local entry input subject
+	local entry affected subject
 	git ls-tree -rz "$1" | while IFS= read -r -d '' entry; do
 		map "${entry#*$'\t'}"
-		printf '%s\t%s\n' "$input" "$entry"
+		printf ' %s \t%s\n' "$affected" "$entry"
 	done
 }
 
-# Reads the work tree for hash_of: its files, and for each module the pages that its tests name.
+# Reads the files of the work tree for hash_of.
 read_files() {
-	local before=${tree:-} file page
+	local before=${tree:-}
 	tree=$(work_tree)
 	[ "$tree" != "$before" ] || return 0
+	read_pages
 	files=$(files_in "$tree")
-	declare -gA pages_of=()
-	while read -r file page; do
-		pages_of[${file%%/src/*}]+="page $page"$'\n'
-	done < <(readers_of_pages)
+}
+
+# Prints the commit before the change, or the empty tree. A fresh clone can't know what was pushed, so it takes the last six hours.
+base_of_change() {
+	local base
+	base=$(git merge-base HEAD '@{upstream}' 2>/dev/null) && [ "$(git rev-parse "$base^{tree}")" != "$tree" ] ||
+		base=$(git rev-list -1 --first-parent "--min-age=$(($(git log -1 --format=%ct) - 6 * 3600))" HEAD)
+	echo "${base:-$(git hash-object -t tree /dev/null)}"
 }
 
 machine=$({ uname -m && mvn --batch-mode --version 2>&1 && echo "$DQLITE_ENGINE_ARCHITECTURES ${CC:-}"; } | grep -v '^OS name')
 
+# hash_of JOB [FILES]: the files are lines of files_in, by default those of the work tree
 hash_of() {
-	local inputs listed=$files
-	inputs=$(inputs_of "$1") || return
+	local listed=${2-$files}
 	# this job tests a clone
-	[ "$1" != readme ] || listed=$(files_in HEAD)
+	[ "$1" != readme ] || [ $# = 2 ] || listed=$(files_in HEAD)
 	{
 		echo "$machine"
-		awk -F '\t' 'NR == FNR { wanted[$0]; next }
-			{ for (i = split($1, own, ","); i > 0; i--) if (own[i] in wanted) { print; next } }' <(echo "$inputs") - <<<"$listed"
+		awk -F '\t' -v job=" $1 " 'index($1, job) || index($1, " all ") { print $2, $3 }' <<<"$listed"
 	} | sha256sum | cut -c 1-16
 }
 
-# remember JOB HASH: unless an input was edited while the job ran, so that it is not known what has passed
+# was_chosen JOB: whether any earlier run on this machine has chosen it
+was_chosen() {
+	compgen -G "$passed/$1-????????????????" >/dev/null
+}
+
+# remember JOB HASH: unless a file was edited while the job ran, so that it is not known what has passed
 remember() {
 	read_files
 	[ "$(hash_of "$1")" = "$2" ] || return 0
-	mkdir -p "$passed"
 	date -u '+%F %R UTC' >"$passed/$1-$2"
 }

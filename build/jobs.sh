@@ -26,9 +26,7 @@ begin_jobs() {
 job() {
 	local job=$1
 	shift
-	while [ "$(jobs -pr | wc -l)" -ge "$slots" ]; do
-		wait -n || :
-	done
+	await_slot
 	touch "$jobs/$job.unfinished"
 	(
 		set +e
@@ -58,6 +56,12 @@ tests() {
 	[[ $1 != *@* ]] || execution=${1#*@}
 	in_module "${1%@*}" "surefire:test@$execution" -DfailIfNoTests "-DtempDir=surefire-$job" \
 		"-Dsurefire.reportNameSuffix=$job" "-Dtest.logs=$jobs/$job/$1" "${@:2}"
+}
+
+await_slot() {
+	while [ "$(jobs -pr | wc -l)" -ge "$slots" ]; do
+		wait -n || :
+	done
 }
 
 await_jobs() {

@@ -93,6 +93,7 @@ if [ $# != 1 ] || ! git rev-parse --quiet --verify --end-of-options "$1^{commit}
 fi
 paths=$(changed_paths "$@")
 [ -n "$paths" ] || { echo "Nothing has changed. Name a commit to compare with, or paths."; exit 1; }
+read_pages
 chosen=$(while read -r path; do map "$path" && echo "$subject"; done <<<"$paths" | sort -u |
 	while read -r subject argument; do tests_of "$subject" "$argument"; done | sort -u |
 	awk '{ key = $1 " " $2; if (NF == 2) whole[key] = 1; classes[key] = classes[key] "," $3 }

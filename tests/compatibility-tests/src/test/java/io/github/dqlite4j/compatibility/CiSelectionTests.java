@@ -2,6 +2,7 @@ package io.github.dqlite4j.compatibility;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +30,17 @@ class CiSelectionTests {
 			list() { bash .ci/run --list "$@" 2>/dev/null; }
 			""";
 
+	private static final String FRESH_CLONE = """
+			rm -rf "$HOME"/.cache ../clone
+			git clone -q . ../clone
+			cd ../clone
+			""";
+
+	/**
+	 * These only exist on x86-64.
+	 */
+	private static final List<String> OTHER_JOBS = List.of("musl", "old-glibc");
+
 	@TempDir
 	private static Path directory;
 
@@ -41,7 +53,7 @@ class CiSelectionTests {
 				+ """
 						mkdir bin home project
 						stub() { for file; do write "$file" '#!/bin/sh'; chmod +x "$file"; done; }
-						stub bin/{mvn,apt-get,sudo,promtool}
+						stub bin/{mvn,apt-get,sudo,promtool,actionlint}
 						write bin/mvn 'case $* in *" -pl :$FAILING "*) exit 1 ;; *" -pl :$EDITING "*) echo >>docs/tool.md ;; esac'
 						(cd "$PROJECT" && cp --parents pom.xml */pom.xml {modules,tests}/*/pom.xml .ci/* .gitignore \\
 							build/{jobs,local-repository,test-change,test-times}.sh "$OLDPWD/project")
@@ -49,7 +61,9 @@ class CiSelectionTests {
 						stub build/{sample-check,tutorial-check,previous-release,earlier-driver,with-s3,with-libc}.sh \\
 							modules/dqlite-native/src/build/build-engine.sh
 						write modules/dqlite-tool/src/test/java/PageTests.java '"docs/tool.md" "deploy"'
-						write modules/dqlite-flyway/src/test/java/SlowTests.java '@Tag("slow")'
+						for module in $(cd "$PROJECT" && grep -rl '@Tag("slow")' {.,modules,tests}/*/src/test | sed 's|/src/.*||' | uniq); do
+							write "$module/src/test/java/SlowTests.java" '@Tag("slow")'
+						done
 						write modules/dqlite-s3/src/main/Store.java
 						git init -q
 						commit
@@ -88,45 +102,99 @@ class CiSelectionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "list --all", "rm -r \"$HOME\"/.cache; list", "write new.txt; commit; list",
-			"write modules/new/src/main/A.java; commit; list", "write tests/oracle/pom.xml; commit; list",
-			"write build/new.sh; commit; list", "DQLITE_ENGINE_ARCHITECTURES=all list" })
+	@ValueSource(strings = { "list --all", "write new.txt; commit; list",
+			"write modules/new/src/main/A.java; commit; list", "write pom.xml; commit; list",
+			"write build/jobs.sh; commit; list", "DQLITE_ENGINE_ARCHITECTURES=all list" })
 	void runsEverythingUnlessItKnowsWhatIsUnaffected(String commands) throws Exception {
 		assertThat(run(commands)).isEqualTo(allJobs);
 	}
 
 	@ParameterizedTest
-	@CsvSource(
-			textBlock = """
-					docs/backup.md, ''
-					docs/tutorial.md, tutorial
-					deploy/Dockerfile, tool s3 musl old-glibc tutorial api-calls
-					build/sample-check.sh, readme
-					modules/dqlite-native/src/test/suite/left-out, engine-suite api-calls
-					modules/dqlite-jdbc/src/test/java/ATests.java, driver api-calls
-					modules/dqlite-flyway/src/main/A.java, boot-4.0 autoconfigure flyway readme sample browser alerts s3 tutorial api-calls
-					sample-app/src/main/resources/static/index.html, readme sample browser alerts api-calls
-					""")
-	void runsTheJobsWhoseInputsHaveChanged(String path, String jobs) throws Exception {
-		assertThat(String.join(" ", run("write " + path + "; commit; list"))).isEqualTo(jobs);
+	@CsvSource(textBlock = """
+			docs/backup.md, ''
+			docs/tutorial.md, tutorial
+			deploy/Dockerfile, tool alerts
+			build/sample-check.sh, readme
+			build/new.sh, compatibility-tests
+			.github/workflows/ci.yml, workflows
+			tests/oracle/pom.xml, oracle-tests postgresql
+			modules/dqlite-native/src/test/suite/left-out, engine-suite
+			modules/dqlite-jdbc/src/test/java/ATests.java, driver api-calls
+			modules/dqlite-flyway/src/main/A.java, boot-4.0 flyway library-tests api-calls
+			sample-app/src/main/resources/static/index.html, readme sample browser alerts tutorial
+			tests/dqlite-integration-tests/src/test/resources/answers/a.sql, integration-sql
+			tests/dqlite-integration-tests/src/test/java/io/failover/ATests.java, integration api-calls
+			""")
+	void runsTheJobsOfTheSubjectThatHasChanged(String path, String jobs) throws Exception {
+		assertThat(String.join(" ", run("write " + path + "; commit; list")).split(" "))
+			.containsExactlyInAnyOrder(jobs.split(" "));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", FRESH_CLONE })
+	void compilerNeedsNoSanitizerAndEngineNoBrowser(String machine) throws Exception {
+		assertThat(run(machine + "write modules/dqlite-sql/src/main/A.java; commit; list"))
+			.contains("sql", "integration-sql", "postgresql", "liquibase")
+			.doesNotContain("sanitized-tests", "sanitized-chaos", "statements", "musl", "s3");
+		assertThat(run(machine + "write modules/dqlite-native/src/build/c/pulse.c; commit; list"))
+			.contains("engine-suite", "integration-engine", "sanitized-tests", "sanitized-chaos", "upgrade")
+			.doesNotContain("browser", "liquibase", "library-tests");
 	}
 
 	@Test
-	void engineAndDriverAreInputsOfAllThatUseThem() throws Exception {
-		assertThat(run("write modules/dqlite-native/src/build/c/pulse.c; commit; list"))
-			.isEqualTo(allJobs.stream().filter((job) -> !job.matches("driver|sql")).toList());
-		assertThat(run("write modules/dqlite-jdbc/src/main/A.java; commit; list"))
-			.isEqualTo(allJobs.stream().filter((job) -> !job.matches("engine-suite|sql")).toList());
-		assertThat(run("write modules/dqlite-sql/src/main/A.java; commit; list"))
-			.isEqualTo(allJobs.stream().filter((job) -> !job.equals("engine-suite")).toList());
+	void eachJobHasASubjectAndEachSubjectNamesRealJobs() throws Exception {
+		List<String> named = run("""
+				. .ci/map.sh
+				read_pages
+				(cd "$PROJECT" && find . -name target -prune -o -name .git -prune -o -type f -printf '%P\\n') |
+					while read -r path; do map "$path"; printf '%s\\n' $affected; done | sort -u | grep -vx -e all -e ''
+				""");
+		assertThat(named).containsAll(allJobs).isSubsetOf(Stream.concat(allJobs.stream(), OTHER_JOBS.stream()).toList());
+	}
+
+	@Test
+	void withNothingRememberedItTakesTheLastHoursAndNamesWhatItLeaves() throws Exception {
+		List<String> output = run("""
+				write build/with-s3.sh
+				GIT_COMMITTER_DATE="$(($(date +%s) + 7 * 3600)) +0000" commit
+				""" + FRESH_CLONE + "bash .ci/run");
+		assertThat(output).filteredOn((line) -> line.contains(" passed in ")).singleElement().asString().startsWith("s3 ");
+		assertThat(output).anyMatch((line) -> line.startsWith("Lint and mvn verify have passed"))
+			.anyMatch((line) -> line.matches("Left to .ci/run --all, because their subjects .* browser .*alone"));
+	}
+
+	@Test
+	void takesTheBaseThatIsGiven() throws Exception {
+		assertThat(run("rm -r \"$HOME\"/.cache; write docs/tutorial.md; commit; list --since=passed"))
+			.containsExactly("tutorial");
+		assertThat(String.join(" ", run("bash .ci/run --since=mian || echo $?"))).startsWith("There is no commit 'mian'.")
+			.endsWith(" 2");
+	}
+
+	/**
+	 * Bash takes the start of its clock from the variable {@code SECONDS}.
+	 */
+	@Test
+	void lateJobsAreLeftToTheNextRunUnlessAllAreAskedFor() throws Exception {
+		String late = FRESH_CLONE + "write docs/tutorial.md; commit; SECONDS=2400 bash .ci/run ";
+		assertThat(run(late + "; list --since=HEAD"))
+			.noneMatch((line) -> line.contains(" passed in "))
+			.anyMatch((line) -> line.endsWith("because no job begins after 40 minutes: tutorial"))
+			.endsWith("tutorial");
+		assertThat(run(late + "--all")).filteredOn((line) -> line.contains(" passed in ")).hasSameSizeAs(allJobs);
+	}
+
+	@Test
+	void runWithOtherPropertiesIsNotRemembered() throws Exception {
+		assertThat(run("write docs/tutorial.md; bash .ci/run --all -Dseed=2 >../seeded.log 2>&1; list"))
+			.containsExactly("tutorial");
 	}
 
 	@Test
 	void seesMovedAndUntrackedFilesUnlessAJobTestsAClone() throws Exception {
-		assertThat(run("mv modules/dqlite-s3/src/main/{Store,Other}.java; list")).contains("s3", "sample")
-			.doesNotContain("readme", "node");
+		assertThat(run("mv modules/dqlite-s3/src/main/{Store,Other}.java; list")).containsExactly("s3", "api-calls");
 		assertThat(run("write sample-app/src/A.java; list")).containsExactly("sample", "browser", "alerts",
-				"api-calls");
+				"tutorial", "api-calls");
 	}
 
 	@Test
@@ -137,7 +205,7 @@ class CiSelectionTests {
 				bash .ci/run >../named.log 2>&1
 				write $page
 				list
-				""")).containsExactly("boot-4.0", "flyway", "tutorial", "api-calls");
+				""")).containsExactly("flyway", "tutorial");
 	}
 
 	@ParameterizedTest
