@@ -25,7 +25,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A headless Chromium, driven by the DevTools protocol.
@@ -57,8 +56,7 @@ final class Browser implements AutoCloseable {
 			.redirectError(ProcessBuilder.Redirect.DISCARD)
 			.start();
 		Path port = profile.resolve("DevToolsActivePort");
-		await("Chromium has started").atMost(Awaiting.DEADLINE)
-			.until(() -> Files.exists(port) && Files.readAllLines(port).size() == 2);
+		Awaiting.until("Chromium has started", () -> Files.exists(port) && Files.readAllLines(port).size() == 2);
 		HttpClient client = HttpClient.newHttpClient();
 		URI newPage = URI.create("http://127.0.0.1:" + Files.readAllLines(port).get(0) + "/json/new");
 		JsonNode page = this.json.readTree(
@@ -117,10 +115,10 @@ final class Browser implements AutoCloseable {
 	}
 
 	void awaitTrue(String expression) {
-		await(expression).atMost(Awaiting.DEADLINE)
-			.untilAsserted(() -> assertThat(evaluate(expression).asBoolean(false))
-				.as(() -> "notice: " + evaluate("document.getElementById('notice')?.textContent"))
-				.isTrue());
+		Awaiting.untilAsserted(expression,
+				() -> assertThat(evaluate(expression).asBoolean(false))
+					.as(() -> "notice: " + evaluate("document.getElementById('notice')?.textContent"))
+					.isTrue());
 	}
 
 	/**

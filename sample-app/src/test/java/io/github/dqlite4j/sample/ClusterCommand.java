@@ -13,7 +13,6 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A run of {@code mvn spring-boot:run -Pcluster}, with its terminal.
@@ -66,8 +65,7 @@ final class ClusterCommand implements AutoCloseable {
 	}
 
 	void awaitOutput(String text) throws IOException {
-		await(text).atMost(Awaiting.DEADLINE.multipliedBy(3))
-			.until(() -> !this.maven.isAlive() || output().contains(text));
+		Awaiting.until(text, Awaiting.DEADLINE.multipliedBy(3), () -> !this.maven.isAlive() || output().contains(text));
 		assertThat(output()).contains(text);
 	}
 
@@ -98,7 +96,7 @@ final class ClusterCommand implements AutoCloseable {
 		List<String> kill = new ArrayList<>(List.of("sh", "-c", "kill -INT \"$@\"", "sh"));
 		processes().forEach((process) -> kill.add(Long.toString(process.pid())));
 		new ProcessBuilder(kill).start();
-		await("Maven has ended").atMost(Awaiting.DEADLINE).until(() -> !this.maven.isAlive());
+		Awaiting.until("Maven has ended", () -> !this.maven.isAlive());
 	}
 
 	@Override

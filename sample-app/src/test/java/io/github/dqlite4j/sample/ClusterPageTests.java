@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Watches the cluster of {@code mvn spring-boot:run -Pcluster} in a browser. It leaves
@@ -162,8 +161,8 @@ class ClusterPageTests {
 		List<ProcessHandle> processes = command.processes();
 		command.processOf("Instance 1").parent().orElseThrow().destroyForcibly();
 		// an orphan that has ended counts as alive until it is reaped, but has no command
-		await().atMost(Awaiting.DEADLINE)
-			.until(() -> processes.stream().allMatch((process) -> process.info().command().isEmpty()));
+		Awaiting.until("the instances have ended",
+				() -> processes.stream().allMatch((process) -> process.info().command().isEmpty()));
 	}
 
 	private void open(String instance) {
@@ -190,7 +189,7 @@ class ClusterPageTests {
 	}
 
 	private void awaitText(String selector, String text) {
-		await(selector).atMost(Awaiting.DEADLINE).untilAsserted(() -> assertThat(textOf(selector)).contains(text));
+		Awaiting.untilAsserted(selector, () -> assertThat(textOf(selector)).contains(text));
 	}
 
 	private String textOf(String selector) {

@@ -1,13 +1,13 @@
 package io.github.dqlite4j.sample;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
 import io.github.dqlite4j.sample.employee.Employee;
 import io.github.dqlite4j.sample.employee.EmployeeRepository;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,12 +16,9 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 @DisabledIfSystemProperty(named = "spring.profiles.active", matches = "h2")
 class FailoverTests {
-
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
 
 	private static final int WRITERS = 4;
 
@@ -55,13 +52,12 @@ class FailoverTests {
 
 	private static String leader(ConfigurableApplicationContext application) {
 		DqliteEndpoint endpoint = application.getBean(DqliteEndpoint.class);
-		return Objects
-			.requireNonNull(await().atMost(DEADLINE).until(() -> endpoint.cluster().leader(), Objects::nonNull));
+		return Awaiting.value("the leader is known", () -> endpoint.cluster().leader(), Objects::nonNull);
 	}
 
 	private static void awaitProgress(Writers writers, String when) {
 		List<Integer> before = writers.counts();
-		await("every thread writes " + when).atMost(DEADLINE).until(() -> {
+		Awaiting.until("every thread writes " + when, () -> {
 			List<Integer> now = writers.counts();
 			for (int i = 0; i < now.size(); i++) {
 				if (now.get(i) < before.get(i) + ENOUGH) {

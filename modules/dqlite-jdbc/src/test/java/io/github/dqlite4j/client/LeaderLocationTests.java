@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,7 +91,7 @@ class LeaderLocationTests {
 	}
 
 	private void assertConnectionsAreClosed() {
-		Await.until("connections are closed",
+		Awaiting.until("connections are closed", Awaiting.SOON,
 				() -> this.one.openConnections() == 0 && this.other.openConnections() == 0);
 	}
 
@@ -100,7 +101,8 @@ class LeaderLocationTests {
 		Cluster cluster = cluster(TestClusters.AMPLE, this.one.address());
 		try (Session session = cluster.openSession(Deadline.NEVER)) {
 			assertThat(session.node()).isEqualTo(this.other.address());
-			Await.until("the connection to the first node is closed", () -> this.one.openConnections() == 0);
+			Awaiting.until("the connection to the first node is closed", Awaiting.SOON,
+					() -> this.one.openConnections() == 0);
 		}
 		assertThat(cluster.lastLeader()).isEqualTo(this.other.address());
 		assertConnectionsAreClosed();
@@ -129,7 +131,7 @@ class LeaderLocationTests {
 			for (int i = 0; i < 5; i++) {
 				sessions.add(executor.submit(() -> cluster.openSession(Deadline.NEVER)));
 			}
-			Await.until("the head start is over", () -> this.other.accepted() > 0);
+			Awaiting.until("the head start is over", () -> this.other.accepted() > 0);
 			gate.countDown();
 			for (Future<Session> session : sessions) {
 				session.get().close();
@@ -288,9 +290,9 @@ class LeaderLocationTests {
 				}));
 				started.await();
 			}
-			Await.until("all threads wait",
+			Awaiting.until("all threads wait",
 					() -> threads.stream().allMatch((thread) -> thread.getState() == Thread.State.TIMED_WAITING));
-			Await.until("the first one asks", () -> this.one.accepted() > 0);
+			Awaiting.until("the first one asks", () -> this.one.accepted() > 0);
 			assertThat(this.one.accepted()).isEqualTo(1);
 			gate.countDown();
 			for (Future<NodeAddress> address : found) {
@@ -311,7 +313,7 @@ class LeaderLocationTests {
 		Thread searching = new Thread(() -> assertThatExceptionOfType(NoLeaderException.class)
 			.isThrownBy(() -> cluster.openSession(Deadline.NEVER)));
 		searching.start();
-		Await.until("the search began", () -> this.one.count("LEADER") > 0);
+		Awaiting.until("the search began", () -> this.one.count("LEADER") > 0);
 		assertThatExceptionOfType(NoLeaderException.class)
 			.isThrownBy(() -> cluster.openSession(Deadline.after(Duration.ofMillis(50))))
 			.withMessageContaining("ms. This client: another thread is still searching for the leader. ");
@@ -334,7 +336,7 @@ class LeaderLocationTests {
 			}
 		});
 		searching.start();
-		Await.until("the search began", () -> this.one.count("LEADER") > 0);
+		Awaiting.until("the search began", () -> this.one.count("LEADER") > 0);
 		searching.interrupt();
 		searching.join();
 		assertThat(failures).hasSize(2);

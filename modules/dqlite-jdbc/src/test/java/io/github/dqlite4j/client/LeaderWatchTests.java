@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,7 @@ class LeaderWatchTests {
 	}
 
 	private void awaitPolls(int polls) {
-		Await.until("the voters are asked", () -> this.second.count("LEADER") >= polls);
+		Awaiting.until("the voters are asked", () -> this.second.count("LEADER") >= polls);
 	}
 
 	@Test
@@ -131,7 +132,7 @@ class LeaderWatchTests {
 		assertThat(this.third.accepted()).isLessThan(6);
 		gate.countDown();
 		write.get();
-		Await.until("the connection is closed", () -> this.second.openConnections() == 0);
+		Awaiting.until("the connection is closed", Awaiting.SOON, () -> this.second.openConnections() == 0);
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,8 @@ class ListedMemberTests {
 		try (Session session = cluster(TestClusters.options(this.given.address())).openSession(Deadline.NEVER)) {
 			assertThat(session.node()).isEqualTo(this.other.address());
 		}
-		Await.until("the connection to the given node is closed", () -> this.given.openConnections() == 0);
+		Awaiting.until("the connection to the given node is closed", Awaiting.SOON,
+				() -> this.given.openConnections() == 0);
 	}
 
 	@Test

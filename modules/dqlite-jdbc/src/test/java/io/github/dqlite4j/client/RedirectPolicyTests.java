@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,7 +143,7 @@ class RedirectPolicyTests {
 				}
 			});
 			writer.start();
-			Await.until("the voters are asked", () -> this.given.count("LEADER") >= asked + 3);
+			Awaiting.until("the voters are asked", () -> this.given.count("LEADER") >= asked + 3);
 			assertThat(this.other.accepted()).isZero();
 			session.close();
 			writer.join();

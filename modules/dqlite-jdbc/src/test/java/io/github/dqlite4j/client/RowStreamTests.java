@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -124,7 +125,7 @@ class RowStreamTests extends AbstractSessionTests {
 		assertThatExceptionOfType(ProtocolException.class).isThrownBy(rows::next)
 			.withMessageStartingWith("the server sends empty batches");
 		assertThat(this.session.isClosed()).isTrue();
-		Await.until("the connection is closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connection is closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 import io.github.dqlite4j.protocol.ProtocolException;
+import io.github.dqlite4j.testing.Awaiting;
 
 /**
  * A request that a {@link ScriptedServer} received.
@@ -133,14 +134,7 @@ public final class ServerCall {
 	 * Wait until the client has sent more.
 	 */
 	void awaitMore() {
-		Await.until("the client sends more", () -> {
-			try {
-				return this.socket.getInputStream().available() > 0;
-			}
-			catch (IOException ex) {
-				throw new AssertionError(ex);
-			}
-		});
+		Awaiting.until("the client sends more", () -> this.socket.getInputStream().available() > 0);
 	}
 
 	/**

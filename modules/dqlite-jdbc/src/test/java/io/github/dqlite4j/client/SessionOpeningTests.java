@@ -5,6 +5,7 @@ import java.io.IOException;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class SessionOpeningTests {
 			.withMessageContaining("before 1.18.3")
 			.withMessageContaining("Upgrade the nodes");
 		assertThat(this.server.accepted()).isEqualTo(1);
-		Await.until("the connection is closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connection is closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test
@@ -93,7 +94,7 @@ class SessionOpeningTests {
 		session.close();
 		session.close();
 		assertThat(session.isClosed()).isTrue();
-		Await.until("the connection is closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connection is closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test
@@ -114,7 +115,7 @@ class SessionOpeningTests {
 			.on("OPEN", Answer.of(Reply.database()), Answer.failure(10250, "not leader"));
 		TestClusters.open(this.server).close();
 		assertThat(this.server.accepted()).isGreaterThanOrEqualTo(3);
-		Await.until("the connections are closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connections are closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test
@@ -136,7 +137,7 @@ class SessionOpeningTests {
 		this.server.on("OPEN", Answer.cut(), Answer.cutAfter(5, Reply.database()), Answer.of(Reply.unknown()));
 		TestClusters.open(this.server).close();
 		assertThat(this.server.accepted()).isGreaterThanOrEqualTo(4);
-		Await.until("the connections are closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connections are closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test
@@ -145,7 +146,7 @@ class SessionOpeningTests {
 		assertThatIOException().isThrownBy(() -> TestClusters.open(this.server))
 			.withMessage("The database app can't be opened at the node " + this.server.address()
 					+ ": too many databases (1)");
-		Await.until("the connection is closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connection is closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test
@@ -154,7 +155,7 @@ class SessionOpeningTests {
 		Cluster cluster = new Cluster(
 				TestClusters.options(this.server.address()).set(OptionKey.LEADER_TIMEOUT, "100ms").build());
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> cluster.openSession(Deadline.NEVER));
-		Await.until("the connections are closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connections are closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test

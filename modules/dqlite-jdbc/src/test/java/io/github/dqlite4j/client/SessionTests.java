@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -148,7 +149,7 @@ class SessionTests extends AbstractSessionTests {
 		Thread client = Thread.currentThread();
 		AtomicBoolean answered = new AtomicBoolean();
 		this.server.on("COMMIT", (call) -> {
-			Await.until("the client waits", () -> Arrays.stream(client.getStackTrace())
+			Awaiting.until("the client waits", () -> Arrays.stream(client.getStackTrace())
 				.anyMatch((frame) -> frame.getMethodName().equals("receiveUnclaimed")));
 			answered.set(true);
 			call.send(Reply.result(0, 0));
@@ -165,7 +166,7 @@ class SessionTests extends AbstractSessionTests {
 		this.session.endReading(TestClusters.ample());
 		this.session.end(Deadline.after(Duration.ofMillis(1)));
 		assertThat(this.session.isClosed()).isTrue();
-		Await.until("the connection is closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the connection is closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	@Test

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -36,12 +37,12 @@ class WriteQueueGroupTests extends AbstractSessionTests {
 		}
 
 		void awaitTaken() {
-			Await.until("the writer waits for its group", () -> Arrays.stream(this.thread.getStackTrace())
+			Awaiting.until("the writer waits for its group", () -> Arrays.stream(this.thread.getStackTrace())
 				.anyMatch((frame) -> frame.getMethodName().equals("awaitSettled")));
 		}
 
 		void awaitState(Thread.State state) {
-			Await.until("the writer waits", () -> this.thread.getState() == state);
+			Awaiting.until("the writer waits", () -> this.thread.getState() == state);
 		}
 
 	}
@@ -59,7 +60,7 @@ class WriteQueueGroupTests extends AbstractSessionTests {
 			}
 		});
 		thread.start();
-		Await.until("the writer waits", () -> thread.getState() == Thread.State.TIMED_WAITING || outcome.isDone());
+		Awaiting.until("the writer waits", () -> thread.getState() == Thread.State.TIMED_WAITING || outcome.isDone());
 		return new Writer(thread, outcome);
 	}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,7 +55,7 @@ class WriteQueueTests {
 					}
 				}, failures);
 				threads.add(thread);
-				Await.until("the writer waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
+				Awaiting.until("the writer waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
 			}
 			assertThat(passed).isEmpty();
 		}
@@ -75,7 +76,7 @@ class WriteQueueTests {
 				release.await();
 			}
 		}, failures);
-		Await.until("the writer waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
+		Awaiting.until("the writer waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
 		permit.close();
 		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> this.queue.acquire(soon()));
 		release.countDown();
@@ -143,7 +144,7 @@ class WriteQueueTests {
 		List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
 		WriteQueue.Permit permit = this.queue.acquire(Deadline.NEVER);
 		Thread waiting = start("interrupted", () -> this.queue.acquire(Deadline.NEVER), failures);
-		Await.until("the writer waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
+		Awaiting.until("the writer waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
 		waiting.interrupt();
 		waiting.join();
 		assertThat(failures).singleElement().isInstanceOf(InterruptedException.class);

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.github.dqlite4j.client.Answer;
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Reply;
 import io.github.dqlite4j.client.ScriptedServer;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,7 +187,7 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 		ExecutorService executor = Executors.newFixedThreadPool(2);
 		try {
 			Future<?> looking = executor.submit(() -> insert(first));
-			Await.until("the first writer searches for the leader", () -> server.count("LEADER") > 2);
+			Awaiting.until("the first writer searches for the leader", () -> server.count("LEADER") > 2);
 			Future<?> queuing = executor.submit(() -> insert(second));
 			assertThatExceptionOfType(TimeoutException.class)
 				.isThrownBy(() -> queuing.get(SHORT_MILLIS, TimeUnit.MILLISECONDS));

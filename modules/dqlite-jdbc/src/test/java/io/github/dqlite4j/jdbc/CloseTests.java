@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.Answer;
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.ScriptedServer;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +36,7 @@ class CloseTests extends ScriptedTests {
 				return ex.getSQLState();
 			}
 		});
-		Await.until("the statement is running", () -> server.count(sql) == 1);
+		Awaiting.until("the statement is running", () -> server.count(sql) == 1);
 		connection.close();
 		assertThat(state.get(20, TimeUnit.SECONDS)).isEqualTo(sql.startsWith("INSERT") ? "08007" : "08003");
 		assertThat(connection.isClosed()).isTrue();

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.testing.Awaiting;
 
 /**
  * The threads and sockets that the driver uses in this process.
@@ -23,7 +23,7 @@ record DriverResources(long threads, long sockets) {
 	 * Return the resources after all threads of the driver have ended.
 	 */
 	static DriverResources none() {
-		Await.until("the threads of earlier tests have ended", () -> countThreads() == 0);
+		Awaiting.until("the threads of earlier tests have ended", Awaiting.SOON, () -> countThreads() == 0);
 		return count();
 	}
 
@@ -35,12 +35,12 @@ record DriverResources(long threads, long sockets) {
 	 * Wait until there are no more resources than these.
 	 */
 	void awaitNoMore() {
-		Await.until("the threads have ended", () -> countThreads() <= this.threads);
+		Awaiting.until("the threads have ended", Awaiting.SOON, () -> countThreads() <= this.threads);
 		awaitNoMoreSockets();
 	}
 
 	void awaitNoMoreSockets() {
-		Await.until("the sockets are closed", () -> countSockets() <= this.sockets);
+		Awaiting.until("the sockets are closed", Awaiting.SOON, () -> countSockets() <= this.sockets);
 	}
 
 	/**

@@ -8,11 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.Answer;
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -274,7 +274,7 @@ class GroupedWriteOutcomeTests extends ScriptedTests {
 			}
 		});
 		thread.start();
-		Await.until("the writer waits",
+		Awaiting.until("the writer waits",
 				() -> thread.getState() == Thread.State.TIMED_WAITING || thread.getState() == Thread.State.WAITING);
 		return outcome;
 	}

@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.github.dqlite4j.client.Answer;
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -124,12 +124,12 @@ class InterruptionTests extends ScriptedTests {
 			}
 		});
 		thread.start();
-		Await.until("the thread waits", () -> waiting.test(thread));
+		Awaiting.until("the thread waits", () -> waiting.test(thread));
 		thread.interrupt();
 		SQLException thrown = outcome.get(20, TimeUnit.SECONDS);
 		assertThat((Throwable) thrown).hasMessageContaining("interrupted");
 		assertThat(thrown.getSQLState()).isIn("08001", "08006", "57014");
-		Await.until("at most the idle connection is open", () -> this.server.openConnections() <= 1);
+		Awaiting.until("at most the idle connection is open", Awaiting.SOON, () -> this.server.openConnections() <= 1);
 	}
 
 	/**

@@ -10,9 +10,9 @@ import java.util.Collections;
 import java.util.List;
 
 import io.github.dqlite4j.client.Answer;
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Reply;
 import io.github.dqlite4j.client.ScriptedServer;
+import io.github.dqlite4j.testing.Awaiting;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -161,7 +161,7 @@ class JdbcDeadlineTests extends ScriptedTests {
 		this.server.always("SELECT a", Answer.stall());
 		List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
 		Thread waiting = start(() -> read(connection, "SELECT a"), failures);
-		Await.until("the query was received", () -> this.server.count("SELECT a") == 1);
+		Awaiting.until("the query was received", () -> this.server.count("SELECT a") == 1);
 		connection.abort(Runnable::run);
 		waiting.join();
 		assertThat(failures).singleElement().isInstanceOf(SQLException.class);
@@ -197,7 +197,7 @@ class JdbcDeadlineTests extends ScriptedTests {
 		List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
 		try (Statement statement = connection.createStatement()) {
 			Thread waiting = start(() -> statement.execute(sql), failures);
-			Await.until("the request was received", () -> this.server.count(stalled) == 1);
+			Awaiting.until("the request was received", () -> this.server.count(stalled) == 1);
 			statement.cancel();
 			waiting.join();
 		}

@@ -6,11 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,7 +87,7 @@ class QueuedWriteOutcomeTests extends ScriptedTests {
 				}
 			});
 			writer.start();
-			Await.until("the writer waits", () -> writer.getState() == Thread.State.TIMED_WAITING);
+			Awaiting.until("the writer waits", () -> writer.getState() == Thread.State.TIMED_WAITING);
 			ending.run(connection, statement);
 			assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(ending.state);
 		});
@@ -166,7 +166,7 @@ class QueuedWriteOutcomeTests extends ScriptedTests {
 		});
 		try (WriteQueue.Permit permit = Cluster.shared(connection.options()).writeQueue().acquire(Deadline.NEVER)) {
 			thread.start();
-			Await.until("the writer waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
+			Awaiting.until("the writer waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
 			meanwhile.run();
 		}
 		try {

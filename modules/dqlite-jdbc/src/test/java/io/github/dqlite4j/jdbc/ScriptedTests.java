@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.ServerKeys;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.testing.Awaiting;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -124,7 +124,8 @@ abstract class ScriptedTests {
 	}
 
 	static void awaitClosed(ScriptedServer server, int connections) {
-		Await.until("only " + connections + " connections are open", () -> server.openConnections() == connections);
+		Awaiting.until("only " + connections + " connections are open", Awaiting.SOON,
+				() -> server.openConnections() == connections);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.dqlite4j.testing.Awaiting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +17,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -101,8 +101,8 @@ class ClusterTests {
 			network.isolate(leader);
 			otherLoad.awaitService();
 			otherLoad.awaitProgress();
-			await("the cut-off leader says that it cannot serve").atMost(SampleInstance.DEADLINE)
-				.until(() -> !leader.isReady(PATIENCE) && load.failures().size() > ENOUGH);
+			Awaiting.until("the cut-off leader says that it cannot serve",
+					() -> !leader.isReady(PATIENCE) && load.failures().size() > ENOUGH);
 			network.heal();
 			leader.awaitReady();
 			load.awaitProgress();
@@ -119,10 +119,9 @@ class ClusterTests {
 		List<SampleInstance> lost = cluster.instances().subList(1, 3);
 		SampleInstance left = cluster.instances().get(0);
 		lost.forEach(SampleInstance::kill);
-		await("the instance that is left is not ready").atMost(SampleInstance.DEADLINE)
-			.ignoreExceptions()
-			.untilAsserted(() -> assertThat(left.readiness(PATIENCE).body()).startsWith("HTTP/1.1 503")
-				.contains("\"status\":\"DOWN\"", "No leader was found within"));
+		Awaiting.untilAsserted("the instance that is left is not ready",
+				() -> assertThat(left.readiness(PATIENCE).body()).startsWith("HTTP/1.1 503")
+					.contains("\"status\":\"DOWN\"", "No leader was found within"));
 		assertThat(health(left)).startsWith("HTTP/1.1 503").contains("No leader was found within");
 		lost.forEach(SampleInstance::launch);
 		cluster.instances().forEach(SampleInstance::awaitReady);

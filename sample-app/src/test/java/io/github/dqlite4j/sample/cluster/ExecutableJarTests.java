@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the executable jar with its node in a separate process. Runs after the jar
@@ -45,13 +45,13 @@ class ExecutableJarTests {
 				.isEqualTo(HttpAnswer.CREATED);
 			ProcessHandle first = node(application);
 			assertThat(new ProcessBuilder("sh", "-c", "kill -ABRT " + first.pid()).start().waitFor()).isZero();
-			await("the node is started again").atMost(SampleInstance.DEADLINE)
-				.until(() -> request(port, "GET", "/actuator/health", "").body().contains("restarts: 1"));
+			Awaiting.until("the node is started again",
+					() -> request(port, "GET", "/actuator/health", "").body().contains("restarts: 1"));
 			assertThat(request(port, "GET", "/api/teams", "").body()).contains("kept");
 			assertThat(Files.readString(log)).contains("ended by signal 6", "[dqlite node " + first.pid() + "]");
 			ProcessHandle second = node(application);
 			application.destroyForcibly().waitFor();
-			await("the node ends too").atMost(SampleInstance.DEADLINE).until(() -> !second.isAlive());
+			Awaiting.until("the node ends too", () -> !second.isAlive());
 			assertThat(copies(temporary)).isEmpty();
 		}
 		finally {
@@ -76,7 +76,7 @@ class ExecutableJarTests {
 	}
 
 	private static int port(Process application, Path log) {
-		return await("the application has started").atMost(SampleInstance.DEADLINE).until(() -> {
+		return Awaiting.value("the application has started", () -> {
 			String text = Files.readString(log);
 			assertThat(application.isAlive()).as(text).isTrue();
 			Matcher started = STARTED.matcher(text);

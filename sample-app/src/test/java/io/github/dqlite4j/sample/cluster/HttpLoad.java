@@ -18,8 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.testing.Awaiting;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Clients that write and read continuously. Each write is sent once and has a unique
@@ -200,18 +201,17 @@ final class HttpLoad implements AutoCloseable {
 		int run = this.runs.incrementAndGet();
 		AtomicInteger count = new AtomicInteger();
 		AtomicLong served = new AtomicLong();
-		await("a write succeeds").atMost(SampleInstance.DEADLINE)
-			.pollDelay(Duration.ZERO)
-			.pollInterval(ARRIVALS)
-			.until(() -> {
+		Awaiting.until("a write succeeds", () -> {
+			if (System.nanoTime() - start >= count.get() * ARRIVALS.toNanos()) {
 				String name = this.prefix + "service" + run + "." + count.incrementAndGet();
 				this.clients.add(this.executor.submit(() -> {
 					if (write(name)) {
 						served.compareAndSet(0, System.nanoTime());
 					}
 				}));
-				return served.get() != 0;
-			});
+			}
+			return served.get() != 0;
+		});
 		return Duration.ofNanos(served.get() - start);
 	}
 
@@ -228,7 +228,7 @@ final class HttpLoad implements AutoCloseable {
 	 */
 	void awaitProgress() {
 		List<Integer> before = counts();
-		await("every client gets on").atMost(SampleInstance.DEADLINE).until(() -> {
+		Awaiting.until("every client gets on", () -> {
 			List<Integer> now = counts();
 			for (int i = 0; i < now.size(); i++) {
 				if (now.get(i) < before.get(i) + ENOUGH) {

@@ -15,7 +15,6 @@ import io.github.dqlite4j.testing.JavaProcess;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * An instance of the sample application in a separate process, with its node and its web
@@ -102,7 +101,7 @@ final class SampleInstance implements AutoCloseable {
 	}
 
 	void awaitReady() {
-		await(this + " is ready").atMost(DEADLINE).until(() -> {
+		Awaiting.until(this + " is ready", () -> {
 			assertThat(process().isAlive()).as(this::log).isTrue();
 			return isReady(DEADLINE);
 		});

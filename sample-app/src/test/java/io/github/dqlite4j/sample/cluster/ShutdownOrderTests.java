@@ -19,6 +19,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.sample.SampleApplication;
 import io.github.dqlite4j.sample.employee.EmployeeRepository;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -34,7 +35,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests the shutdown of an instance with the leader: requests finish, then the pool
@@ -68,8 +68,9 @@ class ShutdownOrderTests {
 			CompletableFuture<HttpAnswer> request = CompletableFuture.supplyAsync(() -> slow(port));
 			assertThat(slow.entered.await(DEADLINE.toSeconds(), TimeUnit.SECONDS)).isTrue();
 			CompletableFuture<Void> closing = CompletableFuture.runAsync(application::close);
-			await().atMost(DEADLINE).until(() -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC);
-			await("no new requests are taken").atMost(DEADLINE).until(() -> isRefused(port));
+			Awaiting.until("traffic is refused",
+					() -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC);
+			Awaiting.until("no new requests are taken", () -> isRefused(port));
 			assertThat(pool.isClosed()).isFalse();
 			assertThat(others.leader()).isEqualTo(own);
 			slow.mayGoOn.countDown();
@@ -100,7 +101,7 @@ class ShutdownOrderTests {
 			.orElseThrow();
 		cluster.transferLeadership(member.id());
 		NodeAddress address = NodeAddress.parse(member.address());
-		await().atMost(DEADLINE).until(() -> cluster.leader().equals(address));
+		Awaiting.until("the application leads", () -> cluster.leader().equals(address));
 		return address;
 	}
 

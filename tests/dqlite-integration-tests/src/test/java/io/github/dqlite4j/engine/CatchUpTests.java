@@ -107,7 +107,7 @@ class CatchUpTests {
 		follower.confirm(entries.term(), entries.lastIndex());
 		follower.reject(follower.await((message) -> message.previous() == entries.lastIndex()), 1);
 		assertThat(follower.await((message) -> message.previous() == 1).hasEntries()).isTrue();
-		this.cluster.awaitLog("The dqlite node at " + follower.address()
+		this.cluster.node.awaitLog("The dqlite node at " + follower.address()
 				+ " has lost entries that it had confirmed: its log ends at entry 1 instead of " + entries.lastIndex());
 	}
 
@@ -201,7 +201,7 @@ class CatchUpTests {
 			assertThat(peer.ask(Ballot.AFTER_HANDOVER, 5, new Position(101, 4)).grantsVote()).isTrue();
 			Awaiting.until("the node reports that it is behind",
 					() -> !RaftView.status(this.cluster.node).stalled().isZero());
-			this.cluster.awaitLog("loads the leader's snapshot later");
+			this.cluster.node.awaitLog("loads the leader's snapshot later");
 		}
 		Awaiting.until("the node leads", () -> {
 			if (peer.append(5, new Position(101, 4), 101).term() == 5) {
@@ -220,9 +220,9 @@ class CatchUpTests {
 		byte[] pages = dump("app");
 		Arrays.fill(pages, 4096, 4200, (byte) 7);
 		this.cluster.a.sendSnapshot(4, new Position(100, 4), membership, snapshotOf("app", pages));
-		this.cluster.awaitLog("The database app of the snapshot can't be loaded");
+		this.cluster.node.awaitLog("The database app of the snapshot can't be loaded");
 		assertThat(RaftView.status(this.cluster.node).raft()).isEqualTo(Raft.STOPPED);
-		this.cluster.awaitLog("the leader's snapshot up to entry 100 could not be loaded");
+		this.cluster.node.awaitLog("the leader's snapshot up to entry 100 could not be loaded");
 		try (Socket backup = requestDump("app")) {
 			assertThat(new String(backup.getInputStream().readNBytes(64), StandardCharsets.US_ASCII))
 				.contains("only a part of a snapshot");

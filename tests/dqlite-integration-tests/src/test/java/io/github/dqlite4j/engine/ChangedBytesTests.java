@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.github.dqlite4j.engine.PagedNodes.awaitLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -152,7 +151,7 @@ class ChangedBytesTests {
 		NodeProcess follower = restart(this.nodes.follower());
 		SimulatedDisk disk = this.nodes.disk(follower).set(Trait.FAIL_READS, true);
 		execute(Sheets.write(COLD, 1, 1, 1));
-		awaitLog(follower, "its file pages is damaged at byte");
+		follower.awaitLog("its file pages is damaged at byte");
 		disk.set(Trait.FAIL_READS, false);
 		assertThat(rowsOf(follower, "app", "version > 0")).containsExactly(COLD + "|1");
 	}
@@ -181,8 +180,8 @@ class ChangedBytesTests {
 		NodeProcess follower = this.nodes.follower();
 		restartWithAnotherRow(follower);
 		execute(Sheets.write(10, 1, 1, 1));
-		awaitLog(follower, "of its database app differs from the leader's");
-		awaitLog(follower, "joins it again as node");
+		follower.awaitLog("of its database app differs from the leader's");
+		follower.awaitLog("joins it again as node");
 		assertThat(rowsOf(follower, "app", "true")).hasSize(8 * Sheets.PER_MEGABYTE).contains("10|1");
 	}
 

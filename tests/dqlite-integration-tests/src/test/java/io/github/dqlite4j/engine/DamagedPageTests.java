@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.github.dqlite4j.engine.PagedNodes.awaitLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -64,7 +63,7 @@ class DamagedPageTests {
 		assertThat(String.join(" ", StoppedNode.read(node.directory()).problems()))
 			.containsPattern("page \\d+ of its database app has a wrong checksum");
 		node.restart();
-		awaitLog(node, "restore the archive or a backup");
+		node.awaitLog("restore the archive or a backup");
 		Cluster cluster = new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app"));
 		try (DatabaseDump dump = DatabaseDump.open(cluster, false, Deadline.after(Awaiting.DEADLINE))) {
 			assertThatIOException().isThrownBy(
@@ -119,7 +118,7 @@ class DamagedPageTests {
 		try (Connection connection = this.nodes.connect("app")) {
 			Awaiting.until("the other voter answers", () -> Sheets.read(connection, "id = 5000").size() == 1);
 		}
-		awaitLog(damaged, "run three voters");
+		damaged.awaitLog("run three voters");
 		this.nodes.add();
 		assertRepairs(damaged);
 	}
@@ -151,7 +150,7 @@ class DamagedPageTests {
 		node.pause();
 		assertThat(Sheets.damage(node.directory(), 49000)).isPositive();
 		node.resume();
-		awaitLog(node, "has written them again from memory");
+		node.awaitLog("has written them again from memory");
 		node.stop();
 		assertThat(StoppedNode.read(node.directory()).problems()).isEmpty();
 	}
@@ -160,7 +159,7 @@ class DamagedPageTests {
 	void deletedPageFileIsWrittenAgainAlthoughTheCacheLacksMostOfIt() throws Exception {
 		NodeProcess node = this.nodes.start(1, 30);
 		Files.delete(node.directory().resolve("pages"));
-		awaitLog(node, "has written all its data again");
+		node.awaitLog("has written all its data again");
 		node.kill();
 		node.restart();
 		try (Connection connection = this.nodes.connect("app")) {
@@ -169,8 +168,8 @@ class DamagedPageTests {
 	}
 
 	private void assertRepairs(NodeProcess member) throws Exception {
-		awaitLog(member, "its file pages is damaged at byte");
-		awaitLog(member, "joins it again as node");
+		member.awaitLog("its file pages is damaged at byte");
+		member.awaitLog("joins it again as node");
 		this.nodes.awaitCaughtUp();
 		member.stop();
 		assertThat(StoppedNode.read(member.directory()).problems()).isEmpty();

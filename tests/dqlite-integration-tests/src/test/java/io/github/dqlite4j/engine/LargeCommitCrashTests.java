@@ -139,7 +139,7 @@ class LargeCommitCrashTests {
 		NodeProcess leader = nodes.leader();
 		long term = WatchedNode.status(leader, "term");
 		nodes.lead(nodes.follower());
-		PagedNodes.awaitLog(leader, "has stopped leading after term " + term + ", and its open transactions");
+		leader.awaitLog("has stopped leading after term " + term + ", and its open transactions");
 	}
 
 	@Test

@@ -100,7 +100,7 @@ class LongReadTests {
 				last = moment();
 				changeAllRows();
 			}
-			PagedNodes.awaitLog(node, "the oldest of several long reads that kept more than 8 MB of memory");
+			node.awaitLog("the oldest of several long reads that kept more than 8 MB of memory");
 			assertThat(readers.get(0).query(MOMENT)).startsWith("failure 26121");
 			assertThat(readers.get(4).values(MOMENT)).isEqualTo(last);
 		}

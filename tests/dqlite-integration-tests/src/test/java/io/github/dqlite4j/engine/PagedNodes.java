@@ -107,10 +107,6 @@ final class PagedNodes implements AutoCloseable {
 		return RaftView.status(leader()).data();
 	}
 
-	static void awaitLog(NodeProcess node, String text) {
-		Awaiting.until("the log has: " + text, () -> node.log().contains(text));
-	}
-
 	private String addresses() {
 		return this.all.stream().map(NodeProcess::address).collect(Collectors.joining(","));
 	}

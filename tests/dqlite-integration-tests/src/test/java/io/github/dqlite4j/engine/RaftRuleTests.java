@@ -295,7 +295,7 @@ class RaftRuleTests {
 		Path data = this.cluster.node.directory();
 		Path obstacle = Files.createDirectory(data.resolve("0000000000000000-0000000000000000"));
 		this.a.sendSnapshot(4, new Position(3, 2), membership, words(1, 0));
-		this.cluster.awaitLog("could not delete the files that a snapshot has replaced");
+		this.cluster.node.awaitLog("could not delete the files that a snapshot has replaced");
 		this.cluster.node.kill();
 		this.cluster.node.awaitEnd();
 		this.a.disconnect();

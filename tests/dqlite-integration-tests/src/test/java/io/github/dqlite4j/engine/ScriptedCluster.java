@@ -100,10 +100,6 @@ final class ScriptedCluster implements AutoCloseable {
 		return new ClusterAdministration(List.of(NodeAddress.parse(this.node.address())), Awaiting.DEADLINE);
 	}
 
-	void awaitLog(String text) {
-		Awaiting.until("the log has: " + text, () -> this.node.log().contains(text));
-	}
-
 	@Override
 	public void close() throws IOException {
 		this.node.close();

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Snapshots that dqlite itself would not load.
@@ -122,7 +121,7 @@ class SnapshotLoadTests {
 				for (int i = 0; i < 12; i++) {
 					Sql.execute(url, "INSERT INTO t VALUES (zeroblob(100000000))");
 				}
-				await().atMost(Awaiting.DEADLINE).until(() -> !node.isAlive() || snapshots(node.directory()) > 0);
+				Awaiting.until("there is a snapshot", () -> !node.isAlive() || snapshots(node.directory()) > 0);
 			}
 			assertThat(node.isAlive()).isTrue();
 			node.kill();
@@ -147,7 +146,7 @@ class SnapshotLoadTests {
 					Sql.execute(other, "CREATE TABLE t" + i + " (a)");
 				}
 			}
-			await().atMost(Awaiting.DEADLINE).until(() -> snapshots(this.directory) > 0);
+			Awaiting.until("there is a snapshot", () -> snapshots(this.directory) > 0);
 		}
 	}
 

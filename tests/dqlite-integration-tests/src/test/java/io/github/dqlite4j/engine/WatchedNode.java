@@ -121,7 +121,7 @@ final class WatchedNode {
 	}
 
 	void awaitLog(String text) {
-		Awaiting.until("the log has: " + text, () -> this.node.log().contains(text));
+		this.node.awaitLog(text);
 	}
 
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.jdbc.internal.replay.Recording;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +32,6 @@ import static io.github.dqlite4j.testing.Sql.number;
 import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A thread writes on two connections, like REQUIRES_NEW in a transaction.
@@ -123,7 +123,8 @@ class NestedWriteTests extends NestedConnections {
 	void timestampStaysWhenTheNextSecondHasBegun() throws SQLException {
 		execute(this.inner, "CREATE TABLE event (id INTEGER PRIMARY KEY AUTOINCREMENT, at DEFAULT CURRENT_TIMESTAMP)");
 		List<String> first = rows(this.outer, "INSERT INTO event DEFAULT VALUES RETURNING at");
-		await().pollInSameThread().until(() -> !rows(this.stranger, "SELECT CURRENT_TIMESTAMP").equals(first));
+		Awaiting.until("the next second has begun",
+				() -> !rows(this.stranger, "SELECT CURRENT_TIMESTAMP").equals(first));
 		execute(this.inner, "INSERT INTO event DEFAULT VALUES");
 		this.outer.commit();
 		assertThat(rows(this.stranger, "SELECT at FROM event WHERE id = 1")).isEqualTo(first);

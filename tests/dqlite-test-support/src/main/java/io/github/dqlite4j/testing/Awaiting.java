@@ -1,13 +1,19 @@
 package io.github.dqlite4j.testing;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for conditions.
+ * Waits for conditions. They are checked on the calling thread, at once and then every 10
+ * ms. One that throws an exception is not met yet, and an {@link AssertionError} ends the
+ * wait.
  */
 public final class Awaiting {
 
@@ -15,6 +21,11 @@ public final class Awaiting {
 	 * The maximum time for any condition, even on a busy machine.
 	 */
 	public static final Duration DEADLINE = Duration.ofMinutes(4);
+
+	/**
+	 * The limit for what must happen at once, and not only when a timeout ends.
+	 */
+	public static final Duration SOON = Duration.ofSeconds(20);
 
 	private static final long PAUSE_MILLIS = 10;
 
@@ -27,10 +38,57 @@ public final class Awaiting {
 	 * @param condition the condition
 	 */
 	public static void until(String what, Callable<Boolean> condition) {
-		Exception failure = await(DEADLINE, condition);
+		until(what, DEADLINE, condition);
+	}
+
+	/**
+	 * Wait until a condition is met, where the test is also about how long that takes.
+	 * @param what a description of the condition for the message
+	 * @param limit how long it may take
+	 * @param condition the condition
+	 */
+	public static void until(String what, Duration limit, Callable<Boolean> condition) {
+		Exception failure = await(limit, condition);
 		if (failure != null) {
-			throw new AssertionError("Not within " + DEADLINE.toSeconds() + " s: " + what, failure);
+			throw new AssertionError("Not within " + limit.toSeconds() + " s: " + what, failure);
 		}
+	}
+
+	/**
+	 * Wait until assertions hold. The failure has the last one that did not as its cause.
+	 * @param what a description of the assertions for the message
+	 * @param assertions the assertions
+	 */
+	public static void untilAsserted(String what, Assertions assertions) {
+		until(what, () -> {
+			try {
+				assertions.run();
+				return true;
+			}
+			catch (AssertionError ex) {
+				throw new ExecutionException(ex);
+			}
+		});
+	}
+
+	/**
+	 * Wait for a value that is not {@code null} and meets a condition.
+	 * @param <T> the type of the value
+	 * @param what a description of the condition for the message
+	 * @param source returns the current value
+	 * @param condition the condition
+	 * @return the value
+	 */
+	public static <T> T value(String what, Callable<T> source, Predicate<T> condition) {
+		List<T> found = new ArrayList<>();
+		until(what, () -> {
+			T value = source.call();
+			if (value == null || !condition.test(value)) {
+				throw new IllegalStateException("The last value was " + value);
+			}
+			return found.add(value);
+		});
+		return found.get(0);
 	}
 
 	/**
@@ -67,6 +125,16 @@ public final class Awaiting {
 				return ex;
 			}
 		}
+	}
+
+	/**
+	 * Assertions that may not hold yet.
+	 */
+	@FunctionalInterface
+	public interface Assertions {
+
+		void run() throws Exception;
+
 	}
 
 }

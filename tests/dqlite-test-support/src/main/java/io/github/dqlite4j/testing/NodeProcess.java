@@ -102,6 +102,13 @@ public final class NodeProcess implements AutoCloseable {
 	}
 
 	/**
+	 * Wait until the log of the node contains a text.
+	 */
+	public void awaitLog(String text) {
+		Awaiting.until("the log has: " + text, () -> log().contains(text));
+	}
+
+	/**
 	 * Return the address of the node.
 	 * @return {@code host:port}; empty before the node is ready
 	 */

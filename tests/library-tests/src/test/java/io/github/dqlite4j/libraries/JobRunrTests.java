@@ -1,11 +1,10 @@
 package io.github.dqlite4j.libraries;
 
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-import org.awaitility.Awaitility;
+import io.github.dqlite4j.testing.Awaiting;
 import org.jobrunr.jobs.JobId;
 import org.jobrunr.jobs.states.StateName;
 import org.jobrunr.scheduling.JobScheduler;
@@ -31,9 +30,7 @@ class JobRunrTests {
 	void runsJob() throws InterruptedException {
 		JobId id = this.scheduler.<Mail>enqueue((mail) -> mail.send("Ada"));
 		assertThat(Mail.sent.poll(30, TimeUnit.SECONDS)).isEqualTo("Ada");
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(30))
-			.until(() -> this.storage.getJobById(id).hasState(StateName.SUCCEEDED));
+		Awaiting.until("the job has succeeded", () -> this.storage.getJobById(id).hasState(StateName.SUCCEEDED));
 		assertThat(this.storage.getJobStats().getSucceeded()).isEqualTo(1);
 	}
 

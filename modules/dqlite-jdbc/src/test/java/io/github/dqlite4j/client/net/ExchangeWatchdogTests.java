@@ -5,10 +5,10 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 
 import io.github.dqlite4j.client.Answer;
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.TestClusters;
 import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,7 +33,7 @@ class ExchangeWatchdogTests {
 
 	@Test
 	void threadRunsOnlyWhileThereAreConnections() throws IOException {
-		Await.until("the thread of earlier tests has ended", () -> threads() == 0);
+		Awaiting.until("the thread of earlier tests has ended", Awaiting.SOON, () -> threads() == 0);
 		try (ScriptedServer server = ScriptedServer.start()) {
 			for (int round = 0; round < 50; round++) {
 				NodeConnection one = connect(server);
@@ -41,12 +41,12 @@ class ExchangeWatchdogTests {
 				assertThat(threads()).isEqualTo(1);
 				one.close();
 				other.close();
-				Await.until("the thread has ended", () -> threads() == 0);
+				Awaiting.until("the thread has ended", Awaiting.SOON, () -> threads() == 0);
 			}
 			server.always("LEADER", Answer.stall());
 			assertThatExceptionOfType(SocketTimeoutException.class).as("it still watches")
 				.isThrownBy(() -> connect(server).exchange(Request.leader(), Deadline.after(Duration.ofMillis(50))));
-			Await.until("the thread has ended", () -> threads() == 0);
+			Awaiting.until("the thread has ended", Awaiting.SOON, () -> threads() == 0);
 		}
 	}
 
@@ -64,7 +64,7 @@ class ExchangeWatchdogTests {
 				closer.join();
 			}
 		}
-		Await.until("the thread has ended", () -> threads() == 0);
+		Awaiting.until("the thread has ended", Awaiting.SOON, () -> threads() == 0);
 	}
 
 }

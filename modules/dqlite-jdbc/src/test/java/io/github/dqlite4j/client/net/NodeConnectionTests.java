@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.client.Answer;
-import io.github.dqlite4j.client.Await;
 import io.github.dqlite4j.client.Reply;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.TestClusters;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class NodeConnectionTests {
 		assertThatExceptionOfType(UnsentException.class)
 			.isThrownBy(() -> connection.exchange(Request.leader(), TestClusters.ample()))
 			.withMessage("The connection to " + this.server.address() + " is closed");
-		Await.until("the socket is closed", () -> this.server.openConnections() == 0);
+		Awaiting.until("the socket is closed", Awaiting.SOON, () -> this.server.openConnections() == 0);
 	}
 
 	static List<Answer> silentAnswers() {
@@ -147,7 +147,7 @@ class NodeConnectionTests {
 			}
 		});
 		waiting.start();
-		Await.until("the request was received", () -> this.server.count("LEADER") == 1);
+		Awaiting.until("the request was received", () -> this.server.count("LEADER") == 1);
 		connection.close();
 		waiting.join();
 		assertThat(failures).hasSize(1);
@@ -181,7 +181,7 @@ class NodeConnectionTests {
 		try (NodeConnection connection = connect()) {
 			Deadline past = Deadline.after(Duration.ofSeconds(1));
 			connection.exchange(Request.leader(), past);
-			Await.until("the deadline has passed", past::isOver);
+			Awaiting.until("the deadline has passed", past::isOver);
 			for (int i = 0; i < 5; i++) {
 				connection.exchange(Request.leader(), TestClusters.ample());
 			}

@@ -102,7 +102,7 @@ class ShortageTests {
 				socket.close();
 			}
 		}
-		awaitLog(node, "has run out of file descriptors");
+		node.awaitLog("has run out of file descriptors");
 		assertRecovery();
 	}
 
@@ -116,7 +116,7 @@ class ShortageTests {
 			NodeProcess node = leads ? leader() : follower();
 			String limit = limitDescriptors(node, "0");
 			commit(6, 400_000);
-			awaitLog(node, "has run out of file descriptors");
+			node.awaitLog("has run out of file descriptors");
 			limitDescriptors(node, limit);
 			awaitAll();
 		}
@@ -141,7 +141,7 @@ class ShortageTests {
 			write(connection, 1_500_000);
 			assertThat(Sql.rows(connection, "SELECT id FROM t ORDER BY id")).isEqualTo(this.acknowledged);
 		}
-		awaitLog(node, "has run out of memory");
+		node.awaitLog("has run out of memory");
 		order(LEAST_SIZE, 0);
 		assertRecovery();
 	}
@@ -391,10 +391,6 @@ class ShortageTests {
 			assertThat(node.isAlive()).as(node::log).isTrue();
 			assertThat(node.log()).doesNotContain("has stopped replicating");
 		}
-	}
-
-	private static void awaitLog(NodeProcess node, String text) {
-		Awaiting.until("the log has: " + text, () -> node.log().contains(text));
 	}
 
 	private void lead(NodeProcess node) {

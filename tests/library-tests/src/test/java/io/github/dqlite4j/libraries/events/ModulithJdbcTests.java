@@ -17,7 +17,6 @@ import org.springframework.modulith.events.IncompleteEventPublications;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Spring Modulith with JDBC, in the table that it creates itself.
@@ -49,8 +48,8 @@ class ModulithJdbcTests {
 	}
 
 	private void awaitStored(String status) {
-		await("the publication is " + status).atMost(Awaiting.DEADLINE)
-			.until(() -> this.jdbc.queryForList("select status from event_publication", String.class).contains(status));
+		Awaiting.until("the publication is " + status,
+				() -> this.jdbc.queryForList("select status from event_publication", String.class).contains(status));
 	}
 
 	@Configuration(proxyBeanMethods = false)

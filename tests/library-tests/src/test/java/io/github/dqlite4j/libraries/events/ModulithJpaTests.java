@@ -18,7 +18,6 @@ import org.springframework.modulith.events.core.EventPublicationRepository;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Spring Modulith with JPA: an event whose listener has failed is not lost.
@@ -52,8 +51,7 @@ class ModulithJpaTests {
 	}
 
 	private void awaitStored(Status status) {
-		await("the publication is " + status).atMost(Awaiting.DEADLINE)
-			.until(() -> this.publications.countByStatus(status) == 1);
+		Awaiting.until("the publication is " + status, () -> this.publications.countByStatus(status) == 1);
 	}
 
 	record Ordered(String article) {

@@ -16,7 +16,6 @@ import io.micrometer.core.instrument.search.Search;
 import org.springframework.context.ApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A rule of {@code deploy/prometheus-rules.yaml}, or a row of the further alarms in
@@ -97,15 +96,14 @@ public record Alarm(String name, String condition) {
 	}
 
 	void awaitFiring(ApplicationContext application) {
-		await(this.name + " fires").atMost(Awaiting.DEADLINE).until(() -> fires(application));
+		Awaiting.until(this.name + " fires", () -> fires(application));
 	}
 
 	/**
 	 * Wait until the meter has a value at which the alarm does not fire.
 	 */
 	void awaitSilence(ApplicationContext application) {
-		await(this.name + " is silent").atMost(Awaiting.DEADLINE)
-			.until(() -> !Double.isNaN(value(application)) && !fires(application));
+		Awaiting.until(this.name + " is silent", () -> !Double.isNaN(value(application)) && !fires(application));
 	}
 
 	private Matcher find(Pattern pattern) {

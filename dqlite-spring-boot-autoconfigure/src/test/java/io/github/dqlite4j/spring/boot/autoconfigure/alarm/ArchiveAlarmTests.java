@@ -8,6 +8,7 @@ import java.util.Map;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteArchiveAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +44,7 @@ class ArchiveAlarmTests {
 						HealthIndicator.class);
 				JdbcTemplate jdbc = Monitored.jdbc(application);
 				jdbc.execute("CREATE TABLE picture (content BLOB)");
-				Monitored.until("all is archived",
+				Awaiting.until("all is archived",
 						() -> !new Archive(ArchiveStore.open("file:" + archive, Map.of())).historyIds().isEmpty()
 								&& lagging.value(application) == 0);
 				assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
@@ -57,8 +58,8 @@ class ArchiveAlarmTests {
 				assertThat(indicator.health().getDetails().get("problem")).asString().contains(archive.toString());
 				Files.move(away, archive);
 				lagging.awaitSilence(application);
-				Monitored.until("the gap is counted", () -> gap.value(application) > 0);
-				Monitored.until("health is UP", () -> indicator.health().getStatus().equals(Status.UP));
+				Awaiting.until("the gap is counted", () -> gap.value(application) > 0);
+				Awaiting.until("health is UP", () -> indicator.health().getStatus().equals(Status.UP));
 			});
 	}
 

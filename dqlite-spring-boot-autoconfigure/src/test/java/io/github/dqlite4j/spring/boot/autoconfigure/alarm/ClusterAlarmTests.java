@@ -64,14 +64,14 @@ class ClusterAlarmTests {
 			double before = changes.value(application);
 			NodeProcess first = leader();
 			first.pause();
-			Monitored.until("the change is counted", () -> changes.value(application) > before);
+			Awaiting.until("the change is counted", () -> changes.value(application) > before);
 			NodeProcess second = leader();
 			second.pause();
 			noQuorum.awaitFiring(application);
 			Monitored.awaitHealth(application, Status.DOWN, "");
 			assertThat(Monitored.gauge(application, "dqlite.cluster.leader.known")).isZero();
 			assertThat(Alarm.named("DqliteNoMeters").value(application)).as("the instance still reports").isNotNaN();
-			Monitored.until("nothing is known about writes",
+			Awaiting.until("nothing is known about writes",
 					() -> Double.isNaN(Monitored.gauge(application, "dqlite.cluster.stalled")));
 			first.resume();
 			second.resume();
@@ -97,9 +97,9 @@ class ClusterAlarmTests {
 			assertThat(lag(application, follower)).isGreaterThan(1000);
 			assertThat(lag(application, leader())).isZero();
 			follower.resume();
-			Monitored.until("it has caught up", () -> lag(application, follower) == 0);
+			Awaiting.until("it has caught up", () -> lag(application, follower) == 0);
 			administration().remove(id(follower));
-			Monitored.until("its meter is gone",
+			Awaiting.until("its meter is gone",
 					() -> application.getBean(MeterRegistry.class)
 						.find("dqlite.cluster.members.lag")
 						.tag("member", follower.address())
@@ -173,7 +173,7 @@ class ClusterAlarmTests {
 		Sql.execute(url, "CREATE TABLE note (number INTEGER)");
 		Monitored.application("nodes=" + addresses()).run((application) -> {
 			MeterRegistry meters = application.getBean(MeterRegistry.class);
-			Monitored.until("locks are counted", () -> meters.find("dqlite.cluster.lock.hold").meter() != null);
+			Awaiting.until("locks are counted", () -> meters.find("dqlite.cluster.lock.hold").meter() != null);
 			FunctionTimer holds = meters.get("dqlite.cluster.lock.hold").functionTimer();
 			NodeProcess first = leader();
 			write(url, 50, holds);
@@ -194,7 +194,7 @@ class ClusterAlarmTests {
 				Sql.execute(connection, "INSERT INTO note VALUES (1)");
 			}
 		}
-		Monitored.until(times + " more are counted", () -> holds.count() >= before + times);
+		Awaiting.until(times + " more are counted", () -> holds.count() >= before + times);
 	}
 
 	private void start(int count, String... arguments) throws Exception {

@@ -1,6 +1,5 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.alarm;
 
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -23,8 +22,6 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.S
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
-
-import static org.awaitility.Awaitility.await;
 
 /**
  * Applications with meters and health.
@@ -68,13 +65,9 @@ final class Monitored {
 	 */
 	static Health awaitHealth(ApplicationContext application, Status status, String problem) {
 		HealthIndicator indicator = application.getBean("dqliteHealthContributor", HealthIndicator.class);
-		return await().atMost(Awaiting.DEADLINE)
-			.until(indicator::health, (health) -> health.getStatus().equals(status)
-					&& String.valueOf(health.getDetails().get("problem")).contains(problem));
-	}
-
-	static void until(String what, Callable<Boolean> condition) {
-		await(what).atMost(Awaiting.DEADLINE).until(condition);
+		return Awaiting.value("the health is " + status + " with: " + problem, indicator::health,
+				(health) -> health.getStatus().equals(status)
+						&& String.valueOf(health.getDetails().get("problem")).contains(problem));
 	}
 
 }

@@ -73,7 +73,7 @@ class NodeAlarmTests {
 			for (int i = 0; i < 20; i++) {
 				jdbc.update("INSERT INTO picture VALUES (randomblob(200000))");
 			}
-			Monitored.until("there is a snapshot",
+			Awaiting.until("there is a snapshot",
 					() -> Monitored.gauge(application, "dqlite.node.snapshot.size") > MEBIBYTE);
 			assertThat(fires.call()).isFalse();
 			Path copies = Files.createDirectory(this.directory.resolve("data/copies"));
@@ -114,14 +114,14 @@ class NodeAlarmTests {
 		embedded().run((application) -> Monitored.jdbc(application).execute("CREATE TABLE note (text TEXT)"));
 		embedded("backup.directory=" + backups, "backup.schedule=* * * * * *").run((application) -> {
 			Callable<Boolean> overdue = () -> Instant.now().getEpochSecond() - missing.value(application) > 2;
-			Monitored.until("there is a recent backup", () -> !overdue.call());
+			Awaiting.until("there is a recent backup", () -> !overdue.call());
 			assertThat(failed.value(application)).isZero();
 			Awaiting.until("a file takes the place of the directory", () -> {
 				Files.move(backups, this.directory.resolve("moved" + System.nanoTime()));
 				return Files.exists(Files.createFile(backups));
 			});
-			Monitored.until("a backup fails", () -> failed.value(application) > 0);
-			Monitored.until("the newest is too old", overdue);
+			Awaiting.until("a backup fails", () -> failed.value(application) > 0);
+			Awaiting.until("the newest is too old", overdue);
 			assertThat(application.getBean("dqliteBackupHealthContributor", HealthIndicator.class).health().getStatus())
 				.isEqualTo(Monitored.WARNING);
 		});
@@ -145,7 +145,7 @@ class NodeAlarmTests {
 						+ certificates.certificate("root") + "&sslCert=" + certificates.certificate("late") + "&sslKey="
 						+ certificates.key("late");
 				assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(url, "SELECT 1"));
-				Monitored.until("the node warns", () -> log.getAll().contains(warning));
+				Awaiting.until("the node warns", () -> log.getAll().contains(warning));
 			});
 	}
 

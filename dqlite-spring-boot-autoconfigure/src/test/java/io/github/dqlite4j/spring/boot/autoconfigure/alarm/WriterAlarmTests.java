@@ -52,16 +52,16 @@ class WriterAlarmTests {
 		Alarm timeouts = Alarm.named("DqliteLockTimeouts");
 		embedded().run((application) -> {
 			MeterRegistry meters = application.getBean(MeterRegistry.class);
-			Monitored.until("locks are counted", () -> timeouts.value(application) == 0);
+			Awaiting.until("locks are counted", () -> timeouts.value(application) == 0);
 			String url = "jdbc:dqlite://" + application.getBean(LocalNode.class).address() + "/app?busyTimeout=100ms";
 			try (Connection holder = hold(application)) {
 				assertThatExceptionOfType(SQLException.class)
 					.isThrownBy(() -> Sql.execute(url, "INSERT INTO note VALUES (2)"));
-				Monitored.until("the timeout is counted", () -> timeouts.value(application) > 0);
-				Monitored.until("the lock ages", () -> Monitored.gauge(application, "dqlite.cluster.lock.age") > 0);
+				Awaiting.until("the timeout is counted", () -> timeouts.value(application) > 0);
+				Awaiting.until("the lock ages", () -> Monitored.gauge(application, "dqlite.cluster.lock.age") > 0);
 				holder.commit();
 			}
-			Monitored.until("the lock is free", () -> Monitored.gauge(application, "dqlite.cluster.lock.age") == 0);
+			Awaiting.until("the lock is free", () -> Monitored.gauge(application, "dqlite.cluster.lock.age") == 0);
 			FunctionTimer waits = meters.get("dqlite.cluster.lock.wait").functionTimer();
 			FunctionTimer holds = meters.get("dqlite.cluster.lock.hold").functionTimer();
 			assertThat(waits.count()).isPositive();
@@ -131,11 +131,11 @@ class WriterAlarmTests {
 								() -> Monitored.jdbc(application).update("INSERT INTO note VALUES (2)"),
 								(task) -> new Thread(task).start()));
 					}
-					Monitored.until("the alarm fires", () -> fires.test(application));
+					Awaiting.until("the alarm fires", () -> fires.test(application));
 					holder.commit();
 				}
 				assertThat(writers).allSatisfy((writer) -> assertThat(writer).succeedsWithin(Awaiting.DEADLINE));
-				Monitored.until("the alarm is silent", () -> !fires.test(application));
+				Awaiting.until("the alarm is silent", () -> !fires.test(application));
 			});
 	}
 

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,6 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests that 50 threads can nest transactions while writers fill the pool. The timeouts
@@ -84,7 +84,7 @@ class BusyPoolApplicationTests {
 		DataSourcePoolMetadata pool = new CompositeDataSourcePoolMetadataProvider(
 				context.getBeansOfType(DataSourcePoolMetadataProvider.class).values())
 			.getDataSourcePoolMetadata(context.getBean(DataSource.class));
-		await("a full pool").atMost(1, TimeUnit.MINUTES).until(() -> pool.getMax().equals(pool.getActive()));
+		Awaiting.until("a full pool", () -> pool.getMax().equals(pool.getActive()));
 	}
 
 	private static int count(JdbcClient jdbc, String pattern) {

@@ -8,7 +8,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -27,6 +26,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,14 +46,11 @@ import org.sqlite.SQLiteConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link DqliteBackupAutoConfiguration}, on the real engine.
  */
 class DqliteBackupAutoConfigurationTests {
-
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
 
 	@TempDir
 	private Path directory;
@@ -104,7 +101,8 @@ class DqliteBackupAutoConfigurationTests {
 		}
 		embedded().withPropertyValues("spring.datasource.dqlite.backup.schedule=1h").run((context) -> {
 			ScheduledBackup backup = context.getBean(ScheduledBackup.class);
-			await().atMost(DEADLINE).until(() -> backup.status().successes() == 1 && backup.status().problem() == null);
+			Awaiting.until("a backup is taken",
+					() -> backup.status().successes() == 1 && backup.status().problem() == null);
 			assertThat(backup.status().lastFile()).isRegularFile().hasParent(this.directory.resolve("backup"));
 			assertThat(context.getBean("dqliteBackupHealthContributor", HealthIndicator.class).health())
 				.satisfies((health) -> {
@@ -128,7 +126,7 @@ class DqliteBackupAutoConfigurationTests {
 					"spring.datasource.dqlite.versions.enabled=true")
 			.run((context) -> {
 				ScheduledBackup backup = context.getBean(ScheduledBackup.class);
-				await().atMost(DEADLINE).until(() -> backup.status().successes() == 1);
+				Awaiting.until("a backup is taken", () -> backup.status().successes() == 1);
 				BranchArchive archive = BranchArchive.unpack(
 						DatabaseBackup.branchesOf(Objects.requireNonNull(backup.status().lastFile())), this.directory);
 				assertThat(Sql.rows("jdbc:sqlite:" + archive.registry(), "SELECT name FROM tag")).containsExactly("v1");
@@ -146,8 +144,8 @@ class DqliteBackupAutoConfigurationTests {
 				.run((context) -> {
 					Sql.execute("jdbc:dqlite://" + leader.address() + "/app", "CREATE TABLE note (text TEXT)");
 					ScheduledBackup backup = context.getBean(ScheduledBackup.class);
-					await().atMost(DEADLINE)
-						.until(() -> String.valueOf(backup.status().problem()).contains("no backup yet"));
+					Awaiting.until("the missing backup is reported",
+							() -> String.valueOf(backup.status().problem()).contains("no backup yet"));
 					assertThat(backup.status().successes()).isZero();
 				});
 		}
@@ -162,7 +160,7 @@ class DqliteBackupAutoConfigurationTests {
 		}
 		embedded().withPropertyValues("spring.datasource.dqlite.backup.schedule=1h").run((context) -> {
 			ScheduledBackup backup = context.getBean(ScheduledBackup.class);
-			await().atMost(DEADLINE).until(() -> backup.status().successes() == 2);
+			Awaiting.until("both backups are taken", () -> backup.status().successes() == 2);
 			assertThat(this.directory.resolve("backup")).isDirectoryContaining("glob:**/app-*.db")
 				.isDirectoryContaining("glob:**/second-*.db");
 		});

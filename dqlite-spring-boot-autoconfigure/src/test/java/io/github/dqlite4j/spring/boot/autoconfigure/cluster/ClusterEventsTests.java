@@ -18,6 +18,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +32,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for cluster events and the eviction of connections, with three nodes.
@@ -80,8 +80,8 @@ class ClusterEventsTests {
 			ClusterObserver observer = context.getBean(ClusterObserver.class);
 			ClusterMonitor monitor = context.getBean(ClusterMonitor.class);
 			NodeAddress former = observer.leader(DEADLINE);
-			await("the leader is known").atMost(DEADLINE)
-				.until(() -> monitor.view() != null && former.equals(monitor.view().leader()));
+			Awaiting.until("the leader is known",
+					() -> monitor.view() != null && former.equals(monitor.view().leader()));
 			List<Connection> idle = new ArrayList<>();
 			Connection busy;
 			try (Connection used = pool.getConnection()) {
@@ -91,16 +91,16 @@ class ClusterEventsTests {
 				}
 				busy = used.unwrap(Connection.class);
 				administration().transferLeadership(otherVoter(former).id());
-				await().atMost(DEADLINE).until(() -> !events.of(LeaderChangedEvent.class).isEmpty());
+				Awaiting.until("the change is published", () -> !events.of(LeaderChangedEvent.class).isEmpty());
 				LeaderChangedEvent changed = events.of(LeaderChangedEvent.class).get(0);
 				assertThat(changed.previous()).isEqualTo(former);
 				assertThat(changed.leader()).isEqualTo(observer.leader(DEADLINE)).isNotEqualTo(former);
 				assertThat(changed.database()).isEqualTo("app");
-				await("idle connections are closed").atMost(DEADLINE)
-					.until(() -> idle.stream().allMatch(ClusterEventsTests::isClosed));
+				Awaiting.until("idle connections are closed", DEADLINE,
+						() -> idle.stream().allMatch(ClusterEventsTests::isClosed));
 				assertThat(busy.isClosed()).isFalse();
 			}
-			await("the connection that was in use is closed").atMost(DEADLINE).until(() -> isClosed(busy));
+			Awaiting.until("the connection that was in use is closed", DEADLINE, () -> isClosed(busy));
 			try (Connection connection = pool.getConnection()) {
 				assertThat(connection.isValid(10)).isTrue();
 			}
@@ -122,14 +122,15 @@ class ClusterEventsTests {
 		this.contextRunner.run((context) -> {
 			Listening events = context.getBean(Listening.class);
 			ClusterMonitor monitor = context.getBean(ClusterMonitor.class);
-			await().atMost(DEADLINE).until(() -> monitor.view() != null && monitor.view().members().size() == 3);
+			Awaiting.until("three members are known",
+					() -> monitor.view() != null && monitor.view().members().size() == 3);
 			administration().add(4711, new NodeAddress("127.0.0.1", 1));
-			await().atMost(DEADLINE).until(() -> events.of(MembershipChangedEvent.class).size() == 1);
+			Awaiting.until("the new member is published", () -> events.of(MembershipChangedEvent.class).size() == 1);
 			MembershipChangedEvent event = events.of(MembershipChangedEvent.class).get(0);
 			assertThat(event.added()).containsExactly(new NodeInfo(4711, "127.0.0.1:1", NodeRole.SPARE));
 			assertThat(event.members()).hasSize(4);
 			administration().remove(4711);
-			await().atMost(DEADLINE).until(() -> events.of(MembershipChangedEvent.class).size() == 2);
+			Awaiting.until("its removal is published", () -> events.of(MembershipChangedEvent.class).size() == 2);
 			assertThat(events.of(MembershipChangedEvent.class).get(1).removed()).extracting(NodeInfo::id)
 				.containsExactly(4711L);
 		});
@@ -143,12 +144,12 @@ class ClusterEventsTests {
 			observer.leader(DEADLINE);
 			this.nodes.get(1).close();
 			this.nodes.get(2).close();
-			await().atMost(DEADLINE).until(() -> events.of(QuorumLostEvent.class).size() == 1);
+			Awaiting.until("the loss is published", () -> events.of(QuorumLostEvent.class).size() == 1);
 			assertThat(events.of(QuorumLostEvent.class).get(0).reason()).contains("No leader was found",
 					this.nodes.get(1).address());
 			this.nodes.set(1,
 					DqliteNode.builder(this.directory.resolve("b")).networkLatency(Duration.ofMillis(100)).start());
-			await().atMost(DEADLINE).until(() -> events.of(QuorumRegainedEvent.class).size() == 1);
+			Awaiting.until("the return is published", () -> events.of(QuorumRegainedEvent.class).size() == 1);
 			assertThat(events.of(QuorumRegainedEvent.class).get(0).leader()).isEqualTo(observer.leader(DEADLINE));
 		});
 	}
@@ -170,7 +171,7 @@ class ClusterEventsTests {
 		int told = events[0].events.size();
 		this.nodes.forEach(DqliteNode::close);
 		assertThat(events[0].events).hasSize(told);
-		await().atMost(DEADLINE).until(() -> ofOtherContexts.containsAll(monitors()));
+		Awaiting.until("the monitor has ended", DEADLINE, () -> ofOtherContexts.containsAll(monitors()));
 	}
 
 	private static Set<Thread> monitors() {

@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -20,7 +21,6 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link LeaderOnly}, with two instances of an application.
@@ -50,17 +50,17 @@ class LeaderOnlyTests {
 				.run((other) -> {
 					AtomicInteger runs = one.getBean(Housekeeping.class).runs();
 					AtomicInteger otherRuns = other.getBean(Housekeeping.class).runs();
-					await().atMost(DEADLINE).until(() -> runs.get() > 2);
+					Awaiting.until("it runs on the leader", () -> runs.get() > 2);
 					assertThat(otherRuns).hasValue(0);
 					new ClusterAdministration(List.of(first.address()), DEADLINE).transferLeadership(0);
-					await().atMost(DEADLINE).until(() -> otherRuns.get() > 0);
+					Awaiting.until("it runs on the next leader", () -> otherRuns.get() > 0);
 					// a run that began before the transfer may still be under way
 					Housekeeping former = one.getBean(Housekeeping.class);
 					int ticks = former.ticks();
-					await().atMost(DEADLINE).until(() -> former.ticks() > ticks);
+					Awaiting.until("the former leader ticks", () -> former.ticks() > ticks);
 					int before = runs.get();
 					int otherBefore = otherRuns.get();
-					await().atMost(DEADLINE).until(() -> otherRuns.get() > otherBefore + 2);
+					Awaiting.until("it goes on running", () -> otherRuns.get() > otherBefore + 2);
 					assertThat(runs).hasValue(before);
 				});
 		});

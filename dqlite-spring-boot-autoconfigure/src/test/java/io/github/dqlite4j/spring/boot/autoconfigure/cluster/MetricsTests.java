@@ -2,7 +2,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 import javax.sql.DataSource;
@@ -14,6 +13,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.spring.boot.autoconfigure.alarm.Alarm;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Tmpfs;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -33,14 +33,11 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the meters of the cluster, the node and the backups, on the real engine.
  */
 class MetricsTests {
-
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
 
 	private static final double MEBIBYTE = 1024 * 1024;
 
@@ -62,9 +59,9 @@ class MetricsTests {
 				// the engine creates its files at the first write
 				new JdbcTemplate(context.getBean(DataSource.class)).execute("CREATE TABLE note (text TEXT)");
 				System.gc();
-				await().atMost(DEADLINE).until(() -> gauge(meters, "dqlite.cluster.leader.known") == 1);
-				await().atMost(DEADLINE)
-					.until(() -> meters.get("dqlite.cluster.members").tag("role", "voter").gauge().value() == 1);
+				Awaiting.until("the leader is known", () -> gauge(meters, "dqlite.cluster.leader.known") == 1);
+				Awaiting.until("the voter is counted",
+						() -> meters.get("dqlite.cluster.members").tag("role", "voter").gauge().value() == 1);
 				assertThat(meters.get("dqlite.cluster.members").tag("role", "spare").gauge().value()).isZero();
 				assertThat(meters.get("dqlite.cluster.leader.changes").functionCounter().count()).isZero();
 				assertThat(gauge(meters, "dqlite.node.leader")).isEqualTo(1);
@@ -94,7 +91,7 @@ class MetricsTests {
 				for (int i = 0; i < 11; i++) {
 					jdbc.update("INSERT INTO note VALUES (?)", "x".repeat((int) MEBIBYTE));
 				}
-				await().atMost(DEADLINE).ignoreExceptions().untilAsserted(() -> {
+				Awaiting.untilAsserted("the meters show the data", () -> {
 					assertThat(gauge(meters, "dqlite.cluster.data.size") / MEBIBYTE).isBetween(11.0, 11.2);
 					assertThat(Alarm.named("DqliteFullDatabase").value(context) / MEBIBYTE).isBetween(0.8, 1.0);
 					assertThat(gauge(meters, "dqlite.cluster.data.quota") / MEBIBYTE).isEqualTo(12);
@@ -108,7 +105,7 @@ class MetricsTests {
 						.containsEntry("dataQuota", 12L << 20);
 				});
 				jdbc.execute("DELETE FROM note");
-				await().atMost(DEADLINE).until(() -> health.health().getStatus().getCode().equals("UP"));
+				Awaiting.until("the health is UP", () -> health.health().getStatus().getCode().equals("UP"));
 			});
 	}
 

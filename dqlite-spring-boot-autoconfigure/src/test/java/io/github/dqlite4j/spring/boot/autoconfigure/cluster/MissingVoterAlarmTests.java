@@ -2,7 +2,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -26,7 +25,6 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.S
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Evaluates the alert rule {@code DqliteMissingVoter} on three nodes.
@@ -102,7 +100,7 @@ class MissingVoterAlarmTests {
 	}
 
 	private static void awaitValue(Gauge gauge, int value) {
-		await(gauge.getId() + " is " + value).atMost(Duration.ofMinutes(1)).until(() -> gauge.value() == value);
+		Awaiting.until(gauge.getId() + " is " + value, () -> gauge.value() == value);
 	}
 
 }

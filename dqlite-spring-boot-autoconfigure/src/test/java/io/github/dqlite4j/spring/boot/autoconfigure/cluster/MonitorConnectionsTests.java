@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.leader.internal.KeptConnections;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Relay;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the connections that the {@link ClusterMonitor} keeps between its polls.
@@ -30,6 +30,8 @@ import static org.awaitility.Awaitility.await;
 class MonitorConnectionsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private static final Duration PROMPTLY = Duration.ofSeconds(10);
 
 	private final List<Link> accepted = new CopyOnWriteArrayList<>();
 
@@ -71,13 +73,13 @@ class MonitorConnectionsTests {
 		monitor.afterEachProbe((result) -> polls.incrementAndGet());
 		monitor.start();
 		try {
-			await().atMost(Duration.ofMinutes(1)).until(() -> polls.get() >= 20);
+			Awaiting.until("the monitor has polled", () -> polls.get() >= 20);
 		}
 		finally {
 			monitor.stop();
 		}
 		assertThat(this.accepted.size()).isLessThan(polls.get());
-		await().until(() -> this.relay.links().isEmpty());
+		Awaiting.until("the connections are closed", PROMPTLY, () -> this.relay.links().isEmpty());
 	}
 
 	@Test
@@ -97,15 +99,16 @@ class MonitorConnectionsTests {
 	@Test
 	void connectionIsReplacedAfterItsLifetime() {
 		try (KeptConnections kept = new KeptConnections(Duration.ofMillis(300))) {
-			await().until(() -> this.observer.keeping(kept).status(this.address, TIMEOUT).isPresent()
-					&& this.accepted.size() > 1);
+			Awaiting.until("another connection is opened", PROMPTLY,
+					() -> this.observer.keeping(kept).status(this.address, TIMEOUT).isPresent()
+							&& this.accepted.size() > 1);
 		}
 	}
 
 	@Test
 	void otherCallersKeepNoConnection() throws IOException {
 		this.observer.status(this.address, TIMEOUT);
-		await().until(() -> this.relay.links().isEmpty());
+		Awaiting.until("the connection is closed", PROMPTLY, () -> this.relay.links().isEmpty());
 	}
 
 	@Test
@@ -114,7 +117,7 @@ class MonitorConnectionsTests {
 		assertThat(inspection.state().members()).hasSize(1);
 		assertThat(inspection.report()).isPresent();
 		assertThat(this.accepted).hasSize(1);
-		await().until(() -> this.relay.links().isEmpty());
+		Awaiting.until("the connection is closed", PROMPTLY, () -> this.relay.links().isEmpty());
 	}
 
 	private static final class Link implements Relay.Link {

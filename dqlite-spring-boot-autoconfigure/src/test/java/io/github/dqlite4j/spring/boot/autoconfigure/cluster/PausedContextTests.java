@@ -1,11 +1,10 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
-import java.time.Duration;
-
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -19,15 +18,12 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestContextManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for cached test contexts, which Spring Framework pauses since 7.0 while another
  * context is used. Both contexts have the same data directory.
  */
 class PausedContextTests {
-
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
 
 	@Test
 	void pausedContextWorksAgainAfterItsRestart() throws Exception {
@@ -47,8 +43,8 @@ class PausedContextTests {
 		assertThat(second.getBean(ClusterMonitor.class).isRunning()).isFalse();
 		assertThat(jdbc(first).sql("SELECT count(*) FROM note").query(Integer.class).single()).isEqualTo(2);
 		ClusterMonitor monitor = first.getBean(ClusterMonitor.class);
-		await("the cluster is watched again").atMost(DEADLINE)
-			.until(() -> monitor.view() != null && monitor.view().members().size() == 1);
+		Awaiting.until("the cluster is watched again",
+				() -> monitor.view() != null && monitor.view().members().size() == 1);
 		use(SecondAgainAndNoMore.class);
 		assertThat(jdbc(use(FirstAgain.class)).sql("SELECT count(*) FROM note").query(Integer.class).single())
 			.isEqualTo(2);

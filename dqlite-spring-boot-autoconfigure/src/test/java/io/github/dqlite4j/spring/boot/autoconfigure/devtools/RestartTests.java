@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileCopyUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for Boot's developer tools, which restart the application in the same process
@@ -29,8 +28,6 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 class RestartTests {
-
-	private static final Duration DEADLINE = Duration.ofMinutes(4);
 
 	private static final Pattern STARTED = Pattern.compile(RestartedApplication.STARTED
 			+ "\\[(?<starts>.*)] on (?<node>\\S+) by (?<loader>\\w+), threads (?<threads>.*)");
@@ -53,7 +50,7 @@ class RestartTests {
 		}
 		finally {
 			process.toHandle().destroy();
-			await("the process ends").atMost(DEADLINE).until(() -> !process.isAlive());
+			Awaiting.until("the process ends", () -> !process.isAlive());
 		}
 		String output = Files.readString(log);
 		List<Matcher> starts = starts(output);
@@ -67,7 +64,7 @@ class RestartTests {
 	}
 
 	private static void awaitStart(int number, Path log, Process process) {
-		await("start " + number).atMost(DEADLINE).pollInterval(Duration.ofMillis(50)).until(() -> {
+		Awaiting.until("start " + number, () -> {
 			String output = Files.readString(log);
 			assertThat(process.isAlive()).as(output).isTrue();
 			return starts(output).size() == number;

@@ -10,6 +10,7 @@ import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Relay;
@@ -53,7 +55,6 @@ import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the documented {@code @Retryable} with the starter's pool, when the process
@@ -123,7 +124,8 @@ class KilledLeaderTests {
 		start(access).transact((attempt) -> {
 			addCoin();
 			killLeaderIn(attempt);
-			await().atMost(DEADLINE).ignoreExceptions().until(() -> coins() == 0);
+			// as another client, which needs another thread
+			CompletableFuture.runAsync(() -> Awaiting.until("there is a leader again", () -> coins() == 0)).join();
 		});
 		assertOutcome(2, 1);
 	}
@@ -275,20 +277,15 @@ class KilledLeaderTests {
 	}
 
 	private static NodeProcess leader() {
-		String leader = await().atMost(DEADLINE)
-			.ignoreExceptions()
-			.until(() -> administration().leader().toString(), (address) -> !address.isEmpty());
+		String leader = Awaiting.value("there is a leader", () -> administration().leader().toString(),
+				(address) -> !address.isEmpty());
 		return nodes.stream().filter((node) -> node.address().equals(leader)).findFirst().orElseThrow();
 	}
 
 	private static void restartNodes() {
 		nodes.parallelStream().filter((node) -> !node.isAlive()).forEach(NodeProcess::restart);
-		await().atMost(DEADLINE)
-			.ignoreExceptions()
-			.until(() -> administration().members()
-				.stream()
-				.filter((node) -> node.role() == NodeRole.VOTER)
-				.count() == 3);
+		Awaiting.until("all nodes vote",
+				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
 	}
 
 	private static ClusterAdministration administration() {

@@ -32,7 +32,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * What health, the endpoint and the log of a sound instance say about another voter.
@@ -102,16 +101,14 @@ class FailingVoterTests {
 
 	private static void awaitState(ApplicationContext application, String member, String state, String status) {
 		HealthIndicator indicator = application.getBean("dqliteHealthContributor", HealthIndicator.class);
-		await().atMost(Awaiting.DEADLINE)
-			.until(indicator::health,
-					(health) -> health.getStatus().getCode().equals(status)
-							&& health.getDetails().get("members") instanceof Map<?, ?> members
-							&& state.equals(members.get(member)));
-		await().atMost(Awaiting.DEADLINE)
-			.until(application.getBean(DqliteEndpoint.class)::cluster,
-					(cluster) -> (cluster.warning() == null) == status.equals("UP") && cluster.nodes()
-						.stream()
-						.anyMatch((node) -> node.address().equals(member) && node.state().equals(state)));
+		Awaiting.value("the health shows " + state, indicator::health,
+				(health) -> health.getStatus().getCode().equals(status)
+						&& health.getDetails().get("members") instanceof Map<?, ?> members
+						&& state.equals(members.get(member)));
+		Awaiting.value("the endpoint shows " + state, application.getBean(DqliteEndpoint.class)::cluster,
+				(cluster) -> (cluster.warning() == null) == status.equals("UP") && cluster.nodes()
+					.stream()
+					.anyMatch((node) -> node.address().equals(member) && node.state().equals(state)));
 	}
 
 }

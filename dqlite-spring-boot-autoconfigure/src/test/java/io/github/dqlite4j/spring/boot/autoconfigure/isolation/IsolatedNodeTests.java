@@ -9,6 +9,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A crash of the engine in a separate process does not stop the application.
@@ -53,16 +53,15 @@ class IsolatedNodeTests {
 			assertThat(child.onExit().get(DEADLINE.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)).isNotNull();
 			assertThat(jdbc.queryForObject("SELECT text FROM note", String.class)).isEqualTo("kept");
 			jdbc.update("INSERT INTO note VALUES (?)", "new");
-			await().atMost(DEADLINE)
-				.untilAsserted(() -> assertThat(health(context.getBean(HealthIndicator.class)).getStatus())
-					.isEqualTo(Status.UP));
+			Awaiting.untilAsserted("the health is UP",
+					() -> assertThat(health(context.getBean(HealthIndicator.class)).getStatus()).isEqualTo(Status.UP));
 			// the node may respond shortly before its supervisor notices
-			await().atMost(DEADLINE)
-				.untilAsserted(() -> assertThat(context.getBean(NodeStatus.class).describe())
-					.startsWith("in process " + children().get(0).pid())
-					.contains("restarts: 1", "ended by signal 6"));
+			Awaiting.untilAsserted("the restart is reported",
+					() -> assertThat(context.getBean(NodeStatus.class).describe())
+						.startsWith("in process " + children().get(0).pid())
+						.contains("restarts: 1", "ended by signal 6"));
 		});
-		await("the node's process has ended").atMost(DEADLINE).until(() -> children().isEmpty());
+		Awaiting.until("the node's process has ended", () -> children().isEmpty());
 	}
 
 	private static Health health(HealthIndicator indicator) {

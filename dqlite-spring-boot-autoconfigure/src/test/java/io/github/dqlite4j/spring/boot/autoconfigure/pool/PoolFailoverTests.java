@@ -20,6 +20,7 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +48,6 @@ import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for all supported pools on three nodes when the leader changes.
@@ -142,7 +142,7 @@ class PoolFailoverTests {
 			}
 			assertThat(isClosed(spare)).isFalse();
 			transferLeadership();
-			await("the spare connection is closed").atMost(DEADLINE).until(() -> isClosed(spare));
+			Awaiting.until("the spare connection is closed", DEADLINE, () -> isClosed(spare));
 		});
 	}
 
@@ -169,8 +169,8 @@ class PoolFailoverTests {
 				}
 				transferLeadership();
 				used.createStatement().execute("SELECT 1");
-				await("idle connections are closed").atMost(DEADLINE)
-					.until(() -> idle.stream().allMatch(PoolFailoverTests::isClosed));
+				Awaiting.until("idle connections are closed", DEADLINE,
+						() -> idle.stream().allMatch(PoolFailoverTests::isClosed));
 			}
 		});
 	}
@@ -183,8 +183,8 @@ class PoolFailoverTests {
 		}
 		assertThat(idle).doesNotHaveDuplicates().noneMatch(PoolFailoverTests::isClosed);
 		transferLeadership();
-		await("idle connections are closed").atMost(DEADLINE)
-			.until(() -> idle.stream().allMatch(PoolFailoverTests::isClosed));
+		Awaiting.until("idle connections are closed", DEADLINE,
+				() -> idle.stream().allMatch(PoolFailoverTests::isClosed));
 	}
 
 	@ParameterizedTest
@@ -200,13 +200,13 @@ class PoolFailoverTests {
 					idle.add(physical(other));
 				}
 				transferLeadership();
-				await("the pool has replaced its connections").atMost(DEADLINE).until(() -> isClosed(idle.get(0)));
+				Awaiting.until("the pool has replaced its connections", DEADLINE, () -> isClosed(idle.get(0)));
 			}
 			try (Connection next = pool.getConnection()) {
 				assertThat(physical(next)).isNotSameAs(busy);
 				assertThat(next.isValid(10)).isTrue();
 			}
-			await().atMost(DEADLINE).until(() -> isClosed(busy));
+			Awaiting.until("the returned connection is closed", DEADLINE, () -> isClosed(busy));
 		});
 	}
 
@@ -226,10 +226,10 @@ class PoolFailoverTests {
 				idle = physical(other);
 			}
 			transferLeadership();
-			await("the eviction has begun").atMost(DEADLINE).until(() -> isClosed(idle) || evictionWaits());
+			Awaiting.until("the eviction has begun", DEADLINE, () -> isClosed(idle) || evictionWaits());
 			assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(used::close)
 				.withMessageContaining("Do not act on it");
-			await("the idle connection is closed").atMost(DEADLINE).until(() -> isClosed(idle));
+			Awaiting.until("the idle connection is closed", DEADLINE, () -> isClosed(idle));
 			jdbc.update("INSERT INTO payment VALUES ('next')");
 			assertThat(jdbc.queryForList("SELECT * FROM payment", String.class)).containsExactly("next");
 		});
@@ -286,7 +286,7 @@ class PoolFailoverTests {
 		String leader = administration.leader().toString();
 		DqliteNode next = nodes.stream().filter((node) -> !node.address().equals(leader)).findFirst().orElseThrow();
 		administration.transferLeadership(next.id());
-		await().atMost(DEADLINE).until(() -> administration.leader().toString().equals(next.address()));
+		Awaiting.until("the next node leads", () -> administration.leader().toString().equals(next.address()));
 	}
 
 	private static Connection physical(Connection connection) throws SQLException {

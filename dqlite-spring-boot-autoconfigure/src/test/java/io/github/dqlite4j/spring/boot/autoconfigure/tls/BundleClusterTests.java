@@ -3,7 +3,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.tls;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +12,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for applications with an SSL bundle: every connection is encrypted.
@@ -35,8 +34,6 @@ import static org.awaitility.Awaitility.await;
 @Timeout(120)
 @Tag("slow")
 class BundleClusterTests {
-
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
 
 	@TempDir
 	static Path certificateDirectory;
@@ -82,7 +79,8 @@ class BundleClusterTests {
 		ConfigurableApplicationContext application = start("node.data-dir=" + this.directory);
 		DqliteEndpoint endpoint = new DqliteEndpoint(application.getBeanProvider(ClusterObserver.class),
 				application.getBeanProvider(LocalNode.class));
-		var cluster = await().atMost(DEADLINE).until(endpoint::cluster, (found) -> found.problem() == null);
+		var cluster = Awaiting.value("the endpoint has no problem", endpoint::cluster,
+				(found) -> found.problem() == null);
 		assertThat(cluster.leader()).isEqualTo(address(application));
 		assertThat(application.getBean(HikariDataSource.class).getJdbcUrl())
 			.isEqualTo("jdbc:dqlite://" + address(application) + "/app?ssl=true");
@@ -94,13 +92,12 @@ class BundleClusterTests {
 		ConfigurableApplicationContext application = start("node.data-dir=" + this.directory.resolve("data"),
 				"backup.directory=" + backups, "backup.schedule=1s");
 		application.getBean(JdbcTemplate.class).execute("CREATE TABLE note (text TEXT)");
-		await().atMost(DEADLINE)
-			.untilAsserted(
-					() -> assertThat(health(application, "dqliteHealthContributor").getStatus()).isEqualTo(Status.UP));
-		await().atMost(DEADLINE).untilAsserted(() -> assertThat(backups).isDirectoryContaining("glob:**.db"));
-		await().atMost(DEADLINE)
-			.untilAsserted(() -> assertThat(health(application, "dqliteBackupHealthContributor").getDetails())
-				.containsKey("newest"));
+		Awaiting.untilAsserted("the health is UP",
+				() -> assertThat(health(application, "dqliteHealthContributor").getStatus()).isEqualTo(Status.UP));
+		Awaiting.untilAsserted("a backup is taken", () -> assertThat(backups).isDirectoryContaining("glob:**.db"));
+		Awaiting.untilAsserted("the health shows the backup",
+				() -> assertThat(health(application, "dqliteBackupHealthContributor").getDetails())
+					.containsKey("newest"));
 	}
 
 	private static Health health(ConfigurableApplicationContext application, String name) {

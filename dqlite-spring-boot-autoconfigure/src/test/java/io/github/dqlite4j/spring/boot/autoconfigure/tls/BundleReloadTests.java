@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +25,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the renewal of certificates while the application runs. Boot watches the
@@ -36,8 +35,6 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class BundleReloadTests {
-
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
 
 	@TempDir
 	static Path certificateDirectory;
@@ -73,13 +70,9 @@ class BundleReloadTests {
 		connect(application, "before", "old").close();
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> connect(application, "after", "old"));
 		certificates.trust("roots", "old", "new");
-		await().atMost(DEADLINE)
-			.ignoreExceptionsInstanceOf(SQLException.class)
-			.untilAsserted(() -> connect(application, "after", "old").close());
+		Awaiting.untilAsserted("the new authority is trusted", () -> connect(application, "after", "old").close());
 		certificates.replace("mine", "after");
-		await().atMost(DEADLINE)
-			.ignoreExceptionsInstanceOf(SQLException.class)
-			.untilAsserted(() -> connect(application, "after", "new").close());
+		Awaiting.untilAsserted("the new certificate is used", () -> connect(application, "after", "new").close());
 		assertThat(output).contains("SSL bundle 'dqlite' was updated; new dqlite connections use");
 		// to a node that only trusts the new authority, and to which this one connects
 		ConfigurableApplicationContext second = this.applications.start(certificates.bundle("dqlite", "after", "new"),
@@ -95,10 +88,9 @@ class BundleReloadTests {
 	void unusableCertificateIsIgnored(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext application = start();
 		certificates.replaceKey("mine", "after");
-		await().atMost(DEADLINE)
-			.untilAsserted(() -> assertThat(output)
-				.contains("SSL bundle 'dqlite' was updated, but its new content can't be used")
-				.contains("the private key does not match the certificate"));
+		Awaiting.untilAsserted("the content is refused",
+				() -> assertThat(output).contains("SSL bundle 'dqlite' was updated, but its new content can't be used")
+					.contains("the private key does not match the certificate"));
 		connect(application, "before", "old").close();
 	}
 
@@ -106,10 +98,9 @@ class BundleReloadTests {
 	void certificateThatOthersWouldRejectIsIgnored(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext application = start();
 		certificates.replace("mine", "elsewhere");
-		await().atMost(DEADLINE)
-			.untilAsserted(() -> assertThat(output)
-				.contains("SSL bundle 'dqlite' was updated, but its new content can't be used")
-				.contains("its certificate was rejected: No subject alternative names"));
+		Awaiting.untilAsserted("the content is refused",
+				() -> assertThat(output).contains("SSL bundle 'dqlite' was updated, but its new content can't be used")
+					.contains("its certificate was rejected: No subject alternative names"));
 		connect(application, "before", "old").close();
 	}
 
@@ -121,9 +112,7 @@ class BundleReloadTests {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> connect(application, "after", "new"));
 		certificates.trust("roots", "old", "new");
 		certificates.replace("mine", "after");
-		await().atMost(DEADLINE)
-			.ignoreExceptionsInstanceOf(SQLException.class)
-			.untilAsserted(() -> connect(application, "after", "new").close());
+		Awaiting.untilAsserted("the new certificate is used", () -> connect(application, "after", "new").close());
 		application.getBean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
 		jdbc.update("INSERT INTO note VALUES ('encrypted')");
 	}
@@ -139,9 +128,7 @@ class BundleReloadTests {
 		this.applications.stop(first);
 		certificates.trust("roots", "old", "new");
 		certificates.replace("mine", "after");
-		await().atMost(DEADLINE)
-			.ignoreExceptionsInstanceOf(SQLException.class)
-			.untilAsserted(() -> connect(second, "after", "new").close());
+		Awaiting.untilAsserted("the new certificate is used", () -> connect(second, "after", "new").close());
 		assertThat(second.getBean(JdbcTemplate.class).queryForObject("SELECT 1", Integer.class)).isOne();
 	}
 

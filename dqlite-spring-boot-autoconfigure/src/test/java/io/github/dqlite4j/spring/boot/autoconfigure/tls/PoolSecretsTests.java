@@ -30,7 +30,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for a pool whose client certificate has a password in the URL. The password must
@@ -101,8 +100,8 @@ class PoolSecretsTests {
 				.containsExactly(proxy.address());
 			DqliteEndpoint endpoint = new DqliteEndpoint(context.getBeanProvider(ClusterObserver.class),
 					context.getBeanProvider(LocalNode.class));
-			var cluster = await().atMost(Awaiting.DEADLINE)
-				.until(endpoint::cluster, (found) -> found.problem() == null && found.sqliteVersion() != null);
+			var cluster = Awaiting.value("the endpoint has no problem", endpoint::cluster,
+					(found) -> found.problem() == null && found.sqliteVersion() != null);
 			assertThat(cluster.sqliteVersion()).startsWith("3.");
 			assertThat(cluster.leader()).isEqualTo(proxy.address());
 		});

@@ -12,7 +12,6 @@ import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.testing.Awaiting;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,7 +58,7 @@ class SecretPropertyTests {
 		assertThatThrownBy(() -> DriverManager.getConnection(url)).hasMessageContaining("give the secret");
 		assertThatThrownBy(() -> DriverManager.getConnection(url, "", ClusterSecret.generate().text()))
 			.hasMessageContaining("does not have this secret");
-		Awaitility.await().untilAsserted(() -> assertThat(output).contains("has another secret"));
+		Awaiting.untilAsserted("the refusal is logged", () -> assertThat(output).contains("has another secret"));
 		assertThat(ProcessHandle.current().children().map((child) -> child.info().toString())).isNotEmpty()
 			.noneMatch(ClusterSecret::isIn);
 		assertThat(output).doesNotContain(this.secret);

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.tls;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +13,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.boot.SpringApplication;
@@ -26,8 +25,6 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-
-import static org.awaitility.Awaitility.await;
 
 /**
  * Starts applications with a pool and, by default, a node. Stops them after the test in
@@ -65,9 +62,7 @@ final class TlsApplications implements AfterEachCallback {
 	 */
 	static ClusterState observe(ApplicationContext application) {
 		ClusterObserver observer = application.getBean(ClusterObserver.class);
-		return await().atMost(Duration.ofMinutes(1))
-			.ignoreExceptionsInstanceOf(IOException.class)
-			.until(observer::observe, Objects::nonNull);
+		return Awaiting.value("the cluster is observed", observer::observe, Objects::nonNull);
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -40,7 +41,6 @@ import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the commit of migrated data.
@@ -83,7 +83,7 @@ class MigrationCommitTests {
 			other.setAutoCommit(false);
 			Sql.execute(other, "CREATE TABLE note (id INTEGER PRIMARY KEY)");
 			locked.complete(true);
-			await().during(Duration.ofSeconds(3)).until(() -> !commit.isDone());
+			assertThat(Awaiting.holdsWithin(Duration.ofSeconds(3), commit::isDone)).isFalse();
 			other.commit();
 			commit.get(60, TimeUnit.SECONDS);
 			assertThat(Sql.rows(url, "SELECT message FROM dolt_log").get(0)).startsWith("Migrations");
@@ -221,10 +221,10 @@ class MigrationCommitTests {
 				Sql.execute(other, "INSERT INTO DATABASECHANGELOG VALUES ('two', 2)");
 				commit = CompletableFuture.runAsync(() -> new LiquibaseCommit(() -> new DriverManagerDataSource(url))
 					.postProcessAfterInitialization(new SpringLiquibase(), "liquibase"));
-				await().during(Duration.ofSeconds(3)).until(() -> !commit.isDone());
+				assertThat(Awaiting.holdsWithin(Duration.ofSeconds(3), commit::isDone)).isFalse();
 				other.commit();
 			}
-			await().atMost(Duration.ofSeconds(60)).until(commit::isDone);
+			Awaiting.until("the commit has ended", commit::isDone);
 			commit.get();
 			List<String> log = Sql.rows(url, "SELECT message FROM dolt_log");
 			assertThat(log.get(0)).startsWith("Change sets up to");
