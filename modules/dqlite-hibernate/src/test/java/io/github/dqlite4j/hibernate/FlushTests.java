@@ -3,7 +3,6 @@ package io.github.dqlite4j.hibernate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -61,8 +60,7 @@ class FlushTests {
 	@ValueSource(booleans = { false, true })
 	void insertsUpdatesAndDeletesInOneRoundTrip(boolean hasWritten, TestDatabase database) throws Exception {
 		String node = database.url().split("/")[2];
-		try (Relay<Turns> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> Relay.socketAddress(node),
-				Turns::new);
+		try (Relay<Turns> relay = Relay.to(node, Turns::new);
 				SessionFactory factory = FlushModel.create(database, Map.of("hibernate.connection.url",
 						database.url(true).replace(node, relay.address()) + "&allowedNodes="))) {
 			factory.inTransaction((session) -> plant(session, 0));
@@ -86,8 +84,7 @@ class FlushTests {
 	@Test
 	void joinsAnUpdateAgainAfterItHasLostItsNode(TestDatabase database) throws Exception {
 		String node = database.url().split("/")[2];
-		try (Relay<Turns> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> Relay.socketAddress(node),
-				Turns::new);
+		try (Relay<Turns> relay = Relay.to(node, Turns::new);
 				SessionFactory factory = FlushModel.create(database, Map.of("hibernate.connection.url",
 						database.url(true).replace(node, relay.address()) + "&allowedNodes=&replay=false"))) {
 			factory.inTransaction((session) -> plant(session, 0));

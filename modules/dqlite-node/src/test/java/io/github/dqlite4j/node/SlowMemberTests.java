@@ -3,8 +3,6 @@ package io.github.dqlite4j.node;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -52,9 +50,7 @@ class SlowMemberTests {
 	void standbyThatStaysBehindReplacesADeadVoter() throws Exception {
 		String dying = FreePort.address();
 		String slow = FreePort.address();
-		try (CuttingProxy toDying = new CuttingProxy(dying);
-				Relay<SlowLink> toSlow = new Relay<>(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-						() -> Relay.socketAddress(slow), SlowLink::new)) {
+		try (CuttingProxy toDying = new CuttingProxy(dying); Relay<SlowLink> toSlow = Relay.to(slow, SlowLink::new)) {
 			DqliteNode leader = start(builder());
 			start(builder());
 			start(builder().address(toDying.address()).bind(dying));
@@ -136,11 +132,6 @@ class SlowMemberTests {
 				node.write(first);
 				node.write(rest);
 			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}

@@ -3,7 +3,6 @@ package io.github.dqlite4j.alter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -48,8 +47,7 @@ class InterruptedRebuildTests {
 				"insert into p (n) with recursive s (i) as (select 1 union all select i + 1 from s limit 1000) select i from s",
 				"insert into c select id from p");
 		NodeProcess leader = cluster.leader();
-		try (Relay<FatalLink> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0),
-				() -> Relay.socketAddress(leader.address()), () -> new FatalLink(leader, request, answered));
+		try (Relay<FatalLink> relay = Relay.to(leader.address(), () -> new FatalLink(leader, request, answered));
 				Connection connection = DriverManager
 					.getConnection("jdbc:dqlite://" + relay.address() + "/db?allowedNodes=&leaderTimeout=10s")) {
 			SQLException failure = catchThrowableOfType(SQLException.class, () -> Sql.execute(connection, ALTER));

@@ -4,7 +4,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -144,8 +143,7 @@ class EncryptedLinkTests {
 			random.nextBytes(bytes);
 			values.add(HexFormat.of().formatHex(bytes));
 		}
-		try (Relay<Shredder> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0),
-				() -> Relay.socketAddress(node.node().address()), () -> new Shredder(seed));
+		try (Relay<Shredder> relay = Relay.to(node.node().address(), () -> new Shredder(seed));
 				RawClient client = client(relay.address())) {
 			FutureTask<Object> sending = new FutureTask<>(() -> {
 				for (String value : values) {
@@ -179,11 +177,6 @@ class EncryptedLinkTests {
 				node.write(bytes, 0, count);
 				LockSupport.parkNanos(random.nextInt(200_000));
 			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}

@@ -88,9 +88,4 @@ final class EntryGate implements Relay.Link {
 		return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
 	}
 
-	@Override
-	public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-		node.transferTo(client);
-	}
-
 }

@@ -69,8 +69,7 @@ class ForgottenReceiptTests {
 	@BeforeEach
 	void startNode() throws Exception {
 		this.node = this.nodes.launch("--snapshot-threshold", "8", "--snapshot-trailing", "" + TRAILING).awaitReady();
-		this.relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(this.node.address()),
-				this.trap::link);
+		this.relay = Relay.to(this.node.address(), this.trap::link);
 		this.url = "jdbc:dqlite://" + this.relay.address() + "/app?allowedNodes=";
 		Sql.execute(this.url, "CREATE TABLE t (v)", "CREATE TABLE other (v)");
 	}

@@ -76,8 +76,7 @@ class ReceiptTests {
 	}
 
 	private void connectTo(NodeProcess node) throws Exception {
-		this.relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node.address()),
-				this.trap::link);
+		this.relay = Relay.to(node.address(), this.trap::link);
 		this.url = "jdbc:dqlite://" + this.relay.address() + "/db" + databases++ + "?allowedNodes=";
 		this.connection = DriverManager.getConnection(this.url);
 		Sql.execute(this.connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v CHECK (v <> 'bad'))",

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -16,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.Message;
 import io.github.dqlite4j.testing.Relay;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +23,6 @@ import org.jspecify.annotations.Nullable;
  * connection, and the node does not notice when the client closes it.
  */
 final class RequestTrap {
-
-	private static final int WORD = 8;
-
-	private static final int TYPE = 4;
 
 	private static final int CONNECT = 11;
 
@@ -145,29 +140,29 @@ final class RequestTrap {
 
 		@Override
 		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
-			// the version of the protocol
-			node.write(client.readNBytes(WORD));
-			for (byte[] head = client.readNBytes(WORD); head.length == WORD; head = client.readNBytes(WORD)) {
-				byte[] body = client.readNBytes(WORD * ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt());
-				head[TYPE] = (head[TYPE] == OUTCOME && RequestTrap.this.hidesReceipts) ? UNKNOWN : head[TYPE];
-				byte[] request = ByteBuffer.allocate(WORD + body.length).put(head).put(body).array();
-				if (catches(body)) {
+			Message.forwardVersion(client, node);
+			for (Message request = Message.read(client); request != null; request = Message.read(client)) {
+				if (request.type() == OUTCOME && RequestTrap.this.hidesReceipts) {
+					request.setType(UNKNOWN);
+				}
+				if (catches(request)) {
 					if (this.released.join()) {
-						node.write(request);
+						request.writeTo(node);
 					}
 					this.ended.join();
 					return;
 				}
-				node.write(request);
-				if (head[TYPE] == CONNECT) {
+				request.writeTo(node);
+				if (request.type() == CONNECT) {
 					client.transferTo(node);
 				}
 			}
 		}
 
-		private boolean catches(byte[] body) {
+		private boolean catches(Message request) {
 			Bait current = RequestTrap.this.bait.get();
-			if (current == null || !new String(body, StandardCharsets.ISO_8859_1).contains(current.text())
+			if (current == null
+					|| !StandardCharsets.ISO_8859_1.decode(request.body()).toString().contains(current.text())
 					|| !RequestTrap.this.bait.compareAndSet(current, null)) {
 				return false;
 			}

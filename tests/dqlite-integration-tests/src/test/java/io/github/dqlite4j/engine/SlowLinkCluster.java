@@ -85,8 +85,7 @@ final class SlowLinkCluster implements AutoCloseable {
 		for (int i = 0; i < 3; i++) {
 			int number = i;
 			String bind = FreePort.address();
-			Relay<Relay.Link> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(bind),
-					() -> this.links.apply(number));
+			Relay<Relay.Link> relay = Relay.to(bind, () -> this.links.apply(number));
 			this.relays.add(relay);
 			List<String> arguments = new ArrayList<>(List.of(settings));
 			arguments.addAll(List.of("--address", relay.address(), "--bind", bind));
@@ -212,11 +211,6 @@ final class SlowLinkCluster implements AutoCloseable {
 					LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(count) / SlowLinkCluster.this.bytesPerSecond);
 				}
 			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}

@@ -3,7 +3,6 @@ package io.github.dqlite4j.failover;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -63,8 +62,7 @@ class FatalStatementTests {
 		for (int i = 0; i < 3; i++) {
 			int index = i;
 			String listen = FreePort.address();
-			Relay<Trap> relay = new Relay<>(new InetSocketAddress("127.0.0.1", FreePort.next()),
-					() -> Relay.socketAddress(listen), () -> new Trap(members, index));
+			Relay<Trap> relay = Relay.to(listen, () -> new Trap(members, index));
 			this.relays.add(relay);
 			List<String> arguments = new ArrayList<>(List.of("--address", relay.address(), "--bind", listen));
 			arguments.addAll(List.of(settings));
@@ -342,11 +340,6 @@ class FatalStatementTests {
 				}
 				node.write(buffer, 0, count);
 			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}

@@ -67,11 +67,6 @@ class DelayedAcknowledgementTests {
 		}
 
 		@Override
-		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
-			client.transferTo(node);
-		}
-
-		@Override
 		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
 			byte[] buffer = new byte[MESSAGE];
 			for (int count = node.read(buffer); count >= 0; count = node.read(buffer)) {

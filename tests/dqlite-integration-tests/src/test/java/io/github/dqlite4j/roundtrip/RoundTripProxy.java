@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,8 +27,7 @@ final class RoundTripProxy implements AutoCloseable {
 	 * @param target where the node listens
 	 */
 	RoundTripProxy(NodeAddress target) throws IOException {
-		InetSocketAddress node = new InetSocketAddress(target.host(), target.port());
-		this.relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> node, CountingLink::new);
+		this.relay = Relay.to(target.toString(), CountingLink::new);
 	}
 
 	/**

@@ -1,11 +1,6 @@
 package io.github.dqlite4j.transaction;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -15,7 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.testing.Relay;
+import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.SharedNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +34,7 @@ class UnreservedLockTests {
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
-	private Relay<Relay.Link> relay;
+	private EarlierEngineProxy proxy;
 
 	private String url;
 
@@ -48,9 +43,8 @@ class UnreservedLockTests {
 		String direct = SharedNode.createDatabase();
 		execute(direct, "CREATE TABLE t (id INTEGER PRIMARY KEY)");
 		String node = DqliteUrl.parse(direct).nodes().get(0).toString();
-		this.relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> Relay.socketAddress(node),
-				WithoutReservations::new);
-		this.url = direct.replace(node, this.relay.address()) + "?allowedNodes=";
+		this.proxy = EarlierEngineProxy.withoutReservations(node);
+		this.url = direct.replace(node, this.proxy.address()) + "?allowedNodes=";
 		this.log.start();
 		this.logger.setLevel(Level.WARN);
 		this.logger.setAdditive(false);
@@ -62,7 +56,7 @@ class UnreservedLockTests {
 		this.logger.detachAppender(this.log);
 		this.logger.setAdditive(true);
 		this.logger.setLevel(null);
-		this.relay.close();
+		this.proxy.close();
 	}
 
 	@Test
@@ -71,7 +65,7 @@ class UnreservedLockTests {
 		try (Connection outer = DriverManager.getConnection(strict)) {
 			execute(outer, "BEGIN", "INSERT INTO t VALUES (1)");
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(strict, "INSERT INTO t VALUES (2)"))
-				.withMessageContainingAll("strict", this.relay.address())
+				.withMessageContainingAll("strict", this.proxy.address())
 				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("25001"));
 			execute(outer, "COMMIT");
 			assertThat(rows(outer, "SELECT id FROM t")).containsExactly("1");
@@ -91,37 +85,6 @@ class UnreservedLockTests {
 		}
 		assertThat(this.log.list).singleElement()
 			.satisfies((event) -> assertThat(event.getFormattedMessage()).contains("REQUIRES_NEW", "strict=true"));
-	}
-
-	/**
-	 * Clears the bit for reservations in the answer to an introduction.
-	 */
-	private static final class WithoutReservations implements Relay.Link {
-
-		private static final int WORD = 8;
-
-		private static final int TYPE = 4;
-
-		private static final int EMPTY = 8;
-
-		private static final int RESERVATIONS = 4;
-
-		@Override
-		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
-			client.transferTo(node);
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			for (byte[] head = node.readNBytes(WORD); head.length == WORD; head = node.readNBytes(WORD)) {
-				byte[] body = node.readNBytes(WORD * ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt());
-				if (head[TYPE] == EMPTY) {
-					body[0] &= ~RESERVATIONS;
-				}
-				client.write(ByteBuffer.allocate(WORD + body.length).put(head).put(body).array());
-			}
-		}
-
 	}
 
 }

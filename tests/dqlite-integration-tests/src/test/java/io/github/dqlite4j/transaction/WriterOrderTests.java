@@ -1,8 +1,5 @@
 package io.github.dqlite4j.transaction;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -105,8 +102,7 @@ class WriterOrderTests {
 	@Test
 	void longWaitIsWatchedOnOneConnection() throws Exception {
 		AtomicInteger opened = new AtomicInteger();
-		try (Relay<Plain> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"),
-				() -> Relay.socketAddress(node.address()), () -> new Plain(opened.incrementAndGet()));
+		try (Relay<Plain> relay = Relay.to(node.address(), () -> new Plain(opened.incrementAndGet()));
 				Connection connection = DriverManager.getConnection("jdbc:dqlite://" + relay.address() + "/"
 						+ node.database() + "?busyTimeout=4m&applicationName=a&allowedNodes=")) {
 			Writer writer = waiting(connection, "INSERT INTO t (who) VALUES (0)");
@@ -216,17 +212,6 @@ class WriterOrderTests {
 	}
 
 	private record Plain(int number) implements Relay.Link {
-
-		@Override
-		public void forwardRequests(InputStream client, OutputStream server) throws IOException {
-			client.transferTo(server);
-		}
-
-		@Override
-		public void forwardResponses(InputStream server, OutputStream client) throws IOException {
-			server.transferTo(client);
-		}
-
 	}
 
 	private record Writer(Thread thread, FutureTask<Boolean> task) {

@@ -3,7 +3,6 @@ package io.github.dqlite4j.testing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -52,8 +51,7 @@ public final class CuttingProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public CuttingProxy(String node) throws IOException {
-		InetSocketAddress target = Relay.socketAddress(node);
-		this.relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> target, LossyLink::new);
+		this.relay = Relay.to(node, LossyLink::new);
 	}
 
 	/**

@@ -3,11 +3,8 @@ package io.github.dqlite4j.testing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Makes a node look like that of an earlier release. By default, it lacks the requests
@@ -15,10 +12,6 @@ import java.util.function.BiConsumer;
  * refusal is the engine's own.
  */
 public final class EarlierEngineProxy implements AutoCloseable {
-
-	private static final int WORD = 8;
-
-	private static final int TYPE = 4;
 
 	private static final byte LEADER = 0;
 
@@ -30,6 +23,12 @@ public final class EarlierEngineProxy implements AutoCloseable {
 
 	private static final byte UNKNOWN = 127;
 
+	private static final byte EMPTY = 8;
+
+	private static final int FUNCTIONS = 2;
+
+	private static final int RESERVATIONS = 4;
+
 	private final Relay<Relay.Link> relay;
 
 	/**
@@ -38,12 +37,11 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public EarlierEngineProxy(String node) throws IOException {
-		this(node, (head, body) -> hideStatus(head));
+		this(node, new RequestEditor(EarlierEngineProxy::hideStatus));
 	}
 
-	private EarlierEngineProxy(String node, BiConsumer<byte[], ByteBuffer> edit) throws IOException {
-		this.relay = new Relay<>(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-				() -> Relay.socketAddress(node), () -> new EditingLink(edit));
+	private EarlierEngineProxy(String node, Relay.Link link) throws IOException {
+		this.relay = Relay.to(node, () -> link);
 	}
 
 	/**
@@ -53,12 +51,13 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public static EarlierEngineProxy withLimitedLockWaits(String node) throws IOException {
-		return new EarlierEngineProxy(node, (head, body) -> {
-			if (head[TYPE] == INTRODUCE) {
-				int last = body.limit() - WORD;
+		return new EarlierEngineProxy(node, new RequestEditor((request) -> {
+			if (request.type() == INTRODUCE) {
+				ByteBuffer body = request.body();
+				int last = body.limit() - Message.WORD;
 				body.putLong(last, Math.min(body.getLong(last), 2000));
 			}
-		});
+		}));
 	}
 
 	/**
@@ -67,17 +66,37 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public static EarlierEngineProxy withoutIdentity(String node) throws IOException {
-		return new EarlierEngineProxy(node, (head, body) -> {
-			hideStatus(head);
-			if (head[TYPE] == LEADER) {
-				body.putLong(0, 0);
+		return new EarlierEngineProxy(node, new RequestEditor((request) -> {
+			hideStatus(request);
+			if (request.type() == LEADER) {
+				request.body().putLong(0, 0);
 			}
-		});
+		}));
 	}
 
-	private static void hideStatus(byte[] head) {
-		if (head[TYPE] >= CONNECTIONS && head[TYPE] <= STATUS) {
-			head[TYPE] = UNKNOWN;
+	/**
+	 * Start a proxy for a node that has all requests, but not the functions of translated
+	 * statements.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public static EarlierEngineProxy withoutFunctions(String node) throws IOException {
+		return new EarlierEngineProxy(node, new FeatureHider(FUNCTIONS));
+	}
+
+	/**
+	 * Start a proxy for a node that has all requests, but no reservations of the write
+	 * lock.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public static EarlierEngineProxy withoutReservations(String node) throws IOException {
+		return new EarlierEngineProxy(node, new FeatureHider(RESERVATIONS));
+	}
+
+	private static void hideStatus(Message request) {
+		if (request.type() >= CONNECTIONS && request.type() <= STATUS) {
+			request.setType(UNKNOWN);
 		}
 	}
 
@@ -94,23 +113,33 @@ public final class EarlierEngineProxy implements AutoCloseable {
 		this.relay.close();
 	}
 
-	private record EditingLink(BiConsumer<byte[], ByteBuffer> edit) implements Relay.Link {
+	private record RequestEditor(Consumer<Message> edit) implements Relay.Link {
 
 		@Override
 		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
-			// the version of the protocol
-			node.write(client.readNBytes(WORD));
-			for (byte[] head = client.readNBytes(WORD); head.length == WORD; head = client.readNBytes(WORD)) {
-				byte[] body = client.readNBytes(WORD * ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt());
-				this.edit.accept(head, ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN));
-				node.write(head);
-				node.write(body);
+			Message.forwardVersion(client, node);
+			for (Message request = Message.read(client); request != null; request = Message.read(client)) {
+				this.edit.accept(request);
+				request.writeTo(node);
 			}
 		}
 
+	}
+
+	/**
+	 * Clears the bit of a feature in the node's answer to the introduction.
+	 */
+	private record FeatureHider(int bit) implements Relay.Link {
+
 		@Override
 		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
+			for (Message response = Message.read(node); response != null; response = Message.read(node)) {
+				if (response.type() == EMPTY) {
+					ByteBuffer features = response.body();
+					features.put(0, (byte) (features.get(0) & ~this.bit));
+				}
+				response.writeTo(client);
+			}
 		}
 
 	}

@@ -55,8 +55,7 @@ public final class FailoverCluster implements AutoCloseable {
 					List.of("--address", address, "--join", String.join(",", addresses), "--archive", this.archive,
 							"--network-latency", "100ms", "--disk-reserve", "0"));
 			this.nodes.add(node);
-			this.relays.add(new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(address),
-					() -> new Answers(node)));
+			this.relays.add(Relay.to(address, () -> new Answers(node)));
 		}
 		this.nodes.forEach(NodeProcess::awaitReady);
 	}
@@ -211,11 +210,6 @@ public final class FailoverCluster implements AutoCloseable {
 
 		Answers(NodeProcess process) {
 			this.process = process;
-		}
-
-		@Override
-		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
-			client.transferTo(node);
 		}
 
 		@Override

@@ -60,6 +60,18 @@ public final class Relay<L extends Relay.Link> implements AutoCloseable {
 	}
 
 	/**
+	 * Start to listen on a free port of the loopback interface.
+	 * @param <L> the type of the links
+	 * @param node the {@code host:port} on which the node listens
+	 * @param links creates a link for each connection
+	 * @return the relay
+	 * @throws IOException if there is no free port
+	 */
+	public static <L extends Link> Relay<L> to(String node, Supplier<L> links) throws IOException {
+		return new Relay<>(socketAddress("127.0.0.1:0"), () -> socketAddress(node), links);
+	}
+
+	/**
 	 * Parse an address.
 	 * @param address {@code host:port}
 	 * @return the socket address
@@ -128,7 +140,8 @@ public final class Relay<L extends Relay.Link> implements AutoCloseable {
 	}
 
 	/**
-	 * Forwards the data of a connection, with a separate thread for each direction.
+	 * Forwards the data of a connection, with a separate thread for each direction. By
+	 * default, it changes nothing.
 	 */
 	public interface Link {
 
@@ -144,12 +157,16 @@ public final class Relay<L extends Relay.Link> implements AutoCloseable {
 		/**
 		 * Forward requests until the client closes the connection.
 		 */
-		void forwardRequests(InputStream client, OutputStream node) throws IOException;
+		default void forwardRequests(InputStream client, OutputStream node) throws IOException {
+			client.transferTo(node);
+		}
 
 		/**
 		 * Forward responses until the node closes the connection.
 		 */
-		void forwardResponses(InputStream node, OutputStream client) throws IOException;
+		default void forwardResponses(InputStream node, OutputStream client) throws IOException {
+			node.transferTo(client);
+		}
 
 		/**
 		 * Called after the connection was closed.

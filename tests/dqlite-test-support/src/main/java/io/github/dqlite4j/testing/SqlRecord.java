@@ -1,8 +1,6 @@
 package io.github.dqlite4j.testing;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -103,8 +101,7 @@ public final class SqlRecord implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public SqlRecord(String node) throws IOException {
-		this.relay = new Relay<>(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-				() -> Relay.socketAddress(node), () -> new StatementTap(this::sent));
+		this.relay = Relay.to(node, () -> new StatementTap(this::sent));
 	}
 
 	private void sent(String sql, List<String> values) {

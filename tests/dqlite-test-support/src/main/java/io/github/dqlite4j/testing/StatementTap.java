@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -19,24 +18,17 @@ import java.util.function.BiConsumer;
  */
 record StatementTap(BiConsumer<String, List<String>> listener) implements Relay.Link {
 
-	private static final int WORD = 8;
+	private static final int WORD = Message.WORD;
 
 	private static final int LONGEST_BLOB = 32;
 
 	@Override
 	public void forwardRequests(InputStream client, OutputStream node) throws IOException {
-		// the version of the protocol
-		node.write(client.readNBytes(WORD));
-		for (byte[] head = client.readNBytes(WORD); head.length == WORD; head = client.readNBytes(WORD)) {
-			byte[] body = client.readNBytes(WORD * words(head).getInt());
-			report(head[4], head[5], words(body).position(WORD));
-			node.write(ByteBuffer.allocate(WORD + body.length).put(head).put(body).array());
+		Message.forwardVersion(client, node);
+		for (Message request = Message.read(client); request != null; request = Message.read(client)) {
+			report(request.type(), request.schema(), request.body().position(WORD));
+			request.writeTo(node);
 		}
-	}
-
-	@Override
-	public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-		node.transferTo(client);
 	}
 
 	private void report(int type, int schema, ByteBuffer body) {
@@ -96,10 +88,6 @@ record StatementTap(BiConsumer<String, List<String>> listener) implements Relay.
 		byte[] bytes = new byte[length];
 		body.get(bytes).position((body.position() + WORD - 1) & -WORD);
 		return bytes;
-	}
-
-	private static ByteBuffer words(byte[] bytes) {
-		return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
 	}
 
 }

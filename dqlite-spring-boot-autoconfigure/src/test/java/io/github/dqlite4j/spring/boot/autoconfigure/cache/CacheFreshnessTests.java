@@ -35,8 +35,7 @@ class CacheFreshnessTests {
 	void hitThatMayBeStaleNeedsNoRoundTrip() throws IOException {
 		AtomicInteger requests = new AtomicInteger();
 		String node = URI.create(this.url.substring("jdbc:".length())).getAuthority();
-		try (Relay<Counting> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node),
-				() -> new Counting(requests));
+		try (Relay<Counting> relay = Relay.to(node, () -> new Counting(requests));
 				Instance a = new Instance(
 						this.url.replace(node, relay.address()) + (this.url.contains("?") ? "&" : "?")
 								+ "allowedNodes=",
@@ -144,11 +143,6 @@ class CacheFreshnessTests {
 				this.requests.incrementAndGet();
 				node.write(buffer, 0, count);
 			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}

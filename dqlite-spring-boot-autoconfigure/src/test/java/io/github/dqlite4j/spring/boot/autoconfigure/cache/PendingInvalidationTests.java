@@ -65,7 +65,7 @@ class PendingInvalidationTests {
 	}
 
 	private <L extends Relay.Link> Relay<L> relay(Supplier<L> links) throws IOException {
-		return new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(node()), links);
+		return Relay.to(node(), links);
 	}
 
 	private Instance startBehind(Relay<?> relay, String property) {
@@ -263,11 +263,6 @@ class PendingInvalidationTests {
 			}
 		}
 
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
-		}
-
 	}
 
 	private record Gate(boolean refuses) implements Relay.Link {
@@ -278,11 +273,6 @@ class PendingInvalidationTests {
 				throw new IOException("refused");
 			}
 			client.transferTo(node);
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}

@@ -46,12 +46,11 @@ class MonitorConnectionsTests {
 	@BeforeEach
 	void start(@TempDir Path directory) throws IOException {
 		this.node = DqliteNode.builder(directory).start();
-		this.relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(this.node.address()),
-				() -> {
-					Link link = new Link();
-					this.accepted.add(link);
-					return link;
-				});
+		this.relay = Relay.to(this.node.address(), () -> {
+			Link link = new Link();
+			this.accepted.add(link);
+			return link;
+		});
 		this.address = NodeAddress.parse(this.relay.address());
 		this.observer = new ClusterObserver(
 				ConnectionOptions.builder().nodes(List.of(this.address)).database("app").build());
@@ -130,11 +129,6 @@ class MonitorConnectionsTests {
 			for (int count = client.read(bytes); count >= 0; count = client.read(bytes)) {
 				node.write(bytes, 0, this.silent ? 0 : count);
 			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}

@@ -312,11 +312,6 @@ class KilledLeaderTests {
 			}
 		}
 
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
-		}
-
 	}
 
 	enum Access {

@@ -3,7 +3,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.roundtrip;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,8 +40,7 @@ final class WriteLockProxy implements AutoCloseable {
 	WriteLockProxy(String node) throws IOException {
 		this.node = NodeAddress.parse(node);
 		this.administration = new ClusterAdministration(List.of(this.node), Duration.ofSeconds(60));
-		this.relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> Relay.socketAddress(node),
-				CountingLink::new);
+		this.relay = Relay.to(node, CountingLink::new);
 	}
 
 	String url() {
@@ -80,11 +78,6 @@ final class WriteLockProxy implements AutoCloseable {
 				}
 				node.write(sent, 0, length);
 			}
-		}
-
-		@Override
-		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
-			node.transferTo(client);
 		}
 
 	}
