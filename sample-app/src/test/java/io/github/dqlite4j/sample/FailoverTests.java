@@ -4,10 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.sample.employee.Employee;
 import io.github.dqlite4j.sample.employee.EmployeeRepository;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.TestCluster;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,15 +30,24 @@ class FailoverTests {
 	@TempDir
 	private Path directory;
 
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
+
+	@AfterEach
+	void stopNodes() {
+		this.nodes.close();
+	}
+
 	@Test
 	void writesContinueAfterTheLeaderStopsAndNothingIsLost() throws Exception {
-		try (ThreeNodes cluster = new ThreeNodes(this.directory);
-				ConfigurableApplicationContext application = run(cluster.url("app"))) {
+		for (String name : List.of("a", "b", "c")) {
+			this.nodes.add(DqliteNode.builder(this.directory.resolve(name)).join(this.nodes.addresses()).start());
+		}
+		try (ConfigurableApplicationContext application = run(this.nodes.url("app"))) {
 			EmployeeRepository employees = application.getBean(EmployeeRepository.class);
 			String leader = leader(application);
 			try (Writers writers = new Writers(WRITERS, employees)) {
 				awaitProgress(writers, "before the leader stops");
-				cluster.stop(leader);
+				this.nodes.at(leader).close();
 				awaitProgress(writers, "after the leader stopped");
 				writers.stop();
 				assertThat(writers.failures()).isEmpty();

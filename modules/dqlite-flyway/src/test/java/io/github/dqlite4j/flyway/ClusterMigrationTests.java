@@ -1,13 +1,10 @@
 package io.github.dqlite4j.flyway;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -18,11 +15,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
-import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -54,30 +48,21 @@ class ClusterMigrationTests {
 	@TempDir
 	private Path directory;
 
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private final ClusterProcesses nodes = new ClusterProcesses();
 
 	private TestDatabase database;
 
 	@BeforeEach
 	void startNodes() throws Exception {
-		for (String name : List.of("a", "b", "c")) {
-			// no election on a busy machine
-			List<String> arguments = new ArrayList<>(List.of("--latency", "100", "--address", FreePort.address()));
-			if (!this.nodes.isEmpty()) {
-				arguments.addAll(List.of("--join",
-						this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","))));
-			}
-			this.nodes
-				.add(NodeProcess.launch(this.directory.resolve(name), arguments.toArray(String[]::new)).awaitReady());
-		}
-		String hosts = this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
-		this.database = new TestDatabase("jdbc:dqlite://" + hosts + "/app",
+		// no election on a busy machine
+		this.nodes.start(3, this.directory, "--latency", "100");
+		this.database = new TestDatabase(this.nodes.url("app"),
 				Files.createDirectory(this.directory.resolve("migrations")));
 	}
 
 	@AfterEach
 	void stopNodes() {
-		this.nodes.forEach(NodeProcess::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -140,7 +125,7 @@ class ClusterMigrationTests {
 	}
 
 	private NodeProcess killLeaderWhileMigrating(long delayMillis) throws Exception {
-		NodeProcess leader = leader();
+		NodeProcess leader = this.nodes.leader();
 		ExecutorService executor = Executors.newSingleThreadExecutor();
 		try {
 			CountDownLatch begun = new CountDownLatch(1);
@@ -168,18 +153,7 @@ class ClusterMigrationTests {
 	}
 
 	private void killLeader() {
-		try {
-			leader().kill();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private NodeProcess leader() throws IOException {
-		List<NodeAddress> addresses = this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList();
-		String leader = new ClusterAdministration(addresses, Duration.ofSeconds(30)).leader().toString();
-		return this.nodes.stream().filter((node) -> node.address().equals(leader)).findFirst().orElseThrow();
+		this.nodes.leader().kill();
 	}
 
 	private List<String> completeSteps() throws SQLException {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +19,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,12 +38,12 @@ class AdvertisedAddressTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	@AfterEach
 	void stopNodes() {
 		Collections.reverse(this.nodes);
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -148,13 +148,11 @@ class AdvertisedAddressTests {
 	}
 
 	private DqliteNode start(String address, String bind, List<String> join) throws NodeStartException {
-		DqliteNode node = DqliteNode.builder(this.directory.resolve("node-" + this.nodes.size()))
+		return this.nodes.keep(DqliteNode.builder(this.directory.resolve("node-" + this.nodes.size()))
 			.address(address)
 			.bind(bind)
 			.join(join)
-			.start();
-		this.nodes.add(node);
-		return node;
+			.start());
 	}
 
 	/**

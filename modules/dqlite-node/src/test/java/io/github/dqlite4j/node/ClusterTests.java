@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -24,6 +23,7 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,12 +38,12 @@ class ClusterTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	@AfterEach
 	void stopNodes() {
 		Collections.reverse(this.nodes);
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -68,8 +68,8 @@ class ClusterTests {
 					.join(List.of(founder.address()))
 					.start()))
 				.toList();
-			DqliteNode second = keep(joins.get(0).get());
-			DqliteNode third = keep(joins.get(1).get());
+			DqliteNode second = this.nodes.keep(joins.get(0).get());
+			DqliteNode third = this.nodes.keep(joins.get(1).get());
 			assertThat(administration().members()).containsExactlyInAnyOrder(voter(founder), voter(second),
 					voter(third));
 		}
@@ -92,22 +92,23 @@ class ClusterTests {
 		DqliteNode founder = start();
 		start();
 		DqliteNode third = start();
-		this.nodes.forEach(DqliteNode::close);
-		DqliteNode again = keep(DqliteNode.builder(third.dataDirectory()).start());
+		this.nodes.close();
+		DqliteNode again = this.nodes.keep(DqliteNode.builder(third.dataDirectory()).start());
 		assertThat(again.id()).isEqualTo(third.id());
 		assertThat(again.address()).isEqualTo(third.address());
-		DqliteNode founderAgain = keep(DqliteNode.builder(founder.dataDirectory()).start());
+		DqliteNode founderAgain = this.nodes.keep(DqliteNode.builder(founder.dataDirectory()).start());
 		Awaiting.until("two of three elect a leader", () -> !WireProbe.leaderAt(founderAgain.address()).isEmpty());
 	}
 
 	@Test
 	void founderCanBeInTheListOfNodes() throws Exception {
 		String first = FreePort.address();
-		DqliteNode founder = keep(DqliteNode.builder(this.directory.resolve("a"))
+		DqliteNode founder = this.nodes.keep(DqliteNode.builder(this.directory.resolve("a"))
 			.address(first)
 			.join(List.of(first.replace("127.0.0.1", "localhost")))
 			.start());
-		DqliteNode second = keep(DqliteNode.builder(this.directory.resolve("b")).join(List.of(first)).start());
+		DqliteNode second = this.nodes
+			.keep(DqliteNode.builder(this.directory.resolve("b")).join(List.of(first)).start());
 		assertThat(founder.id()).isEqualTo(1);
 		assertThat(administration().members()).containsExactlyInAnyOrder(voter(founder), voter(second));
 	}
@@ -137,7 +138,7 @@ class ClusterTests {
 		}
 		administration().add(4711, NodeAddress.parse(old.toString()));
 		try (ServerSocket taken = new ServerSocket(old.port(), 1, old.host())) {
-			DqliteNode node = keep(DqliteNode.builder(data).join(List.of(founder.address())).start());
+			DqliteNode node = this.nodes.keep(DqliteNode.builder(data).join(List.of(founder.address())).start());
 			assertThat(taken.isBound()).isTrue();
 			assertThat(node.address()).isNotEqualTo(old.toString());
 			assertThat(administration().members()).containsExactlyInAnyOrder(voter(founder), voter(node));
@@ -149,7 +150,7 @@ class ClusterTests {
 		DqliteNode founder = start();
 		String address = FreePort.address();
 		administration().add(4711, NodeAddress.parse(address));
-		DqliteNode node = keep(DqliteNode.builder(this.directory.resolve("late"))
+		DqliteNode node = this.nodes.keep(DqliteNode.builder(this.directory.resolve("late"))
 			.address(address)
 			.join(List.of(founder.address()))
 			.start());
@@ -159,8 +160,8 @@ class ClusterTests {
 	@Test
 	void memberOfAClusterDoesNotChangeItsPort() throws Exception {
 		DqliteNode founder = start();
-		DqliteNode second = keep(
-				DqliteNode.builder(this.directory.resolve("second")).join(List.of(founder.address())).start());
+		DqliteNode second = this.nodes
+			.keep(DqliteNode.builder(this.directory.resolve("second")).join(List.of(founder.address())).start());
 		second.close();
 		TcpAddress endpoint = TcpAddress.resolve(second.address());
 		try (ServerSocket taken = new ServerSocket(endpoint.port(), 1, InetAddress.getByName("127.0.0.1"))) {
@@ -172,26 +173,19 @@ class ClusterTests {
 					assertThat(ex.problem()).contains(second.address(), "a cluster of 2 nodes");
 				});
 		}
-		keep(DqliteNode.builder(second.dataDirectory()).address(second.address()).start());
+		this.nodes.keep(DqliteNode.builder(second.dataDirectory()).address(second.address()).start());
 		assertThat(administration().members()).hasSize(2);
 	}
 
 	private DqliteNode start() throws IOException {
-		List<String> join = this.nodes.stream().map(DqliteNode::address).toList();
-		return keep(DqliteNode.builder(this.directory.resolve("node-" + this.nodes.size()))
+		return this.nodes.keep(DqliteNode.builder(this.directory.resolve("node-" + this.nodes.size()))
 			.address(FreePort.address())
-			.join(join)
+			.join(this.nodes.addresses())
 			.start());
 	}
 
-	private DqliteNode keep(DqliteNode node) {
-		this.nodes.add(node);
-		return node;
-	}
-
 	private ClusterAdministration administration() {
-		return new ClusterAdministration(
-				this.nodes.stream().map(DqliteNode::address).map(NodeAddress::parse).distinct().toList(), TIMEOUT);
+		return new ClusterAdministration(NodeAddress.parseList(this.nodes.addressList()), TIMEOUT);
 	}
 
 	private static NodeInfo voter(DqliteNode node) {

@@ -3,7 +3,6 @@ package io.github.dqlite4j.node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -20,6 +19,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +44,7 @@ class LeavingTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	private final Logger logger = (Logger) LoggerFactory.getLogger(NodeAgent.class);
 
@@ -59,7 +59,7 @@ class LeavingTests {
 	@AfterEach
 	void stopNodes() {
 		this.logger.detachAppender(this.events);
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -72,7 +72,7 @@ class LeavingTests {
 		third.close();
 		assertThat(role(fourth)).isEqualTo(NodeRole.VOTER);
 		assertThat(role(third)).isEqualTo(NodeRole.SPARE);
-		DqliteNode again = keep(builder(third.dataDirectory()).start());
+		DqliteNode again = this.nodes.keep(builder(third.dataDirectory()).start());
 		Awaiting.until("the node is a standby", () -> role(again) == NodeRole.STANDBY);
 		write(founder);
 	}
@@ -113,7 +113,7 @@ class LeavingTests {
 		founder.close();
 		write(second);
 		assertThat(role(founder)).isEqualTo(NodeRole.SPARE);
-		DqliteNode again = keep(builder(founder.dataDirectory()).start());
+		DqliteNode again = this.nodes.keep(builder(founder.dataDirectory()).start());
 		Awaiting.until("both vote again", () -> role(again) == NodeRole.VOTER);
 		second.close();
 		write(again);
@@ -132,7 +132,7 @@ class LeavingTests {
 
 	@Test
 	void doesNotWarnWhileTheThirdNodeJoins() throws Exception {
-		DqliteNode founder = keep(builder(this.directory.resolve("founder")).address(FreePort.address())
+		DqliteNode founder = this.nodes.keep(builder(this.directory.resolve("founder")).address(FreePort.address())
 			.rolesInterval(Duration.ofMinutes(3))
 			.start());
 		start();
@@ -173,7 +173,7 @@ class LeavingTests {
 		DqliteNode founder = start();
 		DqliteNode second = start();
 		second.leave(TIMEOUT);
-		DqliteNode successor = keep(DqliteNode.builder(this.directory.resolve("successor"))
+		DqliteNode successor = this.nodes.keep(DqliteNode.builder(this.directory.resolve("successor"))
 			.address(second.address())
 			.join(List.of(founder.address()))
 			.start());
@@ -187,7 +187,7 @@ class LeavingTests {
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> founder.leave(TIMEOUT))
 			.withMessageContaining("could not leave its cluster: it is the only member")
 			.withMessageContaining(founder.address());
-		write(keep(builder(founder.dataDirectory()).start()));
+		write(this.nodes.keep(builder(founder.dataDirectory()).start()));
 	}
 
 	@Test
@@ -198,16 +198,15 @@ class LeavingTests {
 		second.close();
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> third.leave(TIMEOUT))
 			.withMessageContaining("no quorum without it: 1 of the 2 remaining voters");
-		DqliteNode again = keep(builder(third.dataDirectory()).start());
+		DqliteNode again = this.nodes.keep(builder(third.dataDirectory()).start());
 		Awaiting.until("one of the two is the leader", () -> !WireProbe.leaderAt(again.address()).isEmpty());
 		write(founder);
 		assertThat(administration().members()).hasSize(3);
 	}
 
 	private DqliteNode start() throws IOException {
-		List<String> join = this.nodes.stream().map(DqliteNode::address).toList();
-		return keep(builder(this.directory.resolve("node-" + this.nodes.size())).address(FreePort.address())
-			.join(join)
+		return this.nodes.keep(builder(this.directory.resolve("node-" + this.nodes.size())).address(FreePort.address())
+			.join(this.nodes.addresses())
 			.start());
 	}
 
@@ -215,14 +214,8 @@ class LeavingTests {
 		return DqliteNode.builder(directory).rolesInterval(Duration.ofMillis(200));
 	}
 
-	private DqliteNode keep(DqliteNode node) {
-		this.nodes.add(node);
-		return node;
-	}
-
 	private ClusterAdministration administration() {
-		return new ClusterAdministration(
-				this.nodes.stream().map(DqliteNode::address).map(NodeAddress::parse).distinct().toList(), TIMEOUT);
+		return new ClusterAdministration(NodeAddress.parseList(this.nodes.addressList()), TIMEOUT);
 	}
 
 	private NodeRole role(DqliteNode node) throws Exception {

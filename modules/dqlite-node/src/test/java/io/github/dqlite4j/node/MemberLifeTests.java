@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -22,6 +21,7 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,11 +45,11 @@ class MemberLifeTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	@AfterEach
 	void stopNodes() {
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	/**
@@ -66,7 +66,7 @@ class MemberLifeTests {
 		insert(founder, ROWS);
 		Awaiting.until("the first entries are gone",
 				() -> names(founder.dataDirectory()).stream().noneMatch(FIRST_ENTRY.asMatchPredicate()));
-		DqliteNode again = keep(builder("c").start());
+		DqliteNode again = this.nodes.keep(builder("c").start());
 		Awaiting.until("the member has a snapshot",
 				() -> names(again.dataDirectory()).stream().anyMatch((name) -> name.startsWith("snapshot-")));
 		Awaiting.until("the member leads", () -> leadsAfterTransfer(again));
@@ -97,7 +97,7 @@ class MemberLifeTests {
 			.containsExactlyInAnyOrder(founder.address(), second.address());
 		second.close();
 		founder.close();
-		DqliteNode again = keep(builder("b").start());
+		DqliteNode again = this.nodes.keep(builder("b").start());
 		assertThat(again.members()).extracting(NodeInfo::id).containsExactlyInAnyOrder(founder.id(), second.id());
 	}
 
@@ -143,30 +143,22 @@ class MemberLifeTests {
 		DqliteNode second = start("b");
 		second.close();
 		founder.close();
-		DqliteNode former = keep(DqliteNode.builder(this.directory.resolve("former")).start());
-		DqliteNode again = keep(builder("b").join(List.of(founder.address(), former.address())).start());
+		DqliteNode former = this.nodes.keep(DqliteNode.builder(this.directory.resolve("former")).start());
+		DqliteNode again = this.nodes.keep(builder("b").join(List.of(founder.address(), former.address())).start());
 		assertThat(again.members()).extracting(NodeInfo::address)
 			.containsExactlyInAnyOrder(founder.address(), second.address());
 	}
 
 	private DqliteNode start(String name) throws IOException {
-		return keep(builder(name).address(FreePort.address())
-			.join(this.nodes.stream().map(DqliteNode::address).toList())
-			.start());
+		return this.nodes.keep(builder(name).address(FreePort.address()).join(this.nodes.addresses()).start());
 	}
 
 	private DqliteNode.Builder builder(String name) {
 		return DqliteNode.builder(this.directory.resolve(name)).snapshots(64, 128);
 	}
 
-	private DqliteNode keep(DqliteNode node) {
-		this.nodes.add(node);
-		return node;
-	}
-
 	private ClusterAdministration administration() {
-		return new ClusterAdministration(
-				this.nodes.stream().map(DqliteNode::address).map(NodeAddress::parse).distinct().toList(), TIMEOUT);
+		return new ClusterAdministration(NodeAddress.parseList(this.nodes.addressList()), TIMEOUT);
 	}
 
 	private static List<String> names(Path directory) throws IOException {

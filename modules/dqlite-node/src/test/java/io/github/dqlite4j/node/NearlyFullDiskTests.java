@@ -5,7 +5,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,6 +15,7 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class NearlyFullDiskTests {
 
 	private final AtomicLong left = new AtomicLong(PLENTY);
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	@TempDir
 	private Path directory;
@@ -47,7 +47,7 @@ class NearlyFullDiskTests {
 	@AfterEach
 	void stopNodes() {
 		Collections.reverse(this.nodes);
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -154,8 +154,8 @@ class NearlyFullDiskTests {
 	void runsOnAnyDiskWithoutAReserve() throws Exception {
 		start("a", this.left).close();
 		this.left.set(0);
-		DqliteNode node = keep(
-				DqliteNode.builder(this.directory.resolve("a")).diskReserve(0).start((path) -> this.left::get));
+		DqliteNode node = this.nodes
+			.keep(DqliteNode.builder(this.directory.resolve("a")).diskReserve(0).start((path) -> this.left::get));
 		assertThat(reserveOf(node)).doesNotExist();
 		assertThat(Awaiting.holdsWithin(Duration.ofSeconds(1), () -> !node.isRunning())).isFalse();
 	}
@@ -163,13 +163,13 @@ class NearlyFullDiskTests {
 	@Test
 	void keepsRunningIfTheFreeSpaceIsUnknown() throws Exception {
 		AtomicLong asked = new AtomicLong();
-		DqliteNode node = keep(
-				DqliteNode.builder(this.directory.resolve("a")).diskReserve(RESERVE).start((path) -> () -> {
-					if (asked.getAndIncrement() == 0) {
-						return PLENTY;
-					}
-					throw new IOException("Stale file handle");
-				}));
+		DqliteNode node = this.nodes
+			.keep(DqliteNode.builder(this.directory.resolve("a")).diskReserve(RESERVE).start((path) -> () -> {
+				if (asked.getAndIncrement() == 0) {
+					return PLENTY;
+				}
+				throw new IOException("Stale file handle");
+			}));
 		Awaiting.until("the disk was asked some times", () -> asked.get() > 5);
 		assertThat(node.isRunning()).isTrue();
 	}
@@ -179,13 +179,8 @@ class NearlyFullDiskTests {
 		if (!this.nodes.isEmpty() && !name.equals("a")) {
 			builder.join(List.of(this.nodes.get(0).address()));
 		}
-		DqliteNode node = keep(builder.start((path) -> space::get));
+		DqliteNode node = this.nodes.keep(builder.start((path) -> space::get));
 		node.holdBackWritersOf("disk");
-		return node;
-	}
-
-	private DqliteNode keep(DqliteNode node) {
-		this.nodes.add(node);
 		return node;
 	}
 
@@ -205,7 +200,7 @@ class NearlyFullDiskTests {
 	}
 
 	private String url() {
-		return "jdbc:dqlite://" + String.join(",", this.nodes.stream().map(DqliteNode::address).toList()) + "/disk";
+		return "jdbc:dqlite://" + this.nodes.addressList() + "/disk";
 	}
 
 }

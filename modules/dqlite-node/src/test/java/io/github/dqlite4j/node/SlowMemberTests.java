@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
@@ -20,6 +19,7 @@ import io.github.dqlite4j.testing.CuttingProxy;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Relay;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,14 +36,14 @@ class SlowMemberTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	private volatile Duration delay = Duration.ZERO;
 
 	@AfterEach
 	void stopNodes() {
 		this.delay = Duration.ZERO;
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -98,15 +98,13 @@ class SlowMemberTests {
 
 	private DqliteNode.Builder builder() {
 		return DqliteNode.builder(this.directory.resolve("node-" + this.nodes.size()))
-			.join(this.nodes.stream().map(DqliteNode::address).toList())
+			.join(this.nodes.addresses())
 			.rolesInterval(Duration.ofMillis(200))
 			.diskReserve(0);
 	}
 
 	private DqliteNode start(DqliteNode.Builder builder) throws IOException {
-		DqliteNode node = builder.start();
-		this.nodes.add(node);
-		return node;
+		return this.nodes.keep(builder.start());
 	}
 
 	/**

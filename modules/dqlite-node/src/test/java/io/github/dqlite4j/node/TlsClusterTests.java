@@ -8,11 +8,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -23,6 +21,7 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +47,7 @@ class TlsClusterTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	@BeforeAll
 	static void makeCertificates() throws Exception {
@@ -58,7 +57,7 @@ class TlsClusterTests {
 	@AfterEach
 	void stopNodes() {
 		Collections.reverse(this.nodes);
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -88,10 +87,11 @@ class TlsClusterTests {
 		TlsOptions tls = certificates.options("node", "root");
 		String address = "localhost:" + FreePort.next();
 		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("named")).address(address).tls(tls).start()) {
-			keep(DqliteNode.builder(this.directory.resolve("second")).join(List.of(address)).tls(tls).start());
+			this.nodes
+				.keep(DqliteNode.builder(this.directory.resolve("second")).join(List.of(address)).tls(tls).start());
 			assertThat(node.address()).isEqualTo(address);
 		}
-		keep(DqliteNode.builder(this.directory.resolve("named")).address(address).tls(tls).start());
+		this.nodes.keep(DqliteNode.builder(this.directory.resolve("named")).address(address).tls(tls).start());
 		Awaiting.until("both elect a leader", () -> members(tls).size() == 2);
 	}
 
@@ -100,7 +100,7 @@ class TlsClusterTests {
 		TlsOptions tls = certificates.options("node", "root");
 		AtomicLong left = new AtomicLong(Long.MAX_VALUE);
 		DqliteNode node = DqliteNode.builder(this.directory.resolve("disk")).tls(tls).start((path) -> left::get);
-		keep(node);
+		this.nodes.keep(node);
 		left.set(0);
 		Awaiting.until("the node stops", () -> !node.isRunning());
 		left.set(Long.MAX_VALUE);
@@ -145,24 +145,17 @@ class TlsClusterTests {
 	}
 
 	private ClusterAdministration administration(TlsOptions tls) {
-		return new ClusterAdministration(this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				TIMEOUT, new ClientTls(tls));
+		return new ClusterAdministration(NodeAddress.parseList(this.nodes.addressList()), TIMEOUT, new ClientTls(tls));
 	}
 
 	private Connection connect(String alias, String authority) throws SQLException {
-		return DriverManager.getConnection(
-				"jdbc:dqlite://" + this.nodes.stream().map(DqliteNode::address).collect(Collectors.joining(","))
-						+ "/app" + certificates.url(alias, authority));
+		return DriverManager
+			.getConnection("jdbc:dqlite://" + this.nodes.addressList() + "/app" + certificates.url(alias, authority));
 	}
 
 	private void start(TlsOptions tls) throws Exception {
 		Path own = Files.createTempDirectory(this.directory, "node");
-		List<String> join = this.nodes.stream().map(DqliteNode::address).toList();
-		keep(DqliteNode.builder(own).join(join).tls(tls).start());
-	}
-
-	private void keep(DqliteNode node) {
-		this.nodes.add(node);
+		this.nodes.keep(DqliteNode.builder(own).join(this.nodes.addresses()).tls(tls).start());
 	}
 
 }

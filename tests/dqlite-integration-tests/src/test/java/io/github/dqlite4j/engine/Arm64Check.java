@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.github.dqlite4j.testing.ClusterProcesses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -23,10 +24,6 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
-import io.github.dqlite4j.protocol.NodeInfo;
-import io.github.dqlite4j.protocol.NodeRole;
-import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.NodeProcess.Program;
 import io.github.dqlite4j.testing.Sql;
@@ -48,11 +45,11 @@ class Arm64Check {
 
 	private final ClusterSecret secret = ClusterSecret.generate();
 
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private final ClusterProcesses nodes = new ClusterProcesses();
 
 	@AfterEach
 	void endNodes() {
-		this.nodes.forEach(NodeProcess::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -63,8 +60,7 @@ class Arm64Check {
 		start(directory.resolve("x86-2"));
 		NodeProcess arm = start(directory.resolve("arm"), "sh", "-c", "shift && exec \"$0\" \"$@\"", java);
 		assertThat(Files.readString(Path.of("/proc/" + arm.pid() + "/maps"))).contains("ld-linux-aarch64");
-		Awaiting.until("all nodes vote",
-				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
+		this.nodes.awaitVoters();
 
 		Map<String, String> expected;
 		try (Connection connection = lead(x86)) {
@@ -97,31 +93,15 @@ class Arm64Check {
 	private NodeProcess start(Path directory, String... emulator) throws IOException {
 		List<String> wrapper = new ArrayList<>(List.of("env", "DQLITE_SECRET=" + this.secret.text()));
 		wrapper.addAll(List.of(emulator));
-		List<String> arguments = new ArrayList<>(List.of("--address", FreePort.address(), "--latency", "500"));
-		if (!this.nodes.isEmpty()) {
-			arguments.addAll(List.of("--join", this.nodes.get(0).address()));
-		}
-		NodeProcess node = NodeProcess.launch(Program.NODE.wrappedBy(wrapper), directory, arguments);
-		this.nodes.add(node);
-		return node.awaitReady();
+		this.nodes.useSecret(this.secret.text());
+		return this.nodes.launch(Program.NODE.wrappedBy(wrapper), directory, "--latency", "500").awaitReady();
 	}
 
 	/**
 	 * Make a node the leader, and connect to it.
 	 */
 	private Connection lead(NodeProcess node) throws SQLException {
-		ClusterAdministration administration = administration();
-		Awaiting.until(node + " leads", () -> {
-			if (administration.leader().toString().equals(node.address())) {
-				return true;
-			}
-			for (NodeInfo member : administration.members()) {
-				if (member.address().equals(node.address())) {
-					administration.transferLeadership(member.id());
-				}
-			}
-			return false;
-		});
+		this.nodes.transferLeadershipTo(node);
 		logger.info("{} leads", node.directory());
 		return DriverManager.getConnection(
 				"jdbc:dqlite://" + node.address() + "/test?connectTimeout=60s&leaderTimeout=240s&readTimeout=240s", "",
@@ -133,8 +113,8 @@ class Arm64Check {
 	}
 
 	private ClusterAdministration administration() {
-		return new ClusterAdministration(this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				Duration.ofMinutes(1), new ClientTls(Objects.requireNonNull(this.secret.forClient(null))));
+		return new ClusterAdministration(NodeAddress.parseList(this.nodes.addressList()), Duration.ofMinutes(1),
+				new ClientTls(Objects.requireNonNull(this.secret.forClient(null))));
 	}
 
 	private static void insert(Connection connection, int first, int last) throws SQLException {

@@ -1,20 +1,17 @@
 package io.github.dqlite4j.engine;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.Sheets;
@@ -26,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PagedNodes implements AutoCloseable {
 
-	final List<NodeProcess> all = new ArrayList<>();
+	final ClusterProcesses all = new ClusterProcesses();
 
 	private final List<SimulatedDisk> disks = new ArrayList<>();
 
@@ -53,13 +50,11 @@ final class PagedNodes implements AutoCloseable {
 
 	void add(String... settings) throws Exception {
 		Path data = this.directory.resolve("node" + this.all.size());
-		List<String> arguments = new ArrayList<>(
-				List.of("--address", FreePort.address(), "--memory", "32MB", "--latency", "100"));
-		arguments.addAll(this.all.isEmpty() ? List.of() : List.of("--join", addresses()));
+		List<String> arguments = new ArrayList<>(List.of("--memory", "32MB", "--latency", "100"));
 		arguments.addAll(List.of(settings));
 		SimulatedDisk disk = new SimulatedDisk(data);
 		this.disks.add(disk);
-		this.all.add(NodeProcess.launch(disk.program(), data, arguments).awaitReady());
+		this.all.launch(disk.program(), data, arguments.toArray(String[]::new)).awaitReady();
 	}
 
 	void awaitCaughtUp() throws Exception {
@@ -74,41 +69,27 @@ final class PagedNodes implements AutoCloseable {
 	}
 
 	Connection connect(String database) throws SQLException {
-		return DriverManager.getConnection("jdbc:dqlite://" + addresses() + "/" + database + "?leaderTimeout=60s");
+		return DriverManager.getConnection(this.all.url(database) + "?leaderTimeout=60s");
 	}
 
 	ClusterAdministration administration() {
-		return new ClusterAdministration(NodeAddress.parseList(addresses()), Awaiting.DEADLINE);
+		return new ClusterAdministration(NodeAddress.parseList(this.all.addressList()), Awaiting.DEADLINE);
 	}
 
-	NodeProcess leader() throws IOException {
-		String address = administration().leader().toString();
-		return this.all.stream().filter((node) -> node.address().equals(address)).findFirst().orElseThrow();
+	NodeProcess leader() {
+		return this.all.leader();
 	}
 
 	void lead(NodeProcess node) {
-		Awaiting.until(node + " leads", () -> {
-			if (leader() != node) {
-				for (NodeInfo member : administration().members()) {
-					if (member.address().equals(node.address())) {
-						administration().transferLeadership(member.id());
-					}
-				}
-			}
-			return leader() == node;
-		});
+		this.all.transferLeadershipTo(node);
 	}
 
-	NodeProcess follower() throws IOException {
+	NodeProcess follower() {
 		return this.all.get((this.all.indexOf(leader()) + 1) % this.all.size());
 	}
 
 	DataUsage usage() throws Exception {
 		return RaftView.status(leader()).data();
-	}
-
-	private String addresses() {
-		return this.all.stream().map(NodeProcess::address).collect(Collectors.joining(","));
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package io.github.dqlite4j.engine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -19,15 +20,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.protocol.NodeInfo;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RawClient;
@@ -36,11 +35,9 @@ import io.github.dqlite4j.testing.Relay;
 /**
  * Three nodes behind relays that count what the nodes receive, and can slow it down.
  */
-final class SlowLinkCluster implements AutoCloseable {
+final class SlowLinkCluster extends ClusterProcesses {
 
 	private static final int TERM_IN_METADATA = 16;
-
-	private final List<NodeProcess> nodes = new ArrayList<>();
 
 	private final List<Relay<Relay.Link>> relays = new ArrayList<>();
 
@@ -79,9 +76,11 @@ final class SlowLinkCluster implements AutoCloseable {
 		String secret = ClusterSecret.generate().text();
 		this.program = this.program.wrappedBy(List.of("env", "DQLITE_SECRET=" + secret));
 		this.credentials.setProperty("password", secret);
+		useSecret(secret);
 	}
 
 	void start(Path directory, String... settings) throws IOException {
+		useOptions("?readTimeout=4m");
 		for (int i = 0; i < 3; i++) {
 			int number = i;
 			String bind = FreePort.address();
@@ -92,11 +91,10 @@ final class SlowLinkCluster implements AutoCloseable {
 			if (i > 0) {
 				arguments.addAll(List.of("--join", this.relays.get(0).address()));
 			}
-			this.nodes.add(NodeProcess.launch(this.program, directory.resolve("node" + i), arguments));
+			add(NodeProcess.launch(this.program, directory.resolve("node" + i), arguments));
 		}
-		this.nodes.forEach(NodeProcess::awaitReady);
-		Awaiting.until("all nodes vote",
-				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
+		forEach(NodeProcess::awaitReady);
+		awaitVoters();
 	}
 
 	/**
@@ -115,12 +113,6 @@ final class SlowLinkCluster implements AutoCloseable {
 		}
 	}
 
-	String url(String database) {
-		return this.relays.stream()
-			.map(Relay::address)
-			.collect(Collectors.joining(",", "jdbc:dqlite://", "/" + database + "?readTimeout=4m"));
-	}
-
 	Connection connect() throws SQLException {
 		return DriverManager.getConnection(url("app"), this.credentials);
 	}
@@ -130,7 +122,7 @@ final class SlowLinkCluster implements AutoCloseable {
 	}
 
 	void limitLinksOf(NodeProcess node, long bytesPerSecond) {
-		this.isLimited = (number) -> this.nodes.get(number) == node;
+		this.isLimited = (number) -> get(number) == node;
 		limitLinksTo(bytesPerSecond);
 	}
 
@@ -138,33 +130,12 @@ final class SlowLinkCluster implements AutoCloseable {
 		return this.received.get();
 	}
 
-	NodeProcess leader() throws IOException {
-		List<NodeProcess> followers = followers();
-		return this.nodes.stream().filter((node) -> !followers.contains(node)).findFirst().orElseThrow();
-	}
-
-	List<NodeProcess> followers() throws IOException {
-		String leader = administration().leader().toString();
-		return this.nodes.stream().filter((node) -> !node.address().equals(leader)).toList();
-	}
-
-	void transferLeadershipTo(NodeProcess node) {
-		Awaiting.until(node + " leads", () -> {
-			for (NodeInfo member : administration().members()) {
-				if (member.address().equals(node.address()) && followers().contains(node)) {
-					administration().transferLeadership(member.id());
-				}
-			}
-			return !followers().contains(node);
-		});
-	}
-
 	/**
 	 * Return the highest term that a node has stored. Each election raises it.
 	 */
 	long term() throws IOException {
 		long term = 0;
-		for (NodeProcess node : this.nodes) {
+		for (NodeProcess node : this) {
 			for (String name : List.of("metadata1", "metadata2")) {
 				Path file = node.directory().resolve(name);
 				if (Files.exists(file)) {
@@ -176,20 +147,21 @@ final class SlowLinkCluster implements AutoCloseable {
 		return term;
 	}
 
-	String logs() {
-		return this.nodes.stream().map(NodeProcess::log).collect(Collectors.joining("\n"));
-	}
-
 	ClusterAdministration administration() {
 		return new ClusterAdministration(new Cluster(DqliteUrl.parse(url("app"), this.credentials)),
 				Duration.ofSeconds(30));
 	}
 
 	@Override
-	public void close() throws IOException {
-		this.nodes.forEach(NodeProcess::close);
+	public void close() {
+		super.close();
 		for (Relay<Relay.Link> relay : this.relays) {
-			relay.close();
+			try {
+				relay.close();
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
 		}
 	}
 

@@ -29,7 +29,7 @@ public final class HandoverCluster implements AutoCloseable {
 
 	private final List<String> addresses = new ArrayList<>();
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	private final Path directory;
 
@@ -38,6 +38,7 @@ public final class HandoverCluster implements AutoCloseable {
 	 */
 	public HandoverCluster(Path directory) throws IOException {
 		this.directory = directory;
+		this.nodes.useSecret(this.secret.text());
 		for (int i = 0; i < 3; i++) {
 			this.addresses.add(FreePort.address());
 			this.nodes.add(start(i));
@@ -98,10 +99,10 @@ public final class HandoverCluster implements AutoCloseable {
 		}
 	}
 
-	private int stopLeader() throws IOException {
-		int index = this.addresses.indexOf(administration().leader().toString());
-		this.nodes.get(index).close();
-		return index;
+	private int stopLeader() {
+		DqliteNode leader = this.nodes.leader();
+		leader.close();
+		return this.nodes.indexOf(leader);
 	}
 
 	private ClusterAdministration administration() {
@@ -111,7 +112,7 @@ public final class HandoverCluster implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 }

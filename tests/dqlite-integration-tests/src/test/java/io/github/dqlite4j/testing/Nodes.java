@@ -101,13 +101,17 @@ public final class Nodes
 	 * Start a cluster of three nodes.
 	 */
 	public ClusterProcesses cluster() {
-		NodeProcess founder = single();
-		List<NodeProcess> nodes = new ArrayList<>(List.of(founder));
-		for (int i = 0; i < 2; i++) {
-			nodes.add(launch("--join", founder.address()));
+		ClusterProcesses cluster = new ClusterProcesses();
+		if (this.tls != null) {
+			cluster.useOptions("?sslRootCert=" + this.tls.rootCert() + "&sslCert=" + this.tls.cert() + "&sslKey="
+					+ this.tls.key());
 		}
-		nodes.forEach(NodeProcess::awaitReady);
-		return new ClusterProcesses(nodes, this.tls);
+		NodeProcess founder = cluster.keep(single());
+		for (int i = 0; i < 2; i++) {
+			cluster.add(launch("--join", founder.address()));
+		}
+		cluster.forEach(NodeProcess::awaitReady);
+		return cluster;
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.testing;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +19,7 @@ public final class ProxiedCluster implements AutoCloseable {
 
 	private final List<CuttingProxy> proxies = new ArrayList<>();
 
-	private final ClusterProcesses cluster;
+	private final ClusterProcesses cluster = new ClusterProcesses();
 
 	/**
 	 * Start the nodes.
@@ -26,19 +27,18 @@ public final class ProxiedCluster implements AutoCloseable {
 	 * @param size the number of nodes
 	 */
 	public ProxiedCluster(Nodes nodes, int size) throws IOException, EngineException {
-		List<NodeProcess> processes = new ArrayList<>();
 		for (int i = 0; i < size; i++) {
 			NodeAddress listen = new NodeAddress("127.0.0.1", FreePort.next());
 			CuttingProxy proxy = new CuttingProxy(listen.toString());
 			this.proxies.add(proxy);
-			processes.add(nodes.launch(BareNodeMain.PROGRAM, "--id", Long.toString(id(i)), "--address", proxy.address(),
-					"--listen", listen.toString()));
+			this.cluster.add(nodes.launch(BareNodeMain.PROGRAM, "--id", Long.toString(id(i)), "--address",
+					proxy.address(), "--listen", listen.toString()));
 		}
-		processes.forEach(NodeProcess::awaitReady);
-		this.cluster = new ClusterProcesses(processes, null);
-		ClusterAdministration administration = ClusterProcesses.administration(processes.subList(0, 1), null);
+		this.cluster.forEach(NodeProcess::awaitReady);
+		ClusterAdministration administration = new ClusterAdministration(
+				NodeAddress.parseList(this.cluster.get(0).address()), Duration.ofSeconds(30));
 		for (int i = 1; i < size; i++) {
-			administration.add(id(i), NodeAddress.parse(processes.get(i).address()));
+			administration.add(id(i), NodeAddress.parse(this.cluster.get(i).address()));
 			administration.assign(id(i), NodeRole.VOTER);
 		}
 	}
@@ -58,14 +58,14 @@ public final class ProxiedCluster implements AutoCloseable {
 	 * Return the proxy in front of a node.
 	 */
 	public CuttingProxy proxyOf(NodeProcess node) {
-		return this.proxies.get(this.cluster.nodes().indexOf(node));
+		return this.proxies.get(this.cluster.indexOf(node));
 	}
 
 	/**
 	 * Isolate a node from clients and from the other nodes.
 	 */
 	public void isolate(NodeProcess node) {
-		int index = this.cluster.nodes().indexOf(node);
+		int index = this.cluster.indexOf(node);
 		for (int i = 0; i < this.proxies.size(); i++) {
 			if (i == index) {
 				this.proxies.get(i).cut();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FailoverCluster implements AutoCloseable {
 
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private final ClusterProcesses nodes = new ClusterProcesses();
 
 	private final List<Relay<Answers>> relays = new ArrayList<>();
 
@@ -34,30 +34,22 @@ public final class FailoverCluster implements AutoCloseable {
 
 	private final String archive;
 
-	private final LeaderLookup lookup;
-
 	private volatile @Nullable Trigger trigger;
 
 	/**
 	 * Start the nodes.
 	 * @param directory for their data and the archive
 	 * @param secret the secret of the cluster
-	 * @param lookup asks the nodes, which this module can't do without the driver
 	 */
-	public FailoverCluster(Path directory, String secret, LeaderLookup lookup) throws IOException {
+	public FailoverCluster(Path directory, String secret) throws IOException {
 		this.secret = secret;
-		this.lookup = lookup;
 		this.archive = "file:" + Files.createDirectory(directory.resolve("archive"));
-		List<String> addresses = List.of(FreePort.address(), FreePort.address(), FreePort.address());
-		NodeProcess.Program program = NodeProcess.Program.NODE.wrappedBy(List.of("env", "DQLITE_SECRET=" + secret));
-		for (String address : addresses) {
-			NodeProcess node = NodeProcess.launch(program, directory.resolve("node" + this.nodes.size()),
-					List.of("--address", address, "--join", String.join(",", addresses), "--archive", this.archive,
-							"--network-latency", "100ms", "--disk-reserve", "0"));
-			this.nodes.add(node);
-			this.relays.add(Relay.to(address, () -> new Answers(node)));
+		this.nodes.useSecret(secret);
+		this.nodes.startThreeTogether(NodeProcess.Program.NODE.wrappedBy(List.of("env", "DQLITE_SECRET=" + secret)),
+				directory, "--archive", this.archive, "--network-latency", "100ms", "--disk-reserve", "0");
+		for (NodeProcess node : this.nodes) {
+			this.relays.add(Relay.to(node.address(), () -> new Answers(node)));
 		}
-		this.nodes.forEach(NodeProcess::awaitReady);
 	}
 
 	/**
@@ -72,7 +64,7 @@ public final class FailoverCluster implements AutoCloseable {
 	 * Return the nodes' own addresses, separated by commas.
 	 */
 	public String nodes() {
-		return String.join(",", addresses());
+		return this.nodes.addressList();
 	}
 
 	/**
@@ -92,18 +84,12 @@ public final class FailoverCluster implements AutoCloseable {
 				this.secret);
 	}
 
-	private List<String> addresses() {
-		return this.nodes.stream().map(NodeProcess::address).toList();
-	}
-
 	/**
 	 * Bring all nodes back, and wait until all vote.
 	 */
 	public void heal() {
 		this.trigger = null;
-		this.nodes.stream().filter(NodeProcess::isAlive).forEach(NodeProcess::resume);
-		this.nodes.stream().filter((node) -> !node.isAlive()).forEach(NodeProcess::restart);
-		leader();
+		this.nodes.heal();
 	}
 
 	/**
@@ -114,10 +100,8 @@ public final class FailoverCluster implements AutoCloseable {
 	}
 
 	private NodeProcess leader() {
-		List<NodeProcess> found = new ArrayList<>();
-		Awaiting.until("three voters have a leader",
-				() -> found.add(this.nodes.get(addresses().indexOf(this.lookup.leaderOfThreeVoters(addresses())))));
-		return found.get(0);
+		this.nodes.awaitVoters();
+		return this.nodes.leader();
 	}
 
 	/**
@@ -165,23 +149,10 @@ public final class FailoverCluster implements AutoCloseable {
 	@Override
 	public void close() throws IOException {
 		this.nodes.forEach(NodeProcess::kill);
-		this.nodes.forEach(NodeProcess::close);
+		this.nodes.close();
 		for (Relay<Answers> relay : this.relays) {
 			relay.close();
 		}
-	}
-
-	/**
-	 * Finds the leader.
-	 */
-	@FunctionalInterface
-	public interface LeaderLookup {
-
-		/**
-		 * Return the address of the leader, or an empty text unless all nodes vote.
-		 */
-		String leaderOfThreeVoters(List<String> addresses) throws Exception;
-
 	}
 
 	private record Trigger(NodeProcess leader, Callable<Boolean> condition, ReentrantLock lock) {

@@ -5,16 +5,11 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.FailoverCounts;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.FailoverCluster;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;
@@ -63,12 +58,7 @@ class KilledLeaderTests {
 
 	@BeforeAll
 	static void start(@TempDir Path directory) throws IOException {
-		cluster = new FailoverCluster(directory, SECRET.text(), (addresses) -> {
-			ClusterAdministration nodes = new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(),
-					Duration.ofSeconds(30), new ClientTls(SECRET.forClient(null)));
-			return (nodes.members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3)
-					? nodes.leader().toString() : "";
-		});
+		cluster = new FailoverCluster(directory, SECRET.text());
 		context = new SpringApplicationBuilder(ShopApplication.class).web(WebApplicationType.NONE)
 			.run("--spring.r2dbc.url=r2dbc:dqlite://" + cluster.relays() + "/shop?leaderTimeout=4m",
 					"--spring.datasource.dqlite.allowed-nodes=", "--spring.datasource.dqlite.strict=true",

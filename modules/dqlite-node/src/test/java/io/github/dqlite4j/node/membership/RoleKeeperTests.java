@@ -2,7 +2,6 @@ package io.github.dqlite4j.node.membership;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,6 +17,7 @@ import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,13 +41,13 @@ class RoleKeeperTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	@BeforeEach
 	void startThree() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			this.nodes.add(DqliteNode.builder(this.directory.resolve("node-" + i))
-				.join(this.nodes.stream().map(DqliteNode::address).toList())
+				.join(this.nodes.addresses())
 				// no election may interfere
 				.networkLatency(Duration.ofMillis(200))
 				.start());
@@ -56,7 +56,7 @@ class RoleKeeperTests {
 
 	@AfterEach
 	void stopNodes() {
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test

@@ -7,19 +7,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.archive.Archive;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -49,28 +44,25 @@ class LargeUndoTests {
 
 	private final List<String> environment = List.of("env", "DQLITE_SECRET=" + this.secret);
 
-	private final List<String> addresses = List.of(FreePort.address(), FreePort.address(), FreePort.address());
-
-	private final String url = "jdbc:dqlite://" + String.join(",", this.addresses) + "/app?strict=true";
-
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private final ClusterProcesses nodes = new ClusterProcesses();
 
 	private final Path directory;
 
-	LargeUndoTests(@TempDir Path directory) throws IOException {
+	LargeUndoTests(@TempDir Path directory) {
 		this.directory = directory;
 	}
 
 	@AfterEach
 	void stopNodes() {
-		this.nodes.forEach(NodeProcess::close);
+		this.nodes.close();
 	}
 
 	@Test
 	void survivesAKilledToolAndAKilledLeader() throws Exception {
 		String archive = "file:" + Files.createDirectory(this.directory.resolve("archive"));
-		ClusterAdministration cluster = start(archive);
-		try (Connection connection = DriverManager.getConnection(this.url + "&leaderTimeout=2m", "", this.secret)) {
+		start(archive);
+		try (Connection connection = DriverManager.getConnection(this.nodes.url("app") + "&leaderTimeout=2m", "",
+				this.secret)) {
 			Sql.execute(connection, "CREATE TABLE kind (id BIGSERIAL PRIMARY KEY)", "INSERT INTO kind VALUES (1)",
 					"CREATE TABLE item (id BIGSERIAL PRIMARY KEY, kind BIGINT REFERENCES kind, name TEXT, price NUMERIC(8,2))");
 			for (int done = 0; done < ROWS; done += STEP) {
@@ -92,7 +84,7 @@ class LargeUndoTests {
 			}
 			long reached = lastId(connection);
 			try (JavaProcess second = undo(archive, moment)) {
-				NodeProcess leader = this.nodes.get(this.addresses.indexOf(cluster.leader().toString()));
+				NodeProcess leader = this.nodes.leader();
 				Awaiting.until("more come back", () -> lastId(connection) > reached + 1000 || !second.isAlive());
 				leader.kill();
 				assertThat(second.awaitEnd()).containsPattern("item +" + ROWS + " +\\d+ +0 ");
@@ -102,28 +94,21 @@ class LargeUndoTests {
 		}
 	}
 
-	private ClusterAdministration start(String archive) {
+	private void start(String archive) throws IOException {
 		NodeProcess.Program server = NodeProcess.Program.of(DqliteTool.class.getName(), "server")
 			.wrappedBy(this.environment);
-		String join = String.join(",", this.addresses);
-		for (String address : this.addresses) {
-			this.nodes.add(NodeProcess.launch(server, this.directory.resolve("node" + this.nodes.size()),
-					List.of("--address", address, "--join", join, "--join-timeout", "4m", "--archive", archive,
-							"--memory", "128MB", "--disk-reserve", "0")));
-		}
-		this.nodes.forEach(NodeProcess::awaitReady);
-		ClusterAdministration cluster = new ClusterAdministration(NodeAddress.parseList(join), Awaiting.DEADLINE,
-				new ClientTls(ClusterSecret.parse(this.secret).forClient(null)));
-		Awaiting.until("all vote",
-				() -> cluster.members().stream().filter((member) -> member.role() == NodeRole.VOTER).count() == 3);
-		return cluster;
+		this.nodes.useSecret(this.secret);
+		this.nodes.useOptions("?strict=true");
+		this.nodes.startThreeTogether(server, this.directory, "--join-timeout", "4m", "--archive", archive, "--memory",
+				"128MB", "--disk-reserve", "0");
+		this.nodes.awaitVoters();
 	}
 
 	private JavaProcess undo(String archive, Instant moment) throws IOException {
 		return JavaProcess.start(Files.createTempFile(this.directory, "tool", ".log"), this.environment,
 				List.of("-Xmx32m", "-Djava.io.tmpdir=" + this.directory, "-cp", System.getProperty("java.class.path"),
 						DqliteTool.class.getName(), "restore", "--archive", archive, "--at", moment.toString(), "-u",
-						this.url, "--missing-rows", "item"));
+						this.nodes.url("app"), "--missing-rows", "item"));
 	}
 
 	private static long lastId(Connection connection) throws SQLException {

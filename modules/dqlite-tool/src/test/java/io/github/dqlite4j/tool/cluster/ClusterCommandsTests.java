@@ -8,9 +8,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
@@ -33,7 +33,7 @@ class ClusterCommandsTests {
 
 	private static final int TRANSFERS = 8;
 
-	private static final List<NodeProcess> servers = new ArrayList<>();
+	private static final ClusterProcesses servers = new ClusterProcesses();
 
 	@BeforeAll
 	static void start(@TempDir Path directory) throws Exception {
@@ -44,13 +44,12 @@ class ClusterCommandsTests {
 
 	@AfterAll
 	static void stop() {
-		servers.forEach(NodeProcess::close);
+		servers.close();
 	}
 
 	private static Tool run(String... args) {
-		String nodes = servers.stream().map(NodeProcess::address).collect(Collectors.joining(","));
 		List<String> all = new ArrayList<>(List.of(args));
-		all.addAll(1, List.of("--nodes", nodes));
+		all.addAll(1, List.of("--nodes", servers.addressList()));
 		return Tool.run(all.toArray(String[]::new));
 	}
 
@@ -59,12 +58,7 @@ class ClusterCommandsTests {
 	}
 
 	private static String follower() {
-		String leader = leader();
-		return servers.stream()
-			.map(NodeProcess::address)
-			.filter((address) -> !address.equals(leader))
-			.findFirst()
-			.orElseThrow();
+		return servers.others(servers.at(leader())).get(0).address();
 	}
 
 	private static JsonNode member(String address) {

@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.DqliteTool;
@@ -33,11 +31,11 @@ class OtherLibcCheck {
 
 	private final String secret = ClusterSecret.generate().text();
 
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private final ClusterProcesses nodes = new ClusterProcesses();
 
 	@AfterEach
 	void stop() {
-		this.nodes.forEach(NodeProcess::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -73,15 +71,9 @@ class OtherLibcCheck {
 	}
 
 	private NodeProcess start(Path directory, String archive) throws IOException {
-		List<String> arguments = new ArrayList<>(
-				List.of("--address", FreePort.address(), "--archive", archive, "--archive-interval", "1s"));
-		if (!this.nodes.isEmpty()) {
-			arguments.addAll(List.of("--join", addresses()));
-		}
-		NodeProcess node = NodeProcess.launch(NodeProcess.Program.of(DqliteTool.class.getName(), "server")
-			.wrappedBy(List.of("env", "DQLITE_SECRET=" + this.secret)), directory, arguments);
-		this.nodes.add(node);
-		return node.awaitReady();
+		NodeProcess.Program server = NodeProcess.Program.of(DqliteTool.class.getName(), "server")
+			.wrappedBy(List.of("env", "DQLITE_SECRET=" + this.secret));
+		return this.nodes.launch(server, directory, "--archive", archive, "--archive-interval", "1s").awaitReady();
 	}
 
 	private static void assertHasTheOtherLibc(NodeProcess node) throws Exception {
@@ -94,11 +86,7 @@ class OtherLibcCheck {
 	}
 
 	private NodeProcess killLeader() {
-		String address = tool("app", "leader").ok().out().strip();
-		NodeProcess leader = this.nodes.stream()
-			.filter((node) -> node.address().equals(address))
-			.findFirst()
-			.orElseThrow();
+		NodeProcess leader = this.nodes.at(tool("app", "leader").ok().out().strip());
 		leader.kill();
 		return leader;
 	}
@@ -114,11 +102,7 @@ class OtherLibcCheck {
 	}
 
 	private String url(String database) {
-		return "jdbc:dqlite://" + addresses() + "/" + database;
-	}
-
-	private String addresses() {
-		return this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
+		return "jdbc:dqlite://" + this.nodes.addressList() + "/" + database;
 	}
 
 }

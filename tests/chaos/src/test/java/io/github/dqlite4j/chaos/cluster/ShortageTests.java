@@ -13,17 +13,14 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.TcpAddress;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.NodeProcess.Program;
 import io.github.dqlite4j.testing.PreloadedLibrary;
@@ -59,7 +56,7 @@ class ShortageTests {
 
 	private static final String DONE = "type 6";
 
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private final ClusterProcesses nodes = new ClusterProcesses();
 
 	private final List<LongBuffer> orders = new ArrayList<>();
 
@@ -76,7 +73,7 @@ class ShortageTests {
 
 	@AfterEach
 	void stop() {
-		this.nodes.forEach(NodeProcess::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -113,7 +110,7 @@ class ShortageTests {
 	void othersGoOnWhileTheLeaderOrAFollowerHasNoDescriptors() throws Exception {
 		start(3, false);
 		for (boolean leads : List.of(true, false)) {
-			NodeProcess node = leads ? leader() : follower();
+			NodeProcess node = leads ? this.nodes.leader() : follower();
 			String limit = limitDescriptors(node, "0");
 			commit(6, 400_000);
 			node.awaitLog("has run out of file descriptors");
@@ -277,11 +274,7 @@ class ShortageTests {
 					.put(CODE_END, Long.parseLong(code[1], 16));
 			}
 		}
-		Awaiting.until("all nodes vote",
-				() -> administration().members()
-					.stream()
-					.filter((node) -> node.role() == NodeRole.VOTER)
-					.count() == count);
+		this.nodes.awaitVoters();
 		Awaiting.until("there is a table", () -> {
 			Sql.execute(url(), "CREATE TABLE IF NOT EXISTS t (id, v)");
 			return true;
@@ -290,13 +283,8 @@ class ShortageTests {
 	}
 
 	private NodeProcess launch(Program program) throws IOException {
-		List<String> arguments = new ArrayList<>(List.of("--address", FreePort.address(), "--log-size", this.logSize));
-		if (!this.nodes.isEmpty()) {
-			arguments.addAll(List.of("--join", this.nodes.get(0).address()));
-		}
-		NodeProcess node = NodeProcess.launch(program, this.directory.resolve("node" + this.nodes.size()), arguments);
-		this.nodes.add(node);
-		return node;
+		return this.nodes.launch(program, this.directory.resolve("node" + this.nodes.size()), "--log-size",
+				this.logSize);
 	}
 
 	private Program preloaded() throws IOException {
@@ -381,7 +369,7 @@ class ShortageTests {
 		for (NodeProcess node : this.nodes) {
 			Awaiting.until(node + " has caught up", () -> {
 				assertAlive();
-				return RaftView.status(leader()).applied() <= RaftView.status(node).applied();
+				return RaftView.status(this.nodes.leader()).applied() <= RaftView.status(node).applied();
 			});
 		}
 	}
@@ -394,36 +382,17 @@ class ShortageTests {
 	}
 
 	private void lead(NodeProcess node) {
-		Awaiting.until(node + " leads", () -> {
-			assertAlive();
-			if (leader() != node) {
-				administration().transferLeadership(administration().members()
-					.stream()
-					.filter((member) -> member.address().equals(node.address()))
-					.findFirst()
-					.orElseThrow()
-					.id());
-			}
-			return leader() == node;
-		});
-	}
-
-	private NodeProcess leader() throws IOException {
-		String address = administration().leader().toString();
-		return this.nodes.stream().filter((node) -> node.address().equals(address)).findFirst().orElseThrow();
+		assertAlive();
+		this.nodes.transferLeadershipTo(node);
+		assertAlive();
 	}
 
 	private NodeProcess follower() throws IOException {
-		return this.nodes.get((leader() != this.nodes.get(2)) ? 2 : 1);
-	}
-
-	private ClusterAdministration administration() {
-		return new ClusterAdministration(this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				Awaiting.DEADLINE);
+		return this.nodes.get((this.nodes.leader() != this.nodes.get(2)) ? 2 : 1);
 	}
 
 	private String url() {
-		return this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(",", "jdbc:dqlite://", "/app"));
+		return this.nodes.url("app");
 	}
 
 }

@@ -5,15 +5,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.TestCluster;
 import io.github.dqlite4j.testing.TlsProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +35,7 @@ class LeaderIdentityTests {
 	@TempDir
 	static Path directory;
 
-	private static final List<DqliteNode> nodes = new ArrayList<>();
+	private static final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	private final Certificates certificates;
 
@@ -48,7 +47,7 @@ class LeaderIdentityTests {
 	static void startNodes() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			nodes.add(DqliteNode.builder(directory.resolve("node" + i))
-				.join(nodes.stream().map(DqliteNode::address).toList())
+				.join(nodes.addresses())
 				// no election may interfere
 				.networkLatency(Duration.ofMillis(200))
 				.start());
@@ -62,16 +61,12 @@ class LeaderIdentityTests {
 		}
 	}
 
-	private static String leader() throws Exception {
-		return new ClusterAdministration(nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				Duration.ofSeconds(30))
-			.leader()
-			.toString();
+	private static String leader() {
+		return nodes.leader().address();
 	}
 
-	private static String follower() throws Exception {
-		String leader = leader();
-		return nodes.stream().map(DqliteNode::address).filter((address) -> !address.equals(leader)).findFirst().get();
+	private static String follower() {
+		return nodes.followers().get(0).address();
 	}
 
 	private static ConnectionOptions options(TlsProxy proxy) {

@@ -1,21 +1,18 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.alarm;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -43,14 +40,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class ClusterAlarmTests {
 
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private final ClusterProcesses nodes = new ClusterProcesses();
 
 	@TempDir
 	private Path directory;
 
 	@AfterEach
 	void stopNodes() {
-		this.nodes.forEach(NodeProcess::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -58,14 +55,14 @@ class ClusterAlarmTests {
 		Alarm changes = Alarm.named("DqliteFrequentLeaderChanges");
 		Alarm noQuorum = Alarm.named("DqliteNoQuorum");
 		start(3);
-		Monitored.application("nodes=" + addresses()).run((application) -> {
+		Monitored.application("nodes=" + this.nodes.addressList()).run((application) -> {
 			noQuorum.awaitSilence(application);
 			Monitored.awaitHealth(application, Status.UP, "");
 			double before = changes.value(application);
-			NodeProcess first = leader();
+			NodeProcess first = this.nodes.leader();
 			first.pause();
 			Awaiting.until("the change is counted", () -> changes.value(application) > before);
-			NodeProcess second = leader();
+			NodeProcess second = this.nodes.leader();
 			second.pause();
 			noQuorum.awaitFiring(application);
 			Monitored.awaitHealth(application, Status.DOWN, "");
@@ -84,18 +81,18 @@ class ClusterAlarmTests {
 	void memberFallsBehind() throws Exception {
 		Alarm lagging = Alarm.named("DqliteLaggingMember");
 		start(3, "--network-latency", "200ms");
-		Monitored.application("nodes=" + addresses()).run((application) -> {
+		Monitored.application("nodes=" + this.nodes.addressList()).run((application) -> {
 			JdbcTemplate jdbc = Monitored.jdbc(application);
 			jdbc.execute("CREATE TABLE note (number INTEGER)");
 			lagging.awaitSilence(application);
-			NodeProcess follower = follower();
+			NodeProcess follower = this.nodes.followers().get(0);
 			follower.pause();
 			for (int i = 0; i < 1010; i++) {
 				jdbc.update("INSERT INTO note VALUES (?)", i);
 			}
 			lagging.awaitFiring(application);
 			assertThat(lag(application, follower)).isGreaterThan(1000);
-			assertThat(lag(application, leader())).isZero();
+			assertThat(lag(application, this.nodes.leader())).isZero();
 			follower.resume();
 			Awaiting.until("it has caught up", () -> lag(application, follower) == 0);
 			administration().remove(id(follower));
@@ -112,8 +109,8 @@ class ClusterAlarmTests {
 		Alarm stalled = Alarm.named("DqliteStalledCommits");
 		// with this latency, the leader steps down after 30 s at the earliest
 		start(2, "--network-latency", "2s");
-		NodeProcess follower = follower();
-		Monitored.application("nodes=" + addresses()).run((application) -> {
+		NodeProcess follower = this.nodes.followers().get(0);
+		Monitored.application("nodes=" + this.nodes.addressList()).run((application) -> {
 			JdbcTemplate jdbc = Monitored.jdbc(application);
 			jdbc.execute("CREATE TABLE note (number INTEGER)");
 			administration().add(99, NodeAddress.parse(FreePort.address()));
@@ -144,17 +141,17 @@ class ClusterAlarmTests {
 		Alarm missing = Alarm.named("DqliteMissingVoter");
 		start(2);
 		Path data = this.directory.resolve("own");
-		Monitored.application("node.data-dir=" + data, "node.join=" + addresses()).run((application) -> {
+		Monitored.application("node.data-dir=" + data, "node.join=" + this.nodes.addressList()).run((application) -> {
 			missing.awaitSilence(application);
 			Monitored.awaitHealth(application, Status.UP, "");
-			lead(this.nodes.get(0));
+			this.nodes.transferLeadershipTo(this.nodes.get(0));
 			Path obstacle = Files.createDirectory(data.resolve("tmp-disk-probe.new"));
 			for (String name : List.of("metadata1", "metadata2")) {
 				// the node can't store the next term
 				Files.deleteIfExists(data.resolve(name));
 				Files.createDirectory(data.resolve(name));
 			}
-			lead(this.nodes.get(1));
+			this.nodes.transferLeadershipTo(this.nodes.get(1));
 			Health health = Monitored.awaitHealth(application, Monitored.WARNING, "does not respond");
 			assertThat(health.getDetails()).containsKey("leader");
 			assertThat(health.getDetails().get("node")).asString().contains("could not store its term and vote");
@@ -169,19 +166,19 @@ class ClusterAlarmTests {
 	@Test
 	void countersOfLocksGoOnWithAnotherLeaderAndAfterItsRestart() throws Exception {
 		start(3);
-		String url = "jdbc:dqlite://" + addresses() + "/app";
+		String url = "jdbc:dqlite://" + this.nodes.addressList() + "/app";
 		Sql.execute(url, "CREATE TABLE note (number INTEGER)");
-		Monitored.application("nodes=" + addresses()).run((application) -> {
+		Monitored.application("nodes=" + this.nodes.addressList()).run((application) -> {
 			MeterRegistry meters = application.getBean(MeterRegistry.class);
 			Awaiting.until("locks are counted", () -> meters.find("dqlite.cluster.lock.hold").meter() != null);
 			FunctionTimer holds = meters.get("dqlite.cluster.lock.hold").functionTimer();
-			NodeProcess first = leader();
+			NodeProcess first = this.nodes.leader();
 			write(url, 50, holds);
-			lead(follower());
+			this.nodes.transferLeadershipTo(this.nodes.followers().get(0));
 			write(url, 20, holds);
 			first.kill();
 			first.restart();
-			lead(first);
+			this.nodes.transferLeadershipTo(first);
 			write(url, 10, holds);
 			assertThat(holds.count()).isBetween(80.0, 99.0);
 		});
@@ -198,37 +195,12 @@ class ClusterAlarmTests {
 	}
 
 	private void start(int count, String... arguments) throws Exception {
-		for (int i = 0; i < count; i++) {
-			List<String> all = new ArrayList<>(List.of(arguments));
-			all.addAll(List.of("--address", FreePort.address()));
-			if (i > 0) {
-				all.addAll(List.of("--join", this.nodes.get(0).address()));
-			}
-			NodeProcess node = NodeProcess.launch(NodeProcess.Program.NODE, this.directory.resolve("node" + i), all);
-			this.nodes.add(node);
-			node.awaitReady();
-		}
-		Awaiting.until("all vote",
-				() -> administration().members().stream().allMatch((member) -> member.role() == NodeRole.VOTER));
-	}
-
-	private String addresses() {
-		return this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
+		this.nodes.start(count, this.directory, arguments);
+		this.nodes.awaitVoters();
 	}
 
 	private ClusterAdministration administration() {
-		return new ClusterAdministration(this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				Awaiting.DEADLINE);
-	}
-
-	private NodeProcess leader() throws IOException {
-		String leader = administration().leader().toString();
-		return this.nodes.stream().filter((node) -> node.address().equals(leader)).findFirst().orElseThrow();
-	}
-
-	private NodeProcess follower() throws IOException {
-		NodeProcess leader = leader();
-		return this.nodes.stream().filter((node) -> node != leader).findFirst().orElseThrow();
+		return new ClusterAdministration(NodeAddress.parseList(this.nodes.addressList()), Awaiting.DEADLINE);
 	}
 
 	private long id(NodeProcess node) throws Exception {
@@ -238,16 +210,6 @@ class ClusterAlarmTests {
 			.findFirst()
 			.orElseThrow()
 			.id();
-	}
-
-	private void lead(NodeProcess node) {
-		Awaiting.until(node + " leads", () -> {
-			if (administration().leader().toString().equals(node.address())) {
-				return true;
-			}
-			administration().transferLeadership(id(node));
-			return false;
-		});
 	}
 
 	private static double lag(ApplicationContext application, NodeProcess node) {

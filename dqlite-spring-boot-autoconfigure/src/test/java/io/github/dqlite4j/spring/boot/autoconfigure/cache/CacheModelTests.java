@@ -1,7 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cache;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -11,11 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FailoverCluster;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +53,7 @@ class CacheModelTests {
 	@Test
 	void readsFollowTheModel(@TempDir Path directory) throws Exception {
 		ExecutorService threads = Executors.newCachedThreadPool();
-		try (FailoverCluster cluster = new FailoverCluster(directory, this.secret.text(), this::leader)) {
+		try (FailoverCluster cluster = new FailoverCluster(directory, this.secret.text())) {
 			try {
 				cluster.heal();
 				for (Class<?> setup : List.of(CacheManagerTests.Async.class, CacheManagerTests.Simple.class,
@@ -79,13 +74,6 @@ class CacheModelTests {
 				this.instances.forEach(Instance::close);
 			}
 		}
-	}
-
-	private String leader(List<String> addresses) throws Exception {
-		ClusterAdministration nodes = new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(),
-				Duration.ofSeconds(30), new ClientTls(this.secret.forClient(null)));
-		return (nodes.members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3)
-				? nodes.leader().toString() : "";
 	}
 
 	private void replayCarriesTheInvalidation(FailoverCluster cluster) {

@@ -20,6 +20,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +45,7 @@ class ClusterEventsTests {
 	@TempDir
 	private Path directory;
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	private ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class,
@@ -56,20 +57,19 @@ class ClusterEventsTests {
 	@BeforeEach
 	void startNodes() throws IOException {
 		for (String name : List.of("a", "b", "c")) {
-			List<String> others = this.nodes.stream().map(DqliteNode::address).toList();
 			this.nodes.add(DqliteNode.builder(this.directory.resolve(name))
 				.address(FreePort.address())
 				.networkLatency(Duration.ofMillis(100))
-				.join(others)
+				.join(this.nodes.addresses())
 				.start());
 		}
-		this.contextRunner = this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes="
-				+ String.join(",", this.nodes.stream().map(DqliteNode::address).toList()));
+		this.contextRunner = this.contextRunner
+			.withPropertyValues("spring.datasource.dqlite.nodes=" + this.nodes.addressList());
 	}
 
 	@AfterEach
 	void stopNodes() {
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -90,7 +90,7 @@ class ClusterEventsTests {
 					idle.add(third.unwrap(Connection.class));
 				}
 				busy = used.unwrap(Connection.class);
-				administration().transferLeadership(otherVoter(former).id());
+				administration().transferLeadership(this.nodes.others(this.nodes.at(former.toString())).get(0).id());
 				Awaiting.until("the change is published", () -> !events.of(LeaderChangedEvent.class).isEmpty());
 				LeaderChangedEvent changed = events.of(LeaderChangedEvent.class).get(0);
 				assertThat(changed.previous()).isEqualTo(former);
@@ -169,7 +169,7 @@ class ClusterEventsTests {
 			assertThat(monitors()).hasSizeGreaterThan(ofOtherContexts.size());
 		});
 		int told = events[0].events.size();
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 		assertThat(events[0].events).hasSize(told);
 		Awaiting.until("the monitor has ended", DEADLINE, () -> ofOtherContexts.containsAll(monitors()));
 	}
@@ -183,15 +183,7 @@ class ClusterEventsTests {
 	}
 
 	private ClusterAdministration administration() {
-		return new ClusterAdministration(this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				DEADLINE);
-	}
-
-	private DqliteNode otherVoter(NodeAddress leader) {
-		return this.nodes.stream()
-			.filter((node) -> !node.address().equals(leader.toString()))
-			.findFirst()
-			.orElseThrow();
+		return new ClusterAdministration(NodeAddress.parseList(this.nodes.addressList()), DEADLINE);
 	}
 
 	/**

@@ -24,7 +24,6 @@ import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FailoverCluster;
 import io.github.dqlite4j.testing.FreePort;
@@ -59,11 +58,7 @@ class EventFailoverTests {
 
 	@BeforeAll
 	static void start(@TempDir Path directory) throws IOException {
-		cluster = new FailoverCluster(directory, SECRET.text(), (addresses) -> {
-			ClusterAdministration nodes = administration(String.join(",", addresses));
-			return (nodes.members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3)
-					? nodes.leader().toString() : "";
-		});
+		cluster = new FailoverCluster(directory, SECRET.text());
 		for (int i = 0; i < 3; i++) {
 			instances.add(instance(SECRET.text()).ready());
 		}

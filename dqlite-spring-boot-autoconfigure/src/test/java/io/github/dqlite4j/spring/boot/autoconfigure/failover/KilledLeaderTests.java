@@ -7,21 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Relay;
 import io.github.dqlite4j.testing.Sql;
@@ -64,9 +59,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 class KilledLeaderTests {
 
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
-
-	private static final List<NodeProcess> nodes = new ArrayList<>();
+	private static final ClusterProcesses nodes = new ClusterProcesses();
 
 	private static final AtomicInteger databases = new AtomicInteger();
 
@@ -80,17 +73,16 @@ class KilledLeaderTests {
 
 	@BeforeAll
 	static void startNodes(@TempDir Path directory) throws Exception {
-		String first = FreePort.address();
-		nodes.add(NodeProcess.launch(directory.resolve("a"), "--address", first).awaitReady());
+		nodes.start(1, directory);
 		for (String name : List.of("b", "c")) {
-			nodes.add(NodeProcess.launch(directory.resolve(name), "--address", FreePort.address(), "--join", first));
+			nodes.launch(NodeProcess.Program.NODE, directory.resolve(name));
 		}
 		nodes.forEach(NodeProcess::awaitReady);
 	}
 
 	@AfterAll
 	static void stopNodes() {
-		nodes.forEach(NodeProcess::close);
+		nodes.close();
 		nodes.clear();
 	}
 
@@ -178,7 +170,7 @@ class KilledLeaderTests {
 		this.context.getBean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
 		this.context.addApplicationListener((event) -> {
 			if (event instanceof MethodRetryEvent) {
-				restartNodes();
+				nodes.heal();
 			}
 		});
 		till.transact((attempt) -> addCoin());
@@ -193,7 +185,7 @@ class KilledLeaderTests {
 				nodes.forEach(NodeProcess::kill);
 			}
 			else {
-				restartNodes();
+				nodes.heal();
 			}
 			addCoin();
 		});
@@ -208,7 +200,7 @@ class KilledLeaderTests {
 	void neverRepeatsACommitInDoubt(Access access) throws Exception {
 		CommitCutter cutter = new CommitCutter();
 		try (Relay<CommitCutter> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"),
-				() -> Relay.socketAddress(leader().address()), () -> cutter)) {
+				() -> Relay.socketAddress(nodes.leader().address()), () -> cutter)) {
 			Till till = start(access, "spring.datasource.url=jdbc:dqlite://" + relay.address() + "/db"
 					+ (databases.get() + 1) + "?allowedNodes=&leaderTimeout=2s");
 			assertThatExceptionOfType(DataAccessResourceFailureException.class)
@@ -225,10 +217,9 @@ class KilledLeaderTests {
 	}
 
 	private Till start(Access access, String... properties) throws Exception {
-		restartNodes();
+		nodes.heal();
 		this.access = access;
-		this.url = "jdbc:dqlite://" + nodes.stream().map(NodeProcess::address).collect(Collectors.joining(",")) + "/db"
-				+ databases.incrementAndGet();
+		this.url = nodes.url("db" + databases.incrementAndGet());
 		Sql.execute(this.url, "create table purse (id integer primary key, coins integer)",
 				"create table wallet (id integer primary key, notes integer)", "insert into purse values (1, 0)",
 				"insert into wallet values (1, 0)");
@@ -272,25 +263,8 @@ class KilledLeaderTests {
 
 	private static void killLeaderIn(int attempt) {
 		if (attempt == 1) {
-			leader().kill();
+			nodes.leader().kill();
 		}
-	}
-
-	private static NodeProcess leader() {
-		String leader = Awaiting.value("there is a leader", () -> administration().leader().toString(),
-				(address) -> !address.isEmpty());
-		return nodes.stream().filter((node) -> node.address().equals(leader)).findFirst().orElseThrow();
-	}
-
-	private static void restartNodes() {
-		nodes.parallelStream().filter((node) -> !node.isAlive()).forEach(NodeProcess::restart);
-		Awaiting.until("all nodes vote",
-				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
-	}
-
-	private static ClusterAdministration administration() {
-		return new ClusterAdministration(nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				DEADLINE);
 	}
 
 	private static final class CommitCutter implements Relay.Link {

@@ -13,8 +13,6 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
@@ -22,6 +20,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +69,7 @@ class PoolFailoverTests {
 		.resolveClassName("io.github.dqlite4j.jdbc.DqliteConnection", null)
 		.asSubclass(Connection.class);
 
-	private static final List<DqliteNode> nodes = new ArrayList<>();
+	private static final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	private ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(
@@ -83,10 +82,9 @@ class PoolFailoverTests {
 	@BeforeAll
 	static void startNodes(@TempDir Path directory) throws NodeStartException {
 		for (String name : List.of("a", "b", "c")) {
-			List<String> others = nodes.stream().map(DqliteNode::address).toList();
 			nodes.add(DqliteNode.builder(directory.resolve(name))
 				.networkLatency(Duration.ofMillis(200))
-				.join(others)
+				.join(nodes.addresses())
 				.start());
 		}
 	}
@@ -98,14 +96,14 @@ class PoolFailoverTests {
 	 */
 	@BeforeEach
 	void listNodes() throws IOException {
-		String running = String.join(",", nodes.stream().map(DqliteNode::address).toList());
+		String running = nodes.addressList();
 		this.contextRunner = this.contextRunner
 			.withPropertyValues("spring.datasource.dqlite.nodes=" + running + "," + FreePort.address());
 	}
 
 	@AfterAll
 	static void stopNodes() {
-		nodes.forEach(DqliteNode::close);
+		nodes.close();
 		nodes.clear();
 	}
 
@@ -280,13 +278,8 @@ class PoolFailoverTests {
 				.isFalse());
 	}
 
-	private static void transferLeadership() throws Exception {
-		ClusterAdministration administration = new ClusterAdministration(
-				nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(), DEADLINE);
-		String leader = administration.leader().toString();
-		DqliteNode next = nodes.stream().filter((node) -> !node.address().equals(leader)).findFirst().orElseThrow();
-		administration.transferLeadership(next.id());
-		Awaiting.until("the next node leads", () -> administration.leader().toString().equals(next.address()));
+	private static void transferLeadership() {
+		nodes.transferLeadershipTo(nodes.followers().get(0));
 	}
 
 	private static Connection physical(Connection connection) throws SQLException {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,16 +20,12 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.node.internal.archive.History;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.spring.boot.autoconfigure.replay.InvoiceApplication.Invoice;
 import io.github.dqlite4j.spring.boot.autoconfigure.replay.InvoiceApplication.Line;
 import io.github.dqlite4j.spring.boot.autoconfigure.replay.InvoiceApplication.Payment;
@@ -102,12 +97,7 @@ class UnnoticedFailoverTests {
 
 	@BeforeAll
 	static void start(@TempDir Path directory) throws IOException, SQLException {
-		cluster = new FailoverCluster(directory, SECRET.text(), (addresses) -> {
-			ClusterAdministration nodes = new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(),
-					Duration.ofSeconds(30), new ClientTls(SECRET.forClient(null)));
-			return (nodes.members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3)
-					? nodes.leader().toString() : "";
-		});
+		cluster = new FailoverCluster(directory, SECRET.text());
 		plain = run(cluster.relays(), "app", false);
 		versioned = run(cluster.relays(), "versioned", true);
 		versioned.getBean(JdbcTemplate.class).execute("call dolt_branch('draft')");

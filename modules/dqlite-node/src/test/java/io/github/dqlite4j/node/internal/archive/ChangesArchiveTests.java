@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.internal.archive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
@@ -14,6 +13,7 @@ import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class ChangesArchiveTests {
 
 	private static final String INSERT = "INSERT INTO t VALUES (randomblob(200))";
 
-	private final List<DqliteNode> nodes = new ArrayList<>();
+	private final TestCluster<DqliteNode> nodes = new TestCluster<>(DqliteNode::address);
 
 	private final Path directory;
 
@@ -45,7 +45,7 @@ class ChangesArchiveTests {
 
 	@AfterEach
 	void stopNodes() {
-		this.nodes.forEach(DqliteNode::close);
+		this.nodes.close();
 	}
 
 	@Test
@@ -93,7 +93,7 @@ class ChangesArchiveTests {
 		for (int i = 0; i < 3; i++) {
 			this.nodes.add(this.test.node("node" + i)
 				.address(FreePort.address())
-				.join(this.nodes.stream().map(DqliteNode::address).toList())
+				.join(this.nodes.addresses())
 				.setting(NodeKey.ROLES_INTERVAL, "200ms")
 				.setting(NodeKey.LOG_SIZE, "2MB")
 				.setting(NodeKey.ARCHIVE_RETENTION, retention)

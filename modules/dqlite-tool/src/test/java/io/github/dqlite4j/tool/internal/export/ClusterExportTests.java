@@ -4,17 +4,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.FailoverCluster;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.testing.Tool;
@@ -36,7 +31,7 @@ class ClusterExportTests {
 	void hasOneStateDespiteAWriterAndAKilledLeader(@TempDir Path directory) throws Exception {
 		Path file = directory.resolve("app.sql");
 		AtomicBoolean writing = new AtomicBoolean(true);
-		try (FailoverCluster cluster = new FailoverCluster(directory, this.secret.text(), this::leader);
+		try (FailoverCluster cluster = new FailoverCluster(directory, this.secret.text());
 				Connection connection = cluster.connect("app")) {
 			Sql.execute(connection, "create table a as select 1 n",
 					"create table ballast as select zeroblob(3000000) b", "create table z as select 1 n",
@@ -72,13 +67,6 @@ class ClusterExportTests {
 		catch (SQLException ex) {
 			assertThat(ex.getSQLState()).matches("08...|40001");
 		}
-	}
-
-	private String leader(List<String> addresses) throws Exception {
-		ClusterAdministration nodes = new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(),
-				Duration.ofSeconds(30), new ClientTls(this.secret.forClient(null)));
-		return (nodes.members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3)
-				? nodes.leader().toString() : "";
 	}
 
 }
