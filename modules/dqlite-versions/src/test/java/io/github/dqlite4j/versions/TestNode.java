@@ -16,8 +16,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.testing.TemporaryDirectory;
+import io.github.dqlite4j.testing.InProcessNode;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -39,10 +38,10 @@ public final class TestNode implements BeforeEachCallback, AfterEachCallback {
 
 	@Override
 	public void beforeEach(ExtensionContext context) {
-		Shared shared = context.getRoot()
+		InProcessNode shared = context.getRoot()
 			.getStore(ExtensionContext.Namespace.GLOBAL)
-			.computeIfAbsent(Shared.class, (type) -> new Shared(), Shared.class);
-		this.url = "jdbc:dqlite://" + shared.node.address() + "/db" + databases.incrementAndGet();
+			.computeIfAbsent(InProcessNode.class, (type) -> InProcessNode.ofEngine().start(), InProcessNode.class);
+		this.url = shared.url("db" + databases.incrementAndGet());
 	}
 
 	@Override
@@ -176,34 +175,6 @@ public final class TestNode implements BeforeEachCallback, AfterEachCallback {
 			logger.detachAppender(log);
 		}
 		return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
-	}
-
-	/**
-	 * The node of all tests.
-	 */
-	private static final class Shared implements AutoCloseable {
-
-		private final TemporaryDirectory directory;
-
-		private final DqliteNode node;
-
-		Shared() {
-			try {
-				this.directory = TemporaryDirectory.create("dqlite-versions");
-				this.node = DqliteNode.builder(this.directory.path()).start();
-			}
-			catch (Exception ex) {
-				throw new IllegalStateException(ex);
-			}
-		}
-
-		@Override
-		public void close() throws Exception {
-			try (this.directory; this.node) {
-				return;
-			}
-		}
-
 	}
 
 }

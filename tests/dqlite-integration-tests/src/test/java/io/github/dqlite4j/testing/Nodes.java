@@ -118,14 +118,7 @@ public final class Nodes
 	 * Start a node with further flags, without waiting for it.
 	 */
 	public NodeProcess launch(String... arguments) {
-		return launch(isDevelopment() ? DEVELOPMENT_NODE : NodeProcess.Program.NODE, arguments);
-	}
-
-	/**
-	 * Return whether the tests run on a development node.
-	 */
-	static boolean isDevelopment() {
-		return System.getProperty("dqlite.test.node", "").equals("development");
+		return launch(InProcessNode.isDevelopment() ? DEVELOPMENT_NODE : NodeProcess.Program.NODE, arguments);
 	}
 
 	/**
@@ -145,7 +138,7 @@ public final class Nodes
 		if (!all.contains("--address")) {
 			all.addAll(List.of("--address", freeAddress()));
 		}
-		assumeFalse(isDevelopment() && (all.contains("--join") || all.contains("--listen")),
+		assumeFalse(InProcessNode.isDevelopment() && (all.contains("--join") || all.contains("--listen")),
 				"a development node can't have a cluster");
 		NodeProcess process = NodeProcess.launch(program, this.directory.resolve("node" + this.processes.size()), all);
 		this.processes.add(process);

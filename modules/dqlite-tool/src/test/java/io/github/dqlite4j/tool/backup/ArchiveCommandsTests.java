@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.S3Server;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.DqliteTool;
 import io.github.dqlite4j.tool.cli.ExitStatus;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchiveCommandsTests {
 
 	@RegisterExtension
-	static final TestNode target = new TestNode();
+	static final InProcessNode target = InProcessNode.ofEngine();
 
 	@TempDir
 	private static Path directory;

@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class BackupTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@TempDir
 	private Path directory;
@@ -48,7 +48,7 @@ class BackupTests {
 
 	@Test
 	void backupDuringWritesIsConsistentAndComplete() throws Exception {
-		try (Connection connection = node.connect("bank")) {
+		try (Connection connection = node.connectTo("bank")) {
 			Sql.execute(connection, "CREATE TABLE account (id INTEGER PRIMARY KEY, balance INT, note BLOB)");
 			Sql.execute(connection, "CREATE INDEX account_note ON account (note)");
 			Sql.execute(connection, "CREATE TABLE done (id INTEGER PRIMARY KEY)");
@@ -82,7 +82,7 @@ class BackupTests {
 
 	private static Void transfer(AtomicBoolean stop, AtomicLong acknowledged) throws SQLException {
 		Random random = new Random(1);
-		try (Connection connection = node.connect("bank")) {
+		try (Connection connection = node.connectTo("bank")) {
 			connection.setAutoCommit(false);
 			try (PreparedStatement move = connection
 				.prepareStatement("UPDATE account SET balance = balance + ?, note = randomblob(3000) WHERE id = ?");
@@ -105,7 +105,7 @@ class BackupTests {
 
 	@Test
 	void backupContainsTheLatestWrite() throws Exception {
-		try (Connection connection = node.connect("fresh")) {
+		try (Connection connection = node.connectTo("fresh")) {
 			Sql.execute(connection, "CREATE TABLE t (x)");
 			Sql.execute(connection, "INSERT INTO t VALUES (1)");
 		}
@@ -117,7 +117,7 @@ class BackupTests {
 
 	@Test
 	void largeBackupIsStreamed() throws Exception {
-		try (Connection connection = node.connect("large")) {
+		try (Connection connection = node.connectTo("large")) {
 			Sql.execute(connection, "CREATE TABLE t (x)");
 			for (int i = 0; i < 30; i++) {
 				Sql.execute(connection, "INSERT INTO t VALUES (randomblob(200000))");
@@ -140,7 +140,7 @@ class BackupTests {
 
 	@Test
 	void existingFileIsOnlyReplacedOnRequest() throws Exception {
-		try (Connection connection = node.connect("twice")) {
+		try (Connection connection = node.connectTo("twice")) {
 			Sql.execute(connection, "CREATE TABLE t (x)");
 		}
 		Path file = Files.writeString(this.directory.resolve("twice.db"), "precious");

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class DumpTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	private static final Path DUMP = Path.of("src/test/resources/dumps/shop.sql");
 
@@ -130,7 +130,7 @@ class DumpTests {
 	}
 
 	private static void assertShop(String database) throws SQLException {
-		try (Connection connection = node.connect(database)) {
+		try (Connection connection = node.connectTo(database)) {
 			assertThat(Sql.rows(connection,
 					"select name, hex(photo), prefs from customer where active = true order by id"))
 				.containsExactly("Zoë O'Neil|00FF|{\"a\": [1, \"x\\ny\"]}", "tab\tline\r\nslash\\ ${x};||{}");

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.tool.testing.TestNode;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,7 +35,7 @@ class RandomBackupTests {
 	private static final String ROWS = "SELECT id, b FROM t %s ORDER BY id";
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@TempDir
 	private Path directory;

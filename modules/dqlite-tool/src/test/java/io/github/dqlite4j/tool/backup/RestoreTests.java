@@ -15,10 +15,10 @@ import java.util.Random;
 
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RestoreTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@TempDir
 	private Path directory;
@@ -46,7 +46,7 @@ class RestoreTests {
 	}
 
 	private Connection connect(TestInfo test) throws SQLException {
-		return node.connect(test.getTestMethod().orElseThrow().getName());
+		return node.connectTo(test.getTestMethod().orElseThrow().getName());
 	}
 
 	private void assertRoundTrip(TestInfo test, Path file) throws SQLException {
@@ -282,7 +282,7 @@ class RestoreTests {
 		Tool elsewhere = Tool.run("restore", "-n", node.address(), "-d", "elsewhere", file.toString(), "--json");
 		assertThat(elsewhere.ok().json().get("sequences").asInt()).isEqualTo(2);
 		for (String database : List.of(test.getTestMethod().orElseThrow().getName(), "elsewhere")) {
-			try (Connection connection = node.connect(database)) {
+			try (Connection connection = node.connectTo(database)) {
 				assertThat(Content.query(connection, "SELECT NEXT VALUE FOR used")).containsExactly("20");
 				assertThat(Content.query(connection, "SELECT NEXT VALUE FOR unused")).containsExactly("70");
 			}

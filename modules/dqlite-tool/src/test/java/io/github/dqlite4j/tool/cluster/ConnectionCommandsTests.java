@@ -17,9 +17,9 @@ import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,11 +36,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class ConnectionCommandsTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@Test
 	void holderOfTheWriteLockIsListedAndEnded() throws SQLException {
-		try (Connection holder = node.connect("held")) {
+		try (Connection holder = node.connectTo("held")) {
 			Sql.execute(holder, "CREATE TABLE account (pin TEXT, amount INTEGER)");
 			holder.setAutoCommit(false);
 			Sql.execute(holder, "INSERT INTO account VALUES ('secret', 987654321)");
@@ -62,7 +62,7 @@ class ConnectionCommandsTests {
 
 	@Test
 	void runningStatementIsEnded() throws SQLException {
-		try (Connection connection = node.connect("endless")) {
+		try (Connection connection = node.connectTo("endless")) {
 			CompletableFuture<SQLException> failure = CompletableFuture
 				.supplyAsync(() -> assertThatExceptionOfType(SQLException.class)
 					.isThrownBy(() -> Sql.number(connection,

@@ -19,11 +19,11 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.CuttingProxy;
 import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Servers;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReadyCommandTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@TempDir
 	private Path directory;

@@ -9,9 +9,9 @@ import java.util.List;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SqlCommandTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@TempDir
 	private Path directory;
@@ -193,7 +193,7 @@ class SqlCommandTests {
 
 	@Test
 	void translateShowsStepsWhileAnotherConnectionWrites() throws Exception {
-		try (Connection other = node.connect("steps")) {
+		try (Connection other = node.connectTo("steps")) {
 			Sql.execute(other, "create type mood as enum ('sad', 'glad')", "create sequence tickets",
 					"create table guest (id serial primary key, name text, ticket int default nextval('tickets'))",
 					"create index guest_name on guest (name)", "create view names as select name from guest",

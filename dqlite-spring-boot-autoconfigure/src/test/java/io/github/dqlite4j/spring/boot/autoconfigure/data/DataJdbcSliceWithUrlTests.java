@@ -1,14 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
-import java.io.IOException;
-import java.nio.file.Path;
-
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.dqlite4j.node.DqliteNode;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import io.github.dqlite4j.testing.InProcessNode;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jdbc.test.autoconfigure.DataJdbcTest;
 import org.springframework.test.annotation.DirtiesContext;
@@ -25,24 +20,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Sql("classpath:data/shop.sql")
 class DataJdbcSliceWithUrlTests {
 
-	@TempDir
-	static Path directory;
-
-	static DqliteNode node;
-
-	@BeforeAll
-	static void start() throws IOException {
-		node = DqliteNode.builder(directory).start();
-	}
-
-	@AfterAll
-	static void stop() {
-		node.close();
-	}
+	@RegisterExtension
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@DynamicPropertySource
 	static void useNode(DynamicPropertyRegistry registry) {
-		registry.add("spring.datasource.url", () -> "jdbc:dqlite://" + node.address() + "/slice");
+		registry.add("spring.datasource.url", () -> node.url("slice"));
 	}
 
 	/**
@@ -52,7 +35,7 @@ class DataJdbcSliceWithUrlTests {
 	@Test
 	@DirtiesContext
 	void usesTheNodeOfTheTest(@Autowired HikariDataSource dataSource, @Autowired CustomerRepository customers) {
-		assertThat(dataSource.getJdbcUrl()).isEqualTo("jdbc:dqlite://" + node.address() + "/slice");
+		assertThat(dataSource.getJdbcUrl()).isEqualTo(node.url("slice"));
 		customers.save(Customer.of("a_b", 1));
 		assertThat(customers.findByNameStartingWith("a_")).hasSize(1);
 	}

@@ -1,17 +1,12 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.slice;
 
-import java.io.IOException;
-import java.nio.file.Path;
-
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.hibernate.DqliteDialect;
-import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.InProcessNode;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
 import org.springframework.test.annotation.DirtiesContext;
@@ -26,24 +21,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 @DataJpaTest
 class DynamicUrlSliceTests {
 
-	@TempDir
-	static Path directory;
-
-	static DqliteNode node;
-
-	@BeforeAll
-	static void start() throws IOException {
-		node = DqliteNode.builder(directory).start();
-	}
-
-	@AfterAll
-	static void stop() {
-		node.close();
-	}
+	@RegisterExtension
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@DynamicPropertySource
 	static void useNode(DynamicPropertyRegistry registry) {
-		registry.add("spring.datasource.url", () -> "jdbc:dqlite://" + node.address() + "/slice");
+		registry.add("spring.datasource.url", () -> node.url("slice"));
 	}
 
 	/**
@@ -53,7 +36,7 @@ class DynamicUrlSliceTests {
 	@Test
 	@DirtiesContext
 	void usesTheNodeOfTheTest(@Autowired HikariDataSource dataSource, @Autowired EntityManagerFactory factory) {
-		assertThat(dataSource.getJdbcUrl()).isEqualTo("jdbc:dqlite://" + node.address() + "/slice");
+		assertThat(dataSource.getJdbcUrl()).isEqualTo(node.url("slice"));
 		assertThat(factory.unwrap(SessionFactoryImplementor.class).getJdbcServices().getDialect())
 			.isInstanceOf(DqliteDialect.class);
 	}

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.testing.Fixtures;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.DqliteTool;
 import io.github.dqlite4j.tool.testing.Content;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ExportTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	private final String url = node.url("db" + UUID.randomUUID());
 

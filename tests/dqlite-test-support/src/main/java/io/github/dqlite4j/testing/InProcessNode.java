@@ -1,5 +1,6 @@
 package io.github.dqlite4j.testing;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -7,10 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.dqlite4j.development.DevelopmentNode;
-import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.NodeKey;
-import io.github.dqlite4j.node.RunningNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -18,11 +15,15 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
+import static io.github.dqlite4j.testing.ProductClasses.call;
+import static io.github.dqlite4j.testing.ProductClasses.named;
+
 /**
  * A node in this process for all tests of a class, with an empty database for each test.
  * The field must be static.
  */
-public final class InProcessNode implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+public final class InProcessNode
+		implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, AutoCloseable {
 
 	private static final AtomicInteger databases = new AtomicInteger();
 
@@ -30,11 +31,31 @@ public final class InProcessNode implements BeforeAllCallback, BeforeEachCallbac
 
 	private @Nullable TemporaryDirectory directory;
 
-	private @Nullable RunningNode node;
+	private @Nullable AutoCloseable node;
+
+	private String address = "";
 
 	private String database = "";
 
 	private boolean sharesCommits = true;
+
+	private boolean development = isDevelopment();
+
+	/**
+	 * Return a node that is the engine, even if other tests run on a development node.
+	 */
+	public static InProcessNode ofEngine() {
+		InProcessNode engine = new InProcessNode();
+		engine.development = false;
+		return engine;
+	}
+
+	/**
+	 * Return whether the tests run on a development node.
+	 */
+	public static boolean isDevelopment() {
+		return System.getProperty("dqlite.test.node", "").equals("development");
+	}
 
 	/**
 	 * Leave it to the driver to commit writes together, as other engines do.
@@ -53,7 +74,7 @@ public final class InProcessNode implements BeforeAllCallback, BeforeEachCallbac
 		if (this.node == null) {
 			throw new IllegalStateException("The node is not running: its field must be static");
 		}
-		return this.node.address();
+		return this.address;
 	}
 
 	/**
@@ -67,7 +88,22 @@ public final class InProcessNode implements BeforeAllCallback, BeforeEachCallbac
 	 * Return the URL of the database.
 	 */
 	public String url() {
-		return "jdbc:dqlite://" + address() + "/" + this.database;
+		return url(this.database);
+	}
+
+	/**
+	 * Return the URL of another database.
+	 */
+	public String url(String name) {
+		return "jdbc:dqlite://" + address() + "/" + name;
+	}
+
+	/**
+	 * Connect to another database.
+	 * @return a connection that the caller must close
+	 */
+	public Connection connectTo(String name) throws SQLException {
+		return DriverManager.getConnection(url(name));
 	}
 
 	/**
@@ -89,14 +125,35 @@ public final class InProcessNode implements BeforeAllCallback, BeforeEachCallbac
 		return connection;
 	}
 
+	/**
+	 * Start the node, where it is not registered as an extension.
+	 * @return this node
+	 */
+	public InProcessNode start() {
+		try {
+			TemporaryDirectory data = TemporaryDirectory.create("dqlite-node");
+			this.directory = data;
+			Object started = this.development ? call(named("development.DevelopmentNode"), "start", data.path())
+					: startEngine(data.path());
+			this.node = (AutoCloseable) started;
+			this.address = (String) call(started, "address");
+			return this;
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException("The node has not started", ex);
+		}
+	}
+
+	private Object startEngine(Path data) throws Exception {
+		Object builder = call(named("node.DqliteNode"), "builder", data);
+		call(builder, "setting", call(named("node.NodeKey"), "valueOf", "SHARED_COMMIT"),
+				String.valueOf(this.sharesCommits));
+		return call(builder, "start");
+	}
+
 	@Override
-	public void beforeAll(ExtensionContext context) throws Exception {
-		TemporaryDirectory data = TemporaryDirectory.create("dqlite-node");
-		this.directory = data;
-		this.node = Nodes.isDevelopment() ? DevelopmentNode.start(data.path())
-				: DqliteNode.builder(data.path())
-					.setting(NodeKey.SHARED_COMMIT, String.valueOf(this.sharesCommits))
-					.start();
+	public void beforeAll(ExtensionContext context) {
+		start();
 	}
 
 	@Override
@@ -114,7 +171,12 @@ public final class InProcessNode implements BeforeAllCallback, BeforeEachCallbac
 
 	@Override
 	public void afterAll(ExtensionContext context) throws Exception {
-		try (TemporaryDirectory data = this.directory; RunningNode running = this.node) {
+		close();
+	}
+
+	@Override
+	public void close() throws Exception {
+		try (TemporaryDirectory data = this.directory; AutoCloseable running = this.node) {
 			this.directory = null;
 			this.node = null;
 		}
