@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterWide;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.TestCertificates;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.RequiredSearch;
@@ -31,7 +32,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests that an application has the meters, and Actuator's routes and fields, of the
@@ -64,12 +64,11 @@ class MonitoringTests {
 				"--spring.datasource.dqlite.backup.directory=" + directory.resolve("backups"),
 				"--spring.datasource.dqlite.backup.schedule=* * * * * *");
 		application.getBean(JdbcTemplate.class).execute("create table uncommitted (id integer primary key)");
-		await().atMost(Duration.ofMinutes(1))
-			.until(() -> get("/actuator/health/dqliteBackup").at("/details/taken").asInt(0) > 0);
+		Awaiting.until("a backup is taken",
+				() -> get("/actuator/health/dqliteBackup").at("/details/taken").asInt(0) > 0);
 		// some meters only exist once the leader has reported
 		MeterRegistry registry = application.getBean(MeterRegistry.class);
-		await().atMost(Duration.ofMinutes(1))
-			.until(() -> registry.find("dqlite.cluster.lock.timeouts").meter() != null);
+		Awaiting.until("the leader has reported", () -> registry.find("dqlite.cluster.lock.timeouts").meter() != null);
 	}
 
 	@AfterAll

@@ -8,10 +8,10 @@ import java.util.List;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.Fixtures;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.ReleasedData;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
-import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReleasedBackupTests {
 
 	@RegisterExtension
-	static final TestNode node = new TestNode();
+	static final InProcessNode node = InProcessNode.ofEngine();
 
 	@TempDir
 	private Path directory;
