@@ -109,6 +109,21 @@ final class NodeStartup {
 	 */
 	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
 			DiskSpace.Finder disks) throws NodeStartException {
+		try {
+			return openAndStart(settings, tls, store, disks);
+		}
+		catch (NodeStartException ex) {
+			if (ex.reason() != Reason.ADDRESS_IN_USE || AdvertisedAddress.configured(settings) != null) {
+				throw ex;
+			}
+			// Two processes can reserve the same port, and the first to listen gets it.
+			// This start finds it in use from the beginning, and so chooses another.
+			return openAndStart(settings, tls, store, disks);
+		}
+	}
+
+	private static DqliteNode openAndStart(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
+			DiskSpace.Finder disks) throws NodeStartException {
 		Engine engine = EngineLoader.shared().load(settings.file(NodeKey.LIBRARY), settings.dataDirectory());
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
 		boolean started = false;
