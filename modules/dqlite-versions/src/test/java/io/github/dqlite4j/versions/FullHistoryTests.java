@@ -32,7 +32,11 @@ class FullHistoryTests {
 
 	private static final String[] REWRITE = { "UPDATE t SET n = n + 1", "CALL dolt_commit('-am', 'rewritten')" };
 
-	private static final String BLAME = "SELECT \"commit\", count(*), sum(id) FROM dolt_blame_t GROUP BY 1 ORDER BY 1";
+	/**
+	 * This needs no sort. A node adjusts its limits ten times a second, so right after a
+	 * large transaction it may still leave a query only 2 of its 32 MB.
+	 */
+	private static final String BLAME = "SELECT id, \"commit\" FROM dolt_blame_t ORDER BY id";
 
 	@TempDir(factory = Tmpfs.class)
 	private Path directory;
