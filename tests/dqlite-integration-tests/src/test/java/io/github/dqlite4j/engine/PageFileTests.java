@@ -186,15 +186,17 @@ class PageFileTests {
 	}
 
 	/**
-	 * The query has always been quick, so it begins on the thread of Raft.
+	 * The query has always been quick, so it begins on the thread of Raft. It reads more
+	 * than the cache holds, because any single page may be there: the node scans the table
+	 * for its statistics.
 	 */
 	@Test
 	void commitsGoOnWhileAQueryWaitsForTheDisk() throws Exception {
 		SimulatedDisk disk = this.nodes.disk(this.nodes.start(1, 30));
 		try (Connection reader = this.nodes.connect("app");
 				Connection writer = this.nodes.connect("other");
-				PreparedStatement query = reader.prepareStatement("SELECT version FROM sheet WHERE id = ?")) {
-			query.setInt(1, 0);
+				PreparedStatement query = reader.prepareStatement("SELECT max(version) FROM sheet WHERE id >= ?")) {
+			query.setInt(1, 30 * Sheets.PER_MEGABYTE - 1);
 			for (int i = 0; i < 200; i++) {
 				query.executeQuery().close();
 			}
@@ -202,7 +204,7 @@ class PageFileTests {
 			query.setInt(1, 3000);
 			FutureTask<Boolean> cold = new FutureTask<>(() -> query.executeQuery().next());
 			new Thread(cold).start();
-			Awaiting.until("the query waits", disk::hasHeldARead);
+			Awaiting.until("a read waits", disk::hasHeldARead);
 			Sheets.create(writer, 1);
 			assertThat(cold).isNotDone();
 			disk.set(Trait.HOLD_READS, false);
