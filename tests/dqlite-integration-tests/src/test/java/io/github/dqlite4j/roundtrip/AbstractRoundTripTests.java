@@ -27,14 +27,14 @@ abstract class AbstractRoundTripTests {
 
 	@BeforeEach
 	void connect() throws Exception {
-		this.proxy = new RoundTripProxy(NodeAddress.parse(node().address()));
+		this.proxy = new RoundTripProxy(NodeAddress.parse(address()));
 		this.connection = DriverManager.getConnection(url());
 		execute("create table t (id integer primary key, name text)");
 		execute("insert into t (name) values ('a'), ('b'), ('c')");
 	}
 
-	protected InProcessNode node() {
-		return node;
+	protected String address() {
+		return node.address();
 	}
 
 	/**
@@ -42,7 +42,7 @@ abstract class AbstractRoundTripTests {
 	 * after 10 seconds.
 	 */
 	protected String url() {
-		return this.proxy.url(node().database()) + "?readTimeout=10s";
+		return this.proxy.url(node.database()) + "?readTimeout=10s";
 	}
 
 	@AfterEach

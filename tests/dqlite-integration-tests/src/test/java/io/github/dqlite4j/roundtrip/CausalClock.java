@@ -11,9 +11,12 @@ import io.github.dqlite4j.testing.Awaiting;
 /**
  * Counts sequential round trips. The clock advances when a response arrives, so requests
  * that are sent before it count as one. The result doesn't depend on the speed of the
- * machine.
+ * machine, so the clock leaves out the two requests that the driver adds when time has
+ * passed: for the leader, and for what is left of the wait for the write lock.
  */
 final class CausalClock {
+
+	private static final long NOT_COUNTED = -1;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -43,6 +46,9 @@ final class CausalClock {
 			this.requestTypes.addAll(types);
 			this.underWay += types.size();
 			this.mostUnderWay = Math.max(this.mostUnderWay, this.underWay);
+			if (types.equals(List.of(Frames.LEADER)) || types.equals(List.of(Frames.INTRODUCE))) {
+				return List.of(new Stamp(NOT_COUNTED, false));
+			}
 			this.delaysResponse = this.delaysNextResponse && types.size() == 1;
 			this.delaysNextResponse = false;
 			this.changed.signalAll();

@@ -15,9 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Frames {
 
+	static final int LEADER = 0;
+
 	static final int PREPARE = 4;
 
 	static final int FINALIZE = 7;
+
+	static final int INTRODUCE = 104;
 
 	private static final int ROWS = 7;
 

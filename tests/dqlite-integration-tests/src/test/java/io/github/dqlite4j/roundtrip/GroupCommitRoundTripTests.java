@@ -6,17 +6,20 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.SimultaneousWrites;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Round trips of writers that commit together.
+ * Round trips of writers that the driver commits together, as it does on other engines.
+ * On the bundled one, a writer would leave the group for each second that they wait.
  */
 class GroupCommitRoundTripTests extends AbstractRoundTripTests {
 
@@ -24,19 +27,32 @@ class GroupCommitRoundTripTests extends AbstractRoundTripTests {
 
 	/**
 	 * BEGIN with the schema version, the writes, and COMMIT. Before that, the three round
-	 * trips of the transaction for which they wait, and a check for the leader if the
-	 * connection was idle for a second.
+	 * trips of the transaction for which they wait.
 	 */
-	private static final int ROUND_TRIPS = 3 + 3 + 1;
+	private static final int ROUND_TRIPS = 3 + 3;
 
-	@RegisterExtension
-	static final InProcessNode plainNode = new InProcessNode().withoutSharedCommits();
+	private static EarlierEngineProxy otherEngine;
 
 	private final List<Connection> writers = new ArrayList<>();
 
+	@BeforeAll
+	static void hideTheEngine() throws Exception {
+		otherEngine = EarlierEngineProxy.withoutIntroduction(node.address());
+	}
+
+	@AfterAll
+	static void closeTheProxy() throws Exception {
+		otherEngine.close();
+	}
+
 	@Override
-	protected InProcessNode node() {
-		return plainNode;
+	protected String address() {
+		return otherEngine.address();
+	}
+
+	@Override
+	protected String url() {
+		return super.url() + "&busyTimeout=" + Awaiting.DEADLINE.toSeconds() + "s";
 	}
 
 	@BeforeEach

@@ -188,7 +188,26 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 
 	@Test
 	void validity() throws Exception {
-		assertThat(this.proxy.roundTrips(() -> assertThat(this.connection.isValid(5)).isTrue())).isOne();
+		assertThat(this.proxy.roundTrips(() -> assertThat(this.connection.isValid(5)).isTrue())).isZero();
+		assertThat(this.proxy.requests(Frames.LEADER)).isOne();
+	}
+
+	/**
+	 * The other tests don't count these requests. A busy machine causes a few.
+	 */
+	@Test
+	void writesWithoutAPauseNeitherAskForTheLeaderNorLimitTheirWait() throws Exception {
+		this.proxy.roundTrips(() -> {
+			for (int i = 0; i < 25; i++) {
+				execute("insert into t (name) values ('x')");
+			}
+			this.connection.setAutoCommit(false);
+			for (int i = 0; i < 25; i++) {
+				execute("insert into t (name) values ('y')");
+				this.connection.commit();
+			}
+		});
+		assertThat(this.proxy.requests(Frames.LEADER) + this.proxy.requests(Frames.INTRODUCE)).isLessThan(20);
 	}
 
 }

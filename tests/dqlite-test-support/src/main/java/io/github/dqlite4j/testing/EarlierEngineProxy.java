@@ -75,6 +75,20 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	}
 
 	/**
+	 * Start a proxy for a node that rejects a client's introduction, so that the driver
+	 * takes it for another engine.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public static EarlierEngineProxy withoutIntroduction(String node) throws IOException {
+		return new EarlierEngineProxy(node, new RequestEditor((request) -> {
+			if (request.type() == INTRODUCE) {
+				request.setType(UNKNOWN);
+			}
+		}));
+	}
+
+	/**
 	 * Start a proxy for a node that has all requests, but not the functions of translated
 	 * statements.
 	 * @param node the {@code host:port} on which the node listens

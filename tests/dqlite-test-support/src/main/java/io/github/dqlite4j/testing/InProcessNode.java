@@ -1,6 +1,5 @@
 package io.github.dqlite4j.testing;
 
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -37,8 +36,6 @@ public final class InProcessNode
 
 	private String database = "";
 
-	private boolean sharesCommits = true;
-
 	private boolean development = isDevelopment();
 
 	/**
@@ -55,15 +52,6 @@ public final class InProcessNode
 	 */
 	public static boolean isDevelopment() {
 		return System.getProperty("dqlite.test.node", "").equals("development");
-	}
-
-	/**
-	 * Leave it to the driver to commit writes together, as other engines do.
-	 * @return this node
-	 */
-	public InProcessNode withoutSharedCommits() {
-		this.sharesCommits = false;
-		return this;
 	}
 
 	/**
@@ -134,7 +122,7 @@ public final class InProcessNode
 			TemporaryDirectory data = TemporaryDirectory.create("dqlite-node");
 			this.directory = data;
 			Object started = this.development ? call(named("development.DevelopmentNode"), "start", data.path())
-					: startEngine(data.path());
+					: call(call(named("node.DqliteNode"), "builder", data.path()), "start");
 			this.node = (AutoCloseable) started;
 			this.address = (String) call(started, "address");
 			return this;
@@ -142,13 +130,6 @@ public final class InProcessNode
 		catch (Exception ex) {
 			throw new IllegalStateException("The node has not started", ex);
 		}
-	}
-
-	private Object startEngine(Path data) throws Exception {
-		Object builder = call(named("node.DqliteNode"), "builder", data);
-		call(builder, "setting", call(named("node.NodeKey"), "valueOf", "SHARED_COMMIT"),
-				String.valueOf(this.sharesCommits));
-		return call(builder, "start");
 	}
 
 	@Override
