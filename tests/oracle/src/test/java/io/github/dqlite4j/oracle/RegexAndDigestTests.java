@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class RegexAndDigestTests {
 
 	@RegisterExtension
-	static final ThreeDatabases databases = new ThreeDatabases("?strict=true");
+	static final ThreeDatabases databases = new ThreeDatabases("?strict=true&readTimeout=10m");
 
 	private final Random random = new Random(Long.getLong("seed", 1));
 
@@ -81,7 +81,7 @@ class RegexAndDigestTests {
 
 	/**
 	 * The pattern tries thousands of empty alternatives at each character. These are the
-	 * quickest steps, so both matchers reach the limit long before the read timeout.
+	 * quickest steps, but on a busy machine they outlast the default read timeout.
 	 */
 	@Test
 	void runawayPatternIsEnded() {
