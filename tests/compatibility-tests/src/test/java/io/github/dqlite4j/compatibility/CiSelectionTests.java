@@ -149,7 +149,8 @@ class CiSelectionTests {
 				(cd "$PROJECT" && find . -name target -prune -o -name .git -prune -o -type f -printf '%P\\n') |
 					while read -r path; do map "$path"; printf '%s\\n' $affected; done | sort -u | grep -vx -e all -e ''
 				""");
-		assertThat(named).containsAll(allJobs).isSubsetOf(Stream.concat(allJobs.stream(), OTHER_JOBS.stream()).toList());
+		assertThat(named).containsAll(allJobs)
+			.isSubsetOf(Stream.concat(allJobs.stream(), OTHER_JOBS.stream()).toList());
 	}
 
 	@Test
@@ -158,7 +159,10 @@ class CiSelectionTests {
 				write build/with-s3.sh
 				GIT_COMMITTER_DATE="$(($(date +%s) + 7 * 3600)) +0000" commit
 				""" + FRESH_CLONE + "bash .ci/run");
-		assertThat(output).filteredOn((line) -> line.contains(" passed in ")).singleElement().asString().startsWith("s3 ");
+		assertThat(output).filteredOn((line) -> line.contains(" passed in "))
+			.singleElement()
+			.asString()
+			.startsWith("s3 ");
 		assertThat(output).anyMatch((line) -> line.startsWith("Lint and mvn verify have passed"))
 			.anyMatch((line) -> line.matches("Left to .ci/run --all, because their subjects .* browser .*alone"));
 	}
@@ -167,7 +171,8 @@ class CiSelectionTests {
 	void takesTheBaseThatIsGiven() throws Exception {
 		assertThat(run("rm -r \"$HOME\"/.cache; write docs/tutorial.md; commit; list --since=passed"))
 			.containsExactly("tutorial");
-		assertThat(String.join(" ", run("bash .ci/run --since=mian || echo $?"))).startsWith("There is no commit 'mian'.")
+		assertThat(String.join(" ", run("bash .ci/run --since=mian || echo $?")))
+			.startsWith("There is no commit 'mian'.")
 			.endsWith(" 2");
 	}
 
@@ -177,8 +182,7 @@ class CiSelectionTests {
 	@Test
 	void lateJobsAreLeftToTheNextRunUnlessAllAreAskedFor() throws Exception {
 		String late = FRESH_CLONE + "write docs/tutorial.md; commit; SECONDS=2400 bash .ci/run ";
-		assertThat(run(late + "; list --since=HEAD"))
-			.noneMatch((line) -> line.contains(" passed in "))
+		assertThat(run(late + "; list --since=HEAD")).noneMatch((line) -> line.contains(" passed in "))
 			.anyMatch((line) -> line.endsWith("because no job begins after 40 minutes: tutorial"))
 			.endsWith("tutorial");
 		assertThat(run(late + "--all")).filteredOn((line) -> line.contains(" passed in ")).hasSameSizeAs(allJobs);
@@ -193,8 +197,8 @@ class CiSelectionTests {
 	@Test
 	void seesMovedAndUntrackedFilesUnlessAJobTestsAClone() throws Exception {
 		assertThat(run("mv modules/dqlite-s3/src/main/{Store,Other}.java; list")).containsExactly("s3", "api-calls");
-		assertThat(run("write sample-app/src/A.java; list")).containsExactly("sample", "browser", "alerts",
-				"tutorial", "api-calls");
+		assertThat(run("write sample-app/src/A.java; list")).containsExactly("sample", "browser", "alerts", "tutorial",
+				"api-calls");
 	}
 
 	@Test

@@ -75,7 +75,7 @@ class RepeatedBatchTests extends AbstractRoundTripTests {
 	@Test
 	void canBeRepeatedAfterALockTimeout() throws Exception {
 		execute("pragma busy_timeout = 50");
-		try (Connection other = DriverManager.getConnection(node().url())) {
+		try (Connection other = DriverManager.getConnection(node.url())) {
 			FutureTask<Boolean> lock = new FutureTask<>(() -> other.createStatement().execute("begin immediate"));
 			new Thread(lock).start();
 			lock.get();
