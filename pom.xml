@@ -73,6 +73,8 @@
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- the tests that run, as a tag expression of JUnit -->
 		<test.tags>!slow &amp; !s3</test.tags>
+		<!-- for modules whose tests load frameworks: a second JVM loads them again, which only pays for the slow tests -->
+		<test.forks>1</test.forks>
 		<!-- TestLogs writes a file for each test class there, and prints the failures in place of Surefire -->
 		<test.logs>${project.build.directory}/test-logs/${mojo.executionId}</test.logs>
 		<test.quiet>true</test.quiet>
@@ -438,20 +440,34 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- a test that -Dtest names runs whether it is slow or not, unless a later profile chooses the tags -->
+			<id>named-tests</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
+			<properties>
+				<test.tags>!s3</test.tags>
+			</properties>
+		</profile>
+		<profile>
 			<!-- mvn verify -Pslow: only the tests with this tag, which .ci/run adds to mvn verify -->
 			<id>slow</id>
 			<properties>
 				<test.tags>slow</test.tags>
+				<test.forks>2</test.forks>
 			</properties>
 		</profile>
 		<profile>
-			<!-- mvn test -Pboot-4.0, after a build: its classes and their tests with the libraries of the oldest supported Boot -->
+			<!-- mvn test -Pboot-4.0, after a build: its classes with the libraries of the oldest supported Boot.
+				It runs the quick tests, and the slow ones that are also tagged boot-4.0. -->
 			<id>boot-4.0</id>
 			<properties>
 				<spring-boot.version>4.0.10</spring-boot.version>
 				<test>**/dqlite4j/hibernate/**/*Tests, **/dqlite4j/flyway/**/*Tests, **/dqlite4j/liquibase/**/*Tests,
 					**/dqlite4j/spring/**/*Tests, **/dqlite4j/reactive/**/*Tests</test>
-				<test.tags>!slow &amp; !s3 &amp; !boot-4.1</test.tags>
+				<test.tags>(!slow | boot-4.0) &amp; !s3 &amp; !boot-4.1</test.tags>
 				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 				<enforcer.skip>true</enforcer.skip>
 			</properties>

@@ -54,7 +54,7 @@ in_module() {
 tests() {
 	local execution=default-test
 	[[ $1 != *@* ]] || execution=${1#*@}
-	in_module "${1%@*}" "surefire:test@$execution" -DfailIfNoTests "-DtempDir=surefire-$job" \
+	in_module "${1%@*}" "surefire:test@$execution" -DfailIfNoTests -Dtest.forks=2 "-DtempDir=surefire-$job" \
 		"-Dsurefire.reportNameSuffix=$job" "-Dtest.logs=$jobs/$job/$1" "${@:2}"
 }
 

@@ -19,7 +19,8 @@ tests_of() {
 			echo 'dqlite-sql quick'
 			echo 'dqlite-jdbc quick ArchitectureTests,**/jdbc/*/**/*Tests'
 			echo 'dqlite-integration-tests quick **/alter/*Tests,**/definitions/*Tests,**/types/*Tests,**/functions/*Tests'
-			echo 'oracle-tests quick'
+			echo 'dqlite-integration-tests all AnswerTests,*RecordTests'
+			echo 'oracle-tests all Replay*Tests,SignatureTests'
 			;;
 		jdbc)
 			echo 'dqlite-jdbc quick ArchitectureTests,**/jdbc/**/*Tests'
@@ -53,7 +54,7 @@ tests_of() {
 			if [[ $reader = *Tests.java ]]; then
 				tests_of class "$reader"
 			else
-				echo "$(artifact_in "${reader%%/src/*}") quick **/$(basename "${reader%/*}")/*Tests"
+				echo "$(artifact_in "${reader%%/src/*}") all **/$(basename "${reader%/*}")/*Tests"
 			fi
 		done ;;
 		class)
@@ -112,7 +113,11 @@ echo "Formatted, linted and built after $SECONDS s."
 begin_jobs
 while read -r module tags classes; do
 	options=(${classes:+"-Dtest=$classes"})
-	[ "$tags" = quick ] || options+=('-Dtest.tags=!s3' '-Dexcluded.tags=none()')
+	if [ "$tags" = quick ]; then
+		options+=('-Dtest.tags=!slow & !s3')
+	else
+		options+=('-Dtest.tags=!s3' '-Dexcluded.tags=none()')
+	fi
 	job "$module-$tags" tests "$module" "${options[@]}"
 done <<<"$chosen"
 CLASSES=5 end_jobs

@@ -15,8 +15,7 @@
 
 	<properties>
 		<automatic-module-name>io.github.dqlite4j.spring.boot.autoconfigure</automatic-module-name>
-		<!-- many tests wait for nodes, so two processes are faster -->
-		<forkCount>2</forkCount>
+		<forkCount>${test.forks}</forkCount>
 		<excluded.streams>org.reactivestreams:reactive-streams</excluded.streams>
 	</properties>
 

@@ -15,8 +15,7 @@
 
 	<properties>
 		<excluded.tags>browser</excluded.tags>
-		<!-- many tests wait for nodes, so two processes are faster -->
-		<forkCount>2</forkCount>
+		<forkCount>${test.forks}</forkCount>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<spring-boot.run.jvmArguments></spring-boot.run.jvmArguments>

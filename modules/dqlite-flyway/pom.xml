@@ -16,8 +16,7 @@
 
 	<properties>
 		<automatic-module-name>io.github.dqlite4j.flyway</automatic-module-name>
-		<!-- many of the tests wait for nodes, which two can do side by side -->
-		<forkCount>2</forkCount>
+		<forkCount>${test.forks}</forkCount>
 	</properties>
 
 	<dependencies>

@@ -16,8 +16,7 @@
 
 	<properties>
 		<automatic-module-name>io.github.dqlite4j.hibernate</automatic-module-name>
-		<!-- one class takes half of the time, so two processes are faster -->
-		<forkCount>2</forkCount>
+		<forkCount>${test.forks}</forkCount>
 	</properties>
 
 	<dependencies>

@@ -16,8 +16,7 @@
 
 	<properties>
 		<automatic-module-name>io.github.dqlite4j.tool</automatic-module-name>
-		<!-- many tests wait for nodes, so two processes are faster -->
-		<forkCount>2</forkCount>
+		<forkCount>${test.forks}</forkCount>
 	</properties>
 
 	<dependencies>

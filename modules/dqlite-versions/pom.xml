@@ -16,8 +16,7 @@
 
 	<properties>
 		<automatic-module-name>io.github.dqlite4j.versions</automatic-module-name>
-		<!-- random histories on one node, everything else on another one -->
-		<forkCount>2</forkCount>
+		<forkCount>${test.forks}</forkCount>
 	</properties>
 
 	<dependencies>

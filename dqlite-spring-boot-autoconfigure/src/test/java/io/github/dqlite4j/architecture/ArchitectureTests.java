@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the structure of all modules, which are all on this module's class path.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class ArchitectureTests {
 
 	private static final String BASE = "io.github.dqlite4j.";

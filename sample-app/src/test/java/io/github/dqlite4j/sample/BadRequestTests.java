@@ -2,6 +2,7 @@ package io.github.dqlite4j.sample;
 
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 @ApiTest
+@Tag("slow")
 class BadRequestTests {
 
 	private static final String WELL_FORMED = """

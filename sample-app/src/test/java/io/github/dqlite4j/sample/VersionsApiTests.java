@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import com.jayway.jsonpath.JsonPath;
 import io.github.dqlite4j.sample.employee.EmployeeService;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 @ApiTest
 @DisabledIfSystemProperty(named = "spring.profiles.active", matches = "h2", disabledReason = "H2 has no versions")
+@Tag("slow")
 class VersionsApiTests {
 
 	private static final String MAIN = "main";

@@ -2,12 +2,15 @@ package io.github.dqlite4j.flyway;
 
 import java.sql.SQLException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(TestDatabaseExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class CleanTests {
 
 	@Test

@@ -9,6 +9,7 @@ import io.github.dqlite4j.testing.Sql;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.migration.Context;
 import org.flywaydb.core.api.migration.JavaMigration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the node does not take a migration for an idle transaction.
  */
 @Timeout(120)
+@Tag("slow")
+@Tag("boot-4.0")
 class IdleMigrationTests {
 
 	@Test

@@ -2,6 +2,7 @@ package io.github.dqlite4j.flyway;
 
 import java.sql.SQLException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -11,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for enums and trigger functions, which the driver keeps in a table.
  */
 @ExtendWith(TestDatabaseExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class RememberedDefinitionTests {
 
 	@Test

@@ -16,6 +16,7 @@ import jakarta.persistence.Id;
 import org.hibernate.SessionFactory;
 import org.hibernate.exception.ConstraintViolationException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * {@code ddl-auto=update} widens columns, and leaves all others alone.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class ColumnUpdateTests {
 
 	@ParameterizedTest

@@ -19,6 +19,7 @@ import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.StatelessSession;
 import org.hibernate.engine.jdbc.batch.internal.BatchBuilderImpl;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the same random transactions with flushes in one round trip and with Hibernate's
  * own batches. {@code -Ddqlite.test.flush-seeds} runs more of them.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class FlushComparisonTests {
 
 	private static final int TRANSACTIONS = 60;

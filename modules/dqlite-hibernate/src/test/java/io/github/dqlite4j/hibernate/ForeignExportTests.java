@@ -47,6 +47,7 @@ import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.dialect.type.PostgreSQLEnumJdbcType;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * applications keep as their first migration.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class ForeignExportTests {
 
 	private static final Class<?>[] ENTITIES = { Owner.class, Pet.class, Tag.class };

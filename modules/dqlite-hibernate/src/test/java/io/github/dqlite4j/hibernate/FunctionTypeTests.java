@@ -23,6 +23,7 @@ import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,8 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
  * for a function that it does not know.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class FunctionTypeTests {
 
 	@Test

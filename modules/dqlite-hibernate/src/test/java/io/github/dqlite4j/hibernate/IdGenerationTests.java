@@ -16,6 +16,7 @@ import org.hibernate.exception.SQLGrammarException;
 import org.hibernate.resource.jdbc.spi.StatementInspector;
 import org.hibernate.tool.schema.spi.SchemaManagementException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -26,6 +27,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for sequences and table generators.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class IdGenerationTests {
 
 	private static final Class<?>[] ALL = { Automatic.class, Numbered.class, Plain.class, Tabled.class, Segmented.class,

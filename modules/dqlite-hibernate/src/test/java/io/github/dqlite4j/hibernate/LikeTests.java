@@ -14,12 +14,15 @@ import jakarta.persistence.Id;
 import org.hibernate.SessionFactory;
 import org.hibernate.query.SelectionQuery;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class LikeTests {
 
 	private static final List<String> WORDS = List.of("abc", "ABC", "a%c", "a_c", "a*c", "a?c", "a[c", "a]c", "a\\c",

@@ -20,6 +20,7 @@ import jakarta.persistence.TypedQuery;
 import org.hibernate.LockMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Tests for lock modes.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class LockingTests {
 
 	private static final String LOCK_TIMEOUT = "jakarta.persistence.lock.timeout";

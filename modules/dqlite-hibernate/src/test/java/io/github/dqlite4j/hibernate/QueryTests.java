@@ -7,12 +7,15 @@ import org.hibernate.SessionFactory;
 import org.hibernate.query.KeyedPage;
 import org.hibernate.query.Order;
 import org.hibernate.query.Page;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class QueryTests {
 
 	@Test

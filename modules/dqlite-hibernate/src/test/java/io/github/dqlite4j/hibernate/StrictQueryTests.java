@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hibernate.SessionFactory;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Queries on a strict connection have the order and the classes of PostgreSQL.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class StrictQueryTests {
 
 	@Test

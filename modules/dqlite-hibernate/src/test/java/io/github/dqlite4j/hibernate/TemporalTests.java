@@ -26,6 +26,7 @@ import org.hibernate.annotations.SourceType;
 import org.hibernate.annotations.TimeZoneStorage;
 import org.hibernate.annotations.TimeZoneStorageType;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(DqliteExtension.class)
 @RestoresTimeZone
+@Tag("slow")
+@Tag("boot-4.0")
 class TemporalTests {
 
 	private static final Instant NOON = Instant.parse("2026-11-20T12:00:00.000000001Z");

@@ -15,6 +15,7 @@ import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for requests to a node that does not respond.
  */
 @Timeout(60)
+@Tag("slow")
 class LeaderWatchTests {
 
 	private static final String WRITE = "INSERT INTO t VALUES (1)";

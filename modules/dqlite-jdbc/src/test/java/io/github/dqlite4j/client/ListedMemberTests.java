@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  * Tests for finding the leader through a node that knows no leader but lists the members.
  */
 @Timeout(60)
+@Tag("slow")
 class ListedMemberTests {
 
 	private ScriptedServer given;

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.dqlite4j.client.Answer;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.testing.Awaiting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for closing a connection that is in use.
  */
+@Tag("slow")
 class CloseTests extends ScriptedTests {
 
 	/**

@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.testing.Awaiting;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 /**
  * Tests that every wait ends, by its deadline or by another thread.
  */
+@Tag("slow")
 class JdbcDeadlineTests extends ScriptedTests {
 
 	private ScriptedServer server;

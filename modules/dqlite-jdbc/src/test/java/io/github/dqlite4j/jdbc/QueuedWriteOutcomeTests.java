@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.testing.Awaiting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for writers that waited in the write queue before their first request.
  */
+@Tag("slow")
 class QueuedWriteOutcomeTests extends ScriptedTests {
 
 	private static final String INSERT = "INSERT INTO t VALUES (1)";

@@ -4,6 +4,7 @@ import java.sql.Connection;
 
 import io.github.dqlite4j.client.Answer;
 import io.github.dqlite4j.client.ScriptedServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for read-only transactions: BEGIN is sent with the first query, and the response
  * to their end is received later.
  */
+@Tag("slow")
 class ReadOnlyTransactionTests extends ScriptedTests {
 
 	private static DqliteConnection readOnly(DqliteConnection connection) throws Exception {

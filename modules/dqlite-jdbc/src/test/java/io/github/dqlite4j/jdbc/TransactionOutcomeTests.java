@@ -7,6 +7,7 @@ import java.sql.SQLTransactionRollbackException;
 import io.github.dqlite4j.client.Answer;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.jdbc.internal.replay.Recording;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for failures of BEGIN, statements, COMMIT and ROLLBACK: their errors, their
  * retries, and that nothing is committed by accident.
  */
+@Tag("slow")
 class TransactionOutcomeTests extends ScriptedTests {
 
 	private static final String START = Recording.START_SQL;

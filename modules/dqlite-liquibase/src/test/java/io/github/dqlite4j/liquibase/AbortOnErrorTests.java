@@ -1,5 +1,6 @@
 package io.github.dqlite4j.liquibase;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -7,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @ExtendWith(TestDatabaseExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class AbortOnErrorTests {
 
 	@Test

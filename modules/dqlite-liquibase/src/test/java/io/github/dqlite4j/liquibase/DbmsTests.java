@@ -19,6 +19,7 @@ import liquibase.logging.core.AbstractLogger;
 import liquibase.logging.core.JavaLogService;
 import liquibase.parser.core.xml.XMLChangeLogSAXParser;
 import liquibase.resource.DirectoryResourceAccessor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Tests for the parts of a change log that are only meant for PostgreSQL.
  */
 @ExtendWith(TestDatabaseExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class DbmsTests {
 
 	private static final String FILE = "log.xml";

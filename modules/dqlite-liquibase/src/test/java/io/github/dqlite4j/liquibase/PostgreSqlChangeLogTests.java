@@ -4,6 +4,7 @@ import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
 import liquibase.structure.core.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * A change log that was written for PostgreSQL has the results that it has there.
  */
 @ExtendWith(TestDatabaseExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class PostgreSqlChangeLogTests {
 
 	private final TestDatabase database;

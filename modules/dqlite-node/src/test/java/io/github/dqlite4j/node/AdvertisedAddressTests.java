@@ -21,6 +21,7 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * Tests for host names, IPv6 and bind addresses.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class AdvertisedAddressTests {
 
 	@TempDir

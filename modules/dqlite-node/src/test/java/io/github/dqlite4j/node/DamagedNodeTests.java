@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 /**
  * Tests for a node without other members, whose files are damaged.
  */
+@Tag("slow")
 class DamagedNodeTests {
 
 	private static final int IN_LAST_CLOSED = 5;
@@ -280,7 +281,6 @@ class DamagedNodeTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void manyKindsOfDamageGiveAllDataOrARefusal() throws Exception {
 		assertThat(damageRandomly(Long.getLong("damage.seed", 1000), Integer.getInteger("damage.cases", 200)))
 			.containsKeys("all data", "refused");

@@ -11,6 +11,7 @@ import java.sql.Statement;
 
 import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that acknowledged writes survive the end of a node.
  */
+@Tag("slow")
 class DataSurvivalTests {
 
 	/**

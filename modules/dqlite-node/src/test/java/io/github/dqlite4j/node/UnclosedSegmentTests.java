@@ -12,6 +12,7 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for directories in which the engine of a release has gone on after it could not
  * rename a segment.
  */
+@Tag("slow")
 class UnclosedSegmentTests {
 
 	private static final int PAYMENTS = 105;

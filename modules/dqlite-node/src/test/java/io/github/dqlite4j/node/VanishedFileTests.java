@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for nodes whose files are deleted, moved or damaged while they run.
  */
+@Tag("slow")
 class VanishedFileTests {
 
 	private static final int PAYMENTS = 50;
@@ -154,7 +155,6 @@ class VanishedFileTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void clusterOutlivesTheDeletionOfAllItsDirectories() throws Exception {
 		List<String> addresses = List.of(FreePort.address(), FreePort.address(), FreePort.address());
 		List<String> names = List.of("a", "b", "c");
@@ -182,7 +182,6 @@ class VanishedFileTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "flipped", "flipped members", "deleted", "all deleted" })
-	@Tag("slow")
 	void leaderReplacesADamagedSnapshotForANewMember(String damage) throws Exception {
 		DqliteNode leader = startWithData("a");
 		DqliteNode second = start(builder("b").join(List.of(leader.address())));

@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for cancelling at each moment, and for time limits.
  */
+@Tag("slow")
 class CancellationTests {
 
 	private static final String INSERT = "insert into item default values";
@@ -183,7 +184,6 @@ class CancellationTests {
 	 * Each transaction inserts a pair of rows, and is cancelled after a random time.
 	 */
 	@Test
-	@Tag("slow")
 	void cancellingAtAnyMomentLeavesWholeTransactionsAndNoLock() throws SQLException {
 		Random random = new Random(Long.getLong("dqlite.test.seed", 1));
 		for (int pair = 0; pair < Integer.getInteger("dqlite.test.repetitions", 100); pair++) {

@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests that earlier states, diffs and conflicts answer like the table.
  */
+@Tag("slow")
 class EarlierTypesTests {
 
 	private static final String TABLE = """
@@ -58,7 +59,6 @@ class EarlierTypesTests {
 
 	private final Map<String, List<String>> present = new LinkedHashMap<>();
 
-	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(strings = { "?strict=true", "?strict=false" })
 	void pastAnswersLikeThePresent(String options) throws SQLException {

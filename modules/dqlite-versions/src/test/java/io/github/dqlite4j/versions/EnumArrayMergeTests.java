@@ -3,6 +3,7 @@ package io.github.dqlite4j.versions;
 import java.sql.Connection;
 import java.sql.SQLException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests that arrays of an enum keep their labels in merges and earlier states.
  */
+@Tag("slow")
 class EnumArrayMergeTests {
 
 	@RegisterExtension

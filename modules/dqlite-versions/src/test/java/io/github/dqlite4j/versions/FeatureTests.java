@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests for versions together with other features of the driver.
  */
+@Tag("slow")
 class FeatureTests {
 
 	private static final String COMMIT = "CALL dolt_commit('-Am', 'work')";

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for open conflicts and merges that have no commit yet.
  */
+@Tag("slow")
 class PendingMergeTests {
 
 	private static final Author MAX = new Author("Max", "");
@@ -52,7 +53,6 @@ class PendingMergeTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void rowOfTheTableIsTheResolutionWhateverItIs() throws SQLException {
 		String change = "UPDATE t SET a = 5 WHERE id = 1";
 		String other = "UPDATE t SET a = 6 WHERE id = 1";
@@ -75,7 +75,6 @@ class PendingMergeTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void resolutionDoesNotCoverLaterChangesOfTheOtherBranch() throws SQLException {
 		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6 WHERE id = 1");
 		shop.main().setAutoCommit(false);
@@ -102,7 +101,6 @@ class PendingMergeTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void optionsOfAMergeOutlastItsConflicts() throws SQLException {
 		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6 WHERE id = 1");
 		shop.run("CALL dolt_reset('--hard')");
@@ -171,7 +169,6 @@ class PendingMergeTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void mergeWithoutACommitIsCommittedOrAborted() throws SQLException {
 		Shop shop = Shop.create(node);
 		run(shop.f(), "CREATE TABLE u (id INTEGER PRIMARY KEY)", "INSERT INTO u VALUES (1)",

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests for random histories on several branches. Each merge and each earlier state is
  * compared with the expected rows.
  */
+@Tag("slow")
 class RandomHistoryTests {
 
 	@RegisterExtension
@@ -19,7 +20,6 @@ class RandomHistoryTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void mergesAndEarlierStatesHaveTheExpectedRowsInMoreHistories() {
 		runHistories(10);
 	}

@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for random changes of table definitions between commits, some of them by a client
  * without support for versions.
  */
+@Tag("slow")
 class RandomSchemaTests {
 
 	private static final int STEPS = 40;
@@ -39,7 +40,6 @@ class RandomSchemaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void earlierStatesCanBeReadAndRestoredInMoreHistories() {
 		runHistories(8);
 	}

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests for tables of an application whose names begin like those of system tables.
  */
+@Tag("slow")
 class ReservedNameTests {
 
 	private static final String COMMIT = "CALL dolt_commit('-Am', 'work', '--allow-empty')";

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A strict connection understands the SQL that versions write.
  */
+@Tag("slow")
 class StrictTests {
 
 	@Test

@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.sample.employee.EmployeeService;
 import io.github.dqlite4j.sample.team.TeamService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 
 @WebMvcTest(properties = "spring.datasource.dqlite.versions.enabled=false")
+@Tag("slow")
 class ServiceExceptionAdviceTests {
 
 	@Autowired

@@ -3,6 +3,7 @@ package io.github.dqlite4j.sample.team;
 import java.util.UUID;
 
 import io.github.dqlite4j.sample.live.Changes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @DataJpaTest
 @Import({ TeamService.class, Changes.class })
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
+@Tag("slow")
 class TeamServiceTests {
 
 	@Autowired

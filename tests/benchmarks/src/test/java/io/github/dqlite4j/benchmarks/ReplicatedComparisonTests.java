@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * Tests that {@link ReplicatedComparison} works, not how fast anything is. They need no
  * PostgreSQL.
  */
+@Tag("slow")
 class ReplicatedComparisonTests {
 
 	private static ReplicatedOptions options(String line) {
@@ -85,7 +86,6 @@ class ReplicatedComparisonTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void runsOnOneEmbeddedNodeWithoutFarClients() throws Exception {
 		assertThat(run("--topologies single --warm-up 0.1 --scale 0.01 --workloads "
 				+ "identity_1,select_16,text_batch_insert,text_batch_update,save_far,statements"))
@@ -111,7 +111,6 @@ class ReplicatedComparisonTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void runsTransactionsOnEachRoute() throws Exception {
 		assertThat(run(
 				"--topologies cluster --workloads save_16,tpcb_far,save_relay,identity_16,flush_far --warm-up 0.1 --between-nodes 2"))
@@ -120,7 +119,6 @@ class ReplicatedComparisonTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void countsTheBytesOfATransaction() throws Exception {
 		assertThat(
 				run("--topologies cluster --configurations plain --workloads save_1 --warm-up 0.1 --between-nodes 0"))
@@ -129,7 +127,6 @@ class ReplicatedComparisonTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void runsRequestsOnThreeInstances() throws Exception {
 		assertThat(run("--topologies cluster --workloads stack --warm-up 0.1 --jit-level 1"))
 			.contains("| HTTP, nine reads to one save | 16 | ", "| HTTP, save | 16 | ", "Checked on dqlite");

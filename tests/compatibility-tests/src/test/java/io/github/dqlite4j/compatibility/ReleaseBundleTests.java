@@ -21,6 +21,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * our parent POM and one made-up module. {@code build/release-check.sh} tests the real
  * bundle.
  */
+@Tag("slow")
 class ReleaseBundleTests {
 
 	private static final String FUNCTIONS = """
@@ -165,7 +166,6 @@ class ReleaseBundleTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void commandSignsWithThePrimaryKeyAndKeepsOnlyAValidBundle() throws Exception {
 		run(this.directory, """
 				cp -R "$SHARED/checkout" "$SHARED/bundle" .

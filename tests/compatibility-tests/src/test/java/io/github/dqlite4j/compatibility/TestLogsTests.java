@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests what the build prints of the logs of tests.
  */
+@Tag("slow")
 class TestLogsTests {
 
 	@TempDir

@@ -13,6 +13,7 @@ import io.github.dqlite4j.testing.CaseFile;
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.SqlRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The {@link SqlRecord} of the cases of {@link DefinitionScriptTests}.
  */
 @RestoresTimeZone
+@Tag("slow")
 class DefinitionRecordTests {
 
 	static List<CaseFile> files() throws IOException {

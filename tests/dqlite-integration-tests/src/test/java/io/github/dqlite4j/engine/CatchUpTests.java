@@ -53,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code received-snapshots}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class CatchUpTests {
 
 	private static final int DUMP = 15;
@@ -183,7 +184,6 @@ class CatchUpTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void snapshotThatMeetsAStatementIsLoadedAfterIt() throws Exception {
 		this.cluster = new ScriptedCluster(this.directory, ScriptedCluster.PATIENT);
 		ScriptedPeer peer = this.cluster.a;
@@ -261,7 +261,6 @@ class CatchUpTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void leaderSendsADeletedSnapshotToTwoFollowersWithoutACopy() throws Exception {
 		leadWithALargeDatabase(50);
 		byte[] expected = snapshotOf("app", dump("app"));
@@ -280,7 +279,6 @@ class CatchUpTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void leaderRepeatsASnapshotAfterABrokenLinkAndStopsInTheMiddle() throws Exception {
 		leadWithALargeDatabase(50);
 		stall(this.cluster.a);
@@ -291,7 +289,6 @@ class CatchUpTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void leaderDoesNotCompleteASnapshotThatIsDamagedMeanwhile() throws Exception {
 		leadWithALargeDatabase(50);
 		// this pushes the first pages out of the cache
@@ -308,7 +305,6 @@ class CatchUpTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void followerReplacesItsDataWithoutACopy() throws Exception {
 		leadWithALargeDatabase(ScriptedCluster.PATIENT);
 		byte[] pages = dump("app");
@@ -326,7 +322,6 @@ class CatchUpTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void halfOfASnapshotChangesNothing() throws Exception {
 		leadWithALargeDatabase(ScriptedCluster.PATIENT);
 		byte[] pages = dump("app");
@@ -343,7 +338,6 @@ class CatchUpTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void backupOutlastsASnapshotThatReplacesItsPages() throws Exception {
 		leadWithALargeDatabase(ScriptedCluster.PATIENT);
 		byte[] pages = dump("app");

@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests for the edit {@code data-quota}, on tmpfs, where the quota follows the memory.
  */
+@Tag("slow")
 class DataQuotaTests {
 
 	private static final long QUOTA = 12 << 20;
@@ -292,7 +293,6 @@ class DataQuotaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void smallestMemberCountsAlsoWhenItWasTheLeaderAndIsDown() throws Exception {
 		NodeProcess small = small();
 		List<NodeProcess> large = new ArrayList<>();

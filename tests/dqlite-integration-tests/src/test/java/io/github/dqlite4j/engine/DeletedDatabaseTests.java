@@ -17,6 +17,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the edit {@code kept-follower} with {@code PRAGMA delete_database}, which
  * other clients may send. The engine frees a deleted database with its last connection.
  */
+@Tag("slow")
 class DeletedDatabaseTests {
 
 	@TempDir

@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Statements end with their clients, and are applied whole or not at all.
  */
+@Tag("slow")
 class EndedStatementTests {
 
 	private static final String CANCELLED = "failure 26633 ";
@@ -85,7 +86,6 @@ class EndedStatementTests {
 	 * insert of the other leader. No later entry comes that would make it try again.
 	 */
 	@Test
-	@Tag("slow")
 	@Tag("cost")
 	void returningLeaderCatchesUpWhenItsOldStatementHasEnded() throws Exception {
 		ClusterProcesses cluster = this.otherNodes.cluster();
@@ -205,7 +205,6 @@ class EndedStatementTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void answerSaysWhetherAnEndedWriteWasAppliedInManyRounds() throws Exception {
 		endAtRandomTimes(250 * Integer.getInteger("dqlite.test.repetitions", 1));
 	}

@@ -3,6 +3,7 @@ package io.github.dqlite4j.engine;
 import java.nio.file.Path;
 
 import io.github.dqlite4j.testing.Awaiting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the edit {@code idle-heartbeats}.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class IdleHeartbeatTests {
 
 	@Test

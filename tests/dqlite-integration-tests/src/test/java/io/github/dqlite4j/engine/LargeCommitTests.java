@@ -18,6 +18,7 @@ import io.github.dqlite4j.testing.Sheets;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * {@code -Ddqlite.test.cases} and {@code -Ddqlite.test.seed}.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class LargeCommitTests {
 
 	private static final int MEGABYTES = 24;

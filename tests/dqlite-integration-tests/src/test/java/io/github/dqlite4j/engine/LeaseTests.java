@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the other nodes.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class LeaseTests {
 
 	private static final int TRANSFER = 17;
@@ -111,7 +112,6 @@ class LeaseTests {
 	 * The successor is elected although the followers have promised not to vote.
 	 */
 	@Test
-	@Tag("slow")
 	void leaderThatHasAskedForAnElectionNeedsAMajorityForEachRead() throws Exception {
 		start(100);
 		NodeProcess successor = this.followers.get(0);
@@ -129,7 +129,6 @@ class LeaseTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void readsGoOnAfterATransferHasFailed() throws Exception {
 		start(100);
 		NodeProcess successor = this.followers.get(0);
@@ -147,7 +146,6 @@ class LeaseTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void statementWaitsForSlowFollowersUnlessItIsCancelled() throws Exception {
 		use(this.nodes.latency(300).cluster());
 		try (RawClient reader = client(this.leader); RawClient impatient = client(this.leader)) {
@@ -176,7 +174,6 @@ class LeaseTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("cost")
 	void readsGoOnWhileTheLeadersPulsesWaitBehindALargeEntry(@TempDir Path directory) throws Exception {
 		try (SlowLinkCluster slow = new SlowLinkCluster()) {

@@ -39,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for a node whose clients leak connections.
  */
 @Timeout(300)
+@Tag("slow")
 class MaxConnectionsTests {
 
 	private final ClusterSecret secret = ClusterSecret.generate();
@@ -109,7 +110,6 @@ class MaxConnectionsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void memberJoinsAFullNode() throws Exception {
 		try (ClosedNode first = ClosedNode.start(builder("first", 1), this.secret)) {
 			fill(first.url("app"), this.secret.text());
@@ -122,7 +122,6 @@ class MaxConnectionsTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Tag("slow")
 	void defaultLeavesDescriptorsForTheLog(boolean encrypted) throws Exception {
 		String password = encrypted ? this.secret.text() : "";
 		String script = (encrypted ? "export DQLITE_SECRET=" + password : "unset DQLITE_SECRET")

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the edit {@code memory-budget}.
  */
+@Tag("slow")
 class MemoryLimitTests {
 
 	/**

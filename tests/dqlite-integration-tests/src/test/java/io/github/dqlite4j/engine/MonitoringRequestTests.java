@@ -13,6 +13,7 @@ import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * What a node tells about its connections, and what it must not tell.
  */
+@Tag("slow")
 class MonitoringRequestTests {
 
 	@RegisterExtension

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.RawClient;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 import static io.github.dqlite4j.engine.WatchedNode.DONE;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the edit {@code awaited-index}.
  */
+@Tag("slow")
 class OpeningConnectionTests {
 
 	private static final int OPEN = 3;

@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the model, set {@code -Ddqlite.test.cases} and {@code -Ddqlite.test.seed}.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class PageFileTests {
 
 	private static final int MEGABYTE = 1 << 20;
@@ -65,7 +66,6 @@ class PageFileTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void longerHistoryAgreesWithAModel() throws Exception {
 		followModel(2, 80);
 	}
@@ -187,8 +187,8 @@ class PageFileTests {
 
 	/**
 	 * The query has always been quick, so it begins on the thread of Raft. It reads more
-	 * than the cache holds, because any single page may be there: the node scans the table
-	 * for its statistics.
+	 * than the cache holds, because any single page may be there: the node scans the
+	 * table for its statistics.
 	 */
 	@Test
 	void commitsGoOnWhileAQueryWaitsForTheDisk() throws Exception {
@@ -216,7 +216,6 @@ class PageFileTests {
 	 * That is done for another engine, whose directories this one must open too.
 	 */
 	@Test
-	@Tag("slow")
 	void directoryGoesBackToWholeSnapshotsAndIsConvertedAgain() throws Exception {
 		NodeProcess node = this.nodes.start(1, 30);
 		node.stop();
@@ -238,7 +237,6 @@ class PageFileTests {
 	 * The entries that it lacks are of an earlier term, and have left the memory.
 	 */
 	@Test
-	@Tag("slow")
 	void memberCatchesUpFromTheFilesOfANewLeader() throws Exception {
 		NodeProcess first = this.nodes.start(3, 80);
 		NodeProcess absent = this.nodes.follower();

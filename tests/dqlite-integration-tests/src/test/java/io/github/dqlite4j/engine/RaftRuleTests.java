@@ -27,6 +27,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.RawClient;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code slow-voters} and {@code conflicting-logs}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class RaftRuleTests {
 
 	private static final int ADD = 12;

@@ -22,6 +22,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.ClosedNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * driver hides what the node allows.
  */
 @Timeout(120)
+@Tag("slow")
 class ReaderRequestTests {
 
 	private static final DatabaseName APP = new DatabaseName("app");

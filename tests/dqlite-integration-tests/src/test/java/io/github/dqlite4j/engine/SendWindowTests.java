@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the edit {@code send-window}.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class SendWindowTests {
 
 	@TempDir
@@ -111,7 +112,6 @@ class SendWindowTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Tag("slow")
 	@Tag("cost")
 	void leaderDoesNotGrowForASlowFollowerWhichThenCatchesUp(boolean hasSecret) throws Exception {
 		try (SlowLinkCluster cluster = new SlowLinkCluster()) {

@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Random transactions of many writers, compared with the rows that they were told to have
  * committed. Each takes a number from a counter, so the model also has their order.
  */
+@Tag("slow")
 class SharedCommitModelTests {
 
 	private static final int WRITERS = 12;
@@ -48,7 +49,6 @@ class SharedCommitModelTests {
 		run(1, 60);
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void manyTransactions(long seed) throws Exception {

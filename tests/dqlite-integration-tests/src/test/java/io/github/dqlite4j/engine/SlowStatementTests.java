@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Nothing slow runs on the thread of Raft, even if it was always quick. That thread also
  * lists the connections, so a statement that is seen running is on another.
  */
+@Tag("slow")
 class SlowStatementTests {
 
 	private static final int OFTEN = 50;
@@ -160,7 +161,6 @@ class SlowStatementTests {
 	 * write rolls its transaction back.
 	 */
 	@Test
-	@Tag("slow")
 	void queryOnAVirtualTableKeepsItsTransaction() throws Exception {
 		Sql.execute(this.node.url(), "CREATE VIRTUAL TABLE f USING fts5(b)",
 				"CREATE VIRTUAL TABLE v USING fts5vocab(f, row)", "INSERT INTO f VALUES ('k1')");

@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Snapshots that dqlite itself would not load.
  */
+@Tag("slow")
 class SnapshotLoadTests {
 
 	private static final int THRESHOLD = 8;
@@ -61,7 +62,6 @@ class SnapshotLoadTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void loadsARowWhoseTimeHasPassed() throws Exception {
 		writeSnapshotAfter("CREATE TABLE booking (until CHECK (until > current_timestamp));"
 				+ " INSERT INTO booking VALUES (datetime('now', '+2 seconds'))");
@@ -107,7 +107,6 @@ class SnapshotLoadTests {
 	 * The reader prevents the checkpoint.
 	 */
 	@Test
-	@Tag("slow")
 	@Tag("cost")
 	void loadsADatabaseThatHasPassedOneGigabyteSinceItsLastCheckpoint() throws Exception {
 		String[] settings = { "--log-size", "1100MB", "--reader-backlog", "0" };

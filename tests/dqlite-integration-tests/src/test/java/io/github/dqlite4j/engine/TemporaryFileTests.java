@@ -31,6 +31,7 @@ import io.github.dqlite4j.testing.Sheets;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  * Tests for the edit {@code temporary-files}. The statements of a node have about 10 MB.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class TemporaryFileTests {
 
 	private static final int MEGABYTES = 30;

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for the edits {@code transaction-size}, {@code undone-pages} and
  * {@code freed-pages}.
  */
+@Tag("slow")
 class TransactionSizeTests {
 
 	private static final String MEGABYTE = "INSERT INTO t VALUES (zeroblob(1000000))";
@@ -142,7 +143,6 @@ class TransactionSizeTests {
 	 * The first 256 MB of the transaction are in memory.
 	 */
 	@Test
-	@Tag("slow")
 	@Tag("cost")
 	void returnsTheMemoryOfARefusedTransaction(@TempDir Path directory) throws Exception {
 		try (NodeProcess process = NodeProcess.launch(directory.resolve("node"), "--transaction-size", "300MB")

@@ -21,6 +21,7 @@ import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The leader transfers leadership after the driver has found it, before the driver opens
  * the database.
  */
+@Tag("slow")
 class LeaderLostWhileConnectingTests {
 
 	private static final DatabaseName DATABASE = new DatabaseName("app");

@@ -17,6 +17,7 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 /**
  * An address that a client knows belongs to a node of another cluster.
  */
+@Tag("slow")
 class OtherClusterTests {
 
 	private final List<DqliteNode> started = new ArrayList<>();

@@ -6,12 +6,14 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
+@Tag("slow")
 class DistributionMemoryTests {
 
 	@RegisterExtension

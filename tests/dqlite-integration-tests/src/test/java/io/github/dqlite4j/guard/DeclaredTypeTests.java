@@ -10,6 +10,7 @@ import java.sql.Types;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Columns declared with a type for which the engine expects certain values.
  */
+@Tag("slow")
 class DeclaredTypeTests {
 
 	@RegisterExtension

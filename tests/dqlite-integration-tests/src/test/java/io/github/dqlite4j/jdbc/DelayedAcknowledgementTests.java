@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * unless the driver prevents it.
  */
 @Tag("alone")
+@Tag("slow")
 class DelayedAcknowledgementTests {
 
 	private static final int MESSAGE = 4096;

@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.within;
 /**
  * Tests for the JDBC escapes of functions, dates and times.
  */
+@Tag("slow")
 class JdbcFunctionTests extends AbstractMetadataTests {
 
 	private static final double PRECISION = 1e-12;

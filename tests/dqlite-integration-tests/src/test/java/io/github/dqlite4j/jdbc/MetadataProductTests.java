@@ -9,12 +9,14 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+@Tag("slow")
 class MetadataProductTests extends AbstractMetadataTests {
 
 	@Test

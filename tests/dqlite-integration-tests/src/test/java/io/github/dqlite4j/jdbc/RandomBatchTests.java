@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.testing.InProcessNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs random batches, some of whose rows are refused, and then tries to commit. The
  * table must have all rows of the entries that are counted as applied, and no others.
  */
+@Tag("slow")
 class RandomBatchTests {
 
 	private static final int SEEDS = Integer.getInteger("dqlite.test.batch-seeds", 25);

@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@code rewriteBatchedInserts}, which must not change the outcome of a batch.
  * {@code changes()} returns the number of rows of the last statement.
  */
+@Tag("slow")
 class RewrittenBatchTests {
 
 	/**
@@ -215,7 +216,6 @@ class RewrittenBatchTests {
 
 	@ParameterizedTest
 	@FieldSource("SCHEMAS")
-	@Tag("slow")
 	void outcomeIsTheSameInMoreBatches(List<String> schema) throws SQLException {
 		compareOutcomes(schema, 24);
 	}

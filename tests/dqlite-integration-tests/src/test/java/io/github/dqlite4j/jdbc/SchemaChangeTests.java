@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * a result before it notices the change, so the first {@code *} afterwards would have old
  * names and new values.
  */
+@Tag("slow")
 class SchemaChangeTests extends AbstractMetadataTests {
 
 	static final List<Arguments> changes = List.of(

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Compares random batches with the same rows as single statements. Their keys are texts
  * in several spellings, and so are those of the rows that the tables already have.
  */
+@Tag("slow")
 class SpelledKeyBatchTests {
 
 	/**

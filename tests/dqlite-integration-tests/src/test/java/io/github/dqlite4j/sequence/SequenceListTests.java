@@ -15,6 +15,7 @@ import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for the list of sequences, which continues them after a restore.
  */
 @SuppressWarnings("deprecation")
+@Tag("slow")
 class SequenceListTests {
 
 	@RegisterExtension

@@ -16,6 +16,7 @@ import io.github.dqlite4j.testing.SimultaneousWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * On a node that does not share commits, the driver commits writers together that waited
  * for each other. Each must see the same outcome as if it had committed alone.
  */
+@Tag("slow")
 class GroupCommitTests {
 
 	private static final int WRITERS = 12;

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Writers of several processes wait for each other instead of failing.
  */
 @Tag("alone")
+@Tag("slow")
 class ManyWritersTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(ManyWritersTests.class);

@@ -5,6 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A transaction steps aside after the driver has moved a counter of IDs in it.
  */
 @Timeout(120)
+@Tag("slow")
 class NestedIdTests extends NestedConnections {
 
 	private static final long RANGE = 100_000;

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The locks of a transaction hold while it is aside, or it fails.
  */
 @Timeout(120)
+@Tag("slow")
 class NestedLockTests extends NestedConnections {
 
 	@ParameterizedTest
@@ -109,7 +110,6 @@ class NestedLockTests extends NestedConnections {
 	}
 
 	@Test
-	@Tag("slow")
 	void outerThatIsAsideFailsAfterAChangeOfLeader() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
 		try (Connection first = DriverManager.getConnection(cluster.url("db"))) {
@@ -130,7 +130,6 @@ class NestedLockTests extends NestedConnections {
 	 * it.
 	 */
 	@Test
-	@Tag("slow")
 	void outerThatIsAsideDuringATransferRollsBackButDoesNotCommit() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
 		try (Connection first = DriverManager.getConnection(cluster.url("db"));
@@ -151,7 +150,6 @@ class NestedLockTests extends NestedConnections {
 	}
 
 	@Test
-	@Tag("slow")
 	void writerThatHasLostItsLeaderIsToldByTheInnerWriteAndByItsRollback() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
 		try (Connection first = DriverManager.getConnection(cluster.url("db"));

@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 
 import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * could bring back a random value that it has removed.
  */
 @Timeout(300)
+@Tag("slow")
 class RandomNestedTransactionTests {
 
 	private static final int SEEDS = 2 * Integer.getInteger("dqlite.test.repetitions", 1)

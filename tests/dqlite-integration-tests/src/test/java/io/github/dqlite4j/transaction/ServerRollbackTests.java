@@ -12,6 +12,7 @@ import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
  * The server rolls back a transaction because of an error and doesn't report it, so later
  * statements would commit immediately. The driver must reject them.
  */
+@Tag("slow")
 class ServerRollbackTests {
 
 	private static final String TABLE = "CREATE TABLE t (a PRIMARY KEY)";

@@ -14,6 +14,7 @@ import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.SharedNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Inner transactions on a node that does not offer to reserve the write lock.
  */
 @Timeout(120)
+@Tag("slow")
 class UnreservedLockTests {
 
 	private final Logger logger = (Logger) LoggerFactory

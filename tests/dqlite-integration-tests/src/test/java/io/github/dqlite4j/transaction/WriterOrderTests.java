@@ -21,6 +21,7 @@ import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Relay;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  * does. Connections with different names share nothing in the driver, like those of
  * different instances.
  */
+@Tag("slow")
 class WriterOrderTests {
 
 	@RegisterExtension

@@ -17,6 +17,7 @@ import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that a translation is dropped when the schema changes.
  */
+@Tag("slow")
 class ChangedSchemaTests {
 
 	private static final String[] AS_DECIMAL = { "DROP TABLE t", "CREATE TABLE t (v NUMERIC(10,2))",

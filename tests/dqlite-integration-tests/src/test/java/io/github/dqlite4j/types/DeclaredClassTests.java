@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.testing.InProcessNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 /**
  * {@code getObject} returns the class for the declared type, as with other databases.
  */
+@Tag("slow")
 class DeclaredClassTests {
 
 	@RegisterExtension

@@ -15,6 +15,7 @@ import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The differences that are logged instead of refused.
  */
 @RestoresTimeZone
+@Tag("slow")
 class DifferenceTests {
 
 	@RegisterExtension

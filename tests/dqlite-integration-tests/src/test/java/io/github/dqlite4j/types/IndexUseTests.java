@@ -17,6 +17,7 @@ import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The rows have the spellings of earlier releases.
  */
 @RestoresTimeZone
+@Tag("slow")
 class IndexUseTests {
 
 	private static final String TABLES = """

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.testing.Nodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for SQL with characters that come along when it is copied from a web page.
  */
+@Tag("slow")
 class InvisibleCharacterTests {
 
 	@RegisterExtension

@@ -13,6 +13,7 @@ import java.util.Random;
 
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Compares LATERAL with its definition, which is to run the query once for each row, and
  * checks its plan. {@code answers/lateral.txt} has the answers of PostgreSQL.
  */
+@Tag("slow")
 class LateralTests {
 
 	private static final int PARENTS = 6;

@@ -9,6 +9,7 @@ import java.util.function.IntFunction;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Chains of queries and nested calls whose rules repeat an operand do not double with
  * each step.
  */
+@Tag("slow")
 class LongChainTests {
 
 	private static final int STEPS = 50;

@@ -15,6 +15,7 @@ import java.util.Random;
 import io.github.dqlite4j.testing.InProcessNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The engine stores numeric values as doubles. Numbers that would lose digits are
  * rejected.
  */
+@Tag("slow")
 class NumericColumnTests {
 
 	private static final BigDecimal LONG = new BigDecimal("12345678901234567890.12");

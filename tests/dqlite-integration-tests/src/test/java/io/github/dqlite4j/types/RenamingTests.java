@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.testing.Nodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The script in {@code renaming} runs once with neutral words, and then with each word in
  * each role. The seed decides which words meet, and how conditions are combined.
  */
+@Tag("slow")
 class RenamingTests {
 
 	private static final long FIRST_SEED = Long.getLong("dqlite.test.seed", 1);

@@ -15,6 +15,7 @@ import java.util.Random;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * What schemas mean across transactions and connections, and in the metadata. The other
  * cases are in {@code answers/schemas.txt}.
  */
+@Tag("slow")
 class SchemaTests {
 
 	@RegisterExtension

@@ -18,6 +18,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that verbatim SQL gives the same answers for a wide decimal as for a narrow one.
  */
+@Tag("slow")
 class VerbatimDecimalTests {
 
 	@RegisterExtension

@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * datasource-micrometer: observations of connections, statements and results.
  */
 @LibraryTest("libraries=net.ttddyy,micrometer")
+@Tag("slow")
 class DataSourceMicrometerTests {
 
 	private static final Set<String> observed = ConcurrentHashMap.newKeySet();

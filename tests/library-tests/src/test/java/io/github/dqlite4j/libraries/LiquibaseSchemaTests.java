@@ -2,6 +2,7 @@ package io.github.dqlite4j.libraries;
 
 import liquibase.exception.LiquibaseException;
 import liquibase.integration.spring.SpringLiquibase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @LibraryTest({ "libraries=liquibase", "spring.liquibase.default-schema=sales",
 		"spring.liquibase.change-log=db/changelog/schemas.yaml", "spring.datasource.dqlite.strict=true",
 		"spring.datasource.dqlite.versions.enabled=true", "spring.liquibase.parameters.dqlite.dbms=postgresql" })
+@Tag("slow")
 class LiquibaseSchemaTests {
 
 	@Test

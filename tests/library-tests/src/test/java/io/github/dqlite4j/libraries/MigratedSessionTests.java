@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.context.annotation.Import;
@@ -19,6 +20,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @LibraryTest({ "libraries=session,flyway", "spring.datasource.dqlite.strict=true",
 		"spring.session.jdbc.platform=postgresql", "spring.session.jdbc.initialize-schema=never" })
 @Import(PostgreSqlJdbcIndexedSessionRepositoryCustomizer.class)
+@Tag("slow")
 class MigratedSessionTests extends SessionTests {
 
 	@TempDir

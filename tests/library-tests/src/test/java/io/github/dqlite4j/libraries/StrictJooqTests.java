@@ -13,6 +13,7 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -32,6 +33,7 @@ import static org.jooq.impl.DSL.table;
  * With {@code strict}, jOOQ gives the answers that it gives on PostgreSQL.
  */
 @JooqTest(properties = { "libraries=jooq", "spring.datasource.dqlite.strict=true" })
+@Tag("slow")
 class StrictJooqTests {
 
 	private static final Table<Record> BOOK = table(name("book"));

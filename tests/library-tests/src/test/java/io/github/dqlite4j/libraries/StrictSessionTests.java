@@ -6,6 +6,7 @@ import java.nio.file.Path;
 
 import javax.sql.DataSource;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
  * Spring Session with {@code strict}, in which {@code INTEGER} can't hold its times.
  */
 @TestPropertySource(properties = "spring.datasource.dqlite.strict=true")
+@Tag("slow")
 class StrictSessionTests extends SessionTests {
 
 	@Test

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Applies random changes to filled tables, and compares the outcome of each with a model.
  * With {@code -Poracle}, PostgreSQL must agree with the model too.
  */
+@Tag("slow")
 class AlterationTests {
 
 	private static final int STEPS = 150;
@@ -37,7 +38,6 @@ class AlterationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void theDevelopmentNodeFollowsTheModel() throws Exception {
 		try (RunningNode node = DevelopmentNode.start(SharedNode.createDirectory())) {
 			for (int i = 0; i < Integer.getInteger("oracle.alterations", 8); i++) {

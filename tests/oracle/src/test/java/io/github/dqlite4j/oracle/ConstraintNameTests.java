@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 /**
  * Tests that a violated constraint has the SQLState and name that PostgreSQL gives it.
  */
+@Tag("slow")
 class ConstraintNameTests {
 
 	private static final String SCHEMA = """

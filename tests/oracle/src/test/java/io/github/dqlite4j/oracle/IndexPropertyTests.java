@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link IndexGap} lists the case.
  */
 @RestoresTimeZone
+@Tag("slow")
 class IndexPropertyTests {
 
 	private static final String VERBATIM = "/* verbatim */ ";

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests that the regular expressions and digests of both nodes give PostgreSQL's answers.
  */
+@Tag("slow")
 class RegexAndDigestTests {
 
 	@RegisterExtension

@@ -6,6 +6,7 @@ import java.util.Locale;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The {@link SqlRecord} of the cases of {@link ReplayTests}.
  */
 @RestoresTimeZone
+@Tag("slow")
 class ReplayRecordTests {
 
 	private final Locale locale = Locale.getDefault();

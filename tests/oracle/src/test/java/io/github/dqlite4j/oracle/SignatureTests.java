@@ -23,6 +23,7 @@ import io.github.dqlite4j.testing.SharedNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RestoresTimeZone
 @TestMethodOrder(MethodOrderer.MethodName.class)
+@Tag("slow")
 class SignatureTests {
 
 	private static final Path DEVIATIONS = Path.of("src", "test", "record", "signatures.txt");

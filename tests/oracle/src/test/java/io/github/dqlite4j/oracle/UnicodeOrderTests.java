@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests that {@code unicodeOrder} gives the answers of PostgreSQL's {@code und-x-icu}.
  */
+@Tag("slow")
 class UnicodeOrderTests {
 
 	/**

@@ -13,6 +13,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoC
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
 import io.r2dbc.pool.ConnectionPool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Tests that subscribers can nest transactions while others fill Boot's pool. The busy
  * timeout is longer than the test, so it can't resolve a deadlock.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class BusyPoolTests {
 
 	private static final int WRITERS = 50;

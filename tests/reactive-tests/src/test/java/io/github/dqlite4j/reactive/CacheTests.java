@@ -23,6 +23,7 @@ import io.micrometer.context.ContextRegistry;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -65,6 +66,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 /** An application with R2DBC and no data source. */
 @Timeout(300)
+@Tag("slow")
+@Tag("boot-4.0")
 class CacheTests {
 
 	private static final ThreadLocal<String> tenant = new ThreadLocal<>();

@@ -14,6 +14,7 @@ import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
@@ -40,6 +41,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * A transaction has read with the write lock and decides to roll back, and the answer is
  * lost. Its caller must get a failure that it can retry, in place of that decision.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class TransactionManagerTests {
 
 	private static final String READ = "select count(*) from payment for update";

@@ -11,6 +11,7 @@ import java.util.Map;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.StrayProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,8 @@ import static org.assertj.core.api.Assertions.catchException;
  * Tests for variables and properties with a wrong name.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class StrayPropertiesTests {
 
 	private static final String VARIABLE = "SPRING_DATASOURCE_DQLITE_";

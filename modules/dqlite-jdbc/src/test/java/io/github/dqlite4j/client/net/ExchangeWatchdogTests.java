@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.TestClusters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.testing.Awaiting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that the watchdog thread runs as long as there are connections.
  */
 @Timeout(60)
+@Tag("slow")
 class ExchangeWatchdogTests {
 
 	private static final String THREAD = "dqlite-exchange-watchdog";

@@ -23,6 +23,7 @@ import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the switch of the log format. {@code UpgradeCheck} has those with the
  * previous release.
  */
+@Tag("slow")
 class FormatSwitchTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

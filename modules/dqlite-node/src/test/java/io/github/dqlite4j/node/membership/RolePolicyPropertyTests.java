@@ -8,6 +8,7 @@ import java.util.Random;
 import io.github.dqlite4j.node.membership.RolePolicy.RoleChange;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.fail;
  * Tests invariants of the roles for all clusters of up to four members and for many
  * larger ones. Member 1 is the leader.
  */
+@Tag("slow")
 class RolePolicyPropertyTests {
 
 	private static final int SAMPLES = 20_000;

@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests which clients in the JVM of a node go without TLS, and what they see.
  */
 @Timeout(120)
+@Tag("slow")
 class LocalClientsTests {
 
 	private final String secret = ClusterSecret.generate().text();
@@ -97,7 +98,6 @@ class LocalClientsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void nodesOnOnePortAreToldApart() throws Exception {
 		int port = FreePort.next();
 		try (DqliteNode first = start("127.0.0.1:" + port, this.secret);

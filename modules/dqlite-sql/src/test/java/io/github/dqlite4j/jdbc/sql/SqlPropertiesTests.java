@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
  * have so many repetitions that quadratic work would not end before the deadline.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class SqlPropertiesTests {
 
 	@Test
@@ -27,7 +28,6 @@ class SqlPropertiesTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 	void holdForManyRandomTexts() {
 		checkSeeds(100, Integer.getInteger("dqlite.test.cases", 1_000));
@@ -46,7 +46,6 @@ class SqlPropertiesTests {
 		assertThat(StatementSplitter.endOfFirst(":".repeat(2_000_000) + "; 1")).isEqualTo(2_000_001);
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(strings = { "select '~;\n~'", "select 1 /*~;\n~*/", "select [~;\n~]", "select ~1,\n~1",
 			"create trigger t begin ~select 1;\n~end" })
@@ -56,7 +55,6 @@ class SqlPropertiesTests {
 			.containsExactly(statement.length());
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(strings = { "create table t (~a unique,~b)", "create table t (a ~not null ~)", "create table t (a ~(~",
 			"create table t (id serial primary key~,a serial~)", "create table t (id serial primary key ~check(a)~)",

@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@code archive} and {@code restore --archive}.
  */
+@Tag("slow")
 class ArchiveCommandsTests {
 
 	@RegisterExtension

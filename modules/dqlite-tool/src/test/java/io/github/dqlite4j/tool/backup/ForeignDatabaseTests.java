@@ -13,6 +13,7 @@ import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.h2.Driver;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 /**
  * Tests for copying a database of another vendor.
  */
+@Tag("slow")
 class ForeignDatabaseTests {
 
 	@RegisterExtension

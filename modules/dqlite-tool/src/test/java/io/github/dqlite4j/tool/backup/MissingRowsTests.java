@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@code restore --missing-rows}.
  */
+@Tag("slow")
 class MissingRowsTests {
 
 	@RegisterExtension
@@ -92,7 +93,6 @@ class MissingRowsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void splitsWhatIsTooLargeAndGoesOnAfterAFullDatabase(@TempDir(factory = Tmpfs.class) Path data) throws Exception {
 		try (DqliteNode small = DqliteNode.builder(data)
 			.diskReserve(0)

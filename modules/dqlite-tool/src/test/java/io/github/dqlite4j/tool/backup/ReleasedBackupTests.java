@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the backups of all releases are restored whole.
  */
+@Tag("slow")
 class ReleasedBackupTests {
 
 	@RegisterExtension
@@ -43,7 +44,6 @@ class ReleasedBackupTests {
 
 	@ParameterizedTest
 	@MethodSource("io.github.dqlite4j.testing.Fixtures#laterReleases")
-	@Tag("slow")
 	void backsUpAndRestoresTheVersionsOfARelease(String release, @TempDir Path data) throws Exception {
 		Path file = backUpShop(release, data);
 		String url = node.url("shop" + release);
@@ -52,7 +52,6 @@ class ReleasedBackupTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void restoresTheMainBranchOfABackupFromBeforeBranchesWereSaved(@TempDir Path data) throws Exception {
 		Path file = backUpShop(Fixtures.SECOND_RELEASE, data);
 		String url = node.url("onlymain");

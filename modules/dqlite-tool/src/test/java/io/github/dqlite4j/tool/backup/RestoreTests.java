@@ -20,6 +20,7 @@ import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
 import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that SQLite files survive a restore followed by a backup.
  */
+@Tag("slow")
 class RestoreTests {
 
 	@RegisterExtension

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for backup and restore of databases with versions.
  */
+@Tag("slow")
 class VersionedBackupTests {
 
 	private static final String ROWS = "SELECT b FROM t ORDER BY b";
@@ -94,7 +95,6 @@ class VersionedBackupTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void forceRemovesTheBranchesAndTagsOfTheReplacedDatabase() throws Exception {
 		VersionedContent content = create("forced");
 		List<String> before = content.everything();
@@ -112,7 +112,6 @@ class VersionedBackupTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void archiveThatIsMissingForeignDamagedOrNewerChangesNothing() throws Exception {
 		VersionedContent content = create("guarded");
 		Path earlier = DatabaseBackup.branchesOf(backup("guarded", "earlier.db"));
@@ -150,7 +149,6 @@ class VersionedBackupTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void branchThatChangesAfterItsCopyIsCopiedAgain() throws Exception {
 		VersionedContent content = create("moving");
 		AtomicBoolean changed = new AtomicBoolean();
@@ -181,7 +179,6 @@ class VersionedBackupTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void openTransactionsNeitherDelayNorEnterTheBackup() throws Exception {
 		VersionedContent content = create("open");
 		List<String> before = content.everything();
@@ -200,7 +197,6 @@ class VersionedBackupTests {
 	 * one at most.
 	 */
 	@Test
-	@Tag("slow")
 	void allBranchesAreFromOneInstant() throws Exception {
 		VersionedContent content = create("busy");
 		content.run("main", "CALL dolt_branch('g')");

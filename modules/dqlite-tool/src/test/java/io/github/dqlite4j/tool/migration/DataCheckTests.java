@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for the check of the data in a database. It is written verbatim, as by an earlier
  * release.
  */
+@Tag("slow")
 class DataCheckTests {
 
 	@RegisterExtension
@@ -199,7 +200,6 @@ class DataCheckTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void leavesOutVersionsAndWhatTheEngineCalculates() throws SQLException {
 		Sql.execute(this.url + "?versions=true", "create table t (id integer primary key, name varchar(2))",
 				"insert into t values (1, 'long')", "call dolt_commit('-A', '-m', 'first')", "update t set name = 'ok'",
@@ -211,7 +211,6 @@ class DataCheckTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void repairsKeysTogetherAndNeverMergesThem() throws SQLException {
 		write("""
 				create table parent (id uuid primary key); create table child (parent uuid references parent);
@@ -227,7 +226,6 @@ class DataCheckTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void repairChangesExactlyTheRowsThatWereCounted() throws SQLException {
 		write(ITEM);
 		Random random = new Random(1);

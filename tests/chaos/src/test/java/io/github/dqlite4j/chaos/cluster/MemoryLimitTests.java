@@ -10,6 +10,7 @@ import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.MemoryLimit;
 import io.github.dqlite4j.testing.NodeProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * Tests for {@link MemoryLimit}.
  */
+@Tag("slow")
 class MemoryLimitTests {
 
 	@Test

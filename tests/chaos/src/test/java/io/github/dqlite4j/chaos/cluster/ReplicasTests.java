@@ -7,6 +7,7 @@ import java.util.List;
 import io.github.dqlite4j.chaos.check.ViolationException;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RawClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link Replicas}, with two nodes that are clusters of their own.
  */
+@Tag("slow")
 class ReplicasTests {
 
 	@Test

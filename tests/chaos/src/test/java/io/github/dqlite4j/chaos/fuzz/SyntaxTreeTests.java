@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.testing.SharedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Each random query, write and definition that the engine compiles has a tree, also after
  * changes that the generator would not think of.
  */
+@Tag("slow")
 class SyntaxTreeTests {
 
 	private static final int STATEMENTS = Integer.getInteger("dqlite.test.trees", 1500);

@@ -11,6 +11,7 @@ import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.FreePort;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that {@link ShopWorkload} finds what a faulty failover would leave behind.
  */
+@Tag("slow")
 class ShopWorkloadTests {
 
 	@ParameterizedTest

@@ -18,6 +18,7 @@ import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.TlsProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  */
 @ExtendWith(CertificatesExtension.class)
 @Timeout(120)
+@Tag("slow")
 class TlsConnectionTests {
 
 	private static final int ALERT = 21;

@@ -18,6 +18,7 @@ import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.TlsProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @ExtendWith(CertificatesExtension.class)
 @Timeout(120)
+@Tag("slow")
 class TlsFilesTests {
 
 	private static final int OCTET_STRING = 4;

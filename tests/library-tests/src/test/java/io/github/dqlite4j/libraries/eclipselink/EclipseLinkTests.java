@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.testing.SharedNode;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.LockModeType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Hibernate is on the class path too, as Boot's starter for JPA leaves it there.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class EclipseLinkTests {
 
 	private static final String POSTGRESQL = "spring.jpa.database=POSTGRESQL";

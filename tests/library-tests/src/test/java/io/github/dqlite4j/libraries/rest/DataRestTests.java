@@ -1,6 +1,7 @@
 package io.github.dqlite4j.libraries.rest;
 
 import io.github.dqlite4j.libraries.LibraryTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Spring Data REST: a repository on the web.
  */
 @LibraryTest({ "libraries=data,hibernate,webmvc,http,jackson", "spring.jpa.hibernate.ddl-auto=create" })
+@Tag("slow")
 class DataRestTests {
 
 	private final MockMvcTester web;

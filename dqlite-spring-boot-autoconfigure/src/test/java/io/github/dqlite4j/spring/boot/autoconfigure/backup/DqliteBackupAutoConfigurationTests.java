@@ -50,6 +50,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 /**
  * Tests for {@link DqliteBackupAutoConfiguration}, on the real engine.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class DqliteBackupAutoConfigurationTests {
 
 	@TempDir
@@ -113,7 +115,6 @@ class DqliteBackupAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void scheduledBackupHasBranchesAndTags() throws Exception {
 		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("data")).start();
 				Connection connection = DriverManager

@@ -24,6 +24,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.tls.PemCertificates;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -37,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link LostClusterCheck}, on the real engine.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class LostClusterCheckTests {
 
 	private static final String NODE = "spring.datasource.dqlite.node.";

@@ -18,6 +18,7 @@ import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Caches of several instances give the answers that one instance would give. */
 @Timeout(300)
+@Tag("slow")
+@Tag("boot-4.0")
 class CacheConsistencyTests {
 
 	private static final int ROUNDS = 20;

@@ -15,6 +15,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Relay;
 import io.github.dqlite4j.versions.MergeOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 /** What caches do when the database is out of reach, or changes without an eviction. */
 @Timeout(300)
+@Tag("slow")
+@Tag("boot-4.0")
 class CacheFreshnessTests {
 
 	private final String url = Instance.newDatabase();

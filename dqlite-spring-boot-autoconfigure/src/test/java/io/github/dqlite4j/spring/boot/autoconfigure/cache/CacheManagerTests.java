@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -64,6 +65,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** The ways in which applications set up their caches. */
 @Timeout(300)
+@Tag("slow")
+@Tag("boot-4.0")
 class CacheManagerTests {
 
 	private final String url = Instance.newDatabase();

@@ -16,6 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** An instance is lost between a commit and its eviction. */
 @Timeout(300)
+@Tag("slow")
+@Tag("boot-4.0")
 class LostInstanceTests {
 
 	/** Enough polls to include two checks of the other instances. */
@@ -54,7 +56,6 @@ class LostInstanceTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void instanceThatFallsSilentClearsAllCaches() {
 		commitWithoutEviction();
 		// as after a power cut, its connections stay open

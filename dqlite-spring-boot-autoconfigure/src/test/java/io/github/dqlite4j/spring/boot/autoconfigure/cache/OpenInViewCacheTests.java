@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Requests under open-in-view that began before an eviction arrived. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+@Tag("boot-4.0")
 class OpenInViewCacheTests {
 
 	private static final int CALLERS = 8;

@@ -52,6 +52,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /** Evictions that return before their invalidation is committed. */
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class PendingInvalidationTests {
 
 	private final String url = Instance.newDatabase();
@@ -197,7 +199,6 @@ class PendingInvalidationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void evictionThatNobodyHearsOfFailsAndIsRepeated() throws IOException {
 		AtomicBoolean refusing = new AtomicBoolean();
 		try (Relay<Gate> relay = relay(() -> new Gate(refusing.get()));
@@ -219,7 +220,6 @@ class PendingInvalidationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void readerOnlyGetsHitsIfTheyMayBeStale(@TempDir Path directory, CapturedOutput output) throws Exception {
 		ClusterSecret secret = ClusterSecret.generate();
 		NodeProcess.Program program = NodeProcess.Program.NODE

@@ -12,6 +12,7 @@ import java.util.UUID;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.annotation.Id;
@@ -24,6 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for array columns with Spring Data JDBC, in a time zone other than UTC.
  */
 @DataJdbcSlice
+@Tag("slow")
+@Tag("boot-4.0")
 class ArrayColumnTests {
 
 	private final TimeZone zone = TimeZone.getDefault();

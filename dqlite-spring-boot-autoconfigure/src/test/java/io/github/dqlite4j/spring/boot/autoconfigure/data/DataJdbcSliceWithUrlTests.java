@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.testing.InProcessNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -18,6 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @DataJdbcTest(properties = "spring.flyway.enabled=false")
 @Sql("classpath:data/shop.sql")
+@Tag("slow")
+@Tag("boot-4.0")
 class DataJdbcSliceWithUrlTests {
 
 	@RegisterExtension

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for derived and declared queries of Spring Data JDBC.
  */
 @DataJdbcSlice
+@Tag("slow")
+@Tag("boot-4.0")
 class DerivedQueryTests {
 
 	@Autowired

@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.data;
 import java.nio.file.Path;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
@@ -29,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link DqliteDataJdbcAutoConfiguration}.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class DqliteDataJdbcAutoConfigurationTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()

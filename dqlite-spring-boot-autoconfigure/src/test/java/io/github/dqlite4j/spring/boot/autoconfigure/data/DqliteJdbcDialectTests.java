@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.jdbc.core.dialect.DialectResolver;
@@ -17,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link DqliteJdbcDialect} and {@link DqliteJdbcDialectProvider}.
  */
 @DataJdbcSlice
+@Tag("slow")
+@Tag("boot-4.0")
 class DqliteJdbcDialectTests {
 
 	@Test

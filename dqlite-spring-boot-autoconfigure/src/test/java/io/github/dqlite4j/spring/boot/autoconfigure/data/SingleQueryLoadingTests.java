@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
 import java.time.LocalDateTime;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -16,6 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for single query loading, which has no effect on dqlite.
  */
 @DataJdbcSlice
+@Tag("slow")
+@Tag("boot-4.0")
 class SingleQueryLoadingTests {
 
 	@Test

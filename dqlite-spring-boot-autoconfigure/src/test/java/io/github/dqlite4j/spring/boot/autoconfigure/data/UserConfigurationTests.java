@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -17,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for applications that configure Spring Data JDBC themselves.
  */
 @DataJdbcSlice
+@Tag("slow")
+@Tag("boot-4.0")
 class UserConfigurationTests {
 
 	@Test

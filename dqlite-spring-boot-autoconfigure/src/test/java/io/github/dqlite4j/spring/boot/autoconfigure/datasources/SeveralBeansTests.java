@@ -12,6 +12,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.data.DqliteJdbcDialect;
 import io.github.dqlite4j.spring.boot.autoconfigure.hibernate.DqliteHibernateAutoConfiguration;
 import io.github.dqlite4j.testing.SharedNode;
 import jakarta.persistence.EntityManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application starts with several beans of a type, if it does so without the starter.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class SeveralBeansTests {
 
 	private final String url = SharedNode.createDatabase();

@@ -11,6 +11,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.spring.boot.autoconfigure.flyway.DqliteFlywayAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.hibernate.DqliteHibernateAutoConfiguration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * whose driver is not on the class path.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class LeftoverTests {
 
 	private static final String URL = "jdbc:postgresql://127.0.0.1/app?password=secret";

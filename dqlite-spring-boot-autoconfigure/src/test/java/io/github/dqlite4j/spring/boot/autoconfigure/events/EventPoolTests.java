@@ -14,6 +14,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.SharedNode;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the connections of events that are published outside a transaction.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class EventPoolTests {
 
 	private final String url = SharedNode.createDatabase();

@@ -21,6 +21,7 @@ import liquibase.snapshot.SnapshotControl;
 import liquibase.snapshot.SnapshotGeneratorFactory;
 import liquibase.structure.core.Table;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.persistence.autoconfigure.EntityScan;
@@ -33,6 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the table of events is no part of the application's schema or its versions.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class EventTableTests {
 
 	private final String url = SharedNode.createDatabase();

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.hibernate.DqliteHibernateAutoConfiguration;
 import io.github.dqlite4j.testing.SharedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -29,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ParameterizedClass
 @CsvSource({ "false, true", "false, false", "true, true", "true, false" })
+@Tag("slow")
+@Tag("boot-4.0")
 class EventTransactionTests {
 
 	private static Instance writer;

@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.testing.SharedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -31,6 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ParameterizedClass
 @CsvSource({ "false, true", "false, false", "true, true" })
+@Tag("slow")
+@Tag("boot-4.0")
 class EventTwoDatabasesTests {
 
 	private static Instance instance;

@@ -7,6 +7,7 @@ import java.sql.Statement;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -27,6 +28,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 		"spring.datasource.hikari.transaction-isolation=TRANSACTION_REPEATABLE_READ" })
 @Import(Bank.class)
 @EnableResilientMethods
+@Tag("slow")
+@Tag("boot-4.0")
 class LockTests {
 
 	@Autowired

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.exception;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @SpringBootTest(properties = { "spring.jpa.hibernate.ddl-auto=create", "spring.flyway.enabled=false" })
 @Import({ Faults.class, Bank.class })
 @EnableResilientMethods
+@Tag("slow")
+@Tag("boot-4.0")
 class RetryTests {
 
 	@Autowired

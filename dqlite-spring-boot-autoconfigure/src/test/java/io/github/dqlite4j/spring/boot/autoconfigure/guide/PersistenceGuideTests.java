@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TestPropertySource(
 		properties = { "spring.flyway.locations=classpath:db/guide", "spring.jpa.hibernate.ddl-auto=validate" })
 @Import(Catalogue.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class PersistenceGuideTests {
 
 	private static final Path ROOT = Path.of("").toAbsolutePath().getParent();

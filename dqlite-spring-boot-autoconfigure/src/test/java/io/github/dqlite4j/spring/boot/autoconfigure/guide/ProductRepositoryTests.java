@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.guide;
 
 import java.math.BigDecimal;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
@@ -16,6 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TestPropertySource(
 		properties = { "spring.flyway.locations=classpath:db/guide", "spring.jpa.hibernate.ddl-auto=validate" })
 @DataJpaTest
+@Tag("slow")
+@Tag("boot-4.0")
 class ProductRepositoryTests {
 
 	@Autowired

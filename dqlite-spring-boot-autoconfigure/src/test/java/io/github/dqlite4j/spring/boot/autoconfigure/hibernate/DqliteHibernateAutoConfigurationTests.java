@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.hibernate.DqliteDialect;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link DqliteHibernateAutoConfiguration}.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class DqliteHibernateAutoConfigurationTests {
 
 	private static final String URL = "spring.datasource.url=jdbc:dqlite://10.0.0.1/app";

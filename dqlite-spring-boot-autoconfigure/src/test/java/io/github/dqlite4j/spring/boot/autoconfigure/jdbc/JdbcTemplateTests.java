@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.DataClassRowMapper;
@@ -24,6 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link JdbcTemplate} and related classes.
  */
 @JdbcSlice
+@Tag("slow")
+@Tag("boot-4.0")
 class JdbcTemplateTests {
 
 	@Autowired

@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +35,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @JpaSlice
 @Import(BookRepositoryTests.Auditing.class)
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
+@Tag("slow")
+@Tag("boot-4.0")
 class LostTransactionTests {
 
 	@Autowired

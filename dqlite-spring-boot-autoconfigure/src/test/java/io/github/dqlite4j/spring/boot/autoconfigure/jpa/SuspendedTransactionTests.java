@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.jpa;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,8 @@ import static org.assertj.core.api.Assertions.tuple;
 @JpaSlice
 @Import(BookRepositoryTests.Auditing.class)
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
+@Tag("slow")
+@Tag("boot-4.0")
 class SuspendedTransactionTests {
 
 	@Autowired

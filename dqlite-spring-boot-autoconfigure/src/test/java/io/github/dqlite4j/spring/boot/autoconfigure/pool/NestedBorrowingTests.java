@@ -21,6 +21,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.SharedNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * deadlock. The threads are virtual where the JDK has them.
  */
 @Timeout(120)
+@Tag("slow")
+@Tag("boot-4.0")
 class NestedBorrowingTests {
 
 	private static final String HIKARI = "type=com.zaxxer.hikari.HikariDataSource";

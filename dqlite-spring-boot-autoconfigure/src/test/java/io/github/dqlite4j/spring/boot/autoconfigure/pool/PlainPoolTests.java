@@ -16,6 +16,7 @@ import liquibase.resource.DirectoryResourceAccessor;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Refusals of SQL through a pool that the starter has not configured.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class PlainPoolTests {
 
 	private static final String REFUSED = "alter table item enable row level security";

@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.testing.SharedNode;
 import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that each borrower gets a connection as the pool has set it up, whatever the one
  * before has done with it.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class PoolResetTests {
 
 	private static final String HIKARI = "type=com.zaxxer.hikari.HikariDataSource";

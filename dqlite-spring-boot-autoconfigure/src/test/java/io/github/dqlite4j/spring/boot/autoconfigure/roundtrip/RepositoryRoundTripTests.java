@@ -19,6 +19,7 @@ import jakarta.persistence.Version;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -42,6 +43,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * waiting, with {@code strict}. One is the least for a write, because COMMIT is never
  * sent ahead.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class RepositoryRoundTripTests {
 
 	private static final int RUNS = 6;

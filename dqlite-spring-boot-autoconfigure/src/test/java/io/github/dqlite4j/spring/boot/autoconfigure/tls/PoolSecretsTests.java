@@ -16,6 +16,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.TlsProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class PoolSecretsTests {
 
 	@TempDir

@@ -9,6 +9,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot-4.0")
 class TokenBundleTests {
 
 	@TempDir

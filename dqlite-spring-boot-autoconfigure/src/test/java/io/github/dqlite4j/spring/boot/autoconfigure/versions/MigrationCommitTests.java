@@ -45,6 +45,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the commit of migrated data.
  */
+@Tag("slow")
+@Tag("boot-4.0")
 class MigrationCommitTests {
 
 	@Test
@@ -91,7 +93,6 @@ class MigrationCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void flywayCommitsTheVersionOnTheNextLeader(@TempDir Path directory) throws Exception {
 		try (NodeProcess node = NodeProcess.launch(directory.resolve("node"), "--address", FreePort.address())
 			.awaitReady()) {

@@ -39,6 +39,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * others.
  */
 @VersionsTest
+@Tag("slow")
+@Tag("boot-4.0")
 class VersionCommitTests {
 
 	@Autowired
@@ -129,7 +131,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void othersWriteUntilTheMethodDoes() {
 		List<BiConsumer<String, Runnable>> methods = List.of(this.editor::edit, this.editor::editWithoutTransaction,
 				this.editor::editSerializable);
@@ -144,7 +145,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void earlierChangeOfTheSameRowSurvivesARevert() {
 		this.jdbc.update("UPDATE article SET price = 1 WHERE name = 'pen'");
 		this.editor.edit("edit", () -> this.jdbc.batchUpdate("UPDATE article SET name = ? WHERE name = 'pen'",
@@ -154,7 +154,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void tableThatWasNeverCommittedIsNotPartOfTheOperation() {
 		this.jdbc.execute("CREATE TABLE customer (name TEXT PRIMARY KEY)");
 		this.jdbc.update("INSERT INTO customer VALUES ('order')");
@@ -181,7 +180,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void rowsThatSurviveAnExceptionHaveTheirAuthor() {
 		assertThatExceptionOfType(IOException.class)
 			.isThrownBy(() -> this.editor.editAndFailChecked("checked", () -> add("ink")));
@@ -215,7 +213,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void rollbackToAnEarlySavepointKeepsTheRowsApart() {
 		addAsCustomer("order");
 		this.editor.edit("edit", () -> {
@@ -245,7 +242,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void commitIsRepeatedIfTheCallerStepsAsideLater() {
 		this.transactions.executeWithoutResult((status) -> {
 			add("earlier");
@@ -258,7 +254,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void transactionWithBothKindsOfCommitsDoesNotStepAside() {
 		this.editor.edit("edit", () -> {
 			add("ink");
@@ -270,7 +265,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void revertDoesNotTakeUncommittedRowsForItsAuthor() {
 		this.editor.edit("edit", () -> add("ink"));
 		addAsCustomer("order");
@@ -281,7 +275,6 @@ class VersionCommitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void eachOfManyUsersCommitsOnlyOwnRows() throws Exception {
 		List<Callable<Boolean>> users = new ArrayList<>();
 		List<String> expected = new ArrayList<>();

@@ -20,6 +20,7 @@ import jakarta.persistence.EntityManager;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -46,6 +47,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * Tests for {@link VersionsTemplate} and {@link VersionCommit}.
  */
 @VersionsTest
+@Tag("slow")
+@Tag("boot-4.0")
 class VersionsTemplateTests {
 
 	@Autowired

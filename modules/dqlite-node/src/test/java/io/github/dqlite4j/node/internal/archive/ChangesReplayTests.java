@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 
 import io.github.dqlite4j.node.internal.log.PageChange;
 import io.github.dqlite4j.node.raft.FormatException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Compares restores of entries that have only changed bytes with a model.
  * {@code -Darchive.seeds} sets the number of random histories.
  */
+@Tag("slow")
 class ChangesReplayTests {
 
 	private static final int PAGES = 200;

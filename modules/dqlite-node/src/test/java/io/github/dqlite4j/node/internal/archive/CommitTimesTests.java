@@ -11,6 +11,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  * Tests for restores to a time after a clock has jumped. A table is created at the second
  * 100, and gets a row at each of some other seconds.
  */
+@Tag("slow")
 class CommitTimesTests {
 
 	private static final String COUNT = "SELECT count(*) FROM t";

@@ -37,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * which writes its index into the only page of a database. {@code -Darchive.hours} sets
  * the length of the counted history.
  */
+@Tag("slow")
 class LogMergerTests {
 
 	private static final int HOURS = Integer.getInteger("archive.hours", 3);
@@ -220,7 +221,6 @@ class LogMergerTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void nodeMergesItsLogs() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
 		List<Instant> times = new ArrayList<>();

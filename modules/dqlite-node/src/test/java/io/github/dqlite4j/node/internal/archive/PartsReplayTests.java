@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.internal.archive;
 import java.io.IOException;
 import java.nio.file.Path;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  * Tests restores across the parts of large transactions, in orders that a running engine
  * seldom produces.
  */
+@Tag("slow")
 class PartsReplayTests {
 
 	private final ModelHistory model;

@@ -18,6 +18,7 @@ import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  * Tests for the way of segments into the {@link Spool}, and for the edit
  * {@code spooled-segments}.
  */
+@Tag("slow")
 class SpoolTests {
 
 	private static final String COUNT = "SELECT count(*) FROM t";
