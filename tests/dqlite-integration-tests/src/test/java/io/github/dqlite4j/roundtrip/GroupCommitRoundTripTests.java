@@ -26,10 +26,10 @@ class GroupCommitRoundTripTests extends AbstractRoundTripTests {
 	private static final int WRITERS = 20;
 
 	/**
-	 * BEGIN with the schema version, the writes, and COMMIT. Before that, the three round
-	 * trips of the transaction for which they wait.
+	 * The COMMIT for which they wait, and then BEGIN with the schema version, the writes,
+	 * and COMMIT. What is sent before depends on how long the writers take to arrive.
 	 */
-	private static final int ROUND_TRIPS = 3 + 3;
+	private static final int ROUND_TRIPS = 1 + 3;
 
 	private static EarlierEngineProxy otherEngine;
 
@@ -72,8 +72,8 @@ class GroupCommitRoundTripTests extends AbstractRoundTripTests {
 
 	@Test
 	void writersShareACommit() throws Exception {
-		assertThat(roundTrips("first")).as("with a check of the schema").isLessThanOrEqualTo(ROUND_TRIPS + 1);
-		assertThat(roundTrips("second")).isLessThanOrEqualTo(ROUND_TRIPS);
+		assertThat(roundTrips("first")).as("with a check of the schema").isEqualTo(ROUND_TRIPS + 1);
+		assertThat(roundTrips("second")).isEqualTo(ROUND_TRIPS);
 		assertThat(count(this.connection, "select id from t where name like '%-%'")).isEqualTo(2 * WRITERS);
 	}
 
@@ -83,7 +83,7 @@ class GroupCommitRoundTripTests extends AbstractRoundTripTests {
 					try (Statement insert = writer.createStatement()) {
 						return insert.executeUpdate("insert into t (name) values ('" + name + "-" + number + "')");
 					}
-				}));
+				}, this.proxy::restartCount));
 	}
 
 }

@@ -30,6 +30,17 @@ public final class SimultaneousWrites {
 	 */
 	public static List<Long> run(Connection blocker, String blockingWrite, List<Connection> writers, Write write)
 			throws Exception {
+		return run(blocker, blockingWrite, writers, write, () -> {
+		});
+	}
+
+	/**
+	 * Write on all connections at the same time.
+	 * @param whenAllWait runs just before the blocker commits
+	 * @return the results
+	 */
+	public static List<Long> run(Connection blocker, String blockingWrite, List<Connection> writers, Write write,
+			Runnable whenAllWait) throws Exception {
 		blocker.setAutoCommit(false);
 		try (Statement statement = blocker.createStatement()) {
 			statement.execute(blockingWrite);
@@ -47,6 +58,7 @@ public final class SimultaneousWrites {
 				futures.add(executor.submit(() -> write.run(writers.get(number), number)));
 				awaitWaiting(threads.get(i));
 			}
+			whenAllWait.run();
 			blocker.commit();
 			List<Long> results = new ArrayList<>();
 			for (Future<Long> future : futures) {
