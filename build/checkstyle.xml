@@ -122,7 +122,7 @@
 			<property name="id" value="newTests"/>
 			<property name="format" value="\b(Thread|[A-Z]+SECONDS|SECONDS)\.sleep\("/>
 			<property name="ignoreComments" value="true"/>
-			<property name="message" value="Wait for a condition with Awaitility."/>
+			<property name="message" value="Wait for a condition with Awaiting."/>
 		</module>
 	</module>
 </module>

@@ -133,6 +133,9 @@ public final class Awaiting {
 	@FunctionalInterface
 	public interface Assertions {
 
+		/**
+		 * Make the assertions.
+		 */
 		void run() throws Exception;
 
 	}

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
  */
 public class ClusterProcesses extends TestCluster<NodeProcess> {
 
+	/**
+	 * Create a cluster without nodes.
+	 */
 	public ClusterProcesses() {
 		super(NodeProcess::address);
 	}
@@ -71,6 +74,9 @@ public class ClusterProcesses extends TestCluster<NodeProcess> {
 		awaitVoters();
 	}
 
+	/**
+	 * Return a copy of the list.
+	 */
 	public List<NodeProcess> nodes() {
 		return List.copyOf(this);
 	}

@@ -50,6 +50,9 @@ public final class Message {
 		return (in.readNBytes(bytes, WORD, length) == length) ? new Message(bytes) : null;
 	}
 
+	/**
+	 * Return the type, as the protocol numbers it.
+	 */
 	public int type() {
 		return this.bytes[TYPE];
 	}
@@ -72,6 +75,9 @@ public final class Message {
 		return ByteBuffer.wrap(this.bytes).position(WORD).slice().order(ByteOrder.LITTLE_ENDIAN);
 	}
 
+	/**
+	 * Send the message in one piece.
+	 */
 	public void writeTo(OutputStream out) throws IOException {
 		out.write(this.bytes);
 	}

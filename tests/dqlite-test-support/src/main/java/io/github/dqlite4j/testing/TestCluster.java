@@ -106,6 +106,9 @@ public class TestCluster<N extends AutoCloseable> extends AbstractList<N> implem
 			.orElseThrow(() -> new AssertionError(address + " is none of " + this.nodes));
 	}
 
+	/**
+	 * Return all nodes but one.
+	 */
 	public List<N> others(N node) {
 		return this.nodes.stream().filter((other) -> other != node).toList();
 	}
