@@ -12,7 +12,7 @@ fi
 release=$1
 checkout=$(cd "$2" && pwd)
 cd "$(dirname "$0")/.."
-writer=$PWD/tests/dqlite-integration-tests/src/test/java/io/github/dqlite4j/fixtures/FixtureWriter.java
+writers=$PWD/tests/dqlite-integration-tests/src/test/java/io/github/dqlite4j/fixtures
 target=$PWD/tests/dqlite-test-support/src/main/resources/fixtures/$release
 if [ -e "$target" ]; then
 	echo "$target exists. The fixtures of a release are written once" >&2
@@ -38,13 +38,20 @@ jar -xf "$tool" BOOT-INF/lib
 mkdir fixtures fixtures/backup
 echo '<configuration><root level="OFF"/></configuration>' >logback.xml
 
+# run WRITER ARGUMENT...
+run() {
+	writer=$writers/$1.java
+	shift
+	java -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp 'BOOT-INF/lib/*' "-Dtool=$tool" \
+		-Dlogback.configurationFile=logback.xml -Dbackups=fixtures/backup "$writer" "$@"
+}
+
 # write KIND FIXTURE STEP...
 write() {
 	kind=$1
 	directory=fixtures/$2
 	shift 2
-	java -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp 'BOOT-INF/lib/*' "-Dtool=$tool" \
-		-Dlogback.configurationFile=logback.xml -Dbackups=fixtures/backup "$writer" "$kind" "$directory" "$@"
+	run FixtureWriter "$kind" "$directory" "$@"
 }
 
 # Each start begins a segment of the log, so that the database "archive" ends up in the snapshot alone.
@@ -66,11 +73,23 @@ elif [ "$release" = d49a5745 ]; then
 	write snapshots stopped app bounded-sequences definitions schemas-and-arrays
 	write snapshots versions versions merged altered backup-versions
 	write development development app bounded-sequences definitions schemas-and-arrays ticks versions
-else
+elif [ "$release" = 58e546e4 ]; then
 	write snapshots stopped app bounded-sequences definitions schemas-and-arrays decimals-and-copies
 	write snapshots versions versions merged altered migrated backup-versions
 	write development development app bounded-sequences definitions schemas-and-arrays decimals-and-copies ticks versions
 	write log failover gap receipt kill
+else
+	app='app bounded-sequences definitions schemas-and-arrays decimals-and-copies text-array'
+	write snapshots stopped $app
+	write snapshots versions versions merged altered migrated rehearsed backup-versions
+	write development development $app ticks versions
+	write log failover gap receipt kill
+	for fixture in pages parts changes changes-archive waiting-notes; do
+		run LargeDataWriter fixtures/$fixture
+	done
+	java -XX:TieredStopAtLevel=1 -jar "$tool" recover fixtures/changes --yes
+	cp -R fixtures/parts parts
+	run LargeDataWriter fixtures/parts-archive
 fi
 cp -R fixtures/stopped fixtures/killed
 write snapshots stopped ticks backup
@@ -141,16 +160,20 @@ start_archiving() {
 }
 
 # A second cluster is restored from the archive of the first, which then runs again without a commit.
+# The second commits last, because the first would not start after that.
 write_a_shared_archive() {
 	mkdir fixtures/shared-archive
 	start_archiving production
 	dqlite sql -d app -c "CREATE TABLE t AS SELECT 'first' AS a"
 	stop
 	start_archiving staging --restore latest
-	dqlite sql -d app -c "INSERT INTO t VALUES ('staging')"
+	dqlite sql -d app -c 'SELECT count(*) FROM t'
 	stop
 	start_archiving production
 	dqlite sql -d app -c 'SELECT count(*) FROM t'
+	stop
+	start_archiving staging
+	dqlite sql -d app -c "INSERT INTO t VALUES ('staging')"
 	stop
 }
 case $release in

@@ -43,12 +43,19 @@ public final class Fixtures {
 	public static final String FIFTH_RELEASE = "58e546e4";
 
 	/**
+	 * The sixth release. It added the file of pages, parts of large transactions and
+	 * changed bytes in the log and the archive, incremental bases, and the SQL of
+	 * migrations.
+	 */
+	public static final String SIXTH_RELEASE = "a30166f2";
+
+	/**
 	 * The secret of the fixtures {@code readers} and {@code sample-cluster}.
 	 */
 	public static final String SECRET = "dqsec1_000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f91267e8a";
 
 	private static final List<String> RELEASES = List.of(FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE,
-			FIFTH_RELEASE);
+			FIFTH_RELEASE, SIXTH_RELEASE);
 
 	private Fixtures() {
 	}

@@ -53,6 +53,9 @@ public final class ReleasedData {
 		if (Fixtures.since(Fixtures.FIFTH_RELEASE).contains(release)) {
 			verifyDecimalsAndCopies(url);
 		}
+		if (Fixtures.since(Fixtures.SIXTH_RELEASE).contains(release)) {
+			verifyTextArray(url);
+		}
 	}
 
 	private static void verifyCommonTables(String url) throws SQLException {
@@ -165,6 +168,16 @@ public final class ReleasedData {
 			expect(connection, "SELECT code FROM payment ORDER BY code", "Z", "a");
 			Sql.execute(connection, "DELETE FROM paid WHERE net > 9");
 			expect(connection, "SELECT code FROM payment", "a");
+		}
+	}
+
+	private static void verifyTextArray(String url) throws SQLException {
+		try (Connection connection = DriverManager
+			.getConnection(url + (url.contains("?") ? "&" : "?") + "strict=true")) {
+			Sql.execute(connection, "INSERT INTO post VALUES (3, '{b,c}')");
+			// only the column's named check lets an array be read as a text
+			expect(connection, "SELECT id FROM post WHERE tags LIKE '%c%' AND 'b' = ANY (tags)", "3");
+			expect(connection, "SELECT id FROM post WHERE 'b' = ANY (tags) ORDER BY id", "1", "3");
 		}
 	}
 

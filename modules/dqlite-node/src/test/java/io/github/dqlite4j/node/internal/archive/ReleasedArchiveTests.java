@@ -1,12 +1,16 @@
 package io.github.dqlite4j.node.internal.archive;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.ReleasedData;
 import io.github.dqlite4j.testing.Sql;
@@ -72,10 +76,11 @@ class ReleasedArchiveTests {
 	 * Only notes show that the idle first cluster went on, and where the second came
 	 * from, whose base is removed.
 	 */
-	@Test
-	void restoresFormat2() throws Exception {
+	@ParameterizedTest
+	@MethodSource
+	void restoresFormat2(String release) throws Exception {
 		TestArchive test = new TestArchive(this.directory);
-		Fixtures.unpack(Fixtures.FIFTH_RELEASE, "shared-archive", test.root);
+		Fixtures.unpack(release, "shared-archive", test.root);
 		String second = test.archive.historyIds().get(1);
 		TemporaryDirectory.remove(test.root.resolve(second).resolve("base"));
 		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST))
@@ -85,46 +90,88 @@ class ReleasedArchiveTests {
 		}
 	}
 
+	static List<String> restoresFormat2() {
+		return Fixtures.since(Fixtures.FIFTH_RELEASE);
+	}
+
 	/**
-	 * The entries 5 to 10 are the parts of a transaction, and the base at 5 has its
-	 * draft. The last base is an increment with a copy.
+	 * The first base has the draft of an update, and the logs have its last part. They
+	 * also have all parts of a second update.
 	 */
 	@Test
 	void restoresFormat3() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
-		Fixtures.unpack("archive-3", "archive", test.root);
-		assertThat(test.verify()).isEmpty();
-		String count = "SELECT count(*) FROM t";
-		assertThat(test.replay(Moment.entry(9)).databases()).containsOnlyKeys("app");
-		assertThat(test.rows(Moment.entry(9), count)).containsExactly("0");
-		try (DqliteNode node = test.seeded(test.replay(Moment.LATEST)).start()) {
-			assertThat(Sql.number(url(node, "app"), count)).isEqualTo(5);
-			assertThat(Sql.number(url(node, "copy"), count)).isEqualTo(7);
-		}
-		test.history().delete(test.history().catalog().baseFor(10).orElseThrow());
-		assertThat(test.rows(Moment.entry(10), count)).containsExactly("5");
+		Fixtures.unpack(Fixtures.SIXTH_RELEASE, "parts-archive", test.root);
+		assertThat(test.root.resolve("histories")).isDirectoryContaining("glob:**.archive-3");
+		Item first = test.history().catalog().bases().get(0);
+		assertThat(RaftDirectory.snapshotDatabases(test.file(first))).contains("app" + RaftDirectory.DRAFT);
+		assertEachBaseLeadsToTheSameData(test);
+		List<Entry> updates = commits(test).stream().filter((entry) -> entry.kind() == Entry.Kind.PART).toList();
+		assertThat(updates).hasSize(2);
+		String versions = "SELECT version, count(*) FROM sheet GROUP BY version ORDER BY version";
+		assertThat(test.rows(Moment.entry(first.last()), versions)).containsExactly("0|768");
+		Moment beforeTheLastPart = Moment.entry(updates.get(1).index() - 1);
+		assertThat(test.replay(beforeTheLastPart).databases()).containsOnlyKeys("app");
+		assertThat(test.rows(beforeTheLastPart, versions)).containsExactly("0|68", "1|700");
+		assertThat(test.rows(Moment.entry(updates.get(1).index()), versions)).containsExactly("0|68", "2|700");
 	}
 
 	/**
-	 * Three voters wrote the logs and the whole base. The increment has a copy, and only
-	 * some bytes of its pages. Each base leads to the same data.
+	 * Three voters wrote the logs and the whole base. The increment has only some bytes
+	 * of its pages.
 	 */
 	@Test
 	void restoresFormat4() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
-		Fixtures.unpack("archive-4", "archive", test.root);
+		Fixtures.unpack(Fixtures.SIXTH_RELEASE, "changes-archive", test.root);
+		assertThat(test.root.resolve("histories")).isDirectoryContaining("glob:**.archive-4");
+		assertThat(commits(test)).extracting(Entry::kind).contains(Entry.Kind.CHANGES);
+		assertEachBaseLeadsToTheSameData(test);
+	}
+
+	/**
+	 * The last base is an increment with a copy. Only the first one is left afterwards.
+	 */
+	private static void assertEachBaseLeadsToTheSameData(TestArchive test) throws Exception {
 		assertThat(test.verify()).isEmpty();
-		assertThat(test.history().catalog().bases()).extracting(Item::isIncrement).containsExactly(false, false, true);
+		List<Item> bases = test.history().catalog().bases();
+		assertThat(bases).extracting(Item::isIncrement).endsWith(true);
 		String notes = "SELECT text FROM note";
-		for (int bases = 3; bases > 0; bases--) {
+		for (int i = bases.size() - 1; i >= 0; i--) {
 			Replayed replayed = test.replay(Moment.LATEST);
 			assertThat(replayed.warnings()).isEmpty();
 			try (DqliteNode node = test.seeded(replayed).start()) {
 				assertThat(Sql.rows(url(node, "app"), notes)).containsExactly("base", "increment", "last");
 				assertThat(Sql.rows(url(node, "copy"), notes)).containsExactly("base", "increment");
+				assertThat(Sql.rows(url(node, "copy"), "PRAGMA integrity_check")).containsExactly("ok");
 			}
-			test.history().delete(test.history().catalog().bases().get(bases - 1));
+			if (i > 0) {
+				test.history().delete(bases.get(i));
+			}
 		}
+	}
+
+	private List<Entry> commits(TestArchive test) throws IOException {
+		List<Entry> commits = new ArrayList<>();
+		for (Item log : Catalog.widest(test.history().catalog().logs())) {
+			commits.addAll(test.history().commits(log, this.directory));
+		}
+		return commits;
+	}
+
+	/**
+	 * The store has refused all objects of the restored cluster.
+	 */
+	@Test
+	void sendsWaitingNotes() throws Exception {
+		TestArchive test = new TestArchive(Fixtures.unpack(Fixtures.SIXTH_RELEASE, "waiting-notes", this.directory));
+		String lost = test.history().id();
+		try (DqliteNode node = test.node("node").start()) {
+			test.commit(node, "INSERT INTO t VALUES ('second')");
+		}
+		assertThat(test.archive.origin(test.archive.historyIds().get(1))).startsWith("restored from entry")
+			.endsWith(lost);
+		assertThat(test.rows(Moment.LATEST, "SELECT a FROM t")).containsExactly("first", "second");
 	}
 
 	@Test
