@@ -55,6 +55,7 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Replaces instances of the previous version by this one while they write. The class name
@@ -82,6 +83,16 @@ class UpgradeCheck {
 	 * Whether {@code PREVIOUS} names a release without receipts and events.
 	 */
 	static final boolean BEFORE_FIFTH_RELEASE = isBefore(Fixtures.FIFTH_RELEASE);
+
+	/**
+	 * Whether {@code PREVIOUS} names a release that only knows log format 1.
+	 */
+	private static final boolean BEFORE_SIXTH_RELEASE = isBefore(Fixtures.SIXTH_RELEASE);
+
+	/**
+	 * The log format of a cluster that the previous release has founded.
+	 */
+	private static final long PREVIOUS_LOG_FORMAT = BEFORE_SIXTH_RELEASE ? 1 : 3;
 
 	/**
 	 * The exit status after SIGTERM.
@@ -123,6 +134,7 @@ class UpgradeCheck {
 
 	@Test
 	void refusesThePreviousVersionInANewCluster() throws Exception {
+		assumeTrue(PREVIOUS_LOG_FORMAT < LogFormat.BUNDLED, "the previous release knows the log format");
 		try (DqliteNode founder = DqliteNode.builder(this.directory.resolve("founder")).diskReserve(0).start()) {
 			NodeProcess release = NodeProcess.launch(
 					new NodeProcess.Program(List.of(), PREVIOUS_VERSION, List.of(DqliteNodeMain.class.getName())),
@@ -136,6 +148,31 @@ class UpgradeCheck {
 			assertThat(engine.log()).contains("is too old for its cluster, which has switched to log format 3");
 			assertThat(new ClusterAdministration(List.of(NodeAddress.parse(founder.address())), Duration.ofSeconds(30))
 				.members()).hasSize(1);
+		}
+	}
+
+	@Test
+	void supportsThePreviousVersionInANewCluster() throws Exception {
+		assumeTrue(PREVIOUS_LOG_FORMAT == LogFormat.BUNDLED, "the previous release does not know the log format");
+		try (DqliteNode founder = DqliteNode.builder(this.directory.resolve("founder")).diskReserve(0).start()) {
+			Sql.execute("jdbc:dqlite://" + founder.address() + "/app", "CREATE TABLE t AS SELECT 7 AS id");
+			this.instances.add(
+					NodeProcess.launch(
+							new NodeProcess.Program(List.of(), PREVIOUS_VERSION,
+									List.of(DqliteNodeMain.class.getName())),
+							this.directory.resolve("release"),
+							List.of("--address", FreePort.address(), "--join", founder.address())));
+			this.instances.add(NodeProcess.launch(this.directory.resolve("engine"), "--address", FreePort.address(),
+					"--join", founder.address(), "--library", previousEngine().toString()));
+			this.instances.forEach(NodeProcess::awaitReady);
+			ClusterAdministration cluster = new ClusterAdministration(List.of(NodeAddress.parse(founder.address())),
+					Duration.ofSeconds(30));
+			assertThat(cluster.members()).hasSize(3);
+			for (NodeInfo member : cluster.members()) {
+				makeLeader(cluster, member);
+				assertThat(Sql.rows("jdbc:dqlite://" + member.address() + "/app", "SELECT id FROM t"))
+					.containsExactly("7");
+			}
 		}
 	}
 
@@ -243,7 +280,8 @@ class UpgradeCheck {
 		for (NodeProcess instance : order) {
 			awaitProgress(20);
 			if (instance != order.get(0)) {
-				assertThat(logFormat(cluster, order.get(0).address())).as("while a member is old").isOne();
+				assertThat(logFormat(cluster, order.get(0).address())).as("while a member is old")
+					.isEqualTo(PREVIOUS_LOG_FORMAT);
 			}
 			upgrade(instance);
 			if (instance == order.get(0) && !BEFORE_FOURTH_RELEASE) {
