@@ -33,7 +33,6 @@ import io.github.dqlite4j.versions.Versions;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -46,7 +45,7 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * Tests for {@link Versions}. The branch {@code side} begins one commit ahead of main.
  */
-@Tag("slow")
+@org.junit.jupiter.api.Tag("slow")
 class VersionsApiTests {
 
 	private static final Author ADA = new Author("Ada", "ada@example.com");
