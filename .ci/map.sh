@@ -69,8 +69,9 @@ map_source() {
 		node) affected+=' integration integration-engine chaos upgrade tool s3' ;;
 		development-node) affected+=' integration compatibility-tests' ;;
 		*/dqlite-versions) affected+=' integration-sql postgresql upgrade tutorial' ;;
-		*/dqlite-hibernate) affected+=' boot-4.0 oracle-tests' ;;
-		*/dqlite-flyway | */dqlite-liquibase) affected+=' boot-4.0 library-tests' ;;
+		*/dqlite-hibernate) affected+=' autoconfigure boot-4.0 oracle-tests' ;;
+		*/dqlite-flyway) affected+=' autoconfigure boot-4.0' ;;
+		*/dqlite-liquibase) affected+=' boot-4.0 library-tests' ;;
 		*/dqlite-r2dbc) affected+=' reactive-tests' ;;
 		*/dqlite-tool) affected+=' tutorial' ;;
 		*-autoconfigure) affected+=' boot-4.0 library-tests reactive-tests sample alerts tutorial' ;;

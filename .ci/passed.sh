@@ -31,8 +31,9 @@ read_files() {
 
 # Prints the commit before the change, or the empty tree. A fresh clone can't know what was pushed, so it takes the last six hours.
 base_of_change() {
-	local base
-	base=$(git merge-base HEAD '@{upstream}' 2>/dev/null) && [ "$(git rev-parse "$base^{tree}")" != "$tree" ] ||
+	local base main=origin/main
+	git rev-parse --quiet --verify $main >/dev/null || [ "$(git branch --show-current)" = main ] || main=main
+	base=$(git merge-base HEAD $main 2>/dev/null) && [ "$(git rev-parse "$base^{tree}")" != "$tree" ] ||
 		base=$(git rev-list -1 --first-parent "--min-age=$(($(git log -1 --format=%ct) - 6 * 3600))" HEAD)
 	echo "${base:-$(git hash-object -t tree /dev/null)}"
 }

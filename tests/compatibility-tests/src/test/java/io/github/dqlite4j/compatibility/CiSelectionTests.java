@@ -65,7 +65,7 @@ class CiSelectionTests {
 							write "$module/src/test/java/SlowTests.java" '@Tag("slow")'
 						done
 						write modules/dqlite-s3/src/main/Store.java
-						git init -q
+						git init -q -b main
 						commit
 						git tag passed
 						list
@@ -120,7 +120,7 @@ class CiSelectionTests {
 			tests/oracle/pom.xml, oracle-tests postgresql
 			modules/dqlite-native/src/test/suite/left-out, engine-suite
 			modules/dqlite-jdbc/src/test/java/ATests.java, driver api-calls
-			modules/dqlite-flyway/src/main/A.java, boot-4.0 flyway library-tests api-calls
+			modules/dqlite-flyway/src/main/A.java, autoconfigure boot-4.0 flyway api-calls
 			sample-app/src/main/resources/static/index.html, readme sample browser alerts tutorial
 			tests/dqlite-integration-tests/src/test/resources/answers/a.sql, integration-sql
 			tests/dqlite-integration-tests/src/test/java/io/failover/ATests.java, integration api-calls
@@ -167,6 +167,14 @@ class CiSelectionTests {
 			.anyMatch((line) -> line.matches("Left to .ci/run --all, because their subjects .* browser .*alone"));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "git checkout -qb work; write docs/tutorial.md; commit; git push -qu origin work",
+			"git checkout -q --detach; write docs/tutorial.md; commit",
+			"git remote remove origin; git checkout -qb work; write docs/tutorial.md; commit" })
+	void branchIsComparedWithMain(String branch) throws Exception {
+		assertThat(run(FRESH_CLONE + branch + " >/dev/null; write docs/backup.md; list")).containsExactly("tutorial");
+	}
+
 	@Test
 	void takesTheBaseThatIsGiven() throws Exception {
 		assertThat(run("rm -r \"$HOME\"/.cache; write docs/tutorial.md; commit; list --since=passed"))
@@ -181,9 +189,9 @@ class CiSelectionTests {
 	 */
 	@Test
 	void lateJobsAreLeftToTheNextRunUnlessAllAreAskedFor() throws Exception {
-		String late = FRESH_CLONE + "write docs/tutorial.md; commit; SECONDS=2400 bash .ci/run ";
+		String late = FRESH_CLONE + "write docs/tutorial.md; commit; SECONDS=3000 bash .ci/run ";
 		assertThat(run(late + "; list --since=HEAD")).noneMatch((line) -> line.contains(" passed in "))
-			.anyMatch((line) -> line.endsWith("because no job begins after 40 minutes: tutorial"))
+			.anyMatch((line) -> line.endsWith("because no job begins after 50 minutes: tutorial"))
 			.endsWith("tutorial");
 		assertThat(run(late + "--all")).filteredOn((line) -> line.contains(" passed in ")).hasSameSizeAs(allJobs);
 	}
