@@ -455,7 +455,7 @@
 			<!-- mvn verify -Pslow: only the tests with this tag, which .ci/run adds to mvn verify -->
 			<id>slow</id>
 			<properties>
-				<test.tags>slow</test.tags>
+				<test.tags>slow &amp; !s3</test.tags>
 				<test.forks>2</test.forks>
 			</properties>
 		</profile>
