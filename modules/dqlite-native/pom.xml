@@ -66,8 +66,8 @@
 	</dependencies>
 
 	<build>
-		<!-- our changes to the engine, and how it is built: they go into the sources jar -->
-		<sourceDirectory>src/build</sourceDirectory>
+		<!-- for the sources jar. That with the classifier engine-source also has the edits and the scripts. -->
+		<sourceDirectory>src/main/c</sourceDirectory>
 		<plugins>
 			<plugin>
 				<!-- besides the jar for both architectures, one for each -->

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Builds the engine, or takes it from the cache, where its name changes with every file beside this one. See docs/project/engine-build.md.
+# Builds the engine, or takes it from the cache, where its name changes with every file beside this one and in ../main/c.
+# See docs/project/engine-build.md.
 #
 # usage: build-engine.sh KIND TARGET_DIRECTORY CACHE_DIRECTORY
 #
@@ -95,7 +96,9 @@ enter_cache
 
 # Each platform is a folder in there, so that a build adds to what an earlier one has made. A release is compiled like a local
 # build, so it takes the very engines that the tests have run.
-built="$cache/engine-$(echo "$kind" | sed -E 's/own|tested|release/local/')-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
+built="$cache/engine-$(echo "$kind" | sed -E 's/own|tested|release/local/')-$(
+	{ content_digest "$here" && content_digest "$own_code" && echo "${CC:-}"; } | digest | cut -c 1-12
+)"
 
 unbuilt_platforms() {
 	for platform in $wanted; do
@@ -105,15 +108,14 @@ unbuilt_platforms() {
 
 # Warnings are errors, and differ between the architectures: char is unsigned on ARM64. So our code is checked for the one that is
 # left out, which takes seconds.
-# shellcheck disable=SC2086
+# shellcheck disable=SC2086,SC2046
 check_other_architecture() (
 	platform=$other
 	$has_pinned_compiler || warnings=
 	cd "$work/dqlite"
-	for file in src/*.c src/lib/*.c src/client/*.c src/raft/*.c src/dqlite4j/*.c; do
-		cmp -s "$file" "../dqlite-unedited/$file" ||
-			cc_with_flags -fsyntax-only $warnings -include ../tag.h -DHAVE_LINUX_AIO_ABI_H -DLZ4_AVAILABLE -DLZ4_ENABLED -DRAFT_API= \
-				-I. -Isrc -Iinclude -isystem ../libraries/include "$file" || fail "$file does not compile for $other."
+	for file in $(engine_files .); do
+		cmp -s "src/$file" "../dqlite-unedited/src/$file" ||
+			cc_with_flags -fsyntax-only $warnings $(engine_flags ..) "src/$file" || fail "src/$file does not compile for $other."
 	done
 )
 
@@ -136,8 +138,9 @@ build() {
 complete_release() {
 	[ -z "$(lacking_platforms)" ] ||
 		fail "Delete $built, and release on Debian without CC. This release would not run on:$(printf '\n' && lacking_platforms)"
-	mkdir -p "$target/engine-source/sources"
+	mkdir -p "$target/engine-source/sources" "$target/engine-source/main"
 	cp -R "$here" "$target/engine-source/build"
+	cp -R "$own_code" "$target/engine-source/main/c"
 	for archive in "$work"/archives/*/source; do
 		cp "$(readlink "$archive")" "$target/engine-source/sources"
 	done

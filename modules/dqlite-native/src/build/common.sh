@@ -2,6 +2,7 @@
 set -eu
 umask 022
 export LC_ALL=C
+own_code=$(cd "$here/../main/c" && pwd)
 
 say() {
 	echo "dqlite-native: $*"

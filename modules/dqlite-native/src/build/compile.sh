@@ -41,8 +41,21 @@ objects() (
 	cc_with_flags -c "$@"
 )
 
+# engine_files DIRECTORY: lists what is compiled of the edited source of dqlite, from its src on
+engine_files() (
+	cd "$1/src"
+	printf '%s\n' *.c lib/*.c client/*.c raft/*.c
+	find dqlite4j -name '*.c' | sort
+)
+
+# engine_flags WORK_DIRECTORY: prints what those files need besides the flags of the compiler
+engine_flags() {
+	echo "-include $1/tag.h -DHAVE_LINUX_AIO_ABI_H -DLZ4_AVAILABLE -DLZ4_ENABLED -DRAFT_API=" \
+		"-I$1/dqlite -I$1/dqlite/src -I$1/dqlite/include -I$1/dqlite/src/dqlite4j -isystem $1/libraries/include"
+}
+
 # Compiles the files of dqlite that the standard input names.
-# shellcheck disable=SC2086
+# shellcheck disable=SC2086,SC2046
 compile_files() {
 	top=../../..
 	while read -r file; do
@@ -50,9 +63,7 @@ compile_files() {
 		[ "$(digest <"$file")" = "$(cat "$work/dqlite-unedited/src/$file" 2>/dev/null | digest)" ] || strict=$warnings
 		# The code of a sanitizer causes false warnings.
 		[ "$kind" != sanitized ] && $has_pinned_compiler || strict=
-		objects "dqlite-$(dirname "$file")" $strict -include $top/tag.h -DHAVE_LINUX_AIO_ABI_H -DLZ4_AVAILABLE -DLZ4_ENABLED \
-			-DRAFT_API= -I$top/dqlite -I$top/dqlite/src -I$top/dqlite/include -isystem $top/libraries/include \
-			"$top/dqlite/src/${file#./}"
+		objects "dqlite-$(dirname "$file" | tr / -)" $strict $(engine_flags $top) "$top/dqlite/src/$file"
 	done
 }
 
@@ -62,7 +73,7 @@ compile_dqlite() {
 	give_way
 	cores=$(nproc) compilers=
 	for core in $(seq "$cores"); do
-		printf '%s\n' ./*.c lib/*.c client/*.c raft/*.c dqlite4j/*.c | sed -n "$core~${cores}p" | compile_files &
+		engine_files .. | sed -n "$core~${cores}p" | compile_files &
 		compilers="$compilers $!"
 	done
 	compiled=true

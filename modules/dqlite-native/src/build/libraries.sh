@@ -1,7 +1,7 @@
 # Compiles SQLite, libuv and LZ4. They take most of the time, and do not change with an edit, so their objects are kept in the cache.
 
 # Checkpoints are the engine's: it switches SQLite's own off when a connection opens, and SQLite switches them on after that.
-# All temporary data goes through c/temporary_files.h, whatever PRAGMA temp_store says.
+# All temporary data goes through hooks/statements/temporary_files.h, whatever PRAGMA temp_store says.
 sqlite_options="-DSQLITE_THREADSAFE=2 -DSQLITE_DEFAULT_MEMSTATUS=0 -DSQLITE_DEFAULT_WAL_AUTOCHECKPOINT=0
 	-DSQLITE_OMIT_LOAD_EXTENSION -DSQLITE_ENABLE_COLUMN_METADATA -DSQLITE_ENABLE_DBSTAT_VTAB -DSQLITE_ENABLE_FTS3
 	-DSQLITE_ENABLE_FTS3_PARENTHESIS -DSQLITE_ENABLE_FTS5 -DSQLITE_ENABLE_MATH_FUNCTIONS -DSQLITE_ENABLE_RTREE

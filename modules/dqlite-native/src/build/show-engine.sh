@@ -44,7 +44,7 @@ commit_edits() (
 	git -c init.defaultBranch=edits init --quiet
 	echo "dqlite $(version_of dqlite)" | commit
 	git tag original
-	cp -R "$here/c" src/dqlite4j
+	cp -R "$own_code" src/dqlite4j
 	echo "Add our own files, which the edits call" | commit
 	for name in $(echo "$edits" | tr , ' '); do
 		perl "$here/edit.pl" . "$here/edits" "$name" >/dev/null

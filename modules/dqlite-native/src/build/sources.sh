@@ -136,14 +136,14 @@ licences_of() {
 
 # edit DIRECTORY: adds our files and edits to the source of dqlite, and sets $edits to their names
 edit() {
-	cp -R "$here/c" "$1/src/dqlite4j"
+	cp -R "$own_code" "$1/src/dqlite4j"
 	edits=$(perl "$here/edit.pl" "$1" "$here/edits") ||
 		fail "The engine is not built from dqlite $(version_of dqlite) without all of its edits. Change the edit so that it fits."
 	check_own_files "$1"
 }
 
-# check_own_files DIRECTORY: what a reader finds in c must be what is compiled
+# check_own_files DIRECTORY: what a reader finds in src/main/c must be what is compiled
 check_own_files() {
-	[ "$(content_digest "$here/c")" = "$(content_digest "$1/src/dqlite4j")" ] ||
-		fail "An edit changes one of our own files in src/dqlite4j. Make that change in $here/c instead."
+	[ "$(content_digest "$own_code")" = "$(content_digest "$1/src/dqlite4j")" ] ||
+		fail "An edit changes one of our own files in src/dqlite4j. Make that change in $own_code instead."
 }

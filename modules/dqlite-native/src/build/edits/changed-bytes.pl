@@ -5,7 +5,7 @@ needs 'large-commits';
 needs 'shared-commit';
 needs 'rare-snapshots';
 change 'src/command.h', qr/COMMAND_COPY = 100, COMMAND_PART\K/, ', COMMAND_CHANGES';
-include 'src/config.h', 'change_entries.h';
+include 'src/config.h', 'hooks/commits/change_entries.h';
 change 'src/config.h', qr/\tstruct draft \*drafts;\n\K/, "\tstruct change_entries changes;\n\tatomic_bool wants_snapshot;\n";
 change 'src/server.c', qr/(?=\tsnapshot_store_close\()/, "\tchange_entries_close(&d->config.changes);\n";
 change 'src/leader.c', 'command__encode(COMMAND_FRAMES, ', 'change_entries_encode(db->config, ';

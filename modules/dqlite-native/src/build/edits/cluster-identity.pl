@@ -3,7 +3,7 @@
 # Raft accepts entries from anybody with a higher term. A cluster that listed the address of a node of another cluster
 # overwrote the log of that node, or continued it with its own entries.
 needs 'node-limits';
-include 'src/config.h', 'cluster_identity.h';
+include 'src/config.h', 'hooks/clients/cluster_identity.h';
 change 'src/config.h', qr/(?=\tstruct node_limits limits;)/, "\tstruct cluster_identity cluster;\n";
 change 'src/config.c', qr/(?=\tnotices_init\()/, "\tc->cluster = (struct cluster_identity){ 0 };\n";
 change 'src/gateway.c', qr/(?=\tSUCCESS_V0\(server, SERVER\);)/, <<'C';
@@ -18,7 +18,7 @@ change 'src/conn.c', qr/(?=\traftProxyAccept\()/, <<'C';
 		return;
 	}
 C
-include 'src/transport.c', 'cluster_identity.h';
+include 'src/transport.c', 'hooks/clients/cluster_identity.h';
 change 'src/transport.c', qr/(?=\traft_uv_accept_cb accept_cb;)/, "\tconst struct cluster_identity *cluster;\n";
 change 'src/transport.c', qr/(?=\ti->connect.f = transportDefaultConnect;)/, "\ti->cluster = NULL;\n";
 change 'src/transport.c', qr/n2 = request_connect__sizeof\(&request\)\K/, ' + sizeof(uint64_t)';

@@ -24,7 +24,7 @@ change 'src/leader.c', qr/\t\t\t\.pages = transaction->pages,\n\K/, "\t\t\t.rece
 change 'src/leader.c', qr/(?=\trv = raft_apply\(leader->raft, )/, "\treceipt_encode_before(req, (char *)buf.base + buf.len);\n";
 
 # Every node keeps them.
-include 'src/config.h', 'receipts.h';
+include 'src/config.h', 'hooks/commits/receipts.h';
 change 'src/config.h', qr/(?=\tstruct logger logger; )/, "\tstruct receipts receipts;\n";
 change 'src/config.c', qr/(?=\tsqlite3_free\(c->address\);)/, "\treceipts_close(&c->receipts);\n";
 change 'src/server.c', qr/(?=\trv = raft_init\(&d->raft, )/, "\td->config.receipts.raft = &d->raft;\n";

@@ -1,4 +1,4 @@
-# An error of the disk stops Raft at once, and leaves the files as a crash would. c/node_fault.h has the rule.
+# An error of the disk stops Raft at once, and leaves the files as a crash would. hooks/node/node_fault.h has the rule.
 #
 # Before, most errors only set a flag that nothing read. The node went on writing around a segment that it could not rename or
 # remove, and did not start again. It also acknowledged entries in files that had been deleted.
@@ -8,8 +8,8 @@ needs 'shortages';
 needs 'spooled-segments';
 needs 'conflicting-logs';
 needs 'zeroed-segments';
-include 'src/config.h', 'node_fault.h';
-include 'src/raft/uv.h', 'node_fault.h';
+include 'src/config.h', 'hooks/node/node_fault.h';
+include 'src/raft/uv.h', 'hooks/node/node_fault.h';
 change 'src/config.h', qr/\tstruct notices notices;\n\K/, "\tstruct node_fault fault;\n";
 change 'src/config.c', qr/\tnotices_init\(&c->notices\);\n\K/, "\tpthread_mutex_init(&c->fault.mutex, NULL);\n";
 

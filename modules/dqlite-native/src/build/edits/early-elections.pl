@@ -3,7 +3,7 @@
 # Followers waited for their timeouts although the leader's connections were closed. The first to give up was refused by the
 # others, and only asked again after another timeout, even if it alone had the log to win.
 needs 'leases';
-include 'src/raft.h', 'early_election.h';
+include 'src/raft.h', 'hooks/members/early_election.h';
 change 'src/raft.h', qr/\tstruct lease lease;\n\K/, "\tstruct early_election early_election;\n";
 change 'src/raft/raft.c', qr/\tr->lease = .*\n\K/, "\tr->early_election = (struct early_election){ 0 };\n";
 

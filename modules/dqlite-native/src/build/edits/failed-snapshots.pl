@@ -1,10 +1,10 @@
-# A node takes a snapshot again that it could not write, or can't read for a follower. c/snapshot_retry.h has the rule.
+# A node takes a snapshot again that it could not write, or can't read for a follower. hooks/snapshots/snapshot_retry.h has the rule.
 #
 # Before, it tried to write one after each commit, told nobody, and kept its whole log in memory. It read a damaged one again and
 # again, so that a new member stayed empty, and crashed if it found none.
 needs 'disk-errors';
 needs 'streamed-snapshots';
-include 'src/raft.h', 'snapshot_retry.h';
+include 'src/raft.h', 'hooks/snapshots/snapshot_retry.h';
 change 'src/raft.h', qr/\t\tstruct snapshot_pace pace;\n\K/, "\t\tstruct snapshot_retry retry;\n";
 change 'src/raft/raft.c', qr/\tr->snapshot\.pace = .*\n\K/, "\tr->snapshot.retry = (struct snapshot_retry){ 0 };\n";
 reveal 'src/raft/replication.c', $_ for qw(shouldTakeSnapshot takeSnapshot);

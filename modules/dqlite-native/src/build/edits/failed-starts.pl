@@ -11,6 +11,6 @@ change 'src/server.c', qr/"raft_start\(\): %s",.*?;\n\K/s, <<'C';
 		uv_run(&d->loop, UV_RUN_DEFAULT);
 C
 change 'src/server.c', qr/\t\ttracef\("!taskReady"\);\n\K/, "\t\tpthread_join(t->thread, NULL);\n";
-include 'src/server.c', 'unstarted_node.h';
+include 'src/server.c', 'hooks/node/unstarted_node.h';
 change 'src/server.c', qr/(?=\traft_free\(d->listener\);\n\trv = sem_destroy)/, "\tunstarted_node_close(d);\n";
 1;

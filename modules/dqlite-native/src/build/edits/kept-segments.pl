@@ -4,14 +4,14 @@
 # the next one, without end.
 needs 'send-window';
 needs 'plain-writes';
-include 'src/config.h', 'kept_segments.h';
+include 'src/config.h', 'hooks/log/kept_segments.h';
 change 'src/config.h', qr/(?=\tstruct node_limits limits;)/, "\tstruct kept_segments kept_segments;\n";
 change 'src/config.c', qr/(?=\tnotices_init\()/, "\tpthread_mutex_init(&c->kept_segments.mutex, NULL);\n";
 change 'src/server.c', qr/\trv = shortage_run_loop\(d\);\n\K/, "\tkept_segments_close(&d->config.kept_segments, d->config.raft_dir);\n";
-include 'src/raft/uv_segment.c', 'kept_segments.h';
+include 'src/raft/uv_segment.c', 'hooks/log/kept_segments.h';
 change 'src/raft/uv_segment.c', qr/retain_index\) \{\n\t\t\trv = \KUvFsRemoveFile\(uv->dir, segment->filename,/, 'kept_segments_take(uv, segment, trailing > 0,';
 
-include "src/raft/$_", 'catch_up.h' for qw(progress.h recv_append_entries.c);
+include "src/raft/$_", 'hooks/members/catch_up.h' for qw(progress.h recv_append_entries.c);
 change 'src/raft/progress.h', qr/(?=\traft_flags features; )/, "\tstruct catch_up catch_up;\n";
 change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->catch_up = (struct catch_up){ 0 };\n";
 my $file = 'src/raft/replication.c';

@@ -8,9 +8,9 @@ needs 'commit-receipts';
 
 # The open transaction
 my $file = 'src/vfs.c';
-include $file, 'spilled_frames.h';
+include $file, 'hooks/vfs/spilled_frames.h';
 change $file, qr/Number of added frames\. \*\/\n\K/, "\tstruct spilled_frames spill;\n";
-change $file, qr/#include "dqlite4j\/pending_commits_impl\.h"\n\K/, qq(#include "dqlite4j/spilled_frames_impl.h"\n);
+change $file, qr/#include "dqlite4j\/hooks\/vfs\/pending_commits_impl\.h"\n\K/, qq(#include "dqlite4j/hooks/vfs/spilled_frames_impl.h"\n);
 change $file, qr/(?=^static int vfsWalFileRead\()/m, <<'C';
 static int spilled_frames_read(struct vfsWal *wal, unsigned index_in_wal, void *target, int size);
 static int spilled_frames_write(struct vfsWalFile *file, uint32_t index, const void *source, int size);
@@ -31,7 +31,7 @@ change $file, qr/\tif \(w->n_tx == 0\K(?=\) \{\n\t\treturn;)/, ' || spilled_fram
 change $file, qr/(?=\tvfsWalTruncate\(w\);\n\tmtx_destroy)/, "\ttemporary_file_close(w->spill.file);\n";
 
 # Its commit
-include 'src/leader.c', 'large_commit.h';
+include 'src/leader.c', 'hooks/commits/large_commit.h';
 change 'src/leader.c', qr/(?=\t\t\t\{\n\t\t\t\tstruct vfsTransaction transaction = \{\};)/, <<'C';
 			if (large_commit_is_due(req)) {
 				sm_move(&req->sm, EXEC_WAITING_APPLY);
@@ -43,7 +43,7 @@ C
 change 'src/command.h', qr/COMMAND_COPY = 100\K/, ', COMMAND_PART';
 change 'src/command.h', qr/(?=#define COMMAND__TYPES\()/, "#define COMMAND__PART COMMAND__FRAMES\n";
 change 'src/command.h', qr/X\(copy, COPY, __VA_ARGS__\)\K/, " \\\n\tX(part, PART, __VA_ARGS__)";
-include 'src/config.h', 'drafts.h';
+include 'src/config.h', 'hooks/commits/drafts.h';
 change 'src/config.h', qr/\tstruct snapshot_store snapshots;\n\K/, "\tstruct draft *drafts;\n\tatomic_bool holds_parts;\n";
 change 'src/server.c', qr/(?=\tsnapshot_store_close\()/, "\tdrafts_clear(&d->config.drafts);\n";
 change 'src/fsm.c', qr/(?=\t\tcase COMMAND_COPY:)/, <<'C';

@@ -4,7 +4,7 @@
 # sending took. It also loaded and sent a snapshot again after 30 seconds, and with each heartbeat if no entry followed the snapshot,
 # because it took the rejected heartbeat for a rejection of the snapshot.
 needs 'pulses';
-include 'src/raft/progress.h', 'large_messages.h';
+include 'src/raft/progress.h', 'hooks/members/large_messages.h';
 change 'src/raft/progress.h', qr/(?=\traft_flags features; )/, "\tstruct large_probe large_probe;\n";
 change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->large_probe = (struct large_probe){ 0 };\n";
 change 'src/raft/progress.c', qr/(?=\tp->state = PROGRESS__PROBE;\n\}\n\nvoid progressToPipeline)/, "\tp->large_probe.first_index = 0;\n";

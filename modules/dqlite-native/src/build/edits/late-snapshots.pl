@@ -5,7 +5,7 @@
 needs 'rare-snapshots';
 needs 'leases';
 needs 'stuck-elections';
-include 'src/raft.h', 'late_snapshot.h';
+include 'src/raft.h', 'hooks/snapshots/late_snapshot.h';
 change 'src/raft.h', qr/\t\tstruct snapshot_pace pace;\n\K/, "\t\tstruct late_snapshot late;\n";
 change 'src/raft/raft.c', qr/\tr->snapshot\.pace = .*\n\K/, "\tr->snapshot.late = (struct late_snapshot){ 0 };\n";
 change 'src/raft/raft.c', qr/(?=\tlogClose\(r->log\);\n\traft_configuration_close)/, "\traft_free(r->snapshot.late.data);\n";
@@ -25,5 +25,5 @@ change 'src/raft/tick.c', qr/server->role == RAFT_VOTER\K(?= && !lease_is_promis
 change 'src/raft/recv_timeout_now.c', qr/append_in_flight_count > 0\K/, ' || r->snapshot.late.data != NULL';
 
 # All databases or none
-change 'src/vfs.c', qr/(?=^int VfsRestore\()/m, "#include \"dqlite4j/database_locks_impl.h\"\n\n";
+change 'src/vfs.c', qr/(?=^int VfsRestore\()/m, "#include \"dqlite4j/hooks/vfs/database_locks_impl.h\"\n\n";
 1;

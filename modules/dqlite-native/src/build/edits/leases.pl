@@ -4,7 +4,7 @@
 needs 'pulses';
 needs 'large-messages';
 needs 'watched-clients';
-include 'src/raft.h', 'lease.h';
+include 'src/raft.h', 'hooks/members/lease.h';
 change 'src/raft.h', qr/\tstruct pulse pulse;\n\K/, "\tstruct lease lease;\n";
 change 'src/raft/raft.c', qr/\tr->pulse = .*\n\K/, "\tr->lease = (struct lease){ 0 };\n";
 
@@ -23,7 +23,7 @@ change 'src/raft/recv_request_vote.c', qr/if \(\Khas_leader(?= && )/, '(has_lead
 change 'src/raft/tick.c', qr/server->role == RAFT_VOTER\K(?=\) \{\n\t\tif \(replicationInstall)/, ' && !lease_is_promised(r)';
 
 # Statements
-include "src/$_.h", 'lease_wait.h' for qw(server conn);
+include "src/$_.h", 'hooks/members/lease_wait.h' for qw(server conn);
 change 'src/server.h', qr/\tstruct node_watch watch;\n\K/, "\tstruct uv_timer_s lease_timer;\n";
 change 'src/server.c', qr/\tnode_watch_start\(d\);\n\K/, "\tlease_wait_start(d);\n";
 change 'src/server.c', qr/\tnode_watch_close\(s\);\n\K/, "\tlease_wait_close(s);\n";

@@ -7,5 +7,5 @@ enum {
 C
 change 'src/request.h', qr/(?=#define REQUEST__TYPES\()/, "#define REQUEST_DATABASES(X, ...) X(uint64, unused, ##__VA_ARGS__)\n";
 change 'src/request.h', qr/(?=\tX\(weight, WEIGHT, )/, "\tX(databases, DATABASES, __VA_ARGS__) \\\n";
-include 'src/gateway.c', 'database_list.h';
+include 'src/gateway.c', 'hooks/clients/database_list.h';
 1;

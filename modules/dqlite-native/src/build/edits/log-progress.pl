@@ -2,7 +2,7 @@
 #
 # An open segment does not say where it begins, and nothing said where the log ends. So a lost file or a bad batch looked like
 # a shorter log, and the entries behind a gap were applied at the wrong place.
-include 'src/raft/uv.h', 'log_progress.h';
+include 'src/raft/uv.h', 'hooks/log/log_progress.h';
 change 'src/raft/uv.h', qr/^\tbool auto_recovery;[^\n]*\n\K/m, "\tstruct log_progress progress;\n";
 change 'src/raft/uv.c', qr/uv->append_next_index = \*start_index \+ \*n_entries;\n\K/, <<'C';
 

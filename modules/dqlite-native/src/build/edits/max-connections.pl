@@ -2,7 +2,7 @@
 #
 # Before, leaked connections took the descriptors that the node needs for its log and for the other members.
 needs 'readers';
-include 'src/config.h', 'connection_limit.h';
+include 'src/config.h', 'hooks/clients/connection_limit.h';
 change 'src/config.h', qr/(?=\tstruct notices notices;)/, "\tstruct connection_limit connection_limit;\n";
 change 'src/gateway.c', qr/(?=\trc = registry__get_or_create\(g->registry, request\.filename)/, <<'C';
 	if (connection_limit_refuses(g, req, request.filename)) {

@@ -21,5 +21,5 @@ change 'src/request.h', qr/(?=\tX\(weight, WEIGHT, )/, <<'C';
 	X(status, STATUS, __VA_ARGS__)                       \
 	X(introduce, INTRODUCE, __VA_ARGS__)                 \
 C
-include 'src/gateway.c', 'monitoring.h';
+include 'src/gateway.c', 'hooks/clients/monitoring.h';
 1;

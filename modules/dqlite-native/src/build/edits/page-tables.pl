@@ -4,13 +4,13 @@
 # and at 1 GiB and 5 GiB, where SQLite skips a page.
 needs 'data-quota';
 my $file = 'src/vfs.c';
-include $file, 'page_table.h';
+include $file, 'storage/page_table.h';
 change $file, qr/\tvoid \*\*pages; +\/\* All database\. \*\//, "\tstruct page_table table;";
 change $file, qr/Number of databases \*\/\n\K/, "\tstruct page_file file;\n";
 change $file, qr/\tdqlite_assert\(v->base_vfs != NULL\);\n\K/, "\tpage_file_init(&v->file);\n";
 change $file, qr/\tsqlite3_free\(r->databases\);\n\K/, "\tpage_file_close(&r->file);\n";
 change $file, qr/(?=\tv->databases\[n - 1\] = d;)/, "\td->table.file = &v->file;\n";
-change $file, qr/(?=^static uint32_t vfsDatabaseNumPages\(.*;)/m, qq(#include "dqlite4j/database_pages_impl.h"\n\n);
+change $file, qr/(?=^static uint32_t vfsDatabaseNumPages\(.*;)/m, qq(#include "dqlite4j/hooks/vfs/database_pages_impl.h"\n\n);
 change $file, qr/^\/\* Get a page from the given database.*?(?=^\/\* Return the size of the database file)/ms, <<'C';
 static uint32_t vfsDatabaseGetPageSize(struct vfsDatabase *d)
 {

@@ -1,10 +1,10 @@
-# A snapshot writes only the pages that have changed, and a start reads only the tables. c/snapshot_store.h has the rule.
+# A snapshot writes only the pages that have changed, and a start reads only the tables. hooks/snapshots/snapshot_store.h has the rule.
 #
 # Before, both handled all data. Loading also checked the rows again, which rows that were valid when they were written can fail:
 # because time has passed, or another version of SQLite computes another text for a number. The node then did not start.
 needs 'page-tables';
 needs 'failed-snapshots';
-include 'src/config.h', $_ for qw(snapshot_store.h page_care.h disk_room.h);
+include 'src/config.h', $_ for qw(hooks/snapshots/snapshot_store.h hooks/snapshots/page_care.h hooks/node/disk_room.h);
 change 'src/config.h', qr/(?=\tstruct node_limits limits;)/, <<'C';
 	bool is_starting;
 	bool has_whole_snapshot; /* from an earlier release or a restore, until the node has noticed that */
@@ -14,7 +14,7 @@ change 'src/config.h', qr/(?=\tstruct node_limits limits;)/, <<'C';
 	struct disk_room disk_room;
 C
 my $file = 'src/server.c';
-include $file, 'paged_fsm.h';
+include $file, 'hooks/snapshots/paged_fsm.h';
 change $file, qr/(?=\tplain_writes_init\(d\);)/, "\tpaged_fsm_init(d);\n";
 change $file, qr/\trv = raft_start\(&d->raft\);\n/, "\td->config.is_starting = true;\n\trv = raft_start(&d->raft);\n\td->config.is_starting = false;\n";
 change $file, qr/(?=\trv = shortage_run_loop\(d\);)/, "\tdisk_room_watch(d);\n";
@@ -22,7 +22,7 @@ change $file, qr/\trv = shortage_run_loop\(d\);\n\K/, "\tpage_care_close(d);\n";
 change $file, qr/\tregistry__close\(&d->registry\);\n\K/, "\tsnapshot_store_close(&d->config.snapshots);\n";
 change 'src/gateway.c', qr/if \(\K(?=data_quota_report\()/, 'page_care_report(g, req, raft_rc) || ';
 
-include "src/raft/$_.c", 'snapshot_store.h' for qw(raft recv recv_install_snapshot replication snapshot uv uv_snapshot);
+include "src/raft/$_.c", 'hooks/snapshots/snapshot_store.h' for qw(raft recv recv_install_snapshot replication snapshot uv uv_snapshot);
 change 'src/raft/uv.c', qr/\t\*voted_for = uv->metadata\.voted_for;\n\t\*snapshot = NULL;\n\K/, "\trv = snapshot_store_open(uv);\n\tif (rv != 0) {\n\t\treturn rv;\n\t}\n";
 $file = 'src/raft/uv_snapshot.c';
 change $file, qr/(?=if \(uv->snapshot_compression\) \{\n\t\trv = UvFsReadCompressedFile)/,

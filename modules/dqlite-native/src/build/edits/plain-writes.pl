@@ -1,9 +1,9 @@
-# Without Linux's asynchronous I/O (AIO) or direct I/O, a node writes its log with pwrite. c/plain_writes.h has the rule.
+# Without Linux's asynchronous I/O (AIO) or direct I/O, a node writes its log with pwrite. hooks/log/plain_writes.h has the rule.
 #
 # Before, it did not start, or its commits failed.
 needs 'kept-contexts';
 needs 'pulses';
-include "src/$_.c", 'plain_writes.h' for qw(server raft/uv_append raft/uv_fs raft/uv_writer);
+include "src/$_.c", 'hooks/log/plain_writes.h' for qw(server raft/uv_append raft/uv_fs raft/uv_writer);
 change 'src/raft/uv.h', qr/\tbool async_io;.*\n\K/, <<'C';
 	char probe_refusal[RAFT_ERRMSG_BUF_SIZE]; /* Why it is not, or empty */
 	struct config *node_config;               /* For logging that */

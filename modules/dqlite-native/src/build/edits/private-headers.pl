@@ -5,7 +5,7 @@
 needs 'read-statements';
 needs 'log-index';
 change 'src/vfs.c', qr/\tint lock\[SQLITE_SHM_NLOCK\];\n\K/, "\tstruct index_headers headers;\n";
-change 'src/vfs.c', qr/(?=#include "dqlite4j\/file_state_impl\.h")/, "#include \"dqlite4j/index_header_impl.h\"\n";
+change 'src/vfs.c', qr/(?=#include "dqlite4j\/hooks\/vfs\/file_state_impl\.h")/, "#include \"dqlite4j/hooks/vfs/index_header_impl.h\"\n";
 
 # Mappings never change.
 change 'src/vfs.c', qr/\tvoid \*region =\n\t    mmap\(.*?\t\*out = region;\n/s, <<'C';

@@ -2,7 +2,7 @@
 #
 # Before, this blocked the node, also when it created a branch: 15 ms for each copy of a database with 50 versioned tables. SQLite
 # is compiled with the setting that the removed pragma made.
-include 'src/vfs.c', 'connection_setup.h';
+include 'src/vfs.c', 'hooks/statements/connection_setup.h';
 change 'src/vfs.c', qr/\t\/\* Disable syncs\. \*\/\n.*?\n\t\}\n\n/s, '';
 
 # This is the last step. Before checkpoints on close are switched off, closing a connection that failed here would make one without

@@ -4,7 +4,7 @@
 # insert. A query that is slow for once or meets a large value, and any statement that must be compiled again, is repeated on
 # another thread, so that it does not block the node.
 needs 'watched-clients';
-include 'src/stmt.h', 'statement_pace.h';
+include 'src/stmt.h', 'hooks/statements/statement_pace.h';
 change 'src/stmt.h', qr/sqlite3_stmt \*stmt;.*\n\K/, "\tstruct statement_pace pace;\n";
 change 'src/stmt.c', qr/\bs->stmt = NULL;\n\K/, "\ts->pace = (struct statement_pace){ 0 };\n";
 change 'src/gateway.h', qr/struct stmt__registry stmts;.*\n\K/, <<'C';
@@ -13,9 +13,9 @@ change 'src/gateway.h', qr/struct stmt__registry stmts;.*\n\K/, <<'C';
 	size_t request_size;
 	uint64_t transaction_nanoseconds;
 C
-include 'src/vfs.c', 'statement_run.h';
+include 'src/vfs.c', 'hooks/statements/statement_run.h';
 change 'src/vfs.c', qr/(?=\tif \(action == SQLITE_ATTACH\))/, "\tif (statement_run_refuses_compilation()) {\n\t\treturn SQLITE_DENY;\n\t}\n";
-include 'src/gateway.c', 'quick_statements.h';
+include 'src/gateway.c', 'hooks/statements/quick_statements.h';
 reveal 'src/gateway.c', 'exec_work';
 reveal 'src/gateway.c', 'query_work';
 change 'src/gateway.c', qr/\.work = \Kexec_work,\n\t\};\n/, <<'C';

@@ -2,7 +2,7 @@
 #
 # A snapshot writes all databases, so its cost grows with them.
 needs 'node-limits';
-include 'src/raft.h', 'snapshot_pace.h';
+include 'src/raft.h', 'hooks/snapshots/snapshot_pace.h';
 change 'src/raft.h', qr/uint64_t reserved\[7\];\n\K(?=\t\} snapshot;)/, "\t\tstruct snapshot_pace pace;\n";
 change 'src/raft/raft.c', qr/r->snapshot\.put\.data = NULL;\n\K/, "\tr->snapshot.pace = (struct snapshot_pace){ 0 };\n";
 change 'src/raft/replication.c', qr/r->last_applied = index;\n\K(?=\n\treq = \(struct raft_apply)/, "\tr->snapshot.pace.applied += buf->len;\n";

@@ -10,6 +10,6 @@ change 'src/raft/replication.c', qr/local_term \K>=(?= args->last_term)/, '==';
 change 'src/raft/recv_append_entries.c', qr/(?=\t\tgoto reply;)/, "\t\tresult->rejected = result->rejected != 0 ? result->rejected : 1;\n";
 
 # When a change of the membership was replaced, it went back to the last change that it had applied, and forgot those in between.
-include 'src/raft/replication.c', 'remaining_change.h';
+include 'src/raft/replication.c', 'hooks/members/remaining_change.h';
 change 'src/raft/replication.c', qr/rv = \KmembershipRollback\(r\)/, 'remaining_change_restore(r, entry_index)';
 1;

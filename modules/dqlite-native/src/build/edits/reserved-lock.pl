@@ -8,7 +8,7 @@ change 'src/request.h', qr/(?=#define REQUEST__TYPES\()/,
 	"#define REQUEST_RESERVE(X, ...) X(uint64, token, ##__VA_ARGS__) X(uint64, reserves, ##__VA_ARGS__)\n";
 change 'src/request.h', qr/(?=\tX\(weight, WEIGHT, )/, "\tX(reserve, RESERVE, __VA_ARGS__)                     \\\n";
 
-include 'src/leader.h', 'reservation.h';
+include 'src/leader.h', 'hooks/commits/reservation.h';
 change 'src/leader.h', qr/(?=\tleader_close_cb close_cb; )/, "\tstruct reservation reservation;\n";
 change 'src/db.h', qr/(?=\tqueue pending_queue; )/, "\tqueue reservations;\n";
 change 'src/db.c', qr/\tqueue_init\(&db->pending_queue\);\n\K/, "\tqueue_init(&db->reservations);\n";

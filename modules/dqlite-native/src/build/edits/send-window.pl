@@ -3,7 +3,7 @@
 # The leader queued every entry for a follower until the link ended, and these messages kept what the log had long dropped.
 needs 'large-messages';
 needs 'log-size';
-include 'src/raft/progress.h', 'send_window.h';
+include 'src/raft/progress.h', 'hooks/members/send_window.h';
 change 'src/raft/progress.h', qr/(?=\traft_flags features; )/, "\tstruct send_window window;\n";
 change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->window = (struct send_window){ 0 };\n";
 

@@ -15,7 +15,7 @@ change 'src/vfs.c', qr/\tif \(index <= f->database->wal\.n_frames\)/,
 	"\tconst unsigned length = pending_log_length(&f->database->wal);\n\tif (index <= length)";
 change 'src/vfs.c', qr/tx_index = index - \Kf->database->wal\.n_frames/, 'length';
 change 'src/vfs.c', qr/FileHeader\(page, \K\(uint32_t\)f->database->wal\.n_frames/, 'pending_log_length(&f->database->wal)';
-change 'src/vfs.c', qr/#include "dqlite4j\/index_header_impl\.h"\n\K/, "#include \"dqlite4j/pending_commits_impl.h\"\n";
+change 'src/vfs.c', qr/#include "dqlite4j\/hooks\/vfs\/index_header_impl\.h"\n\K/, "#include \"dqlite4j/hooks/vfs/pending_commits_impl.h\"\n";
 change 'src/vfs.c', qr/(?=\tPRE\(f->database->open_count > 0\);)/, "\tpending_show(f, false);\n";
 
 # Nothing else changes the log while there are any.
@@ -25,11 +25,11 @@ change 'src/vfs.c', qr/(?=\tPRE\(f->sharedMask == 0\);)/, $refusal;
 change 'src/vfs.c', qr/(?=\t\/\* Lock the database\. The locking scheme)/, $refusal;
 
 # A statement that has run waits for them.
-include 'src/db.h', 'shared_commit.h';
+include 'src/db.h', 'hooks/commits/shared_commit.h';
 change 'src/db.h', qr/(?=\tqueue pending_queue; )/, "\tstruct shared_commit commit;\n";
 change 'src/db.c', qr/\tqueue_init\(&db->pending_queue\);\n\K/, "\tshared_commit_init(&db->commit);\n";
 change 'src/leader.h', qr/(?=\texec_work_cb work_cb;)/, "\tstruct commit_wait commit;\n";
-include 'src/leader.c', 'quick_statements.h';
+include 'src/leader.c', 'hooks/statements/quick_statements.h';
 change 'src/leader.c', qr/\t\tcase EXEC_RUN_BARRIER:\n\K/, "\t\t\tif (shared_commit_holds_back(req, exec_tick)) {\n\t\t\t\tsuspend;\n\t\t\t}\n";
 change 'src/leader.c', qr/\t\t\tfile_set_reading\(.*\n\K/,
 	"\t\t\tpending_show(((struct gateway *)leader->data)->client.file, db->active_leader == leader);\n";

@@ -1,4 +1,4 @@
-# A node outlives a shortage of file descriptors, memory or threads, and goes on by itself. c/shortage.h has the rule.
+# A node outlives a shortage of file descriptors, memory or threads, and goes on by itself. base/shortage.h has the rule.
 #
 # Before, such a failure ended the process at an assertion, stopped Raft or the listener for good, or was ignored and left the files
 # of the log out of order.
@@ -6,9 +6,9 @@ needs 'quick-rows';
 needs 'whole-texts';
 needs 'large-messages';
 needs 'late-snapshots';
-include "src/$_.c", 'shortage.h' for qw(command gateway server vfs lib/buffer),
+include "src/$_.c", 'base/shortage.h' for qw(command gateway server vfs lib/buffer),
 	map { "raft/$_" } qw(client heap tick uv_finalize uv_fs uv_list uv_os uv_prepare uv_recv uv_snapshot uv_truncate uv_work);
-include "src/$_.c", 'spare_descriptors.h' for qw(gateway server vfs raft/uv_list raft/uv_os);
+include "src/$_.c", 'base/spare_descriptors.h' for qw(gateway server vfs raft/uv_list raft/uv_os);
 
 # Who waits, and who fails
 my $policy = sub {
@@ -80,7 +80,7 @@ change 'src/gateway.c', qr/(?=\trc = registry__get_or_create\(g->registry, reque
 C
 
 # Threads
-include 'src/server.c', 'pool_start.h';
+include 'src/server.c', 'hooks/node/pool_start.h';
 change 'src/server.c', qr/^int dqlite_node_start\([^{]*\{\n\K/m, "\tif (!pool_start(t)) {\n\t\treturn DQLITE_ERROR;\n\t}\n";
 
 # A commit that can't be appended is an error. dqlite discarded the entries from the index after the last one.

@@ -3,7 +3,7 @@
 # Before, the leader held a whole copy of the data in memory for each follower that needed the snapshot.
 needs 'shortages';
 needs 'vote-links';
-include 'src/raft/uv.h', 'snapshot_stream.h';
+include 'src/raft/uv.h', 'storage/snapshot_stream.h';
 change 'src/raft/uv.h', qr/(?=\tqueue snapshot_get_reqs;)/, "\tstruct snapshot_stream *offered_snapshot; /* during the callback of snapshot_get */\n";
 
 # Getting a snapshot only opens it.
@@ -38,7 +38,7 @@ change $file, qr/(?=\tRaftHeapFree\(c->old_stream\);)/, "\tstreamed_send_cancel(
 change $file, qr/(?=\tuv_write_t write; )/, "\tstruct snapshot_stream *snapshot; /* Follows the buffers, or NULL */\n";
 change $file, qr/\tsend->req = req;\n\K/, "\tsend->snapshot = NULL;\n";
 change $file, qr/(?=\tif \(s->bufs != NULL\))/, "\tsnapshot_stream_close(s->snapshot);\n";
-change $file, qr/(?=^static void uvClientDisconnectCloseCb)/m, qq(#include "dqlite4j/streamed_send_impl.h"\n\n);
+change $file, qr/(?=^static void uvClientDisconnectCloseCb)/m, qq(#include "dqlite4j/hooks/snapshots/streamed_send_impl.h"\n\n);
 change $file, qr/(?=\t\/\* Get a client object connected)/, "\tstreamed_send_adopt(uv, send, message);\n\n";
 change $file, qr/uvSendWriteCb\(struct uv_write_s \*write, \Kconst /, '';
 change $file, qr/\tint cb_status = 0;\n\K/, "\n\tif (streamed_send_continues(send, &status)) {\n\t\treturn;\n\t}\n";

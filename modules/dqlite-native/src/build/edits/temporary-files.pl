@@ -2,7 +2,7 @@
 #
 # Before, they were all in memory, so an index could not be larger than that.
 needs 'page-tables';
-include 'src/vfs.c', 'temporary_files.h';
+include 'src/vfs.c', 'hooks/statements/temporary_files.h';
 change 'src/vfs.c', qr/\tstruct page_file file;\n\K/, "\tstruct temporary_room temporary;\n";
 change 'src/vfs.c', qr/(?=\t\t\/\* Open an actual temporary file)/, <<'C';
 		if (v->temporary.directory != NULL) {

@@ -6,7 +6,7 @@ needs 'max-connections';
 needs 'statement-threads';
 
 # Clients and nodes that connect
-include 'src/server.h', 'tls_admission.h';
+include 'src/server.h', 'hooks/clients/tls_admission.h';
 change 'src/server.h', qr/(?=\tstruct finished_work finished_work;)/, "\tstruct tls_admission tls_admission;\n";
 change 'src/server.c', qr/(?=\tfinished_work_init\()/, "\ttls_admission_start(d);\n";
 change 'src/server.c', qr/(?=\tfinished_work_close\()/, "\ttls_admission_close(s);\n";
@@ -30,7 +30,7 @@ C
 
 # Nodes that it dials. Only the loop may call the cipher, so it writes the greeting, for which a new socket always has room.
 my $file = 'src/transport.c';
-include $file, 'tls_link.h';
+include $file, 'hooks/clients/tls_link.h';
 change $file, qr/\t\/\* Establish a connection to the other node.*?\t\tgoto err;\n\t\}\n\n/s, '';
 change $file, qr/^err:\n(?=\tr->status = rv;)/m, '';
 change $file, qr/(?=^static void connect_work_cb\()/m, <<'C';

@@ -3,7 +3,7 @@
 # Before, its statement was told to stop but never resumed, so that its locks remained until the process ended. The log grew, and
 # if the result belonged to a write transaction, no other client could write. A driver can't prevent this when the application is
 # killed. A stopping node also waited for clients that do not read.
-include 'src/conn.c', 'unread_results.h';
+include 'src/conn.c', 'hooks/clients/unread_results.h';
 change 'src/conn.c', qr/"write cb status %d", status\);\n\K\t\tgoto abort;\n/, <<'C';
 		conn__stop(c);
 		gateway__resume(&c->gateway, &finished);

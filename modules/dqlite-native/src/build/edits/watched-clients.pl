@@ -5,18 +5,18 @@
 needs 'node-limits';
 needs 'ended-statements';
 needs 'read-statements';
-include 'src/config.h', 'statement_memory.h';
-include 'src/config.h', 'write_lock.h';
+include 'src/config.h', 'hooks/statements/statement_memory.h';
+include 'src/config.h', 'hooks/commits/write_lock.h';
 change 'src/config.h', qr/\tstruct notices notices;\n\K/, "\tstruct memory_budget memory_budget;\n\tstruct lock_meters lock_meters;\n";
-include 'src/server.h', 'node_watch.h';
+include 'src/server.h', 'hooks/node/node_watch.h';
 change 'src/server.h', qr/(?=\tint raft_state; )/, "\tstruct node_watch watch;\n";
 change 'src/server.c', qr/\td->raft\.data = d;\n\K/, "\tnode_watch_start(d);\n";
 change 'src/server.c', qr/(?=\tuv_close\(\(struct uv_handle_s \*\)&s->stop,)/, "\tnode_watch_close(s);\n";
-include 'src/vfs.c', 'statement_memory.h';
+include 'src/vfs.c', 'hooks/statements/statement_memory.h';
 change 'src/vfs.c', qr/\tf->page = \Ksqlite3_malloc64/, 'memory_without_account';
 
 # What a client does
-include 'src/gateway.h', 'client.h';
+include 'src/gateway.h', 'hooks/clients/client.h';
 change 'src/gateway.h', qr/\tuint64_t client_id;\n\K/, "\tstruct client client;\n";
 change 'src/conn.c', qr/\tgateway__init\(&c->gateway, .*\n\K/, "\tclient_connected(c);\n";
 change 'src/gateway.c', qr/\tg->leader->data = g;\n\K/, "\tclient_opened(g);\n";
@@ -49,6 +49,6 @@ C
 change 'src/gateway.c', qr/\treq->cb = cb;\n\K/, "\tif (client_refuses(g, req)) {\n\t\treturn 0;\n\t}\n";
 change 'src/gateway.c', qr/\tif \(raft_rc == RAFT_BUSY\) \{\n.*\n/, "\tif (client_reports_failure(g, req, raft_rc)) {\n\t\treturn;\n";
 change 'src/gateway.c', qr/bool tail = exec->stmt != NULL && exec->tail != NULL\K/, ' && !client_knows_failure(g, status)';
-include 'src/gateway.c', 'responses.h';
+include 'src/gateway.c', 'hooks/clients/responses.h';
 reveal 'src/gateway.c', 'failure';
 1;

@@ -1,4 +1,4 @@
-# Streams are read, written and closed through c/tls_link.h.
+# Streams are read, written and closed through hooks/clients/tls_link.h.
 my $file = 'src/unix/stream.c';
 change $file, qr/(?=^static void uv__stream_connect\(uv_stream_t\*\);)/m, <<'C';
 ssize_t tls_link_read(int descriptor, void *target, size_t size);

@@ -3,14 +3,14 @@
 CC = $(ARCHITECTURE)-cc
 CFLAGS = -std=gnu17 -O0 -g1 -w -pipe -fno-strict-aliasing -MMD -MP -D_GNU_SOURCE -DHAVE_LINUX_AIO_ABI_H -DLZ4_AVAILABLE \
 	-DLZ4_ENABLED -DDQLITE_VERSION_BUILD_TAG='""' -DMUNIT_TEST_NAME_LEN=60 -Isource -iquote source/src -Isource/include \
-	-isystem work/libraries/include
+	-Isource/src/dqlite4j -isystem work/libraries/include
 
 # The words that dqlite's Makefile.am gives to one of its variables
 listed = $(shell perl -0ne 's/\\\n//g; print "$$_ " for /^$(1) \+?=(.*)/mg' source/Makefile.am)
 tests_of = $(sort $(patsubst %.c,objects/%.o,$(filter test/%,$(call listed,$(subst -,_,$(1))_SOURCES))))
 
 programs := $(addprefix programs/,$(call listed,check_PROGRAMS))
-engine := $(patsubst source/%.c,objects/%.o,$(wildcard $(addsuffix /*.c,source/src $(addprefix source/src/,lib client raft dqlite4j))))
+engine := $(patsubst source/%.c,objects/%.o,$(wildcard $(addsuffix /*.c,source/src $(addprefix source/src/,lib client raft dqlite4j/* dqlite4j/hooks/*))))
 
 all: $(programs)
 

@@ -50,7 +50,7 @@ change $fsm, qr/TEST\(fsm, $_,.*?n_bufs, \K>(?=, 1\))/s, '=='
 	for qw(snapshotWrittenDb snapshotNewDbAddedBeforeFinalize snapshotWritesBeforeFinalize);
 change $fsm, qr/\tmunit_assert_int\(rv, ==, RAFT_BUSY\);/, 'munit_assert_int(rv, ==, 0); fsm->snapshot_finalize(fsm, bufs2, n_bufs2);';
 change $fsm, qr/^static struct raft_buffer n_bufs_to_buf\(.*?^\}/ms, <<'C';
-#include "../../src/dqlite4j/page_image.h"
+#include "../../src/dqlite4j/storage/page_image.h"
 #define n_bufs_to_buf(bufs, n) ((struct raft_buffer){ .base = page_image_share((bufs)->base), .len = (bufs)->len })
 C
 1;

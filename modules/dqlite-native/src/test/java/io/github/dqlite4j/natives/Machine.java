@@ -21,6 +21,8 @@ final class Machine {
 
 	private static final String SETUP = """
 			cp -R "$SCRIPTS" build
+			mkdir main
+			cp -R "$SCRIPTS/../main/c" main
 			rm build/edits/*
 			echo first >build/edits/series
 			echo "change 'src/a.c', qr/one/, 'edited';" >build/edits/first.pl

@@ -136,7 +136,7 @@ class CiSelectionTests {
 		assertThat(run(machine + "write modules/dqlite-sql/src/main/A.java; commit; list"))
 			.contains("sql", "integration-sql", "postgresql", "liquibase")
 			.doesNotContain("sanitized-tests", "sanitized-chaos", "statements", "musl", "s3");
-		assertThat(run(machine + "write modules/dqlite-native/src/build/c/pulse.c; commit; list"))
+		assertThat(run(machine + "write modules/dqlite-native/src/main/c/hooks/members/pulse.c; commit; list"))
 			.contains("engine-suite", "integration-engine", "sanitized-tests", "sanitized-chaos", "upgrade")
 			.doesNotContain("browser", "liquibase", "library-tests");
 	}

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CollationTableTests {
 
-	private static final Path FILE = Path.of("../../modules/dqlite-native/src/build/c/collation_table.h");
+	private static final Path FILE = Path.of("../../modules/dqlite-native/src/main/c/functions/collation_table.h");
 
 	@Test
 	void engineHasTheTableOfTheDevelopmentNode() throws IOException {
