@@ -6,38 +6,32 @@ needs 'quick-rows';
 needs 'whole-texts';
 needs 'large-messages';
 needs 'late-snapshots';
-include "src/$_.c", 'base/shortage.h' for qw(command gateway server vfs lib/buffer),
-	map { "raft/$_" } qw(client heap tick uv_finalize uv_fs uv_list uv_os uv_prepare uv_recv uv_snapshot uv_truncate uv_work);
+include "src/$_.c", 'base/shortage.h' for qw(vfs lib/buffer),
+	map { "raft/$_" } qw(heap uv_finalize uv_prepare uv_recv uv_snapshot uv_truncate uv_work);
+include "src/$_.c", 'hooks/node/node_shortage.h' for qw(command gateway server raft/client raft/tick);
+include "src/$_.c", 'base/shortage_calls.h' for qw(vfs raft/uv_fs raft/uv_list raft/uv_os);
 include "src/$_.c", 'base/spare_descriptors.h' for qw(gateway server vfs raft/uv_list raft/uv_os);
 
 # Who waits, and who fails
-my $policy = sub {
-	my ($file, $function, $name) = @_;
-	change "src/$file.c", qr/^\w.* $function\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_$name);\n";
-};
 change 'src/server.c', qr/uv_run\(&d->loop, UV_RUN_DEFAULT\)/, 'shortage_run_loop(d)';
-$policy->('raft/uv_prepare', 'uvPrepareWorkCb', 'HOLDS_LOG');
-$policy->('raft/uv_finalize', 'uvFinalizeWorkCb', 'HOLDS_LOG');
-$policy->('raft/uv_truncate', 'uvTruncateWorkCb', 'HOLDS_LOG');
-$policy->('raft/uv_snapshot', 'uvSnapshotPutWorkCb', 'HOLDS_LOG');
-$policy->('raft/uv_snapshot', 'uvSnapshotGetWorkCb', 'FAILS_LARGE');
-$policy->('raft/uv_work', 'uvAsyncWorkCb', 'FAILS_LARGE');
-$policy->('raft/uv_recv', 'uvServerAllocCb', 'FAILS_LARGE');
-$policy->('command', 'command__encode', 'FAILS_LARGE');
-
-# Repeats the call of a function, whose result is `got`, while the condition holds.
-my $repeat = sub {
-	my ($file, $function, $type, $condition) = @_;
-	change "src/$file.c", qr/=\s+$function\([^;]*\K;/, "; } while ($condition); got; });";
-	change "src/$file.c", qr/=\s+\K(?=$function\()/, "({ $type got; do { got = ";
-};
+change 'src/raft/uv_prepare.c', qr/^\w.* uvPrepareWorkCb\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_HOLDS_LOG);\n";
+change 'src/raft/uv_finalize.c', qr/^\w.* uvFinalizeWorkCb\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_HOLDS_LOG);\n";
+change 'src/raft/uv_truncate.c', qr/^\w.* uvTruncateWorkCb\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_HOLDS_LOG);\n";
+change 'src/raft/uv_snapshot.c', qr/^\w.* uvSnapshotPutWorkCb\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_HOLDS_LOG);\n";
+change 'src/raft/uv_snapshot.c', qr/^\w.* uvSnapshotGetWorkCb\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_FAILS_LARGE);\n";
+change 'src/raft/uv_work.c', qr/^\w.* uvAsyncWorkCb\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_FAILS_LARGE);\n";
+change 'src/raft/uv_recv.c', qr/^\w.* uvServerAllocCb\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_FAILS_LARGE);\n";
+change 'src/command.c', qr/^\w.* command__encode\([^{;]*\{\n\K/m, "\tSHORTAGE_POLICY(SHORTAGE_FAILS_LARGE);\n";
 
 # Memory
-change 'src/raft/heap.c', qr/[ (]\K(?=$_\()/, 'shortage_' for qw(malloc calloc realloc aligned_alloc);
+change 'src/raft/heap.c', qr/(?<=[ (])malloc\(/, 'shortage_malloc(';
+change 'src/raft/heap.c', qr/(?<=[ (])calloc\(/, 'shortage_calloc(';
+change 'src/raft/heap.c', qr/(?<=[ (])realloc\(/, 'shortage_realloc(';
+change 'src/raft/heap.c', qr/(?<=[ (])aligned_alloc\(/, 'shortage_aligned_alloc(';
 change 'src/lib/buffer.c', qr/= \Kmalloc/, 'shortage_malloc';
 change 'src/lib/buffer.c', qr/= \Krealloc\(b->data, SIZE\(b\)/, 'shortage_grow_buffer(b->data, SIZE(b), size';
-$repeat->('raft/uv_fs', $_, 'size_t', 'LZ4F_isError(got) && shortage_retries(errno)')
-	for qw(LZ4F_createCompressionContext LZ4F_compressBegin);
+change 'src/raft/uv_fs.c', 'LZ4F_createCompressionContext(&ctx, LZ4F_VERSION)', 'shortage_create_compression(&ctx)';
+change 'src/raft/uv_fs.c', 'LZ4F_compressBegin(', 'shortage_begin_compression(';
 change 'src/vfs.c', qr/\tif \(!wal_index_map\(.*\n\K/, "\t\tif (shortage_retries(errno)) {\n\t\t\tcontinue;\n\t\t}\n";
 change 'src/vfs.c', qr/if(?= \(!wal_index_map\()/, 'while';
 change 'src/query.c', qr/\t\trc = rows_append\(.*\n\K/, <<'C';
@@ -52,11 +46,11 @@ change 'src/raft/replication.c', qr/tracef\("get snapshot %s".*\n\K/, <<'C';
 C
 
 # Descriptors
-$repeat->('raft/uv_os', 'uv_fs_open', 'int', 'shortage_retries(-got)');
-$repeat->('raft/uv_os', 'eventfd', 'int', 'got < 0 && shortage_retries(errno)');
-$repeat->('raft/uv_list', 'uv_fs_scandir', 'int', 'shortage_retries(-got)');
-$repeat->('raft/uv_fs', 'uv_fs_mkstemp', 'int', 'shortage_retries(-got) && (uv_fs_req_cleanup(&temp_file), true)');
-$repeat->('vfs', 'memfd_create', 'int', 'got < 0 && shortage_retries(errno)');
+change 'src/raft/uv_os.c', 'uv_fs_open(NULL, &req, path, flags, mode, NULL)', 'shortage_open(&req, path, flags, mode)';
+change 'src/raft/uv_os.c', '= eventfd(', '= shortage_eventfd(';
+change 'src/raft/uv_list.c', 'uv_fs_scandir(NULL, &req, dir, 0, NULL)', 'shortage_scandir(&req, dir)';
+change 'src/raft/uv_fs.c', 'uv_fs_mkstemp(NULL, &temp_file, path, NULL)', 'shortage_mkstemp(&temp_file, path)';
+change 'src/vfs.c', '= memfd_create(', '= shortage_memfd_create(';
 change 'src/raft/uv_os.c', qr/\treturn uv_fs_close\(.*\n/, <<'C';
 	const int rv = uv_fs_close(NULL, &req, fd, NULL);
 	spare_descriptors_refill();

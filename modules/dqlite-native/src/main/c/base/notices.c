@@ -3,8 +3,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "src/server.h"
-
 void notices_init(struct notices *notices)
 {
 	*notices = (struct notices){ .mutex = PTHREAD_MUTEX_INITIALIZER };
@@ -26,9 +24,8 @@ void notices_add(struct notices *notices, enum notice_level level, const char *f
 	pthread_mutex_unlock(&notices->mutex);
 }
 
-int dqlite_node_take_notice(dqlite_node *node, char *text, size_t size)
+enum notice_level notices_take(struct notices *notices, char *text, size_t size)
 {
-	struct notices *notices = &node->config.notices;
 	enum notice_level level = NOTICE_NONE;
 	pthread_mutex_lock(&notices->mutex);
 	if (notices->count > 0) {
@@ -42,5 +39,5 @@ int dqlite_node_take_notice(dqlite_node *node, char *text, size_t size)
 		notices->dropped = 0;
 	}
 	pthread_mutex_unlock(&notices->mutex);
-	return (int)level;
+	return level;
 }

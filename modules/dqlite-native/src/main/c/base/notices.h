@@ -9,8 +9,6 @@
 #include <pthread.h>
 #include <stddef.h>
 
-#include "include/dqlite.h"
-
 enum notice_level { NOTICE_NONE, NOTICE_WARNING, NOTICE_ERROR, NOTICE_INFO };
 
 enum { NOTICE_COUNT = 32, NOTICE_SIZE = 1024 };
@@ -32,7 +30,7 @@ void notices_init(struct notices *notices);
 __attribute__((format(printf, 3, 4))) void notices_add(struct notices *notices, enum notice_level level,
 							const char *format, ...);
 
-/* Removes the oldest message, and returns its level, or NOTICE_NONE. Any thread may call this until the node is destroyed. */
-DQLITE_API int dqlite_node_take_notice(dqlite_node *node, char *text, size_t size);
+/* Removes the oldest message, and returns its level, or NOTICE_NONE. */
+enum notice_level notices_take(struct notices *notices, char *text, size_t size);
 
 #endif

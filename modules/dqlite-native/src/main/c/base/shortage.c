@@ -1,13 +1,14 @@
 #include "shortage.h"
 
 #include <errno.h>
+#include <sqlite3.h>
 #include <stdatomic.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <unistd.h>
+#include <uv.h>
 
-#include "src/raft/configuration.h"
-#include "src/server.h"
-#include "hooks/clients/responses.h"
+#include "notices.h"
 #include "spare_descriptors.h"
 
 enum { PAUSE_MILLISECONDS = 10, SECONDS_BETWEEN_WARNINGS = 60, PAGE = 4096, SHORT_RESPONSE = 1 << 20 };
@@ -21,11 +22,6 @@ struct resource {
 static struct resource descriptors = { .name = "file descriptors",
 				       .remedy = "Close leaked connections and files, or raise ulimit -n" };
 static struct resource free_memory = { .name = "memory", .remedy = "Give the process more memory, or raise ulimit -v" };
-
-struct running_node {
-	queue queue;
-	struct config *config;
-};
 
 /* A shortage concerns the whole process. The mutex guards its nodes, and the times of the warnings. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
@@ -46,22 +42,20 @@ void shortage_restore_policy(const enum shortage_policy *outer)
 	policy = *outer;
 }
 
-int shortage_run_loop(struct dqlite_node *node)
+void shortage_add_node(struct shortage_node *node)
 {
-	SHORTAGE_POLICY(SHORTAGE_HOLDS_NODE);
-	struct running_node self = { .config = &node->config };
 	pthread_mutex_lock(&mutex);
-	queue_insert_tail(&nodes, &self.queue);
+	queue_insert_tail(&nodes, &node->queue);
 	spare_descriptors_keep(true);
 	pthread_mutex_unlock(&mutex);
+}
 
-	const int rv = uv_run(&node->loop, UV_RUN_DEFAULT);
-
+void shortage_remove_node(struct shortage_node *node)
+{
 	pthread_mutex_lock(&mutex);
-	queue_remove(&self.queue);
+	queue_remove(&node->queue);
 	spare_descriptors_keep(!queue_empty(&nodes));
 	pthread_mutex_unlock(&mutex);
-	return rv;
 }
 
 static void warn(struct resource *lacking)
@@ -73,10 +67,10 @@ static void warn(struct resource *lacking)
 		queue *item;
 		QUEUE_FOREACH(item, &nodes)
 		{
-			struct config *config = QUEUE_DATA(item, struct running_node, queue)->config;
-			notices_add(&config->notices, NOTICE_WARNING,
+			const struct shortage_node *node = QUEUE_DATA(item, struct shortage_node, queue);
+			notices_add(node->notices, NOTICE_WARNING,
 				    "The dqlite node at %s has run out of %s. Requests may fail or wait until that is over. %s.",
-				    config->address, lacking->name, lacking->remedy);
+				    node->address, lacking->name, lacking->remedy);
 		}
 	}
 	pthread_mutex_unlock(&mutex);
@@ -196,31 +190,4 @@ __attribute__((constructor(101))) static void replace_allocators(void)
 bool shortage_holds_log(void)
 {
 	return threads_holding_log > 0;
-}
-
-bool shortage_keeps_from_leading(const struct raft *r)
-{
-	return (shortage_holds_log() || snapshot_retry_keeps_from_leading(r)) && configurationVoterCount(&r->configuration) > 1;
-}
-
-/*
- * libuv turns connections away with a spare descriptor of its own. If another thread has snatched that, it calls accept again
- * and again, and never gets to closing the connections that would end the shortage.
- */
-void shortage_on_failed_accept(struct dqlite_node *node, int error)
-{
-	if (resource_of(error) == &descriptors && node->loop.emfile_fd == -1) {
-		node->loop.emfile_fd = spare_descriptors_take(true);
-		if (node->loop.emfile_fd != -1) {
-			return;
-		}
-	}
-	shortage_retries(error);
-}
-
-void shortage_report(struct handle *request)
-{
-	failure(request, SQLITE_FULL,
-		"the request was not applied, because the node has run out of memory or file descriptors."
-		" Repeat it later, and check the limits of the node's process");
 }

@@ -11,9 +11,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-struct dqlite_node;
-struct handle;
-struct raft;
+#include "src/lib/queue.h"
+
+struct notices;
 
 enum shortage_policy {
 	SHORTAGE_FAILS,       /* outside of a running node */
@@ -22,9 +22,6 @@ enum shortage_policy {
 	SHORTAGE_HOLDS_NODE,  /* waits on the thread of Raft, so the node is silent meanwhile */
 };
 
-/* Beside the codes of Raft: the entry was neither stored nor sent. */
-enum { RAFT_SHORTAGE = 153 };
-
 /* Sets the policy of this thread until the end of the enclosing block. */
 #define SHORTAGE_POLICY(policy) \
 	__attribute__((cleanup(shortage_restore_policy))) const enum shortage_policy outer_policy = shortage_set_policy(policy)
@@ -32,8 +29,15 @@ enum { RAFT_SHORTAGE = 153 };
 enum shortage_policy shortage_set_policy(enum shortage_policy next);
 void shortage_restore_policy(const enum shortage_policy *outer);
 
-/* Runs the loop of a node, with spare descriptors, and with warnings in its log. */
-int shortage_run_loop(struct dqlite_node *node);
+struct shortage_node {
+	queue queue;
+	const char *address;
+	struct notices *notices;
+};
+
+/* In between, a node gets warnings, and the process keeps spare descriptors. */
+void shortage_add_node(struct shortage_node *node);
+void shortage_remove_node(struct shortage_node *node);
 
 /* After a call has failed with this errno: if it means a shortage, frees a spare descriptor or pauses, and says to try again. */
 bool shortage_retries(int error);
@@ -56,14 +60,5 @@ void *shortage_grow_buffer(void *memory, size_t size, size_t added);
 
 /* Whether work on the files of a log waits at the moment, in any node of this process */
 bool shortage_holds_log(void);
-
-/* Whether the node should leave leading to another voter */
-bool shortage_keeps_from_leading(const struct raft *r);
-
-/* Keeps libuv from spinning after accept has failed with this errno. */
-void shortage_on_failed_accept(struct dqlite_node *node, int error);
-
-/* Answers a request that was not executed because of a shortage. */
-void shortage_report(struct handle *request);
 
 #endif

@@ -11,9 +11,9 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
+#include <xxhash.h>
 
-#include "hooks/log/large_buffers.h"
-#include "hooks/commits/page_changes.h"
+#include "base/file_io.h"
 #include "base/shortage.h"
 
 /* In place of a number of users. A slot that has had too many to count stays in use until the next start. */
@@ -33,6 +33,11 @@ enum {
 static off_t offset_of(uint32_t slot)
 {
 	return (off_t)slot * SLOT_SIZE;
+}
+
+uint32_t page_checksum(const void *page)
+{
+	return XXH32(page, SLOT_SIZE, 0);
 }
 
 static slot_ref ref_to(uint32_t slot, const void *content)
@@ -170,7 +175,7 @@ int page_file_write(struct page_file *file, const uint8_t *pages, unsigned count
 	int error = 0;
 	for (unsigned i = 0, run; error == 0 && i < count; i += run) {
 		run = run_of(refs + i, count - i);
-		error = large_buffer_store(file->fd, pages + (size_t)i * SLOT_SIZE, (size_t)run * SLOT_SIZE, offset_of(slot_of(refs[i])));
+		error = file_write_all(file->fd, pages + (size_t)i * SLOT_SIZE, (size_t)run * SLOT_SIZE, offset_of(slot_of(refs[i])));
 	}
 	pthread_mutex_unlock(&file->writing);
 	if (error != 0) {
@@ -209,7 +214,7 @@ static int read_checked(int fd, slot_ref ref, void *page)
 {
 	int error;
 	do {
-		error = large_buffer_read(fd, page, SLOT_SIZE, offset_of(slot_of(ref)));
+		error = file_read_all(fd, page, SLOT_SIZE, offset_of(slot_of(ref)));
 	} while (shortage_retries(error));
 	return error == 0 && ref_to(slot_of(ref), page) != ref ? EBADMSG : error;
 }
@@ -242,7 +247,7 @@ void page_file_verify(struct page_file *file, const slot_ref refs[], unsigned co
 	for (unsigned i = 0; i < count;) {
 		const unsigned run = run_of(refs + i, count - i);
 		const int error =
-		    large_buffer_read(file->direct_fd, pages + (size_t)i * SLOT_SIZE, (size_t)run * SLOT_SIZE, offset_of(slot_of(refs[i])));
+		    file_read_all(file->direct_fd, pages + (size_t)i * SLOT_SIZE, (size_t)run * SLOT_SIZE, offset_of(slot_of(refs[i])));
 		const int fd = error == EBADF || error == EINVAL ? file->fd : file->direct_fd;
 		for (const unsigned end = i + run; i < end; i++) {
 			uint8_t *page = pages + (size_t)i * SLOT_SIZE;
@@ -255,7 +260,7 @@ bool page_file_repair(struct page_file *file, slot_ref ref, const void *content,
 {
 	const unsigned failed_syncs = file->failed_syncs;
 	const bool is_repaired = content != NULL && ref_to(slot_of(ref), content) == ref &&
-				 large_buffer_store(file->fd, content, SLOT_SIZE, offset_of(slot_of(ref))) == 0 &&
+				 file_write_all(file->fd, content, SLOT_SIZE, offset_of(slot_of(ref))) == 0 &&
 				 page_file_sync(file, failed_syncs) == 0;
 	if (!is_repaired) {
 		note_damage(file, ref, damage);

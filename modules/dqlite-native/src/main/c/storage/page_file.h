@@ -13,8 +13,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "src/lib/queue.h"
 #include "slot_cache.h"
+#include "src/lib/queue.h"
 
 #define PAGE_FILE_NAME "pages"
 
@@ -25,6 +25,8 @@ static inline uint32_t slot_of(slot_ref ref)
 {
 	return (uint32_t)ref >> 1;
 }
+
+uint32_t page_checksum(const void *page);
 
 struct page_file_meters {
 	uint64_t used_bytes;  /* of slots that have users */

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "page_image.h"
 #include "base/shortage.h"
+#include "page_image.h"
 
 enum { BATCH = 64 };
 

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "hooks/log/large_buffers.h"
+#include "base/file_io.h"
 #include "base/shortage.h"
 #include "snapshot_stream.h"
 
@@ -41,7 +41,7 @@ int snapshot_file_parse(const char *path, struct snapshot_parser *parser)
 		return errno;
 	}
 	struct reader *reader = awaited_calloc(sizeof *reader);
-	int error = large_buffer_read(fd, reader->input, 4, 0);
+	int error = file_read_all(fd, reader->input, 4, 0);
 	if (error == 0 && memcmp(reader->input, "\x04\x22\x4d\x18", 4) == 0) {
 		error = LZ4F_isError(LZ4F_createDecompressionContext(&reader->lz4, LZ4F_VERSION)) ? ENOMEM : 0;
 	}
@@ -74,7 +74,7 @@ static int append(struct writer *writer, size_t size, bool is_last)
 	if (LZ4F_isError(size)) {
 		return ENOMEM;
 	}
-	int error = large_buffer_store(writer->fd, writer->bytes, size, writer->size);
+	int error = file_write_all(writer->fd, writer->bytes, size, writer->size);
 	writer->size += (off_t)size;
 	if (error == 0 && (is_last || writer->size - writer->synced >= BYTES_BETWEEN_SYNCS)) {
 		writer->synced = writer->size;

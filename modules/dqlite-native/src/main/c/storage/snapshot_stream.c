@@ -2,9 +2,8 @@
 
 #include <stdlib.h>
 
-#include "src/raft.h"
-#include "page_image.h"
 #include "base/shortage.h"
+#include "page_image.h"
 
 enum { PIECE_PAGES = 128, PIECE = PIECE_PAGES * SLOT_SIZE };
 
@@ -14,12 +13,6 @@ struct snapshot_stream {
 	uint64_t left;
 	size_t database;
 	uint32_t pages_read; /* of that database */
-
-	struct raft_io_async_work fetch;
-	bool is_fetching;
-	snapshot_stream_cb fetched; /* NULL if it was closed meanwhile */
-	void *data;
-	uv_buf_t piece;
 
 	/* The last page may begin just before the end of a piece, and behind a name. */
 	uint8_t bytes[PIECE + 2 * SLOT_SIZE];
@@ -67,38 +60,8 @@ int snapshot_stream_read(struct snapshot_stream *s, uv_buf_t *piece)
 	return 0;
 }
 
-static int fetch(struct raft_io_async_work *work)
-{
-	struct snapshot_stream *s = work->data;
-	return snapshot_stream_read(s, &s->piece);
-}
-
-static void after_fetch(struct raft_io_async_work *work, int error)
-{
-	struct snapshot_stream *s = work->data;
-	s->is_fetching = false;
-	if (s->fetched != NULL) {
-		s->fetched(s->data, error, s->piece);
-	} else {
-		snapshot_stream_close(s);
-	}
-}
-
-bool snapshot_stream_fetch(struct snapshot_stream *s, struct raft_io *io, snapshot_stream_cb fetched, void *data)
-{
-	s->fetched = fetched;
-	s->data = data;
-	s->fetch = (struct raft_io_async_work){ .data = s, .work = fetch };
-	s->is_fetching = io->async_work(io, &s->fetch, after_fetch) == 0;
-	return s->is_fetching;
-}
-
 void snapshot_stream_close(struct snapshot_stream *s)
 {
-	if (s != NULL && s->is_fetching) {
-		s->fetched = NULL;
-	} else if (s != NULL) {
-		page_image_release(s->image);
-		free(s);
-	}
+	page_image_release(s->image);
+	free(s);
 }

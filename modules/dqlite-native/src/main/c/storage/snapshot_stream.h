@@ -11,7 +11,6 @@
 #include <uv.h>
 
 struct page_image;
-struct raft_io;
 struct snapshot_stream;
 
 /* Takes over the caller's use of the image. With headers the bytes are a WHOLE_SNAPSHOT, and otherwise only the pages. */
@@ -23,12 +22,6 @@ uint64_t snapshot_stream_left(const struct snapshot_stream *stream);
 /* Reads the next piece, which is valid until the next call. Waits for the disk, and returns 0 or an errno. */
 int snapshot_stream_read(struct snapshot_stream *stream, uv_buf_t *piece);
 
-typedef void (*snapshot_stream_cb)(void *data, int error, uv_buf_t piece);
-
-/* The same for the thread of Raft, which gets the piece later. Returns false if that can't begin. */
-bool snapshot_stream_fetch(struct snapshot_stream *stream, struct raft_io *io, snapshot_stream_cb fetched, void *data);
-
-/* The stream may be NULL. A piece that is being fetched is not passed on. */
 void snapshot_stream_close(struct snapshot_stream *stream);
 
 #endif

@@ -5,16 +5,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "hooks/statements/statement_text.h"
+#include "hooks/statements/temporary_files.h"
+#include "hooks/statements/temporary_tables.h"
+#include "hooks/vfs/file_state.h"
+#include "hooks/vfs/generations.h"
+#include "responses.h"
 #include "src/conn.h"
 #include "src/protocol.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "hooks/vfs/file_state.h"
-#include "hooks/vfs/generations.h"
-#include "responses.h"
-#include "hooks/statements/statement_text.h"
-#include "hooks/statements/temporary_files.h"
-#include "hooks/statements/temporary_tables.h"
 
 struct dqlite_node *node_of(const struct gateway *g)
 {

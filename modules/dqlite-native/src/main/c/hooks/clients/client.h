@@ -10,10 +10,10 @@
 #include "client_machine.h"
 #include "commit_outcome.h"
 #include "hooks/commits/data_quota.h"
-#include "reader.h"
+#include "hooks/commits/write_pause.h"
 #include "hooks/statements/schema_mark.h"
 #include "hooks/statements/statement_run.h"
-#include "hooks/commits/write_pause.h"
+#include "reader.h"
 
 struct conn;
 struct dqlite_node;

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "responses.h"
 #include "src/conn.h"
 #include "src/server.h"
-#include "responses.h"
 
 enum {
 	LARGE = 1 << 20,

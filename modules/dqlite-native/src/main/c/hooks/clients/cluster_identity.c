@@ -2,12 +2,12 @@
 
 #include <inttypes.h>
 
+#include "hooks/statements/statement_text.h"
 #include "src/gateway.h"
 #include "src/lib/assert.h"
 #include "src/protocol.h"
 #include "src/response.h"
 #include "src/server.h"
-#include "hooks/statements/statement_text.h"
 
 enum { ADDRESS_SIZE = 300 };
 

@@ -1,12 +1,12 @@
 #include "commit_outcome.h"
 
+#include "hooks/commits/receipts.h"
+#include "responses.h"
 #include "src/conn.h"
 #include "src/protocol.h"
 #include "src/request.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "hooks/commits/receipts.h"
-#include "responses.h"
 #include "unread_results.h"
 
 int handle_session(struct gateway *g, struct handle *req)

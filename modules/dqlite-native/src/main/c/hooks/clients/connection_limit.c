@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "responses.h"
 #include "src/conn.h"
 #include "src/server.h"
-#include "responses.h"
 
 enum { FEWEST_SPARE_SOCKETS = 16, WARNING_MILLISECONDS = 60000 };
 

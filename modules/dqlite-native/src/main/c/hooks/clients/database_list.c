@@ -1,8 +1,8 @@
 #include "database_list.h"
 
+#include "responses.h"
 #include "src/db.h"
 #include "src/protocol.h"
-#include "responses.h"
 
 int handle_databases(struct gateway *g, struct handle *req)
 {

@@ -2,20 +2,20 @@
 
 #include <inttypes.h>
 
+#include "hooks/commits/data_quota.h"
+#include "hooks/commits/large_commit.h"
+#include "hooks/commits/log_format.h"
+#include "hooks/statements/statement_text.h"
+#include "hooks/statements/temporary_files.h"
+#include "hooks/vfs/file_state.h"
+#include "hooks/vfs/page_counts.h"
+#include "responses.h"
 #include "src/conn.h"
 #include "src/raft/progress.h"
 #include "src/request.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "hooks/commits/data_quota.h"
-#include "hooks/vfs/file_state.h"
-#include "hooks/commits/large_commit.h"
-#include "hooks/commits/log_format.h"
-#include "hooks/vfs/page_counts.h"
 #include "storage/page_file.h"
-#include "responses.h"
-#include "hooks/statements/statement_text.h"
-#include "hooks/statements/temporary_files.h"
 
 /* The bits of the answer to an introduction */
 enum {

@@ -2,12 +2,12 @@
 
 #include <stdio.h>
 
+#include "hooks/statements/statement_text.h"
+#include "responses.h"
 #include "src/gateway.h"
 #include "src/protocol.h"
 #include "src/raft/log.h"
 #include "src/request.h"
-#include "responses.h"
-#include "hooks/statements/statement_text.h"
 
 /* Their argument names what they describe, or they set something that only concerns this connection. */
 static const char *const pragmas_with_argument[] = {

@@ -3,22 +3,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/shortage.h"
+#include "hooks/snapshots/background_stream.h"
+#include "hooks/vfs/database_pages.h"
+#include "hooks/vfs/page_counts.h"
+#include "responses.h"
 #include "src/conn.h"
 #include "src/protocol.h"
 #include "src/raft/log.h"
 #include "src/server.h"
-#include "hooks/vfs/database_pages.h"
-#include "hooks/vfs/page_counts.h"
 #include "storage/page_image.h"
-#include "responses.h"
-#include "base/shortage.h"
-#include "storage/snapshot_stream.h"
 
 /* A response counts its words in 32 bits. */
 #define LARGEST ((UINT64_C(32) << 30) - SLOT_SIZE)
 
 struct streamed_dump {
-	struct snapshot_stream *stream;
+	struct background_stream *stream;
 	const struct page_table *table;
 	size_t gap; /* where the pages belong in the response */
 	raft_index last_entry;
@@ -53,12 +53,12 @@ bool streamed_dump_begin(struct gateway *g, struct handle *req, const char *data
 	struct streamed_dump *dump = g->client.dump = awaited_calloc(sizeof *dump);
 	dump->table = page_image_add(image, database, database_pages_copy(vfs, database));
 	dump->last_entry = g->raft->last_applied;
-	dump->stream = snapshot_stream_open(image, false);
+	dump->stream = background_stream_open(image, false);
 
 	const uint64_t files = 2;
 	char *cursor = buffer__advance(req->buffer, sizeof files);
 	uint64__encode(&files, &cursor);
-	add_file(req->buffer, database, snapshot_stream_left(dump->stream));
+	add_file(req->buffer, database, background_stream_left(dump->stream));
 	dump->gap = buffer__offset(req->buffer);
 	char wal[1024];
 	snprintf(wal, sizeof wal, "%.1000s-wal", database);
@@ -69,7 +69,7 @@ bool streamed_dump_begin(struct gateway *g, struct handle *req, const char *data
 
 uint64_t streamed_dump_size(const struct conn *c)
 {
-	return c->gateway.client.dump != NULL ? snapshot_stream_left(c->gateway.client.dump->stream) : 0;
+	return c->gateway.client.dump != NULL ? background_stream_left(c->gateway.client.dump->stream) : 0;
 }
 
 static void after_write(struct transport *transport, int status);
@@ -87,8 +87,8 @@ static void after_write(struct transport *transport, int status)
 	struct conn *c = transport->data;
 	struct streamed_dump *dump = c->gateway.client.dump;
 	bool goes_on = status == 0 && !c->closed;
-	if (goes_on && snapshot_stream_left(dump->stream) > 0) {
-		goes_on = snapshot_stream_fetch(dump->stream, c->gateway.raft->io, after_fetch, c);
+	if (goes_on && background_stream_left(dump->stream) > 0) {
+		goes_on = background_stream_fetch(dump->stream, c->gateway.raft->io, after_fetch, c);
 	} else if (goes_on) {
 		uv_buf_t rest = { .base = buffer__cursor(&c->write, dump->gap), .len = buffer__offset(&c->write) - dump->gap };
 		goes_on = transport__write(transport, &rest, dump->done) == 0;
@@ -138,7 +138,7 @@ void streamed_dump_end(struct conn *c)
 	struct streamed_dump *dump = c->gateway.client.dump;
 	if (dump != NULL) {
 		c->gateway.client.dump = NULL;
-		snapshot_stream_close(dump->stream);
+		background_stream_close(dump->stream);
 		free(dump);
 	}
 }

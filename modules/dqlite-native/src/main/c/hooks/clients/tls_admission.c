@@ -5,12 +5,12 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/spare_descriptors.h"
+#include "hooks/statements/statement_text.h"
+#include "reader.h"
 #include "src/conn.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "reader.h"
-#include "base/spare_descriptors.h"
-#include "hooks/statements/statement_text.h"
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 

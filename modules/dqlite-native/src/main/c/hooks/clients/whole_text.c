@@ -3,9 +3,9 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "src/protocol.h"
 #include "hooks/node/node_limits.h"
 #include "rows.h"
+#include "src/protocol.h"
 
 /* The driver takes the SQLState from the beginning. The development node has the same words. */
 #define REFUSAL \

@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/shortage.h"
+#include "hooks/vfs/database_pages.h"
+#include "page_changes.h"
 #include "src/raft/log.h"
 #include "src/raft/replication.h"
 #include "src/server.h"
-#include "hooks/vfs/database_pages.h"
-#include "page_changes.h"
-#include "base/shortage.h"
 
 struct base_fetch {
 	struct raft_io_async_work work;

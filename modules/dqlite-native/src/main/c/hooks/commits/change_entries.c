@@ -5,14 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/shortage.h"
+#include "base_fetch.h"
+#include "hooks/vfs/database_pages.h"
+#include "log_format.h"
 #include "src/command.h"
 #include "src/raft/configuration.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "base_fetch.h"
-#include "hooks/vfs/database_pages.h"
-#include "log_format.h"
-#include "base/shortage.h"
 
 /* of fsm.c. It frees the two arrays of the frames. */
 struct fsm;

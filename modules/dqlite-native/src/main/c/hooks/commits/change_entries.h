@@ -12,8 +12,8 @@
 #include <stdbool.h>
 
 #include "include/dqlite.h"
-#include "storage/known_pages.h"
 #include "page_changes.h"
+#include "storage/known_pages.h"
 
 struct base_fetch;
 struct command_frames;

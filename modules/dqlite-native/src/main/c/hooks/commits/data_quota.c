@@ -3,11 +3,11 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "src/gateway.h"
-#include "src/server.h"
-#include "hooks/vfs/page_counts.h"
 #include "hooks/clients/responses.h"
 #include "hooks/statements/statement_text.h"
+#include "hooks/vfs/page_counts.h"
+#include "src/gateway.h"
+#include "src/server.h"
 
 bool data_quota_follows_disk(const struct raft *r)
 {

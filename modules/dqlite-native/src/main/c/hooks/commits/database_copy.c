@@ -1,17 +1,17 @@
 #include "database_copy.h"
 
+#include "data_quota.h"
+#include "entry_time.h"
+#include "follower.h"
+#include "hooks/clients/responses.h"
+#include "hooks/vfs/database_pages.h"
+#include "hooks/vfs/page_counts.h"
 #include "src/db.h"
 #include "src/protocol.h"
 #include "src/request.h"
 #include "src/server.h"
 #include "src/translate.h"
 #include "src/vfs.h"
-#include "data_quota.h"
-#include "hooks/vfs/database_pages.h"
-#include "entry_time.h"
-#include "follower.h"
-#include "hooks/vfs/page_counts.h"
-#include "hooks/clients/responses.h"
 
 struct pending_copy {
 	struct gateway *gateway;

@@ -3,15 +3,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "src/command.h"
-#include "src/server.h"
-#include "hooks/vfs/database_pages.h"
+#include "base/shortage.h"
 #include "entry_time.h"
 #include "follower.h"
+#include "hooks/vfs/database_pages.h"
 #include "hooks/vfs/generations.h"
 #include "large_commit.h"
+#include "src/command.h"
+#include "src/server.h"
 #include "storage/page_image.h"
-#include "base/shortage.h"
 
 static const char suffix[] = "-wal";
 

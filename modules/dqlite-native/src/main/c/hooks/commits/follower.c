@@ -1,7 +1,7 @@
 #include "follower.h"
 
-#include "src/lib/byte.h"
 #include "hooks/vfs/generations.h"
+#include "src/lib/byte.h"
 
 int follower_open(struct db *db, sqlite3 **conn)
 {

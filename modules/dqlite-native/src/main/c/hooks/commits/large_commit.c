@@ -4,16 +4,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "entry_time.h"
+#include "hooks/node/node_shortage.h"
+#include "hooks/statements/temporary_files.h"
+#include "hooks/vfs/page_counts.h"
+#include "hooks/vfs/spilled_frames.h"
 #include "src/command.h"
 #include "src/gateway.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "entry_time.h"
-#include "hooks/vfs/page_counts.h"
 #include "storage/page_file.h"
-#include "base/shortage.h"
-#include "hooks/vfs/spilled_frames.h"
-#include "hooks/statements/temporary_files.h"
 
 enum { PART_PAGES = 256, POLL_MILLISECONDS = 5, PROGRESS_SECONDS = 10 };
 

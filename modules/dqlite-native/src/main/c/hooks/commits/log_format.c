@@ -3,10 +3,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "hooks/clients/responses.h"
+#include "hooks/vfs/database_pages.h"
 #include "src/gateway.h"
 #include "src/server.h"
-#include "hooks/vfs/database_pages.h"
-#include "hooks/clients/responses.h"
 
 uint64_t log_format_of(struct dqlite_node *node)
 {

@@ -1,20 +1,15 @@
 #include "page_changes.h"
 
 #include <string.h>
-#include <xxhash.h>
 
+#include "hooks/node/node_shortage.h"
 #include "src/command.h"
-#include "base/shortage.h"
+#include "storage/page_file.h"
 
 enum { WORD = 8, PAGE_HEADER = 12, RUN_HEADER = 4, BEGINS_AS_ZEROS = 1 };
 
 /* dqlite's header of a command: its format 1, and then the type */
 static const uint64_t header = 1 | COMMAND_CHANGES << 8;
-
-uint32_t page_checksum(const void *page)
-{
-	return XXH32(page, SLOT_SIZE, 0);
-}
 
 /* Unlike dqlite's functions, these two need no alignment. */
 static char *put(char *target, size_t value, unsigned size)

@@ -33,8 +33,6 @@ struct page_changes {
 	struct cursor receipts;
 };
 
-uint32_t page_checksum(const void *page);
-
 /* Writes how a page differs from its base, or from zeros if that is NULL. Returns the size. */
 size_t page_change_encode(uint32_t number, const void *base, const void *page, char *target);
 

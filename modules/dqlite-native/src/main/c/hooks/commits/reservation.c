@@ -2,10 +2,10 @@
 
 #include <uv.h>
 
+#include "hooks/clients/responses.h"
 #include "src/gateway.h"
 #include "src/protocol.h"
 #include "src/request.h"
-#include "hooks/clients/responses.h"
 
 /* An extension of SQLITE_LOCKED. The statement was not executed. */
 enum { FAILURE_LOST_RESERVATION = 6 | 101 << 8 };

@@ -2,13 +2,13 @@
 
 #include <uv.h>
 
+#include "entry_time.h"
+#include "hooks/statements/statement_text.h"
+#include "receipts.h"
 #include "src/command.h"
 #include "src/gateway.h"
 #include "src/utils.h"
 #include "src/vfs.h"
-#include "entry_time.h"
-#include "receipts.h"
-#include "hooks/statements/statement_text.h"
 
 /* A larger commit gets an entry of its own, so that it does not delay earlier ones. */
 enum { MOST_PAGES = 256 };

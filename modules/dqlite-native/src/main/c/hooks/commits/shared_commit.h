@@ -13,9 +13,9 @@
 
 #include <stdbool.h>
 
+#include "hooks/vfs/pending_commits.h"
 #include "src/lib/queue.h"
 #include "src/raft.h"
-#include "hooks/vfs/pending_commits.h"
 
 struct db;
 struct exec;

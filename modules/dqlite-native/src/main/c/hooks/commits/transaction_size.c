@@ -4,13 +4,13 @@
 #include <limits.h>
 #include <stdio.h>
 
+#include "hooks/clients/responses.h"
+#include "hooks/node/node_limits.h"
+#include "log_format.h"
 #include "src/config.h"
 #include "src/gateway.h"
 #include "src/leader.h"
 #include "src/utils.h"
-#include "log_format.h"
-#include "hooks/node/node_limits.h"
-#include "hooks/clients/responses.h"
 
 enum { MEGABYTE = 1 << 20 };
 

@@ -5,10 +5,10 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
+#include "base/shortage.h"
 #include "src/config.h"
 #include "src/raft/uv.h"
 #include "src/raft/uv_os.h"
-#include "base/shortage.h"
 
 #define KEPT_PREFIX TMP_FILE_PREFIX "kept-"
 

@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <unistd.h>
 
+#include "base/file_io.h"
+#include "hooks/members/pulse.h"
 #include "src/raft.h"
 #include "src/raft/byte.h"
-#include "hooks/members/pulse.h"
 
 /* PART is a multiple of every size of a page and of a disk block. */
-enum { PART = 2 << 20, WRITTEN_PART = 4 * PART };
+enum { PART = 2 << 20 };
 
 static size_t part_of(size_t rest)
 {
@@ -79,42 +79,12 @@ void large_buffer_free(void *buffer)
 	free(buffer);
 }
 
-int large_buffer_store(int fd, const void *buffer, size_t size, off_t offset)
-{
-	for (size_t at = 0; at < size;) {
-		const size_t part = size - at < WRITTEN_PART ? size - at : WRITTEN_PART;
-		const ssize_t written = pwrite(fd, (const char *)buffer + at, part, offset + (off_t)at);
-		if (written < 0 && errno == EINTR) {
-			continue;
-		}
-		if (written <= 0) {
-			return written < 0 ? errno : ENOSPC;
-		}
-		/* If a full disk has made the write short, the next one says so. */
-		at += (size_t)written;
-	}
-	return 0;
-}
-
 int large_buffer_write(int fd, const void *buffer, size_t size, off_t offset, char *error)
 {
-	const int cause = large_buffer_store(fd, buffer, size, offset);
+	const int cause = file_write_all(fd, buffer, size, offset);
 	if (cause == 0) {
 		return RAFT_OK;
 	}
 	snprintf(error, RAFT_ERRMSG_BUF_SIZE, "write: %s", strerror(cause));
 	return cause == ENOSPC ? RAFT_NOSPACE : RAFT_IOERR;
-}
-
-int large_buffer_read(int fd, void *buffer, size_t size, off_t offset)
-{
-	for (size_t at = 0; at < size;) {
-		const ssize_t count = pread(fd, (char *)buffer + at, size - at, offset + (off_t)at);
-		if (count > 0) {
-			at += (size_t)count;
-		} else if (count == 0 || errno != EINTR) {
-			return count == 0 ? ENODATA : errno;
-		}
-	}
-	return 0;
 }

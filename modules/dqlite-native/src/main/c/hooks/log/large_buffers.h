@@ -24,13 +24,7 @@ void large_buffer_discard(void *buffer, size_t size);
 /* Frees what malloc has returned. */
 void large_buffer_free(void *buffer);
 
-/* Writes all of a buffer to a file, and blocks meanwhile. Returns 0 or an errno. */
-int large_buffer_store(int fd, const void *buffer, size_t size, off_t offset);
-
-/* The same for a file of the log. Returns a status of Raft, and its text in `error`. */
+/* Writes all of a buffer to a file of the log, and blocks meanwhile. Returns a status of Raft, and its text in `error`. */
 int large_buffer_write(int fd, const void *buffer, size_t size, off_t offset, char *error);
-
-/* Fills a buffer from a file, and blocks meanwhile. Returns 0 or an errno, which is ENODATA if the file is too short. */
-int large_buffer_read(int fd, void *buffer, size_t size, off_t offset);
 
 #endif

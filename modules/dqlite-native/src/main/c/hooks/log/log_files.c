@@ -3,8 +3,8 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "src/raft/uv_os.h"
 #include "large_buffers.h"
+#include "src/raft/uv_os.h"
 
 /* So many files are not filled, so that a node starts quickly. */
 enum { UNFILLED_FILES = 3 };

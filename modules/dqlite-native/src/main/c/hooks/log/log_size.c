@@ -1,8 +1,8 @@
 #include "log_size.h"
 
+#include "hooks/snapshots/snapshot_pace.h"
 #include "src/raft/log.h"
 #include "src/raft/uv_fs.h"
-#include "hooks/snapshots/snapshot_pace.h"
 
 /* It only changes when a snapshot has been written, so the thread that writes one may read it. */
 static uint64_t trailing_bytes(const struct raft *r)

@@ -2,13 +2,13 @@
 
 #include <unistd.h>
 
+#include "base/file_io.h"
+#include "kept_segments.h"
 #include "src/raft/byte.h"
 #include "src/raft/entry.h"
 #include "src/raft/uv.h"
 #include "src/raft/uv_encoding.h"
 #include "src/raft/uv_os.h"
-#include "kept_segments.h"
-#include "large_buffers.h"
 
 /* A segment is a word with its format, and batches. A batch is two checksums, a header with its entries' terms and sizes, and data. */
 enum { WORD = 8 };
@@ -30,13 +30,13 @@ static bool read_header(int file, off_t offset, uint64_t most_entries, struct ba
 		uint32_t checksums[2];
 		uint64_t count;
 	} start;
-	if (large_buffer_read(file, &start, sizeof start, offset) != 0 || start.count == 0 || byteFlip64(start.count) > most_entries) {
+	if (file_read_all(file, &start, sizeof start, offset) != 0 || start.count == 0 || byteFlip64(start.count) > most_entries) {
 		return false;
 	}
 	const size_t size = uvSizeofBatchHeader(byteFlip64(start.count));
 	*batch = (struct batch){ .data_offset = offset + WORD + (off_t)size, .data_checksum = byteFlip32(start.checksums[1]) };
 	void *header = raft_malloc(size);
-	const bool is_sound = header != NULL && large_buffer_read(file, header, size, offset + WORD) == 0 &&
+	const bool is_sound = header != NULL && file_read_all(file, header, size, offset + WORD) == 0 &&
 			      byteCrc32(header, size, 0) == byteFlip32(start.checksums[0]) &&
 			      uvDecodeBatchHeader(header, size, &batch->entries, &batch->count) == 0;
 	raft_free(header);
@@ -66,7 +66,7 @@ static bool take(struct old_entries *part, int file, const struct batch *batch, 
 	struct raft_entry *entries = raft_realloc(part->entries, (part->count + batch->count) * sizeof *entries);
 	part->entries = entries != NULL ? entries : part->entries;
 	uint8_t *data = entries != NULL ? raft_malloc(batch->data_size + 1) : NULL;
-	if (data == NULL || large_buffer_read(file, data, batch->data_size, batch->data_offset) != 0 ||
+	if (data == NULL || file_read_all(file, data, batch->data_size, batch->data_offset) != 0 ||
 	    byteCrc32(data, batch->data_size, 0) != batch->data_checksum) {
 		raft_free(data);
 		return false;

@@ -2,10 +2,10 @@
 
 #include <stdio.h>
 
+#include "large_buffers.h"
 #include "src/raft/uv.h"
 #include "src/raft/uv_writer.h"
 #include "src/server.h"
-#include "large_buffers.h"
 
 static void report(struct config *config, const char *cause)
 {

@@ -1,12 +1,12 @@
 #include "catch_up.h"
 
+#include "hooks/log/old_entries.h"
+#include "peer_link.h"
 #include "src/config.h"
 #include "src/raft/configuration.h"
 #include "src/raft/log.h"
 #include "src/raft/progress.h"
 #include "src/raft/uv.h"
-#include "hooks/log/old_entries.h"
-#include "peer_link.h"
 
 enum {
 	MESSAGE_BYTES = 2 << 20,

@@ -1,7 +1,7 @@
 #include "idle_heartbeat.h"
 
-#include "src/raft/progress.h"
 #include "peer_link.h"
+#include "src/raft/progress.h"
 
 bool idle_heartbeat_is_due(struct raft *r, unsigned i)
 {

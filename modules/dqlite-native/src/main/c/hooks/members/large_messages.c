@@ -1,9 +1,9 @@
 #include "large_messages.h"
 
-#include "src/raft/configuration.h"
-#include "src/raft/progress.h"
 #include "peer_link.h"
 #include "pulse.h"
+#include "src/raft/configuration.h"
+#include "src/raft/progress.h"
 
 /* A follower has some election timeouts, and the time of a slow disk, to confirm what has left the leader. */
 enum { LARGE_MESSAGE = 1 << 20, TIMEOUTS = 5, SLOW_DISK_BYTES_PER_MILLISECOND = 50 * 1000 };

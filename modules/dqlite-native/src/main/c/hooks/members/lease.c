@@ -2,11 +2,11 @@
 
 #include <time.h>
 
+#include "peer_link.h"
+#include "pulse.h"
 #include "src/raft.h"
 #include "src/raft/configuration.h"
 #include "src/raft/progress.h"
-#include "peer_link.h"
-#include "pulse.h"
 
 /* No log has an entry with this bit in its index. */
 #define STAMP (UINT64_C(1) << 63)

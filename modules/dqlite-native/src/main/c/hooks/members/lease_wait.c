@@ -1,10 +1,10 @@
 #include "lease_wait.h"
 
+#include "hooks/clients/hang_up.h"
 #include "src/conn.h"
 #include "src/protocol.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "hooks/clients/hang_up.h"
 
 enum {
 	LOOK_MILLISECONDS = 50,

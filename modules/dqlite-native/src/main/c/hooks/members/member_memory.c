@@ -1,9 +1,9 @@
 #include "member_memory.h"
 
+#include "hooks/node/workspace.h"
 #include "src/raft.h"
 #include "src/raft/log.h"
 #include "src/raft/progress.h"
-#include "hooks/node/workspace.h"
 
 /* Bits of the features. The lowest are left to dqlite, and catch_up.h has bit 6. In the answer to a pulse, leases have the upper half. */
 enum { BUSY = 1 << 4, ON_DISK = 1 << 5, SETTLED = 1 << 7, SHIFT = 8, DISK_SHIFT = 32, UNLIMITED = 0xffffff };

@@ -5,8 +5,8 @@
 
 #include <stddef.h>
 
-#include "peer_link.h"
 #include "hooks/clients/tls_link.h"
+#include "peer_link.h"
 
 uv_stream_t *peer_link(struct raft_io *io, raft_id id, const char *address)
 {

@@ -1,9 +1,9 @@
 #include "pulse.h"
 
+#include "peer_link.h"
 #include "src/raft.h"
 #include "src/raft/flags.h"
 #include "src/raft/uv.h"
-#include "peer_link.h"
 
 enum { BYTES_BETWEEN_LOOKS = 256 * 1024 };
 

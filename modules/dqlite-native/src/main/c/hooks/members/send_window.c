@@ -1,10 +1,10 @@
 #include "send_window.h"
 
+#include "hooks/snapshots/snapshot_pace.h"
+#include "peer_link.h"
 #include "src/raft/log.h"
 #include "src/raft/progress.h"
 #include "src/raft/uv.h"
-#include "peer_link.h"
-#include "hooks/snapshots/snapshot_pace.h"
 
 enum { PART_OF_LOG = 8 };
 

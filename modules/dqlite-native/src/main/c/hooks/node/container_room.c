@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "src/server.h"
 #include "base/freed_pages.h"
+#include "src/server.h"
 
 /* A container also counts the running code and the kernel's memory, and a large commit has buffers beside its pages. */
 enum { MARGIN = 32 << 20 };

@@ -3,13 +3,14 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include "hooks/snapshots/paged_fsm.h"
 #include "src/raft/configuration.h"
 #include "src/raft/log.h"
 #include "src/raft/membership.h"
 #include "src/raft/uv.h"
 #include "src/server.h"
-#include "hooks/snapshots/paged_fsm.h"
 #include "storage/snapshot_file.h"
+#include "storage/snapshot_stream.h"
 
 /* of raft/uv_snapshot.c */
 void formatSnapshotMetaHeader(void *header, raft_index index, const struct raft_buffer *content);

@@ -5,9 +5,9 @@
 #include <sys/statvfs.h>
 #include <sys/vfs.h>
 
+#include "hooks/statements/temporary_files.h"
 #include "src/server.h"
 #include "storage/page_file.h"
-#include "hooks/statements/temporary_files.h"
 
 enum { COPIES = 3, PART_FOR_COMMITS = 16, STAT_BLOCK = 512, NEXT_SEGMENT = 8 << 20 };
 

@@ -2,19 +2,19 @@
 
 #include <inttypes.h>
 
+#include "base/freed_pages.h"
+#include "hooks/clients/hang_up.h"
+#include "hooks/clients/streamed_dump.h"
+#include "hooks/commits/large_commit.h"
+#include "hooks/members/catch_up.h"
+#include "hooks/statements/page_cache.h"
+#include "hooks/statements/temporary_files.h"
+#include "hooks/vfs/file_state.h"
+#include "hooks/vfs/generations.h"
+#include "hooks/vfs/page_counts.h"
 #include "src/conn.h"
 #include "src/server.h"
 #include "src/utils.h"
-#include "hooks/members/catch_up.h"
-#include "hooks/vfs/file_state.h"
-#include "base/freed_pages.h"
-#include "hooks/vfs/generations.h"
-#include "hooks/clients/hang_up.h"
-#include "hooks/commits/large_commit.h"
-#include "hooks/statements/page_cache.h"
-#include "hooks/vfs/page_counts.h"
-#include "hooks/clients/streamed_dump.h"
-#include "hooks/statements/temporary_files.h"
 
 enum {
 	INTERVAL_MILLISECONDS = 100,

@@ -1,12 +1,12 @@
 #include "workspace.h"
 
+#include "hooks/clients/client_buffers.h"
+#include "hooks/clients/streamed_dump.h"
+#include "hooks/commits/log_format.h"
+#include "hooks/statements/temporary_files.h"
+#include "hooks/vfs/page_counts.h"
 #include "src/conn.h"
 #include "src/server.h"
-#include "hooks/clients/client_buffers.h"
-#include "hooks/commits/log_format.h"
-#include "hooks/vfs/page_counts.h"
-#include "hooks/clients/streamed_dump.h"
-#include "hooks/statements/temporary_files.h"
 
 enum {
 	MEGABYTE = 1 << 20,

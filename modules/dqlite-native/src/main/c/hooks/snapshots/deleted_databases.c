@@ -2,10 +2,10 @@
 
 #include <string.h>
 
+#include "hooks/commits/follower.h"
+#include "hooks/vfs/database_pages.h"
 #include "src/raft.h"
 #include "src/vfs.h"
-#include "hooks/vfs/database_pages.h"
-#include "hooks/commits/follower.h"
 
 /* From SQLite's file format */
 enum { HEADER_SIZE = 100, TABLE_LEAF = 0x0d, CONTENT_START_OFFSET = 5 };

@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "snapshot_store.h"
 #include "src/raft.h"
 #include "src/raft/convert.h"
-#include "snapshot_store.h"
 
 static void explain(struct raft *r, uint64_t index, const char *step)
 {

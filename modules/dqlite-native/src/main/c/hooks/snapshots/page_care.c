@@ -3,12 +3,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "hooks/clients/responses.h"
+#include "hooks/node/container_room.h"
 #include "src/gateway.h"
 #include "src/raft/configuration.h"
 #include "src/server.h"
-#include "hooks/node/container_room.h"
 #include "storage/page_image.h"
-#include "hooks/clients/responses.h"
 
 /* A step is followed by a pause of four times its length, so the scrub takes at most a fifth of the disk's time. */
 enum { PAUSE_PER_STEP = 4, MILLISECONDS_BETWEEN_PASSES = 24 * 60 * 60 * 1000 };

@@ -2,14 +2,14 @@
 
 #include <stdlib.h>
 
-#include "src/server.h"
-#include "src/utils.h"
+#include "base/shortage.h"
+#include "deleted_databases.h"
 #include "hooks/commits/database_copy.h"
 #include "hooks/vfs/database_pages.h"
-#include "deleted_databases.h"
-#include "storage/page_image.h"
-#include "base/shortage.h"
 #include "snapshot_check.h"
+#include "src/server.h"
+#include "src/utils.h"
+#include "storage/page_image.h"
 
 struct page_image *paged_fsm_image(struct dqlite_node *node)
 {

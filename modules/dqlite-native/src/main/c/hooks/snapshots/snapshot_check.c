@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "src/registry.h"
 #include "hooks/vfs/database_locks.h"
+#include "src/registry.h"
 
 /* Such as "NULL value in t.c". The value of a generated column is computed again, and may differ now. */
 static bool is_about_a_value(const char *finding)

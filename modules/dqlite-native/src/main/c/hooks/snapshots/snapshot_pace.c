@@ -1,10 +1,10 @@
 #include "snapshot_pace.h"
 
+#include "base/freed_pages.h"
 #include "src/raft.h"
 #include "src/raft/log.h"
 #include "src/raft/uv.h"
 #include "src/server.h"
-#include "base/freed_pages.h"
 
 /* of raft/replication.c */
 bool shouldTakeSnapshot(struct raft *r);

@@ -2,10 +2,10 @@
 
 #include <stdio.h>
 
+#include "hooks/clients/responses.h"
 #include "src/raft/log.h"
 #include "src/raft/uv.h"
 #include "src/server.h"
-#include "hooks/clients/responses.h"
 
 /* of raft/convert.c */
 void convertInitialBarrierCb(struct raft_barrier *request, int status);

@@ -6,9 +6,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "background_stream.h"
+#include "base/shortage.h"
 #include "src/raft/uv.h"
 #include "src/server.h"
-#include "base/shortage.h"
 #include "storage/snapshot_file.h"
 
 struct kept_snapshot {
@@ -119,7 +120,7 @@ int snapshot_store_open(struct uv *uv)
 	return rv;
 }
 
-int snapshot_store_get(struct uv *uv, const char *name, struct snapshot_stream **stream, struct raft_buffer *content, char *error)
+int snapshot_store_get(struct uv *uv, const char *name, struct background_stream **stream, struct raft_buffer *content, char *error)
 {
 	*content = (struct raft_buffer){ 0 };
 	if (stream == NULL && !uv->node_config->is_starting) {
@@ -133,7 +134,7 @@ int snapshot_store_get(struct uv *uv, const char *name, struct snapshot_stream *
 	}
 	content->len = page_image_size(image, WHOLE_SNAPSHOT);
 	if (stream != NULL) {
-		*stream = snapshot_stream_open(image, true);
+		*stream = background_stream_open(image, true);
 	} else {
 		content->base = image;
 	}

@@ -16,11 +16,11 @@
 
 #include "include/dqlite.h"
 
+struct background_stream;
 struct page_file;
 struct page_image;
 struct raft_buffer;
 struct raft_snapshot;
-struct snapshot_stream;
 struct uv;
 
 struct snapshot_store {
@@ -39,7 +39,7 @@ void snapshot_store_close(struct snapshot_store *store);
 int snapshot_store_open(struct uv *uv);
 
 /* Gives Raft a snapshot: as a stream for a follower, or else for the start. */
-int snapshot_store_get(struct uv *uv, const char *name, struct snapshot_stream **stream, struct raft_buffer *content, char *error);
+int snapshot_store_get(struct uv *uv, const char *name, struct background_stream **stream, struct raft_buffer *content, char *error);
 
 /* Writes the changed pages of a snapshot, and then its file. */
 int snapshot_store_put(struct uv *uv, const char *name, const struct raft_snapshot *snapshot, char *error);

@@ -51,8 +51,8 @@ static bool streamed_send_continues(struct uvSend *send, int *status)
 	if (*status == 0 && c->stream == NULL) {
 		*status = UV_ECANCELED;
 	}
-	if (*status == 0 && snapshot_stream_left(send->snapshot) > 0) {
-		if (snapshot_stream_fetch(send->snapshot, c->uv->io, streamed_send_after_fetch, send)) {
+	if (*status == 0 && background_stream_left(send->snapshot) > 0) {
+		if (background_stream_fetch(send->snapshot, c->uv->io, streamed_send_after_fetch, send)) {
 			c->fetching = send;
 			return true;
 		}

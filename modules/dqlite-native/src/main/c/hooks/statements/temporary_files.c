@@ -10,15 +10,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "src/gateway.h"
-#include "src/server.h"
-#include "cold_reads.h"
+#include "base/file_io.h"
 #include "base/freed_pages.h"
-#include "hooks/log/large_buffers.h"
-#include "storage/page_file.h"
-#include "hooks/clients/responses.h"
 #include "base/shortage.h"
 #include "base/spare_descriptors.h"
+#include "cold_reads.h"
+#include "hooks/clients/responses.h"
+#include "src/gateway.h"
+#include "src/server.h"
+#include "storage/page_file.h"
 
 /* The disk gets a file, and gets its space back, in portions. A burst of gigabytes would hold up the writes of the log. */
 enum { BLOCK = 64 << 10, PORTION = 16 << 20 };
@@ -171,7 +171,7 @@ int temporary_file_write(struct temporary_file *file, const void *bytes, size_t 
 		return 0;
 	}
 	cold_reads_note();
-	return large_buffer_store(file->fd, (const uint8_t *)bytes + at, size - at, (off_t)(offset + at));
+	return file_write_all(file->fd, (const uint8_t *)bytes + at, size - at, (off_t)(offset + at));
 }
 
 int temporary_file_read(struct temporary_file *file, void *bytes, size_t size, uint64_t offset)
@@ -185,7 +185,7 @@ int temporary_file_read(struct temporary_file *file, void *bytes, size_t size, u
 		return 0;
 	}
 	cold_reads_note();
-	return statement_run_breaks_off() ? EAGAIN : large_buffer_read(file->fd, (uint8_t *)bytes + at, size - at, (off_t)(offset + at));
+	return statement_run_breaks_off() ? EAGAIN : file_read_all(file->fd, (uint8_t *)bytes + at, size - at, (off_t)(offset + at));
 }
 
 void temporary_file_drop_before(struct temporary_file *file, uint64_t offset)

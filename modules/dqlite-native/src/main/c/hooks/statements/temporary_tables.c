@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "hooks/clients/responses.h"
 #include "src/gateway.h"
 #include "src/leader.h"
-#include "hooks/clients/responses.h"
 #include "temporary_files.h"
 
 enum { MEGABYTE = 1 << 20, PAGE = 4096 };

@@ -3,8 +3,8 @@
 
 /* Keeps the main file of a database in a page_table. It becomes a part of vfs.c, where the fields of a database are known. */
 
-#include "hooks/statements/cold_reads.h"
 #include "database_pages.h"
+#include "hooks/statements/cold_reads.h"
 
 /* Other threads ask for the size without a lock of SQLite. */
 static void database_pages_publish_size(struct vfsDatabase *d)

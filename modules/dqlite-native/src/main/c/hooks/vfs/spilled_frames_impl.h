@@ -10,8 +10,8 @@
 
 #include <xxhash.h>
 
-#include "spilled_frames.h"
 #include "hooks/statements/temporary_files.h"
+#include "spilled_frames.h"
 
 struct spilled_frame {
 	uint32_t number;
