@@ -52,6 +52,7 @@ engine_files() (
 engine_flags() {
 	echo "-include $1/tag.h -DHAVE_LINUX_AIO_ABI_H -DLZ4_AVAILABLE -DLZ4_ENABLED -DRAFT_API=" \
 		"-I$1/dqlite -I$1/dqlite/src -I$1/dqlite/include -I$1/dqlite/src/dqlite4j -isystem $1/libraries/include"
+	[ "$kind" != sanitized ] || echo -DCHECKED_BUILD
 }
 
 # Compiles the files of dqlite that the standard input names.

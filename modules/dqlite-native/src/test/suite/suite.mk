@@ -2,7 +2,7 @@
 
 CC = $(ARCHITECTURE)-cc
 CFLAGS = -std=gnu17 -O0 -g1 -w -pipe -fno-strict-aliasing -MMD -MP -D_GNU_SOURCE -DHAVE_LINUX_AIO_ABI_H -DLZ4_AVAILABLE \
-	-DLZ4_ENABLED -DDQLITE_VERSION_BUILD_TAG='""' -DMUNIT_TEST_NAME_LEN=60 -Isource -iquote source/src -Isource/include \
+	-DLZ4_ENABLED -DCHECKED_BUILD -DDQLITE_VERSION_BUILD_TAG='""' -DMUNIT_TEST_NAME_LEN=60 -Isource -iquote source/src -Isource/include \
 	-Isource/src/dqlite4j -isystem work/libraries/include
 
 # The words that dqlite's Makefile.am gives to one of its variables

@@ -15,9 +15,7 @@
 
 #include "base/file_io.h"
 #include "base/shortage.h"
-
-/* In place of a number of users. A slot that has had too many to count stays in use until the next start. */
-enum { COUNTLESS = 0xfffe, HOLE = 0xffff };
+#include "rules.h"
 
 enum {
 	COUNTERS_AT_ONCE = 1 << 16,
@@ -29,6 +27,8 @@ enum {
 	/* RWF_NOWAIT, which the headers of musl lack */
 	WITHOUT_WAITING = 8,
 };
+
+static _Thread_local const struct page_file *locked_file;
 
 static off_t offset_of(uint32_t slot)
 {
@@ -60,11 +60,15 @@ void page_file_init(struct page_file *file)
 	*file = (struct page_file){ .fd = -1, .direct_fd = -1 };
 	pthread_mutex_init(&file->writing, NULL);
 	pthread_mutex_init(&file->mutex, NULL);
+	queue_init(&file->all_chunks);
 	queue_init(&file->unsettled_chunks);
+	queue_init(&file->durable_pages);
 }
 
 void page_file_close(struct page_file *file)
 {
+	CHECK_RULE(8, queue_empty(&file->all_chunks) && queue_empty(&file->durable_pages));
+	CHECK_RULE(1, file->lent == 0);
 	if (file->fd >= 0) {
 		close(file->fd);
 	}
@@ -99,8 +103,29 @@ int page_file_open(struct page_file *file, const char *directory, uint64_t room)
 	return 0;
 }
 
+bool page_file_is_locked(const struct page_file *file)
+{
+	return locked_file == file;
+}
+
+/* Comes before the call of the mutex, so that a second lock fails and does not hang. */
+static void note_lock(const struct page_file *before, const struct page_file *after)
+{
+	if (IS_CHECKED_BUILD) {
+		CHECK_RULE(10, locked_file == before);
+		locked_file = after;
+	}
+}
+
+static void lock_writing(struct page_file *file)
+{
+	CHECK_RULE(10, !page_file_is_locked(file));
+	pthread_mutex_lock(&file->writing);
+}
+
 void page_file_lock(struct page_file *file)
 {
+	note_lock(NULL, file);
 	if (pthread_mutex_trylock(&file->mutex) != 0) {
 		file->waiting++;
 		pthread_mutex_lock(&file->mutex);
@@ -110,6 +135,7 @@ void page_file_lock(struct page_file *file)
 
 void page_file_lock_last(struct page_file *file)
 {
+	note_lock(NULL, file);
 	for (int i = 0; i < MOST_YIELDS && file->waiting > 0; i++) {
 		sched_yield();
 	}
@@ -118,11 +144,21 @@ void page_file_lock_last(struct page_file *file)
 
 void page_file_unlock(struct page_file *file)
 {
+	note_lock(file, NULL);
 	pthread_mutex_unlock(&file->mutex);
 }
 
-void page_file_hold(struct page_file *file, slot_ref ref)
+bool page_file_is_in_use(const struct page_file *file, slot_ref ref)
 {
+	CHECK_RULE(10, page_file_is_locked(file));
+	const uint32_t slot = slot_of(ref);
+	return (ref & 1) != 0 && slot < file->slots && file->users[slot] != 0 && file->users[slot] != HOLE;
+}
+
+void page_file_claim(struct page_file *file, slot_ref ref)
+{
+	CHECK_RULE(10, page_file_is_locked(file));
+	ASSERT_RULE(2, (ref & 1) != 0 && slot_of(ref) < file->slots);
 	uint16_t *users = &file->users[slot_of(ref)];
 	if (*users == HOLE) {
 		file->holes--;
@@ -133,8 +169,15 @@ void page_file_hold(struct page_file *file, slot_ref ref)
 	}
 }
 
+void page_file_hold(struct page_file *file, slot_ref ref)
+{
+	ASSERT_RULE(2, page_file_is_in_use(file, ref));
+	page_file_claim(file, ref);
+}
+
 void page_file_release(struct page_file *file, slot_ref ref)
 {
+	ASSERT_RULE(1, page_file_is_in_use(file, ref));
 	const uint32_t slot = slot_of(ref);
 	if (file->users[slot] != COUNTLESS && --file->users[slot] == 0) {
 		file->used--;
@@ -142,6 +185,19 @@ void page_file_release(struct page_file *file, slot_ref ref)
 		file->damaged = file->damaged != ref ? file->damaged : 0;
 		slot_cache_drop(&file->cache, slot);
 	}
+}
+
+void page_file_borrow(struct page_file *file, slot_ref ref)
+{
+	page_file_hold(file, ref);
+	file->lent++;
+}
+
+void page_file_give_back(struct page_file *file, slot_ref ref)
+{
+	CHECK_RULE(1, file->lent > 0);
+	page_file_release(file, ref);
+	file->lent--;
 }
 
 static uint32_t find_free_slot(struct page_file *file)
@@ -165,12 +221,15 @@ int page_file_write(struct page_file *file, const uint8_t *pages, unsigned count
 	for (unsigned i = 0; i < count; i++) {
 		refs[i] = ref_to(0, pages + (size_t)i * SLOT_SIZE);
 	}
-	pthread_mutex_lock(&file->writing);
+	lock_writing(file);
 	page_file_lock(file);
 	for (unsigned i = 0; i < count; i++) {
 		refs[i] |= find_free_slot(file) << 1;
-		page_file_hold(file, refs[i]);
+		ASSERT_RULE(3, !page_file_is_in_use(file, refs[i]));
+		ASSERT_RULE(4, slot_cache_get(&file->cache, slot_of(refs[i]), false) == NULL);
+		page_file_claim(file, refs[i]);
 	}
+	file->lent += count;
 	page_file_unlock(file);
 	int error = 0;
 	for (unsigned i = 0, run; error == 0 && i < count; i += run) {
@@ -181,7 +240,7 @@ int page_file_write(struct page_file *file, const uint8_t *pages, unsigned count
 	if (error != 0) {
 		page_file_lock(file);
 		for (unsigned i = 0; i < count; i++) {
-			page_file_release(file, refs[i]);
+			page_file_give_back(file, refs[i]);
 		}
 		page_file_unlock(file);
 	}
@@ -190,7 +249,7 @@ int page_file_write(struct page_file *file, const uint8_t *pages, unsigned count
 
 int page_file_sync(struct page_file *file, unsigned failed_syncs)
 {
-	pthread_mutex_lock(&file->writing);
+	lock_writing(file);
 	int error = file->failed_syncs != failed_syncs ? EIO : 0;
 	if (error == 0 && fdatasync(file->fd) != 0) {
 		error = errno;
@@ -221,6 +280,7 @@ static int read_checked(int fd, slot_ref ref, void *page)
 
 int page_file_read(struct page_file *file, slot_ref ref, void *page, bool may_wait)
 {
+	CHECK_RULE(10, !page_file_is_locked(file));
 	if (!may_wait) {
 		/* A file system that refuses the flag is like one that has nothing in its cache. */
 		const struct iovec target = { page, SLOT_SIZE };
@@ -236,6 +296,7 @@ int page_file_read(struct page_file *file, slot_ref ref, void *page, bool may_wa
 
 void page_file_read_ahead(struct page_file *file, const slot_ref refs[], unsigned count)
 {
+	CHECK_RULE(10, !page_file_is_locked(file));
 	for (unsigned i = 0, run; i < count; i += run) {
 		run = run_of(refs + i, count - i);
 		posix_fadvise(file->fd, offset_of(slot_of(refs[i])), offset_of(run), POSIX_FADV_WILLNEED);
@@ -244,6 +305,7 @@ void page_file_read_ahead(struct page_file *file, const slot_ref refs[], unsigne
 
 void page_file_verify(struct page_file *file, const slot_ref refs[], unsigned count, uint8_t *pages, int errors[])
 {
+	CHECK_RULE(10, !page_file_is_locked(file));
 	for (unsigned i = 0; i < count;) {
 		const unsigned run = run_of(refs + i, count - i);
 		const int error =
@@ -299,7 +361,7 @@ void page_file_trim(struct page_file *file)
 	uint32_t end = UINT32_MAX;
 	uint32_t count = 1;
 	for (int i = 0; i < HOLES_AT_ONCE && count > 0; i++) {
-		pthread_mutex_lock(&file->writing);
+		lock_writing(file);
 		count = mark_hole(file, &end);
 		if (count > 0) {
 			/* If this fails, the slots keep their space until they are used again. */

@@ -6,6 +6,7 @@
  * The file has no header and no list of free slots: a start counts the users again, from the tables of the snapshots.
  *
  * The lock guards all that is in memory, the tables of page_table.h too. Nobody holds it during a call to the disk.
+ * rules.h has all rules.
  */
 
 #include <pthread.h>
@@ -28,6 +29,9 @@ static inline uint32_t slot_of(slot_ref ref)
 
 uint32_t page_checksum(const void *page);
 
+/* In place of a number of users. A slot that has had too many to count stays in use until the next start. */
+enum { COUNTLESS = 0xfffe, HOLE = 0xffff };
+
 struct page_file_meters {
 	uint64_t used_bytes;  /* of slots that have users */
 	uint64_t cache_bytes; /* of pages in the cache */
@@ -45,6 +49,7 @@ struct page_file {
 
 	pthread_mutex_t writing; /* is held while free slots are written or returned, and during a sync */
 	atomic_uint failed_syncs;
+	atomic_bool is_storing_pages;
 
 	pthread_mutex_t mutex;
 	atomic_uint waiting; /* for the mutex */
@@ -53,10 +58,13 @@ struct page_file {
 	uint32_t used;
 	uint32_t holes;       /* free slots that take no space */
 	uint32_t lowest_free; /* none before it is free */
+	uint64_t lent;        /* uses by threads, which no table has */
 	struct slot_cache cache;
 	uint64_t room; /* bytes for the cache and the tables */
 	uint64_t chunks;
+	queue all_chunks;
 	queue unsettled_chunks; /* those with pages in memory */
+	queue durable_pages;    /* that are still in memory */
 	uint64_t hits;
 	uint64_t misses;
 	slot_ref damaged;
@@ -76,11 +84,22 @@ void page_file_unlock(struct page_file *file);
 /* For long work in many steps, which would otherwise take the lock again before a waiting thread has woken up */
 void page_file_lock_last(struct page_file *file);
 
-/* These two need the lock. */
+/* Whether this thread holds the lock. Only a checked build knows that. */
+bool page_file_is_locked(const struct page_file *file);
+
+/* Needs the lock. */
+bool page_file_is_in_use(const struct page_file *file, slot_ref ref);
+
+/* These need the lock, and add or remove a user that is a page, a chunk or an entry. Only for the first may the slot be free. */
+void page_file_claim(struct page_file *file, slot_ref ref);
 void page_file_hold(struct page_file *file, slot_ref ref);
 void page_file_release(struct page_file *file, slot_ref ref);
 
-/* Writes adjoining pages to free slots, of which the caller becomes the user unless this fails. */
+/* The same for a thread that keeps a slot for a while without a table */
+void page_file_borrow(struct page_file *file, slot_ref ref);
+void page_file_give_back(struct page_file *file, slot_ref ref);
+
+/* Writes adjoining pages to free slots, which the caller has then borrowed unless this fails. */
 int page_file_write(struct page_file *file, const uint8_t *pages, unsigned count, slot_ref refs[]);
 
 /*

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/shortage.h"
+#include "recount.h"
+#include "rules.h"
 
 enum { WORD = 8, BATCH = 64 };
 
@@ -31,6 +33,7 @@ struct page_image *page_image_share(struct page_image *image)
 
 void page_image_release(struct page_image *image)
 {
+	ASSERT_RULE(8, image == NULL || image->users > 0);
 	if (image != NULL && --image->users == 0) {
 		for (size_t i = 0; i < image->count; i++) {
 			page_table_resize(&image->databases[i].table, 0);
@@ -97,6 +100,7 @@ static void take_chunk(struct writer *writer, struct chunk *chunk)
 	slot_ref refs[CHUNK_PAGES];
 	for (unsigned i = 0; i < CHUNK_PAGES; i++) {
 		const struct page *page = page_in(chunk->entries[i]);
+		ASSERT_RULE(6, page == NULL || (page->stored & 1) != 0);
 		refs[i] = htole64(page != NULL ? page->stored : chunk->entries[i]);
 	}
 	take(writer, &chunk->stored, refs);
@@ -128,31 +132,48 @@ static bool has_pages_in_memory(const struct page_image *image)
 	return false;
 }
 
+/* The first places of a writer are those of pages, and the others those of chunks. */
+static void end_writing(struct writer *writer, size_t pages, bool is_durable)
+{
+	page_file_lock(writer->file);
+	for (size_t i = 0; i < writer->taken; i++) {
+		slot_ref *place = writer->places[i];
+		const slot_ref ref = *place;
+		if (!is_durable) {
+			*place = 0;
+		} else if (i < pages) {
+			page_set_durable(writer->file, QUEUE_DATA(place, struct page, stored));
+		} else {
+			chunk_set_durable(writer->file, QUEUE_DATA(place, struct chunk, stored));
+		}
+		if (ref != 0) {
+			page_file_give_back(writer->file, ref);
+		}
+	}
+	page_file_unlock(writer->file);
+	free(writer->places);
+	free(writer);
+}
+
 int page_image_store(struct page_image *image, unsigned failed_syncs)
 {
+	const bool has_pages = has_pages_in_memory(image);
+	const bool overlaps = has_pages && atomic_exchange(&image->file->is_storing_pages, true);
+	ASSERT_RULE(7, !overlaps);
 	struct writer *writer = awaited_calloc(sizeof *writer);
 	writer->file = image->file;
 	for_changed_chunks(image, writer, take_pages);
 	const size_t pages = writer->taken;
 	for_changed_chunks(image, writer, take_chunk);
 	const int error = writer->error != 0 ? writer->error : page_file_sync(image->file, failed_syncs);
-
-	page_file_lock(image->file);
-	for (size_t i = 0; i < writer->taken; i++) {
-		slot_ref *place = writer->places[i];
-		if (error == 0 && i < pages) {
-			((struct page *)(void *)((char *)place - offsetof(struct page, stored)))->is_durable = true;
-		} else if (error != 0 && *place != 0) {
-			page_file_release(image->file, *place);
-			*place = 0;
+	end_writing(writer, pages, error == 0);
+	if (has_pages) {
+		if (error == 0) {
+			page_tables_settle(image->file);
 		}
+		image->file->is_storing_pages = false;
 	}
-	page_file_unlock(image->file);
-	free(writer->places);
-	free(writer);
-	if (error == 0 && has_pages_in_memory(image)) {
-		page_tables_settle(image->file);
-	}
+	recount_slots(image->file);
 	return error;
 }
 
@@ -202,6 +223,7 @@ uint8_t *page_image_encode(const struct page_image *image)
 		const struct page_table *table = &image->databases[i].table;
 		end = page_image_put_name(&image->databases[i], PAGED_SNAPSHOT, end);
 		for (uint32_t j = 0; j < chunks_for(table->count); j++) {
+			ASSERT_RULE(6, table->chunks[j]->is_durable);
 			end = put_word(end, table->chunks[j]->stored);
 		}
 	}

@@ -8,6 +8,7 @@
 
 #include "base/freed_pages.h"
 #include "base/shortage.h"
+#include "rules.h"
 
 enum { SETTLED_AT_ONCE = 32 };
 
@@ -30,8 +31,12 @@ static struct page *page_with(const void *content, uint32_t size)
 
 static void drop_page(struct page_file *file, struct page *page)
 {
+	CHECK_RULE(10, page_file_is_locked(file));
+	ASSERT_RULE(8, page == NULL || page->users > 0);
 	if (page != NULL && --page->users == 0) {
-		if (page->stored != 0) {
+		ASSERT_RULE(6, page->is_durable == (page->stored != 0));
+		if (page->is_durable) {
+			queue_remove(&page->among_durable);
 			page_file_release(file, page->stored);
 		}
 		sqlite3_free(page->content);
@@ -46,8 +51,24 @@ void page_release(struct page_file *file, struct page *page)
 	page_file_unlock(file);
 }
 
+void page_set_durable(struct page_file *file, struct page *page)
+{
+	ASSERT_RULE(7, !page->is_durable);
+	page_file_hold(file, page->stored);
+	page->is_durable = true;
+	queue_insert_tail(&file->durable_pages, &page->among_durable);
+}
+
+void chunk_set_durable(struct page_file *file, struct chunk *chunk)
+{
+	ASSERT_RULE(7, !chunk->is_durable);
+	page_file_hold(file, chunk->stored);
+	chunk->is_durable = true;
+}
+
 static void set_entry(struct page_file *file, struct chunk *chunk, unsigned i, uint64_t entry)
 {
+	CHECK_RULE(10, page_file_is_locked(file));
 	const uint64_t old = chunk->entries[i];
 	chunk->entries[i] = entry;
 	if (page_in(entry) != NULL) {
@@ -74,6 +95,7 @@ static struct chunk *create_chunk(struct page_file *file, const uint64_t *entrie
 	struct chunk *chunk = awaited_calloc(sizeof *chunk);
 	chunk->users = 1;
 	file->chunks++;
+	queue_insert_tail(&file->all_chunks, &chunk->among_all);
 	for (unsigned i = 0; entries != NULL && i < CHUNK_PAGES; i++) {
 		set_entry(file, chunk, i, entries[i]);
 	}
@@ -82,31 +104,37 @@ static struct chunk *create_chunk(struct page_file *file, const uint64_t *entrie
 
 static void forget_slot(struct page_file *file, struct chunk *chunk)
 {
-	if (chunk->stored != 0) {
+	ASSERT_RULE(6, chunk->is_durable == (chunk->stored != 0));
+	if (chunk->is_durable) {
 		page_file_release(file, chunk->stored);
 		chunk->stored = 0;
+		chunk->is_durable = false;
 	}
 }
 
 static void drop_chunk(struct page_file *file, struct chunk *chunk)
 {
+	ASSERT_RULE(8, chunk->users > 0);
 	if (--chunk->users == 0) {
 		for (unsigned i = 0; i < CHUNK_PAGES; i++) {
 			set_entry(file, chunk, i, 0);
 		}
 		forget_slot(file, chunk);
 		file->chunks--;
+		queue_remove(&chunk->among_all);
 		free(chunk);
 	}
 }
 
 static uint64_t entry_of(const struct page_table *table, uint32_t number)
 {
+	ASSERT_RULE(9, number >= 1 && number <= table->count);
 	return table->chunks[(number - 1) / CHUNK_PAGES]->entries[(number - 1) % CHUNK_PAGES];
 }
 
 static void change(struct page_table *table, uint32_t number, uint64_t entry)
 {
+	const uint64_t old = entry_of(table, number);
 	struct chunk **chunk = &table->chunks[(number - 1) / CHUNK_PAGES];
 	if ((*chunk)->users > 1) {
 		(*chunk)->users--;
@@ -114,8 +142,8 @@ static void change(struct page_table *table, uint32_t number, uint64_t entry)
 	}
 	forget_slot(table->file, *chunk);
 	/* Snapshots keep the old slot for a while, but hardly read it. */
-	if ((entry_of(table, number) & 1) != 0) {
-		slot_cache_drop(&table->file->cache, slot_of(entry_of(table, number)));
+	if ((old & 1) != 0) {
+		slot_cache_drop(&table->file->cache, slot_of(old));
 	}
 	set_entry(table->file, *chunk, (number - 1) % CHUNK_PAGES, entry);
 }
@@ -144,6 +172,7 @@ struct page_table page_table_copy(const struct page_table *table)
 {
 	struct page_table copy = *table;
 	if (table->count > 0) {
+		ASSERT_RULE(9, table->first != NULL);
 		copy.chunks = awaited_calloc(chunks_for(table->count) * sizeof *copy.chunks);
 		page_file_lock(table->file);
 		for (uint32_t i = 0; i < chunks_for(table->count); i++) {
@@ -206,7 +235,7 @@ void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref r
 	page_file_lock_last(table->file);
 	grow(table, number);
 	change(table, number, ref);
-	page_file_release(table->file, ref);
+	page_file_give_back(table->file, ref);
 	slot_cache_put(&table->file->cache, slot_of(ref), content, false);
 	if (number == 1) {
 		replace_first(table, page_with(content, SLOT_SIZE));
@@ -232,6 +261,21 @@ static int read_entries(struct page_file *file, slot_ref ref, uint64_t *entries)
 	return error;
 }
 
+static struct chunk *claim_chunk(struct page_file *file, slot_ref ref, const uint64_t *entries)
+{
+	struct chunk *chunk = create_chunk(file, NULL);
+	for (unsigned i = 0; i < CHUNK_PAGES; i++) {
+		chunk->entries[i] = entries[i];
+		if (entries[i] != 0) {
+			page_file_claim(file, entries[i]);
+		}
+	}
+	page_file_claim(file, ref);
+	chunk->stored = ref;
+	chunk->is_durable = true;
+	return chunk;
+}
+
 int page_table_load_chunk(struct page_table *table, uint32_t count, slot_ref ref, struct chunk *twin)
 {
 	struct page_file *file = table->file;
@@ -248,9 +292,7 @@ int page_table_load_chunk(struct page_table *table, uint32_t count, slot_ref ref
 	if (twin != NULL) {
 		twin->users++;
 	} else {
-		twin = create_chunk(file, entries);
-		twin->stored = ref;
-		page_file_hold(file, ref);
+		twin = claim_chunk(file, ref, entries);
 	}
 	if (table->count == 0) {
 		replace_first(table, page_with(first, SLOT_SIZE));
@@ -263,6 +305,7 @@ int page_table_load_chunk(struct page_table *table, uint32_t count, slot_ref ref
 
 slot_ref page_table_slot(const struct page_table *table, uint32_t number)
 {
+	CHECK_RULE(10, page_file_is_locked(table->file));
 	return number > 1 && number <= table->count && page_in(entry_of(table, number)) == NULL ? entry_of(table, number) : 0;
 }
 
@@ -273,6 +316,7 @@ static const void *in_memory(const struct page_table *table, uint32_t number, bo
 	if (page_in(entry) != NULL) {
 		return page_in(entry)->content;
 	}
+	ASSERT_RULE(4, entry == 0 || page_file_is_in_use(table->file, entry));
 	return entry == 0 ? zeros : slot_cache_get(&table->file->cache, slot_of(entry), counts_as_use);
 }
 
@@ -293,6 +337,7 @@ int page_table_read(const struct page_table *table, uint32_t number, void *conte
 	const int error = page_file_read(file, ref, content, how != READ_IF_QUICK);
 	if (error == 0 && how != READ_ONCE) {
 		page_file_lock(file);
+		ASSERT_RULE(4, page_file_is_in_use(file, ref));
 		file->misses++;
 		file->damaged = file->damaged != ref ? file->damaged : 0;
 		slot_cache_put(&file->cache, slot_of(ref), content, true);
@@ -305,6 +350,7 @@ void page_table_read_ahead(const struct page_table *table, uint32_t first, uint3
 {
 	slot_ref refs[CHUNK_PAGES];
 	unsigned missing = 0;
+	assert(count <= CHUNK_PAGES);
 	page_file_lock(table->file);
 	for (uint32_t number = first; number - first < count && number <= table->count; number++) {
 		if (in_memory(table, number, false) == NULL) {

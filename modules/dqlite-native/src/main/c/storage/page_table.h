@@ -23,12 +23,15 @@ struct page {
 	bool is_durable;
 	slot_ref stored; /* 0 until it is written */
 	uint8_t *content;
+	queue among_durable;
 };
 
 struct chunk {
 	unsigned users;
 	unsigned in_memory; /* how many of its pages */
 	unsigned scrubbed;  /* the last pass that has verified it */
+	bool is_durable;
+	queue among_all;
 	queue unsettled;    /* while it has pages in memory */
 	slot_ref stored;    /* 0 until it is written */
 	/* A slot_ref, a pointer to a page, or 0 for a page of zeros that SQLite has never written */
@@ -58,6 +61,10 @@ static inline struct page *page_in(uint64_t entry)
 struct page *page_adopt(uint8_t *content);
 void page_release(struct page_file *file, struct page *page);
 
+/* After the sync of their slots, these two make a page or chunk the user of its slot. They need the lock. */
+void page_set_durable(struct page_file *file, struct page *page);
+void chunk_set_durable(struct page_file *file, struct chunk *chunk);
+
 struct page_table page_table_copy(const struct page_table *table);
 
 /* New pages are zeros. A table without pages has no memory, so 0 frees it. */
@@ -67,7 +74,7 @@ void page_table_resize(struct page_table *table, uint32_t count);
 void page_table_put(struct page_table *table, uint32_t number, struct page *page);
 bool page_table_write(struct page_table *table, uint32_t number, const void *content);
 
-/* Takes over the caller's use of a slot with this content. */
+/* Takes over a slot with this content, which the caller has borrowed. */
 void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref ref, const void *content);
 
 /* Appends the stored chunk with the next `count` pages. `twin` is the same chunk in another table, or NULL. Returns 0 or an errno. */

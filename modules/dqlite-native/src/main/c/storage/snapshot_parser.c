@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/shortage.h"
+#include "recount.h"
 
 enum { WORD = 8, LONGEST_NAME = 1024, BATCH = 64 };
 
@@ -231,6 +232,7 @@ int snapshot_parser_finish(struct snapshot_parser *parser, struct page_image **i
 	if (error == 0) {
 		*image = page_image_share(parser->image);
 	}
+	recount_slots(parser->image->file);
 	return error;
 }
 

@@ -14,7 +14,7 @@ struct base_fetch {
 	struct raft_io_async_work work;
 	bool is_running;
 	unsigned count;
-	slot_ref refs[MOST_CHANGED_PAGES]; /* held while it runs */
+	slot_ref refs[MOST_CHANGED_PAGES]; /* borrowed while it runs */
 	int errors[MOST_CHANGED_PAGES];
 	uint8_t (*pages)[SLOT_SIZE];
 };
@@ -35,7 +35,7 @@ static void add_bases(struct dqlite_node *node, struct base_fetch *fetch, struct
 		page_file_lock(table->file);
 		const slot_ref ref = change.needs_base ? page_table_slot(table, change.number) : 0;
 		if (ref != 0 && place_of(fetch, ref) == fetch->count) {
-			page_file_hold(table->file, ref);
+			page_file_borrow(table->file, ref);
 			fetch->refs[fetch->count++] = ref;
 		}
 		page_file_unlock(table->file);
@@ -89,7 +89,7 @@ static void end(struct dqlite_node *node)
 	struct page_file *file = node->config.snapshots.file;
 	page_file_lock(file);
 	for (unsigned i = 0; i < fetch->count; i++) {
-		page_file_release(file, fetch->refs[i]);
+		page_file_give_back(file, fetch->refs[i]);
 	}
 	page_file_unlock(file);
 	fetch->is_running = false;
