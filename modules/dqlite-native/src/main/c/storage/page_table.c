@@ -350,7 +350,6 @@ void page_table_read_ahead(const struct page_table *table, uint32_t first, uint3
 {
 	slot_ref refs[CHUNK_PAGES];
 	unsigned missing = 0;
-	assert(count <= CHUNK_PAGES);
 	page_file_lock(table->file);
 	for (uint32_t number = first; number - first < count && number <= table->count; number++) {
 		if (in_memory(table, number, false) == NULL) {

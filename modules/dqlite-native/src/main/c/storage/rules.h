@@ -23,12 +23,7 @@
  * What a damaged file can cause is an error. The costly assertions, and those about locks and leaks, are only in checked builds.
  */
 
-#include <assert.h>
 #include <stdbool.h>
-
-#ifdef NDEBUG
-#error "The engine relies on its assertions."
-#endif
 
 /* The sanitized engine and the tests in C */
 #ifdef CHECKED_BUILD
@@ -37,7 +32,11 @@ enum { IS_CHECKED_BUILD = true };
 enum { IS_CHECKED_BUILD = false };
 #endif
 
-#define ASSERT_RULE(number, condition) assert((condition) && "rule " #number " of storage/rules.h")
-#define CHECK_RULE(number, condition) ASSERT_RULE(number, !IS_CHECKED_BUILD || (condition))
+#define ASSERT_RULE(number, condition) ((condition) ? (void)0 : rule_is_broken(number, #condition, __FILE__, __LINE__))
+
+/* Only in a checked build */
+#define CHECK_RULE(number, condition) (!IS_CHECKED_BUILD || (condition) ? (void)0 : rule_is_broken(number, #condition, __FILE__, __LINE__))
+
+__attribute__((cold, noreturn)) void rule_is_broken(int number, const char *condition, const char *file, int line);
 
 #endif
