@@ -40,9 +40,10 @@ use_bundle() {
 	(cd "$work/released-remote" && jar -xf "$bundle")
 	artifacts=$work/released-remote/io/github/dqlite4j
 	native=$artifacts/dqlite-native/$release/dqlite-native-$release
-	for entry in sources/dqlite META-INF/LICENSE META-INF/NOTICE; do
+	for entry in sources/dqlite main/c/storage META-INF/LICENSE META-INF/NOTICE; do
 		jar -tf "$native-engine-source.jar" | grep -q "^$entry" || fail "The source of the engine lacks $entry."
 	done
+	[ "$(jar -tf "$native-debug-symbols.jar" | grep -c 'libdqlite.so.0.debug$')" = 4 ] || fail "An engine lacks its debug symbols."
 	for library in dqlite sqlite libuv lz4; do
 		grep -q "pkg:github/.*/$library@" "$native-cyclonedx.json" || fail "The bill of materials lacks $library."
 	done

@@ -205,6 +205,10 @@
 										<copy todir="${project.build.directory}/engine-source/META-INF">
 											<fileset dir="${maven.multiModuleProjectDirectory}" includes="LICENSE,NOTICE"/>
 										</copy>
+										<!-- Each file of symbols is a whole engine. -->
+										<copy todir="${project.build.directory}/debug-symbols">
+											<fileset dir="${project.build.outputDirectory}" includes="META-INF/**,**/*.copyright"/>
+										</copy>
 									</target>
 								</configuration>
 							</execution>
@@ -240,6 +244,16 @@
 								<configuration>
 									<classifier>engine-source</classifier>
 									<classesDirectory>${project.build.directory}/engine-source</classesDirectory>
+								</configuration>
+							</execution>
+							<execution>
+								<id>attach-debug-symbols</id>
+								<goals>
+									<goal>jar</goal>
+								</goals>
+								<configuration>
+									<classifier>debug-symbols</classifier>
+									<classesDirectory>${project.build.directory}/debug-symbols</classesDirectory>
 								</configuration>
 							</execution>
 							<execution>

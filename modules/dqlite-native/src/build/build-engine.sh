@@ -6,6 +6,7 @@
 #
 #   own        builds this machine's engine, and lays it out as resources in TARGET/classes, with any others that the cache has.
 #              If this machine can't build it, the resource missing.txt says why.
+#              TARGET/debug-symbols gets those of each engine, and TARGET/compile_commands.json serves an editor.
 #   local      the same for all platforms that this machine has a compiler for. TARGET/lacking.txt says where the jar won't run.
 #   tested     the same, but only for this machine unless DQLITE_ENGINE_ARCHITECTURES is set
 #   release    as local, but from the pinned sources for all platforms, or fails. TARGET/engine-source gets all sources.
@@ -23,7 +24,7 @@ case $kind in
 	sanitized) output="$target/sanitized" ;;
 	*) fail "The kind of the engine is $kind, and must be own, local, tested, release or sanitized." ;;
 esac
-rm -rf "$target/engine-source" "$target/other-platform" "$target/lacking.txt"
+rm -rf "$target/engine-source" "$target/other-platform" "$target/lacking.txt" "$target/debug-symbols"
 
 empty_output() {
 	rm -rf "$output"
@@ -51,10 +52,19 @@ lacking_platforms() {
 }
 
 lay_out() {
+	cp -R "$built" "$work/resources"
+	if [ "$kind" != sanitized ]; then
+		for folder in "$work"/resources/linux-*; do
+			mkdir -p "$target/debug-symbols/${folder##*/}"
+			mv "$folder/libdqlite.so.0.debug" "$target/debug-symbols/${folder##*/}"
+		done
+		write_compile_commands "$work/resources/source" "$target"
+		rm -r "$work/resources/source"
+	fi
 	# Maven takes a new copy for a change, and would compile every module that uses the engine.
-	if [ ! -d "$output" ] || [ "$(content_digest "$output")" != "$(content_digest "$built")" ]; then
+	if [ ! -d "$output" ] || [ "$(content_digest "$output")" != "$(content_digest "$work/resources")" ]; then
 		empty_output
-		cp -R "$built/." "$output"
+		cp -R "$work/resources/." "$output"
 	fi
 	case $kind in local | tested) lacking_platforms >"$target/lacking.txt" ;; esac
 	say "$kind build of $(sed 's/, edits: .*/)/' "$output/versions.txt") is ready"
@@ -128,8 +138,9 @@ build() {
 			cp "$("$own-cc" -print-file-name=$library)" "$work/result"
 		done
 		mv "$work/result/$(folder_of "$own")/libdqlite.so.0" "$work/result"
-	elif $checks_other && find_compiler "$other"; then
-		check_other_architecture
+	else
+		keep_source "$work/result/source"
+		if $checks_other && find_compiler "$other"; then check_other_architecture; fi
 	fi
 	# Directories are moved into place as a whole: where one is, all of its files are.
 	if [ -d "$built" ]; then mv "$work"/result/linux-* "$built"; else mv "$work/result" "$built"; fi

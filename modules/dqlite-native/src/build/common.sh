@@ -52,3 +52,4 @@ enter_cache() {
 . "$here/libraries.sh"
 . "$here/link.sh"
 . "$here/compile.sh"
+. "$here/compile-commands.sh"

@@ -17,7 +17,7 @@ compiler_flags() {
 	esac
 	case $kind in
 		sanitized) flags="$flags -O1 -g -fno-omit-frame-pointer -fsanitize=address,undefined" ;;
-		*) flags="$flags -O2 -D_FORTIFY_SOURCE=2" ;;
+		*) flags="$flags -O2 -g1 -D_FORTIFY_SOURCE=2" ;;
 	esac
 	echo "-std=gnu17 -fPIC -fvisibility=hidden -fno-strict-aliasing -ffp-contract=off -D_GNU_SOURCE $hardening $flags"
 }
@@ -33,12 +33,13 @@ cc_with_flags() {
 	$priority "$platform-cc" $(compiler_flags) "$@"
 }
 
-# objects DIRECTORY ARGUMENT…: compiles files of $work, which is ../../.. from there. No absolute path gets into the library.
+# objects DIRECTORY ARGUMENT…: compiles files of $work, which is ../../.. from there. No absolute path gets into the library
+# or its debug symbols.
 objects() (
 	mkdir -p "$work/objects/$platform/$1"
 	cd "$work/objects/$platform/$1"
 	shift
-	cc_with_flags -c "$@"
+	cc_with_flags "-fdebug-prefix-map=$cache=cache" "-fdebug-prefix-map=$PWD=." -ffile-prefix-map=../../../= -c "$@"
 )
 
 # engine_files DIRECTORY: lists what is compiled of the edited source of dqlite, from its src on
@@ -100,7 +101,7 @@ for_each_platform() {
 	done
 }
 
-# compile_engine DIRECTORY: builds the library for $platforms, and puts it there with its versions and copyrights
+# compile_engine DIRECTORY: builds the library for $platforms, and puts it there with its debug symbols, versions and copyrights
 compile_engine() {
 	unpack dqlite "$work/dqlite"
 	cp -R "$work/dqlite" "$work/dqlite-unedited"
@@ -118,7 +119,7 @@ compile_engine() {
 
 	for platform in $platforms; do
 		mkdir -p "$1/$(folder_of "$platform")"
-		mv "$work/objects/$platform/libdqlite.so.0" "$work/objects/$platform/needs.txt" "$1/$(folder_of "$platform")"
+		mv "$work/objects/$platform"/libdqlite.so.0* "$work/objects/$platform/needs.txt" "$1/$(folder_of "$platform")"
 	done
 	echo "dqlite $(version_of dqlite) ($tag)" >"$1/versions.txt"
 	for part in $parts; do

@@ -4,12 +4,24 @@ link_hardening="-Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack"
 
 glibc_parts="libc.so.6 libm.so.6 libpthread.so.0 libdl.so.2"
 
-# link_with LIBRARY…
+# link_as FILE ARGUMENT…
 # shellcheck disable=SC2086
-link_with() {
+link_as() {
+	file=$1
+	shift
 	echo '{ global: dqlite_*; local: *; };' >exports
 	cc_with_flags -shared $link_hardening -Wl,-soname,libdqlite4j.so -Wl,--version-script=exports -Wl,-z,defs \
-		-o libdqlite.so.0 dqlite-*/*.o ../../libraries/"$platform"/*/*.o "$@"
+		-o "$file" dqlite-*/*.o ../../libraries/"$platform"/*/*.o "$@"
+}
+
+# link_with LIBRARY…: links the engine without its debug symbols, and once more with them, under the same build ID
+link_with() {
+	if [ "$kind" = sanitized ]; then
+		link_as libdqlite.so.0 "$@"
+	else
+		link_as libdqlite.so.0 -Wl,--strip-debug -Wl,--build-id=sha1 "$@" &&
+			link_as libdqlite.so.0.debug "-Wl,--build-id=0x$(readelf --notes libdqlite.so.0 | sed -n 's/.*Build ID: //p')" "$@"
+	fi
 }
 
 # Fails, and names the function, if the engine calls one that $oldest_glibc lacks.
@@ -27,7 +39,7 @@ link_with_old_glibc() {
 		aarch64) loader=ld-linux-aarch64.so.1 ;;
 	esac
 	# libpthread comes before libc, whose functions of the same names it replaces in an old glibc.
-	cc_with_flags -c "$here/old-glibc/renamed.c" &&
+	cc_with_flags -g0 -c "$here/old-glibc/renamed.c" &&
 		link_with -nodefaultlibs renamed.o -lc_nonshared -lgcc libpthread.so.0 libdl.so.2 libm.so.6 libc.so.6 \
 			"$("$platform-cc" -print-file-name=$loader)"
 }
@@ -43,13 +55,13 @@ needed_c_library() {
 	fi
 }
 
-# Writes libdqlite.so.0 and needs.txt beside the objects of $platform.
+# Writes libdqlite.so.0, libdqlite.so.0.debug and needs.txt beside the objects of $platform.
 link_engine() {
 	cd "$work/objects/$platform"
 	if [ "$platform" = aarch64-musl ]; then
 		# The compiler's own library was made for glibc, and asks by this name which atomic instructions the processor has.
 		printf '#include <sys/auxv.h>\nunsigned long __getauxval(unsigned long type) { return getauxval(type); }\n' >auxv.c
-		link_with auxv.c -lm -lpthread -ldl
+		link_with -g0 auxv.c -lm -lpthread -ldl
 	elif [ "$kind" = sanitized ] || [ "$platform" = x86_64-musl ]; then
 		link_with -lm -lpthread -ldl
 	elif ! link_with_old_glibc; then

@@ -269,13 +269,13 @@ class EngineBuildTests {
 				"case $PWD in *-musl) ;; *) printf 'Name: GLIBC_%s\\n' 2.3 $NEEDED 2.9 ;; esac");
 		this.machine.prepare("""
 				cat >>build/compile.sh <<'END'
-				prepare_libraries() { :; }
+				prepare_libraries() { mkdir -p "$work/libraries/include" "$work/dqlite/include"; }
 				compile_libraries() { :; }
 				compile_dqlite() { :; }
 				link_engine() {
 					mkdir -p "$work/objects/$platform"
 					cd "$work/objects/$platform"
-					echo "$platform" | tee libdqlite.so.0 >>"$cache/compiled"
+					echo "$platform" | tee libdqlite.so.0 libdqlite.so.0.debug >>"$cache/compiled"
 					needed_c_library >needs.txt
 				}
 				END
