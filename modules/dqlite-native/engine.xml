@@ -71,6 +71,30 @@
 			  message="The engine can't be built. ${missing} To build jars for the development node alone, add -DskipTests -Dengine.optional."/>
 	</target>
 
+	<!-- Like Surefire's tests, unless -Dtest names some of those -->
+	<target name="test">
+		<condition property="tests-in-c">
+			<not>
+				<or>
+					<istrue value="${skipTests}"/>
+					<istrue value="${maven.test.skip}"/>
+					<isset property="test"/>
+					<available file="${missing.file}"/>
+				</or>
+			</not>
+		</condition>
+		<antcall target="tests-in-c"/>
+	</target>
+
+	<target name="tests-in-c" if="tests-in-c">
+		<exec executable="sh" failonerror="true">
+			<arg file="${basedir}/src/test/c/run-tests.sh"/>
+			<arg value="plain"/>
+			<arg file="${project.build.directory}/c-tests-plain"/>
+			<arg file="${engine.cache}"/>
+		</exec>
+	</target>
+
 	<!-- A jar may be deployed anywhere. So it gets all engines that this machine can build, and a warning names the rest. -->
 	<target name="complete" depends="other-platforms, read-lacking" if="lacking">
 		<property name="tasks" location="${project.build.directory}/ant-tasks"/>

@@ -131,6 +131,18 @@
 						</configuration>
 					</execution>
 					<execution>
+						<id>run-tests-in-c</id>
+						<phase>test</phase>
+						<goals>
+							<goal>run</goal>
+						</goals>
+						<configuration>
+							<target>
+								<ant antfile="${project.basedir}/engine.xml" target="test"/>
+							</target>
+						</configuration>
+					</execution>
+					<execution>
 						<id>build-other-engines</id>
 						<phase>prepare-package</phase>
 						<goals>

@@ -1,0 +1,181 @@
+/* What the storage does with damaged slots, with its space, and with the files of snapshots. */
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "storage/page_scrub.h"
+#include "storage/snapshot_file.h"
+#include "storage/snapshot_stream.h"
+#include "support/disk.h"
+#include "support/faults.h"
+#include "support/model.h"
+#include "support/tests.h"
+
+static struct page_file file;
+static struct databases databases;
+static struct snapshot snapshot;
+
+static void store(void)
+{
+	struct page_image *earlier = snapshot.image;
+	snapshot = databases_copy(&databases);
+	assert(page_image_store(snapshot.image, file.failed_syncs) == 0);
+	page_image_release(earlier);
+}
+
+static void set_up(uint32_t room, uint32_t pages, struct random *random)
+{
+	disk_create(&file, room);
+	databases_init(&databases, &file);
+	databases_write(&databases, 0, 1, pages, random);
+	store();
+}
+
+static void tear_down(void)
+{
+	page_image_release(snapshot.image);
+	snapshot.image = NULL;
+	databases_close(&databases);
+	disk_close(&file);
+}
+
+static slot_ref slot_with(uint32_t number)
+{
+	return databases.tables[0].chunks[0]->entries[number - 1];
+}
+
+static uint64_t repaired_by_scrub(void)
+{
+	struct page_scrub scrub = { 0 };
+	while (page_scrub_step(&scrub, snapshot.image)) {
+	}
+	return scrub.repaired;
+}
+
+static const char *export_path(void)
+{
+	static char path[PATH_MAX];
+	snprintf(path, sizeof path, "%s/export", disk_directory());
+	return path;
+}
+
+TEST(damaged_page_is_an_error_until_it_is_replaced)
+{
+	set_up(0, 20, random);
+	const uint32_t number = 2 + random_below(random, 19);
+	uint8_t page[SLOT_SIZE];
+	disk_damage(&file, slot_with(number), random);
+	for (int i = 0; i < 20; i++) {
+		assert(page_table_read(&databases.tables[0], number, page, READ_IF_QUICK) == EAGAIN);
+	}
+	assert(page_file_meters(&file).damaged == 0);
+	assert(page_table_read(&databases.tables[0], number, page, READ_AFTER_ALL) == EBADMSG);
+	assert(page_file_meters(&file).damaged == slot_with(number));
+	assert(repaired_by_scrub() == 0);
+	assert(snapshot_file_export(snapshot.image, export_path(), &(atomic_bool){ false }) == EBADMSG);
+	assert(access(export_path(), F_OK) != 0);
+
+	databases_write(&databases, 0, number, 1, random);
+	store();
+	assert(page_file_meters(&file).damaged == 0);
+	check_snapshot(&snapshot);
+	tear_down();
+}
+
+TEST(scrub_writes_again_what_the_memory_has)
+{
+	set_up(100, 20, random);
+	char path[PATH_MAX];
+	snprintf(path, sizeof path, "%s/" PAGE_FILE_NAME, disk_directory());
+	file.direct_fd = open(path, O_RDONLY | O_DIRECT);
+	disk_damage(&file, slot_with(1), random);
+	disk_damage(&file, slot_with(2 + random_below(random, 19)), random);
+	disk_damage(&file, databases.tables[0].chunks[0]->stored, random);
+	assert(repaired_by_scrub() == 3);
+	assert(repaired_by_scrub() == 0 && page_file_meters(&file).damaged == 0);
+	tear_down();
+}
+
+TEST(snapshot_writes_only_what_has_changed_and_reuses_slots)
+{
+	set_up(100, 2 * CHUNK_PAGES, random);
+	databases.tables[1] = page_table_copy(&databases.tables[0]);
+	databases.models[1] = databases.models[0];
+	store();
+	const uint32_t slots = file.slots;
+	assert(slots == 2 * CHUNK_PAGES + 2);
+	for (int i = 0; i < 20; i++) {
+		databases_write(&databases, 1, 7, 1, random);
+		store();
+	}
+	assert(file.used == slots + 2 && file.slots == slots + 4);
+	check_snapshot(&snapshot);
+	tear_down();
+}
+
+TEST(free_slots_go_back_to_the_file_system)
+{
+	set_up(0, 10, random);
+	for (unsigned i = 1; i < DATABASES; i++) {
+		databases_write(&databases, i, 1, MOST_PAGES, random);
+	}
+	store();
+	databases_write(&databases, 0, 11, 10, random);
+	store();
+	databases_drop(&databases, 1);
+	databases_drop(&databases, 2);
+	store();
+	assert(page_file_meters(&file).needs_trim);
+	page_file_trim(&file);
+	struct stat status;
+	assert(fstat(file.fd, &status) == 0 && status.st_blocks * 512 < status.st_size * 3 / 4);
+	assert(!page_file_meters(&file).needs_trim);
+	check_snapshot(&snapshot);
+	tear_down();
+}
+
+/* Linux reports a lost write to only one of the writers that sync. */
+TEST(received_snapshot_fails_after_the_failed_sync_of_another)
+{
+	set_up(0, 100, random);
+	struct snapshot_stream *stream = snapshot_stream_open(page_image_share(snapshot.image), true);
+	struct snapshot_parser *parser = snapshot_parser_create(&file, WHOLE_SNAPSHOT, NULL);
+	uv_buf_t piece;
+	assert(snapshot_stream_read(stream, &piece) == 0 && snapshot_parser_feed(parser, piece.base, piece.len) == 0);
+	faults.syncs = 1;
+	assert(page_image_store(snapshot.image, file.failed_syncs) == EIO);
+	faults.syncs = 0;
+	struct page_image *received;
+	assert(snapshot_parser_finish(parser, &received) == EIO);
+	snapshot_parser_free(parser);
+	snapshot_stream_close(stream);
+	tear_down();
+}
+
+TEST(exported_snapshot_is_whole_or_absent)
+{
+	set_up(100, 300, random);
+	assert(snapshot_file_export(snapshot.image, export_path(), &(atomic_bool){ true }) == ECANCELED);
+	for (int written = 0; written < 5;) {
+		assert(access(export_path(), F_OK) != 0);
+		faults = (struct faults){ .random = { random_word(random) }, .writes = 10, .syncs = 4, .allocations = 10, .hiccups = 5 };
+		const int error = snapshot_file_export(snapshot.image, export_path(), &(atomic_bool){ false });
+		assert(error == 0 ? faults.disk_errors == 0 : faults.disk_errors + faults.memory_errors > 0);
+		faults = (struct faults){ 0 };
+		if (error == 0) {
+			struct snapshot loaded = snapshot;
+			struct snapshot_parser *parser = snapshot_parser_create(&file, WHOLE_SNAPSHOT, NULL);
+			assert(snapshot_file_parse(export_path(), parser) == 0 && snapshot_parser_finish(parser, &loaded.image) == 0);
+			snapshot_parser_free(parser);
+			check_snapshot(&loaded);
+			page_image_release(loaded.image);
+			unlink(export_path());
+			written++;
+		}
+	}
+	tear_down();
+}
