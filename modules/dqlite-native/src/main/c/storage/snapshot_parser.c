@@ -17,6 +17,9 @@ enum { PAGES_BETWEEN_SYNCS = 8192 };
 enum { WAL_HEADER = 32, FRAME_HEADER = 24 };
 static const char database_start[] = "SQLite format 3\0\x10";
 
+/* A WAL has a frame for each page that it adds, except for free ones. Of those, such an engine had less than 1 GiB. */
+enum { MOST_UNWRITTEN_PAGES = 1 << 18 };
+
 /* The next part of the snapshot: its size, and what takes it */
 struct part {
 	size_t size;
@@ -40,6 +43,7 @@ struct snapshot_parser {
 	uint32_t pages;
 	uint32_t pages_taken;
 	uint64_t wal_left;
+	uint32_t frames_taken;
 
 	unsigned unsynced;
 	unsigned batched;
@@ -114,6 +118,10 @@ static int take_frame(struct snapshot_parser *parser)
 {
 	uint32_t header[2];
 	memcpy(header, parser->bytes, sizeof header);
+	const uint64_t most_pages = (uint64_t)parser->pages_taken + ++parser->frames_taken + MOST_UNWRITTEN_PAGES;
+	if (be32toh(header[0]) > most_pages || be32toh(header[1]) > most_pages) {
+		return EPROTO;
+	}
 	parser->pages = header[1] != 0 ? be32toh(header[1]) : parser->pages;
 	const int error = add_page(parser, be32toh(header[0]), parser->bytes + FRAME_HEADER);
 	return error != 0 ? error : expect_frame(parser);
@@ -163,7 +171,7 @@ static int take_sizes(struct snapshot_parser *parser)
 	if (!parser->image->was_whole) {
 		return second == chunks_for(parser->pages) * WORD ? expect(parser, WORD, take_chunk) : EPROTO;
 	}
-	parser->pages_taken = 0;
+	parser->pages_taken = parser->frames_taken = 0;
 	parser->wal_left = second;
 	return second == 0 || second % (FRAME_HEADER + SLOT_SIZE) == WAL_HEADER ? expect(parser, SLOT_SIZE, take_page) : EPROTO;
 }

@@ -1,0 +1,37 @@
+/* Gives the parsers damaged samples, and the inputs that have once done harm. */
+
+#include <endian.h>
+
+#include "parsers.h"
+#include "support/model.h"
+#include "support/tests.h"
+
+static struct input input;
+
+TEST(damaged_snapshots_do_no_harm)
+{
+	try_damaged_samples(&snapshot_parser, 3000, random);
+}
+
+static bool accepts_frame(uint32_t number, uint32_t database_pages)
+{
+	uint8_t page[SLOT_SIZE];
+	fill_page(page, 1);
+	input.size = 0;
+	put_number(&input, WHOLE_SNAPSHOT, 8);
+	put_number(&input, 1, 8);
+	put_text(&input, "main");
+	put_number(&input, SLOT_SIZE, 8);
+	put_number(&input, 32 + 24 + SLOT_SIZE, 8);
+	put_bytes(&input, page, SLOT_SIZE);
+	put_bytes(&input, page, 32);
+	put_bytes(&input, (uint32_t[6]){ htobe32(number), htobe32(database_pages) }, 24);
+	put_bytes(&input, page, SLOT_SIZE);
+	return snapshot_parser.accepts(input.bytes, input.size);
+}
+
+TEST(frame_far_behind_its_database_is_refused)
+{
+	assert(accepts_frame(2, 2) && accepts_frame(5000, 6000));
+	assert(!accepts_frame(INT32_MAX, 2) && !accepts_frame(2, INT32_MAX) && !accepts_frame(UINT32_MAX, UINT32_MAX));
+}
