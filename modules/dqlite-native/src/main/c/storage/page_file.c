@@ -226,7 +226,7 @@ int page_file_write(struct page_file *file, const uint8_t *pages, unsigned count
 	for (unsigned i = 0; i < count; i++) {
 		refs[i] |= find_free_slot(file) << 1;
 		ASSERT_RULE(3, !page_file_is_in_use(file, refs[i]));
-		ASSERT_RULE(4, slot_cache_get(&file->cache, slot_of(refs[i]), false) == NULL);
+		ASSERT_RULE(4, !slot_cache_has(&file->cache, slot_of(refs[i])));
 		page_file_claim(file, refs[i]);
 	}
 	file->lent += count;

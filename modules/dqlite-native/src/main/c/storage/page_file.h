@@ -19,14 +19,6 @@
 
 #define PAGE_FILE_NAME "pages"
 
-/* Names a slot and its content: the XXH32 of that in the upper half, then the number of the slot, and 1 in the lowest bit. */
-typedef uint64_t slot_ref;
-
-static inline uint32_t slot_of(slot_ref ref)
-{
-	return (uint32_t)ref >> 1;
-}
-
 uint32_t page_checksum(const void *page);
 
 /* In place of a number of users. A slot that has had too many to count stays in use until the next start. */

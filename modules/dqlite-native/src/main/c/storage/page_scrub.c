@@ -22,7 +22,7 @@ static const void *from_memory(const struct page_table *table, const struct chun
 		return table->first->content;
 	}
 	page_file_lock(table->file);
-	const void *cached = slot_cache_get(&table->file->cache, slot_of(ref), false);
+	const void *cached = slot_cache_get(&table->file->cache, ref, false);
 	cached = cached != NULL ? memcpy(copy, cached, SLOT_SIZE) : NULL;
 	page_file_unlock(table->file);
 	return cached;
@@ -50,7 +50,7 @@ static void verify(struct page_scrub *scrub, const struct page_table *table, con
 			scrub->repaired += page_file_repair(file, refs[i], from_memory(table, chunk, refs[i], copy), errors[i % BATCH]);
 		} else if (i > 0) {
 			page_file_lock_last(file);
-			slot_cache_put(&file->cache, slot_of(refs[i]), pages + i % BATCH * SLOT_SIZE, false);
+			slot_cache_put(&file->cache, refs[i], pages + i % BATCH * SLOT_SIZE, false);
 			page_file_unlock(file);
 		}
 	}

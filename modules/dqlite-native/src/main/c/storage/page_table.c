@@ -236,7 +236,7 @@ void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref r
 	grow(table, number);
 	change(table, number, ref);
 	page_file_give_back(table->file, ref);
-	slot_cache_put(&table->file->cache, slot_of(ref), content, false);
+	slot_cache_put(&table->file->cache, ref, content, false);
 	if (number == 1) {
 		replace_first(table, page_with(content, SLOT_SIZE));
 	}
@@ -317,7 +317,7 @@ static const void *in_memory(const struct page_table *table, uint32_t number, bo
 		return page_in(entry)->content;
 	}
 	ASSERT_RULE(4, entry == 0 || page_file_is_in_use(table->file, entry));
-	return entry == 0 ? zeros : slot_cache_get(&table->file->cache, slot_of(entry), counts_as_use);
+	return entry == 0 ? zeros : slot_cache_get(&table->file->cache, entry, counts_as_use);
 }
 
 int page_table_read(const struct page_table *table, uint32_t number, void *content, enum page_read how)
@@ -340,7 +340,7 @@ int page_table_read(const struct page_table *table, uint32_t number, void *conte
 		ASSERT_RULE(4, page_file_is_in_use(file, ref));
 		file->misses++;
 		file->damaged = file->damaged != ref ? file->damaged : 0;
-		slot_cache_put(&file->cache, slot_of(ref), content, true);
+		slot_cache_put(&file->cache, ref, content, true);
 		page_file_unlock(file);
 	}
 	return error;
@@ -380,7 +380,7 @@ static unsigned settle_portion(struct page_file *file, struct chunk *chunk)
 	for (unsigned i = 0; i < CHUNK_PAGES && count < SETTLED_AT_ONCE; i++) {
 		const struct page *page = page_in(chunk->entries[i]);
 		if (page != NULL && page->is_durable) {
-			slot_cache_put(&file->cache, slot_of(page->stored), page->content, true);
+			slot_cache_put(&file->cache, page->stored, page->content, true);
 			set_entry(file, chunk, i, page->stored);
 			count++;
 		}

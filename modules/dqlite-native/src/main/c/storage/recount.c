@@ -48,7 +48,7 @@ static void count_tables(const struct page_file *file, uint32_t found[])
 }
 
 /* The file knows how many uses it has lent, but not of which slots. So those must make up the difference in all. */
-static void compare(struct page_file *file, const uint32_t found[])
+static void compare(const struct page_file *file, const uint32_t found[])
 {
 	uint32_t used = 0;
 	uint32_t holes = 0;
@@ -57,7 +57,7 @@ static void compare(struct page_file *file, const uint32_t found[])
 	bool has_countless = false;
 	for (uint32_t slot = 0; slot < file->slots; slot++) {
 		const uint16_t users = file->users[slot] != HOLE ? file->users[slot] : 0;
-		const bool is_cached = slot_cache_get(&file->cache, slot, false) != NULL;
+		const bool is_cached = slot_cache_has(&file->cache, slot);
 		CHECK_RULE(1, users >= found[slot] || users == COUNTLESS);
 		CHECK_RULE(1, users > 0 || slot >= file->lowest_free);
 		CHECK_RULE(4, users > 0 || !is_cached);

@@ -9,7 +9,7 @@
 enum { BLOCK_FRAMES = 256, MOST_BUCKETS = 1 << 22, SPARE_FRAMES = 2048, BLOCKS_AT_ONCE = 16 };
 
 struct frame {
-	uint32_t slot;
+	slot_ref ref;
 	uint32_t next; /* in its bucket, or among the free ones */
 	bool is_filled;
 	bool was_used;
@@ -34,7 +34,7 @@ static uint8_t *page_at(const struct slot_cache *cache, uint32_t number)
 static uint32_t *link_to(const struct slot_cache *cache, uint32_t slot)
 {
 	uint32_t *link = &cache->buckets[slot & cache->bucket_mask];
-	while (*link != 0 && frame_at(cache, *link)->slot != slot) {
+	while (*link != 0 && slot_of(frame_at(cache, *link)->ref) != slot) {
 		link = &frame_at(cache, *link)->next;
 	}
 	return link;
@@ -64,10 +64,15 @@ void slot_cache_close(struct slot_cache *cache)
 	free(cache->buckets);
 }
 
-const void *slot_cache_get(struct slot_cache *cache, uint32_t slot, bool counts_as_use)
+bool slot_cache_has(const struct slot_cache *cache, uint32_t slot)
 {
-	const uint32_t number = cache->used > 0 ? *link_to(cache, slot) : 0;
-	if (number == 0) {
+	return cache->used > 0 && *link_to(cache, slot) != 0;
+}
+
+const void *slot_cache_get(struct slot_cache *cache, slot_ref ref, bool counts_as_use)
+{
+	const uint32_t number = cache->used > 0 ? *link_to(cache, slot_of(ref)) : 0;
+	if (number == 0 || frame_at(cache, number)->ref != ref) {
 		return NULL;
 	}
 	frame_at(cache, number)->was_used |= counts_as_use;
@@ -89,7 +94,7 @@ void slot_cache_clear(struct slot_cache *cache)
 {
 	for (uint32_t number = cache->frames; number > 0; number--) {
 		if (frame_at(cache, number)->is_filled) {
-			slot_cache_drop(cache, frame_at(cache, number)->slot);
+			slot_cache_drop(cache, slot_of(frame_at(cache, number)->ref));
 		}
 	}
 }
@@ -118,29 +123,29 @@ static void evict(struct slot_cache *cache)
 		cache->hand = cache->hand % cache->frames + 1;
 		struct frame *frame = frame_at(cache, cache->hand);
 		if (!frame->was_used) {
-			slot_cache_drop(cache, frame->slot);
+			slot_cache_drop(cache, slot_of(frame->ref));
 			return;
 		}
 		frame->was_used = false;
 	}
 }
 
-static void fill_free_frame(struct slot_cache *cache, uint32_t slot, const void *content)
+static void fill_free_frame(struct slot_cache *cache, slot_ref ref, const void *content)
 {
 	const uint32_t number = cache->first_free;
 	if (number != 0) {
-		uint32_t *bucket = &cache->buckets[slot & cache->bucket_mask];
+		uint32_t *bucket = &cache->buckets[slot_of(ref) & cache->bucket_mask];
 		cache->first_free = frame_at(cache, number)->next;
-		*frame_at(cache, number) = (struct frame){ .slot = slot, .next = *bucket, .is_filled = true };
+		*frame_at(cache, number) = (struct frame){ .ref = ref, .next = *bucket, .is_filled = true };
 		*bucket = number;
 		memcpy(page_at(cache, number), content, SLOT_SIZE);
 		cache->used++;
 	}
 }
 
-void slot_cache_put(struct slot_cache *cache, uint32_t slot, const void *content, bool may_replace)
+void slot_cache_put(struct slot_cache *cache, slot_ref ref, const void *content, bool may_replace)
 {
-	if (slot_cache_get(cache, slot, false) != NULL) {
+	if (slot_cache_has(cache, slot_of(ref))) {
 		return;
 	}
 	if (cache->first_free == 0 && cache->frames < cache->capacity) {
@@ -149,7 +154,7 @@ void slot_cache_put(struct slot_cache *cache, uint32_t slot, const void *content
 	if (cache->first_free == 0 && cache->frames > 0 && may_replace) {
 		evict(cache);
 	}
-	fill_free_frame(cache, slot, content);
+	fill_free_frame(cache, ref, content);
 }
 
 static bool is_too_large(const struct slot_cache *cache, uint32_t frames)
@@ -170,9 +175,9 @@ static void shrink(struct slot_cache *cache, uint32_t frames)
 	for (uint32_t number = frames + 1; number <= cache->frames; number++) {
 		const struct frame *frame = frame_at(cache, number);
 		if (frame->is_filled) {
-			*link_to(cache, frame->slot) = frame->next;
+			*link_to(cache, slot_of(frame->ref)) = frame->next;
 			cache->used--;
-			fill_free_frame(cache, frame->slot, page_at(cache, number));
+			fill_free_frame(cache, frame->ref, page_at(cache, number));
 		}
 	}
 	for (; cache->frames > frames; cache->frames -= BLOCK_FRAMES) {

@@ -11,6 +11,14 @@
 
 enum { SLOT_SIZE = 4096 };
 
+/* Names a slot and its content: the XXH32 of that in the upper half, then the number of the slot, and 1 in the lowest bit. */
+typedef uint64_t slot_ref;
+
+static inline uint32_t slot_of(slot_ref ref)
+{
+	return (uint32_t)ref >> 1;
+}
+
 /* Frames are numbered from 1, so that 0 ends a list. */
 struct slot_cache {
 	uint32_t capacity;
@@ -27,10 +35,12 @@ struct slot_cache {
 void slot_cache_init(struct slot_cache *cache, uint32_t most);
 void slot_cache_close(struct slot_cache *cache);
 
-/* Returns the content until the next change of the cache, or NULL. */
-const void *slot_cache_get(struct slot_cache *cache, uint32_t slot, bool counts_as_use);
+bool slot_cache_has(const struct slot_cache *cache, uint32_t slot);
 
-void slot_cache_put(struct slot_cache *cache, uint32_t slot, const void *content, bool may_replace);
+/* Returns the content until the next change of the cache. It is NULL too if the slot was put there with another checksum. */
+const void *slot_cache_get(struct slot_cache *cache, slot_ref ref, bool counts_as_use);
+
+void slot_cache_put(struct slot_cache *cache, slot_ref ref, const void *content, bool may_replace);
 void slot_cache_drop(struct slot_cache *cache, uint32_t slot);
 void slot_cache_clear(struct slot_cache *cache);
 

@@ -1,6 +1,7 @@
 /* Gives the parsers damaged samples, and the inputs that have once done harm. */
 
 #include <endian.h>
+#include <string.h>
 
 #include "parsers.h"
 #include "support/model.h"
@@ -34,4 +35,22 @@ TEST(frame_far_behind_its_database_is_refused)
 {
 	assert(accepts_frame(2, 2) && accepts_frame(5000, 6000));
 	assert(!accepts_frame(INT32_MAX, 2) && !accepts_frame(2, INT32_MAX) && !accepts_frame(UINT32_MAX, UINT32_MAX));
+}
+
+TEST(damaged_tables_give_no_wrong_page)
+{
+	try_damaged_samples(&table_parser, 3000, random);
+}
+
+TEST(cache_gives_no_page_to_a_reference_with_another_checksum)
+{
+	table_parser.make_sample(&input, random);
+	uint64_t first;
+	memcpy(&first, input.bytes + 8, sizeof first);
+	input.size = 0;
+	put_number(&input, 3 << 16 | 3, 8);
+	put_number(&input, le64toh(first), 8);
+	put_number(&input, le64toh(first), 8);
+	put_number(&input, le64toh(first) ^ 1ull << 32, 8);
+	assert(table_parser.accepts(input.bytes, input.size));
 }

@@ -66,7 +66,7 @@ static int read_all(struct raft_io_async_work *work)
 	unsigned count = 0;
 	for (unsigned i = 0; i < fetch->count; i++) {
 		page_file_lock(file);
-		const void *cached = slot_cache_get(&file->cache, slot_of(fetch->refs[i]), false);
+		const void *cached = slot_cache_get(&file->cache, fetch->refs[i], false);
 		if (cached != NULL) {
 			memcpy(fetch->pages[i], cached, SLOT_SIZE);
 		} else {
