@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "parsers.h"
+#include "src/command.h"
+#include "support/faults.h"
 #include "support/model.h"
 #include "support/tests.h"
 
@@ -53,4 +55,38 @@ TEST(cache_gives_no_page_to_a_reference_with_another_checksum)
 	put_number(&input, le64toh(first), 8);
 	put_number(&input, le64toh(first) ^ 1ull << 32, 8);
 	assert(table_parser.accepts(input.bytes, input.size));
+}
+
+TEST(damaged_entries_do_no_harm)
+{
+	try_damaged_samples(&entry_parser, 50000, random);
+}
+
+static bool accepts_frames(uint32_t count, uint64_t number)
+{
+	input.size = 0;
+	put_number(&input, 1 | COMMAND_FRAMES << 8, 8);
+	put_text(&input, "main");
+	put_bytes(&input, (uint8_t[16]){ 0 }, 16);
+	put_number(&input, count, 4);
+	put_number(&input, SLOT_SIZE, 4);
+	put_number(&input, number, 8);
+	put_bytes(&input, (uint8_t[SLOT_SIZE]){ 0 }, SLOT_SIZE);
+	return entry_parser.accepts(input.bytes, input.size);
+}
+
+TEST(entry_with_an_impossible_page_is_refused)
+{
+	faults.most_allocated = 1 << 20;
+	assert(accepts_frames(1, INT32_MAX));
+	assert(!accepts_frames(1, 1u << 31) && !accepts_frames(1 << 27, 1));
+}
+
+TEST(entry_that_ends_in_the_padding_of_a_name_is_refused)
+{
+	put_number(&input, 1 | COMMAND_COPY << 8, 8);
+	put_text(&input, "main");
+	put_text(&input, "branch");
+	assert(entry_parser.accepts(input.bytes, input.size));
+	assert(!entry_parser.accepts(input.bytes, 8 + sizeof "main"));
 }

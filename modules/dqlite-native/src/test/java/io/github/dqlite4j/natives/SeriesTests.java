@@ -27,6 +27,8 @@ class SeriesTests {
 	private static final Pattern TEST_METHOD = Pattern
 		.compile("(?sm)^\t@(?:Parameterized|Repeated)?Test\\b.*?^\tvoid (\\w+)\\(");
 
+	private static final Pattern TEST_IN_C = Pattern.compile("(?m)^TEST\\((\\w+)\\)");
+
 	@Test
 	void eachEditNamesTestMethodsThatExist() throws IOException {
 		Set<String> tests = testMethods();
@@ -80,10 +82,10 @@ class SeriesTests {
 			@Override
 			public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
 				String name = file.getFileName().toString();
-				if (name.endsWith("Tests.java")) {
-					TEST_METHOD.matcher(Files.readString(file))
+				if (name.endsWith("Tests.java") || name.endsWith("_tests.c")) {
+					(name.endsWith(".c") ? TEST_IN_C : TEST_METHOD).matcher(Files.readString(file))
 						.results()
-						.forEach((method) -> names.add(name.replace(".java", "#") + method.group(1)));
+						.forEach((method) -> names.add(name.replaceFirst("\\.\\w+$", "#") + method.group(1)));
 				}
 				return FileVisitResult.CONTINUE;
 			}
