@@ -90,3 +90,29 @@ TEST(entry_that_ends_in_the_padding_of_a_name_is_refused)
 	assert(entry_parser.accepts(input.bytes, input.size));
 	assert(!entry_parser.accepts(input.bytes, 8 + sizeof "main"));
 }
+
+TEST(damaged_segments_do_no_harm)
+{
+	try_damaged_samples(&segment_parser, 10000, random);
+}
+
+static bool accepts_batch(uint64_t term, uint32_t first_size, uint32_t second_size)
+{
+	input.size = 0;
+	put_number(&input, 0, 8);
+	put_number(&input, 0, 8);
+	put_number(&input, 2, 8);
+	for (int i = 0; i < 2; i++) {
+		put_number(&input, term, 8);
+		put_number(&input, RAFT_COMMAND, 4);
+		put_number(&input, i == 0 ? first_size : second_size, 4);
+	}
+	put_text(&input, "of two entries");
+	return segment_parser.accepts(input.bytes, input.size);
+}
+
+TEST(impossible_batch_is_refused)
+{
+	assert(accepts_batch(1, 8, 8));
+	assert(!accepts_batch(1, 1, 15) && !accepts_batch(1, 8, 1u << 31) && !accepts_batch(0, 8, 8));
+}

@@ -36,14 +36,15 @@ static bool read_header(int file, off_t offset, uint64_t most_entries, struct ba
 	const size_t size = uvSizeofBatchHeader(byteFlip64(start.count));
 	*batch = (struct batch){ .data_offset = offset + WORD + (off_t)size, .data_checksum = byteFlip32(start.checksums[1]) };
 	void *header = raft_malloc(size);
-	const bool is_sound = header != NULL && file_read_all(file, header, size, offset + WORD) == 0 &&
-			      byteCrc32(header, size, 0) == byteFlip32(start.checksums[0]) &&
-			      uvDecodeBatchHeader(header, size, &batch->entries, &batch->count) == 0;
+	bool is_sound = header != NULL && file_read_all(file, header, size, offset + WORD) == 0 &&
+			byteCrc32(header, size, 0) == byteFlip32(start.checksums[0]) &&
+			uvDecodeBatchHeader(header, size, &batch->entries, &batch->count) == 0;
 	raft_free(header);
 	for (unsigned i = 0; is_sound && i < batch->count; i++) {
 		batch->data_size += batch->entries[i].buf.len;
+		is_sound = batch->entries[i].buf.len % WORD == 0 && batch->entries[i].term != 0;
 	}
-	return is_sound;
+	return is_sound && batch->data_offset + (off_t)batch->data_size <= lseek(file, 0, SEEK_END);
 }
 
 static raft_index next_of(const struct old_entries *part)
