@@ -27,6 +27,18 @@
 		</sequential>
 	</macrodef>
 
+	<macrodef name="tests-in-c">
+		<attribute name="build"/>
+		<sequential>
+			<exec executable="sh" failonerror="true">
+				<arg file="${basedir}/src/test/c/run-tests.sh"/>
+				<arg value="@{build}"/>
+				<arg file="${project.build.directory}/c-tests-@{build}"/>
+				<arg file="${engine.cache}"/>
+			</exec>
+		</sequential>
+	</macrodef>
+
 	<target name="build" depends="bundled, sanitized, without-shell"/>
 
 	<target name="bundled" if="unix">
@@ -87,12 +99,8 @@
 	</target>
 
 	<target name="tests-in-c" if="tests-in-c">
-		<exec executable="sh" failonerror="true">
-			<arg file="${basedir}/src/test/c/run-tests.sh"/>
-			<arg value="plain"/>
-			<arg file="${project.build.directory}/c-tests-plain"/>
-			<arg file="${engine.cache}"/>
-		</exec>
+		<tests-in-c build="plain"/>
+		<tests-in-c build="node"/>
 	</target>
 
 	<!-- A jar may be deployed anywhere. So it gets all engines that this machine can build, and a warning names the rest. -->

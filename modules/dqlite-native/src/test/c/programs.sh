@@ -2,6 +2,10 @@
 here=$(cd "$tests/../../build" && pwd)
 . "$tests/../own-work.sh"
 
+# The sanitizers of Debian 12 can't cope with the random addresses of newer kernels.
+fixed_addresses=
+! setarch -R true 2>/dev/null || fixed_addresses='setarch -R'
+
 # The linker drops the functions in them that would need a node.
 tested_files() {
 	printf '%s\n' "$own_code"/base/*.c "$own_code"/storage/*.c "$own_code"/hooks/commits/page_changes.c \
@@ -28,8 +32,10 @@ compile() (
 	mkdir -p "$work/$1"
 	cd "$work/$1"
 	shift
-	tr '\n' '\0' | xargs -0 -n 4 -P "$(nproc)" "$@" -c -std=gnu17 -g -O1 -pipe -fno-strict-aliasing -fno-omit-frame-pointer \
-		-ffunction-sections -fdata-sections -D_GNU_SOURCE -U_FORTIFY_SOURCE -DCHECKED_BUILD $(engine_flags ..) -I../tests
+	# Files in different folders have the same name.
+	awk -F / '{ print; print "-o" $(NF - 1) "-" $NF ".o" }' | tr '\n' '\0' | xargs -0 -n 2 -P "$(nproc)" "$@" \
+		-c -std=gnu17 -g -O1 -pipe -fno-strict-aliasing -fno-omit-frame-pointer -ffunction-sections -fdata-sections \
+		-D_GNU_SOURCE -U_FORTIFY_SOURCE -DCHECKED_BUILD $(engine_flags ..) -I../tests
 )
 
 # link_program FOLDER COMPILER FLAG…: makes $work/FOLDER/program

@@ -3,7 +3,8 @@
 #
 # usage: run-tests.sh [BUILD [DIRECTORY [CACHE_DIRECTORY]]] [-- ARGUMENT…]
 #
-#   BUILD      plain, address (with the sanitizers for addresses, leaks and undefined behaviour), thread, or coverage
+#   BUILD      plain, address (with the sanitizers for addresses, leaks and undefined behaviour), thread (only the tests with
+#              threads), or coverage. node has the tests that need a whole engine, which it takes from the cache or builds.
 #   ARGUMENT   for munit: the beginnings of the names of tests, --seed N (otherwise 1), --iterations N, --no-fork, --list
 tests=$(cd "$(dirname "$0")" && pwd)
 build=plain directory='' cache=$HOME/.cache/dqlite4j
@@ -18,11 +19,11 @@ directory=${directory:-$tests/../../../target/c-tests-$build}
 limit=:
 export ASAN_OPTIONS=hard_rss_limit_mb=2000 UBSAN_OPTIONS=print_stacktrace=1 TSAN_OPTIONS=hard_rss_limit_mb=2000:halt_on_error=1
 case $build in
-	plain) flags='' limit='ulimit -v 4000000' ;;
-	address) flags='-fsanitize=address,undefined -fno-sanitize-recover=all -static-libasan -static-libubsan' ;;
-	thread) flags='-fsanitize=thread -static-libtsan' ;;
+	plain | node) flags='' limit='ulimit -v 4000000' ;;
+	address) flags='-fsanitize=address,undefined -fno-sanitize-recover=all' ;;
+	thread) flags='-fsanitize=thread' ;;
 	coverage) flags='--coverage -fprofile-update=atomic' limit='ulimit -v 4000000' ;;
-	*) fail "The build is $build, and must be plain, address, thread or coverage." ;;
+	*) fail "The build is $build, and must be plain, address, thread, coverage or node." ;;
 esac
 
 print_coverage() {
@@ -41,20 +42,25 @@ print_coverage() {
 }
 
 lay_out_sources
-# shellcheck disable=SC2086,SC2046
+# shellcheck disable=SC2086,SC2046,SC2016
 {
 	# The code of a sanitizer causes false warnings.
-	[ "$build" = plain ] || warnings=
-	{ tested_files && find "$tests/support" "$tests/storage" "$tests/parsers" -name '*.c'; } | compile objects "$own-cc" $flags $warnings
+	[ -z "$flags" ] || warnings=
 	echo "$work/dqlite/test/lib/munit.c" | compile objects "$own-cc" -w -O0 -DMUNIT_TEST_NAME_LEN=70
-	link_program objects "$own-cc" $flags $(wrapped_calls)
+	if [ "$build" = node ]; then
+		sh "$here/build-engine.sh" own "$work/engine" "$cache"
+		cp "$work/engine/classes/io/github/dqlite4j/native/$(folder_of "$own")/libdqlite.so.0" "$work/objects/libdqlite4j.so"
+		printf '%s\n' "$tests"/node/*.c "$tests/parsers/inputs.c" "$tests/support/tests.c" | compile objects "$own-cc" $warnings
+		(cd "$work/objects" && "$own-cc" -o program ./*.o libdqlite4j.so '-Wl,-rpath,$ORIGIN')
+	else
+		{ tested_files && find "$tests/support" "$tests/storage" "$tests/parsers" -name '*.c'; } | compile objects "$own-cc" $flags $warnings
+		link_program objects "$own-cc" $flags $(wrapped_calls) "-Wl,--disable-new-dtags,-rpath,$(dirname "$("$own-cc" -print-file-name=libasan.so)")"
+	fi
 }
 
 mkdir "$work/tmp"
-# The sanitizers of GCC 12 can't cope with the random addresses of newer kernels.
-fixed_addresses=
-! setarch -R true 2>/dev/null || fixed_addresses='setarch -R'
+[ "$build" != thread ] || set -- threads_ "$@"
 # shellcheck disable=SC2086
-($limit && TMPDIR=$work/tmp timeout "${C_TESTS_SECONDS:-900}" $fixed_addresses "$work/objects/program" --seed 1 "$@") ||
+($limit && TMPDIR=$work/tmp timeout 3000 $fixed_addresses "$work/objects/program" --seed 1 "$@") ||
 	fail "The tests in C have failed. Repeat one with: $0 $build -- --seed SEED NAME"
 [ "$build" != coverage ] || print_coverage

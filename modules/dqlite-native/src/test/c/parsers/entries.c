@@ -130,4 +130,4 @@ static void make_entry(struct input *input, struct random *random)
 	}
 }
 
-const struct parser entry_parser = { "entries", make_entry, accepts_entry };
+const struct parser entry_parser = { make_entry, accepts_entry };

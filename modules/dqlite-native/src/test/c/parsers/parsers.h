@@ -15,8 +15,6 @@ struct input {
 };
 
 struct parser {
-	const char *name;
-
 	/* Writes a sound input into an empty one. */
 	void (*make_sample)(struct input *input, struct random *random);
 

@@ -106,4 +106,4 @@ static void make_segment(struct input *input, struct random *random)
 	}
 }
 
-const struct parser segment_parser = { "segments", make_segment, accepts_segment };
+const struct parser segment_parser = { make_segment, accepts_segment };

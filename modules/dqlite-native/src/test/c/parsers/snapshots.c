@@ -152,7 +152,7 @@ static void make_snapshot(struct input *input, struct random *random)
 	}
 }
 
-const struct parser snapshot_parser = { "snapshots", make_snapshot, accepts_snapshot };
+const struct parser snapshot_parser = { make_snapshot, accepts_snapshot };
 
 /*
  * The input is the numbers of pages of two databases, with 2 bytes each, and from the next word on the entries of a chunk. That gets
@@ -199,4 +199,4 @@ static void make_table(struct input *input, struct random *random)
 	}
 }
 
-const struct parser table_parser = { "tables", make_table, accepts_table };
+const struct parser table_parser = { make_table, accepts_table };
