@@ -46,7 +46,7 @@ objects() (
 engine_files() (
 	cd "$1/src"
 	printf '%s\n' *.c lib/*.c client/*.c raft/*.c
-	find dqlite4j -name '*.c' | sort
+	find dqlite4j/ -name '*.c' | sort
 )
 
 # engine_flags WORK_DIRECTORY: prints what those files need besides the flags of the compiler
