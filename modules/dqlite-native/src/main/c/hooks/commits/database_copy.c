@@ -1,5 +1,7 @@
 #include "database_copy.h"
 
+#include <string.h>
+
 #include "data_quota.h"
 #include "entry_time.h"
 #include "follower.h"
@@ -89,6 +91,18 @@ static int replicate(struct gateway *g, struct handle *req, const struct command
 	return 0;
 }
 
+static bool ends_with(const char *text, const char *end)
+{
+	return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
+}
+
+/* With any other name, SQLite opens no file of the VFS, or that of another database. No node could apply such an entry. */
+static bool is_possible_name(struct gateway *g, const char *name)
+{
+	return name[0] != '\0' && strcmp(name, ":memory:") != 0 && !ends_with(name, "-wal") && !ends_with(name, "-journal") &&
+	       strlen(name) + strlen("-journal") <= (size_t)node_of(g)->vfs.mxPathname;
+}
+
 int handle_copy(struct gateway *g, struct handle *req)
 {
 	if (req->schema != 0) {
@@ -102,6 +116,12 @@ int handle_copy(struct gateway *g, struct handle *req)
 	}
 	if (raft_state(g->raft) != RAFT_LEADER) {
 		failure(req, SQLITE_IOERR_NOT_LEADER, "not leader");
+		return 0;
+	}
+	if (!is_possible_name(g, request.source) || !is_possible_name(g, request.target)) {
+		failure(req, SQLITE_CANTOPEN,
+			"nothing was copied, because the name of a database is empty, too long or :memory:, or ends with -wal or -journal."
+			" Choose another name");
 		return 0;
 	}
 	const struct db *target = registry__get(g->registry, request.target);
