@@ -119,6 +119,7 @@ class CiSelectionTests {
 			.github/workflows/ci.yml, workflows
 			tests/oracle/pom.xml, oracle-tests postgresql
 			modules/dqlite-native/src/test/suite/left-out, engine-suite
+			modules/dqlite-native/src/test/c/support/disk.c, engine-units
 			modules/dqlite-jdbc/src/test/java/ATests.java, driver api-calls
 			modules/dqlite-flyway/src/main/A.java, autoconfigure boot-4.0 flyway api-calls
 			sample-app/src/main/resources/static/index.html, readme sample browser alerts tutorial
@@ -137,7 +138,8 @@ class CiSelectionTests {
 			.contains("sql", "integration-sql", "postgresql", "liquibase")
 			.doesNotContain("sanitized-tests", "sanitized-chaos", "statements", "musl", "s3");
 		assertThat(run(machine + "write modules/dqlite-native/src/main/c/hooks/members/pulse.c; commit; list"))
-			.contains("engine-suite", "integration-engine", "sanitized-tests", "sanitized-chaos", "upgrade")
+			.contains("engine-units", "engine-suite", "integration-engine", "sanitized-tests", "sanitized-chaos")
+			.contains("upgrade")
 			.doesNotContain("browser", "liquibase", "library-tests");
 	}
 
