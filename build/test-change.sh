@@ -120,5 +120,6 @@ while read -r module tags classes; do
 	fi
 	job "$module-$tags" tests "$module" "${options[@]}"
 done <<<"$chosen"
+! grep -q '^dqlite-native ' <<<"$chosen" || job tests-in-c sh modules/dqlite-native/src/test/c/run-tests.sh
 CLASSES=5 end_jobs
 echo "The change has passed after $SECONDS s."
