@@ -28,13 +28,14 @@ build() {
 			engine_files "$work/dqlite" | sed "s|^|$work/dqlite/src/|"
 			printf '%s\n' "$tests/node/requests.c" "$tests/parsers/inputs.c"
 		} | compile $parser $clang
-		wrapped=
+		linking=
 	else
 		{ tested_files && find "$tests/support" "$tests/parsers" -name '*.c' ! -name '*tests.c'; } | compile $parser $clang
-		wrapped=$(wrapped_calls)
+		# Otherwise the fuzzer's tables would keep the functions that need a node.
+		linking="$(wrapped_calls) -Wl,-z,start-stop-gc"
 	fi
 	echo "$tests/fuzzer.c" | compile $parser $clang "-DPARSER=${parser}_parser"
-	link_program $parser $clang $wrapped
+	link_program $parser $clang $linking
 }
 
 lay_out_sources
