@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -89,13 +90,17 @@ TEST(damaged_page_is_an_error_until_it_is_replaced)
 TEST(scrub_writes_again_what_the_memory_has)
 {
 	set_up(100, 20, random);
+	/* behind pages that were never written */
+	databases_write(&databases, 0, 30, 1, random);
+	store();
 	char path[PATH_MAX];
 	snprintf(path, sizeof path, "%s/" PAGE_FILE_NAME, disk_directory());
 	file.direct_fd = open(path, O_RDONLY | O_DIRECT);
 	disk_damage(&file, slot_with(1), random);
 	disk_damage(&file, slot_with(2 + random_below(random, 19)), random);
 	disk_damage(&file, databases.tables[0].chunks[0]->stored, random);
-	assert(repaired_by_scrub() == 3);
+	disk_damage(&file, slot_with(30), random);
+	assert(repaired_by_scrub() == 4);
 	assert(repaired_by_scrub() == 0 && page_file_meters(&file).damaged == 0);
 	tear_down();
 }
@@ -130,9 +135,11 @@ TEST(free_slots_go_back_to_the_file_system)
 	databases_drop(&databases, 2);
 	store();
 	assert(page_file_meters(&file).needs_trim);
+	disk_watch(&file);
 	page_file_trim(&file);
 	struct stat status;
 	assert(fstat(file.fd, &status) == 0 && status.st_blocks * 512 < status.st_size * 3 / 4);
+	disk_lose_power(random);
 	assert(!page_file_meters(&file).needs_trim);
 	check_snapshot(&snapshot);
 	tear_down();
@@ -177,5 +184,29 @@ TEST(exported_snapshot_is_whole_or_absent)
 			written++;
 		}
 	}
+	tear_down();
+}
+
+TEST(names_may_lie_anywhere_in_the_pieces_of_a_stream)
+{
+	set_up(100, 1, random);
+	struct page_image *image = page_image_create(&file);
+	for (int i = 0; i < 3000; i++) {
+		char name[1024] = "";
+		page_image_add(image, memset(name, 'n', 1 + random_below(random, sizeof name - 1)), page_table_copy(&databases.tables[0]));
+	}
+	struct page_image *loaded;
+	struct snapshot_parser *parser = snapshot_parser_create(&file, WHOLE_SNAPSHOT, NULL);
+	assert(snapshot_file_export(image, export_path(), &(atomic_bool){ false }) == 0);
+	assert(snapshot_file_parse(export_path(), parser) == 0 && snapshot_parser_finish(parser, &loaded) == 0);
+	assert(loaded->count == image->count);
+	for (size_t i = 0; i < image->count; i++) {
+		assert(strcmp(loaded->databases[i].name, image->databases[i].name) == 0);
+		check_page(&loaded->databases[i].table, &databases.models[0], 1, READ_ONCE);
+	}
+	unlink(export_path());
+	snapshot_parser_free(parser);
+	page_image_release(loaded);
+	page_image_release(image);
 	tear_down();
 }

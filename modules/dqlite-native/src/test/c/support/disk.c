@@ -1,6 +1,7 @@
 #include "disk.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
@@ -17,6 +18,7 @@ static char directory[PATH_MAX / 2];
 static char path[PATH_MAX];
 
 static int watched = -1;
+static pthread_mutex_t *writing;
 static uint8_t *synced[MOST_SLOTS]; /* NULL if the slot has not changed */
 
 static void remove_directory(void)
@@ -59,9 +61,10 @@ void disk_close(struct page_file *file)
 	page_file_close(file);
 }
 
-void disk_watch(const struct page_file *file)
+void disk_watch(struct page_file *file)
 {
 	watched = file->fd;
+	writing = &file->writing;
 }
 
 void disk_lose_power(struct random *random)
@@ -88,6 +91,13 @@ void disk_note_change(int fd, off_t offset, off_t size)
 			assert(__real_pread(fd, synced[slot], SLOT_SIZE, slot * SLOT_SIZE) >= 0);
 		}
 	}
+}
+
+/* A writer that got these slots meanwhile would lose its pages. No sanitizer sees a race on the disk. */
+void disk_note_hole(int fd, off_t offset, off_t size)
+{
+	assert(fd != watched || pthread_mutex_trylock(writing) == EBUSY);
+	disk_note_change(fd, offset, size);
 }
 
 void disk_note_sync(int fd, struct random *losses)

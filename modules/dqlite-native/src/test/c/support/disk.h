@@ -19,7 +19,7 @@ void disk_open(struct page_file *file, uint32_t room);
 void disk_close(struct page_file *file);
 
 /* From now on, remembers what each slot had at the last sync. This is for tests with one thread. */
-void disk_watch(const struct page_file *file);
+void disk_watch(struct page_file *file);
 
 /* Undoes some of the changes since then, and stops watching. */
 void disk_lose_power(struct random *random);
@@ -29,6 +29,7 @@ void disk_damage(const struct page_file *file, slot_ref ref, struct random *rand
 
 /* For faults.c. A sync that fails loses writes at random, and Linux does not try them again. */
 void disk_note_change(int fd, off_t offset, off_t size);
+void disk_note_hole(int fd, off_t offset, off_t size);
 void disk_note_sync(int fd, struct random *losses);
 
 #endif

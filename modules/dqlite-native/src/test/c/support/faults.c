@@ -130,7 +130,7 @@ int __wrap_fallocate(int fd, int mode, off_t offset, off_t size)
 	if (happens(faults.hiccups)) {
 		return fail_with(EOPNOTSUPP);
 	}
-	disk_note_change(fd, offset, size);
+	disk_note_hole(fd, offset, size);
 	return __real_fallocate(fd, mode, offset, size);
 }
 
