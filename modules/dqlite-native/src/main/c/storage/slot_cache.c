@@ -5,6 +5,8 @@
 #include <sys/mman.h>
 
 #include "base/shortage.h"
+#include "page_file.h"
+#include "rules.h"
 
 enum { BLOCK_FRAMES = 256, MOST_BUCKETS = 1 << 22, SPARE_FRAMES = 2048, BLOCKS_AT_ONCE = 16 };
 
@@ -145,6 +147,8 @@ static void fill_free_frame(struct slot_cache *cache, slot_ref ref, const void *
 
 void slot_cache_put(struct slot_cache *cache, slot_ref ref, const void *content, bool may_replace)
 {
+	/* A hit only compares references, so nothing checks this content again. */
+	CHECK_RULE(4, page_checksum(content) == ref >> 32);
 	if (slot_cache_has(cache, slot_of(ref))) {
 		return;
 	}

@@ -104,6 +104,16 @@ BREAKS(4, reading_a_free_slot_is_noticed)
 	check_page(&databases.tables[0], &databases.models[0], 2, READ_AFTER_ALL);
 }
 
+BREAKS(4, caching_other_content_than_the_slot_has_is_noticed)
+{
+	uint8_t page[SLOT_SIZE];
+	slot_ref ref;
+	fill_page(page, 1);
+	assert(page_file_write(&file, page, 1, &ref) == 0);
+	page[SLOT_SIZE - 1] ^= 1;
+	page_table_put_stored(&databases.tables[0], 2, ref, page);
+}
+
 BREAKS(6, snapshot_that_was_not_stored_is_noticed)
 {
 	databases_write(&databases, 0, 2, 1, &(struct random){ 0 });
