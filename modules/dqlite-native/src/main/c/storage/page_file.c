@@ -11,7 +11,6 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
-#include <xxhash.h>
 
 #include "base/file_io.h"
 #include "base/shortage.h"
@@ -33,11 +32,6 @@ static _Thread_local const struct page_file *locked_file;
 static off_t offset_of(uint32_t slot)
 {
 	return (off_t)slot * SLOT_SIZE;
-}
-
-uint32_t page_checksum(const void *page)
-{
-	return XXH32(page, SLOT_SIZE, 0);
 }
 
 static slot_ref ref_to(uint32_t slot, const void *content)

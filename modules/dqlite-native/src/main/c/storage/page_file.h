@@ -19,8 +19,6 @@
 
 #define PAGE_FILE_NAME "pages"
 
-uint32_t page_checksum(const void *page);
-
 /* In place of a number of users. A slot that has had too many to count stays in use until the next start. */
 enum { COUNTLESS = 0xfffe, HOLE = 0xffff };
 

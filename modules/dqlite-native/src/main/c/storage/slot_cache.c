@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <xxhash.h>
 
 #include "base/shortage.h"
-#include "page_file.h"
 #include "rules.h"
 
 enum { BLOCK_FRAMES = 256, MOST_BUCKETS = 1 << 22, SPARE_FRAMES = 2048, BLOCKS_AT_ONCE = 16 };
@@ -22,6 +22,11 @@ struct cache_block {
 	uint8_t pages[BLOCK_FRAMES][SLOT_SIZE];
 	struct frame frames[BLOCK_FRAMES];
 };
+
+uint32_t page_checksum(const void *page)
+{
+	return XXH32(page, SLOT_SIZE, 0);
+}
 
 static struct frame *frame_at(const struct slot_cache *cache, uint32_t number)
 {

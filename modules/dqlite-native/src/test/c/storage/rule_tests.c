@@ -48,7 +48,9 @@ static void expect_broken(int rule, void (*mistake)(void), struct random *random
 	}
 	int status;
 	close(output[1]);
-	assert(waitpid(child, &status, 0) == child && WIFSIGNALED(status) && WTERMSIG(status) == SIGABRT);
+	assert(waitpid(child, &status, 0) == child);
+	const bool mistake_was_noticed = WIFSIGNALED(status) && WTERMSIG(status) == SIGABRT;
+	assert(mistake_was_noticed);
 	char message[1024] = "";
 	char expected[32];
 	snprintf(expected, sizeof expected, "rule %d of", rule);

@@ -4,7 +4,6 @@
 
 #include "hooks/node/node_shortage.h"
 #include "src/command.h"
-#include "storage/page_file.h"
 
 enum { WORD = 8, PAGE_HEADER = 12, RUN_HEADER = 4, BEGINS_AS_ZEROS = 1 };
 
