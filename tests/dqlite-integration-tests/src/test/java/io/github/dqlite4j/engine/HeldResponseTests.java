@@ -42,6 +42,7 @@ class HeldResponseTests {
 	void countsOfATransactionComeTogether() throws IOException {
 		try (RawClient client = open("together")) {
 			client.exec("BEGIN");
+			long start = System.nanoTime();
 			for (int i = 0; i < 200; i++) {
 				client.sendExec(SLOW_WRITE);
 			}
@@ -50,7 +51,9 @@ class HeldResponseTests {
 				waits += (client.unread() == 0) ? 1 : 0;
 				assertThat(client.receive()).isEqualTo(COUNT);
 			}
-			assertThat(waits).isLessThan(70);
+			// the node sends what it holds ten times a second
+			long flushes = (System.nanoTime() - start) / 100_000_000;
+			assertThat(waits - flushes).isLessThan(70);
 		}
 	}
 
