@@ -325,6 +325,7 @@ class EngineEditTests {
 	 * once the first log files are full.
 	 */
 	@Test
+	@Tag("cost")
 	void commitsNeedNoOtherThread() throws Exception {
 		NodeProcess node = this.nodes.single();
 		try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/app");
