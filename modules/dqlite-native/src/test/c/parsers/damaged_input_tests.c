@@ -46,6 +46,7 @@ TEST(damaged_tables_give_no_wrong_page)
 
 TEST(cache_gives_no_page_to_a_reference_with_another_checksum)
 {
+	input.size = 0;
 	table_parser.make_sample(&input, random);
 	uint64_t first;
 	memcpy(&first, input.bytes + 8, sizeof first);
@@ -77,13 +78,14 @@ static bool accepts_frames(uint32_t count, uint64_t number)
 
 TEST(entry_with_an_impossible_page_is_refused)
 {
-	faults.most_allocated = 1 << 20;
+	faults = (struct faults){ .most_allocated = 1 << 20 };
 	assert(accepts_frames(1, INT32_MAX));
 	assert(!accepts_frames(1, 1u << 31) && !accepts_frames(1 << 27, 1));
 }
 
 TEST(entry_that_ends_in_the_padding_of_a_name_is_refused)
 {
+	input.size = 0;
 	put_number(&input, 1 | COMMAND_COPY << 8, 8);
 	put_text(&input, "main");
 	put_text(&input, "branch");
