@@ -140,13 +140,14 @@ class EngineBuildTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			first second | change 'src/a.c', qr/one/, '';   | The edit second does not fit: src/a.c has 0 places
-			first second | change 'src/b.c', qr/one/, '';   | src/b.c can't be read
-			first second | change 'src/dqlite4j/hooks/members/pulse.c', qr/^/, ' '; | An edit changes one of our own files
-			second first | needs 'first';                   | it needs the edit first
-			first        | 1;                               | The edit second is not in the series
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '`',
+			textBlock = """
+					first second | change 'src/a.c', qr/one/, '';   | The edit second does not fit: src/a.c has 0 places
+					first second | change 'src/b.c', qr/one/, '';   | src/b.c can't be read
+					first second | change 'src/dqlite4j/hooks/members/pulse.c', qr/^/, ' '; | An edit changes one of our own files
+					second first | needs 'first';                   | it needs the edit first
+					first        | 1;                               | The edit second is not in the series
+					""")
 	void editThatDoesNotFitIsAnError(String series, String edit, String message) throws Exception {
 		provideAllSources();
 		this.machine.prepare(
