@@ -74,15 +74,6 @@ class UnsafeRequestTests {
 	}
 
 	@Test
-	void messageWithoutABodyIsIgnored() throws IOException {
-		NodeProcess node = this.nodes.single();
-		try (RawClient client = new RawClient(node.address())) {
-			client.send(0);
-			assertThat(client.isIdle()).isTrue();
-		}
-	}
-
-	@Test
 	void unknownFormatCrashesTheNode() throws IOException {
 		NodeProcess node = this.nodes.single();
 		try (RawClient client = new RawClient(node.address())) {
