@@ -69,6 +69,21 @@ final class ClusterCommand implements AutoCloseable {
 		assertThat(output()).contains(text);
 	}
 
+	/**
+	 * Start the killed instances again, and give them as much time as at the first start.
+	 */
+	void restart(int instances) throws IOException {
+		long ready = timesReady() + instances;
+		type("s");
+		Awaiting.until("the instances are ready again", Awaiting.DEADLINE.multipliedBy(3),
+				() -> output().contains("did not start") || timesReady() == ready);
+		assertThat(output()).doesNotContain("did not start");
+	}
+
+	private long timesReady() throws IOException {
+		return output().lines().filter((line) -> line.contains(" is ready: ")).count();
+	}
+
 	void type(String line) throws IOException {
 		this.maven.outputWriter().append(line).append('\n').flush();
 	}

@@ -142,7 +142,7 @@ class ClusterPageTests {
 		awaitText("#cluster-status", "No leader");
 		awaitText("#lost", "be checked now");
 		this.browser.awaitTrue("document.querySelectorAll('.member.gone').length === 2");
-		command.type("s");
+		command.restart(2);
 		awaitText("#cluster-status", "3 of 3 members are up to date");
 		awaitWritesWithoutLoss();
 	}
