@@ -138,8 +138,10 @@ TEST(free_slots_go_back_to_the_file_system)
 	disk_watch(&file);
 	page_file_trim(&file);
 	struct stat status;
-	assert(fstat(file.fd, &status) == 0 && status.st_blocks * 512 < status.st_size * 3 / 4);
+	assert(fstat(file.fd, &status) == 0);
 	disk_lose_power(random);
+	const bool has_holes = fallocate(file.fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, status.st_size, SLOT_SIZE) == 0;
+	assert(!has_holes || status.st_blocks * 512 < status.st_size * 3 / 4);
 	assert(!page_file_meters(&file).needs_trim);
 	check_snapshot(&snapshot);
 	tear_down();
