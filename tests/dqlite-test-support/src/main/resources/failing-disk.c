@@ -1,11 +1,13 @@
 /*
- * Preloaded into a process, this library lets calls fail that change files below the directory FAILING_DISK_ROOT. It knows no
- * particular file. FailingDisk.java sets the rules at any time, in the file FAILING_DISK, which is mapped as a struct control.
+ * Preloaded into a process, this library lets calls fail that read or change files below the directory FAILING_DISK_ROOT. It knows
+ * no particular file. FailingDisk.java sets the rules at any time, in the file FAILING_DISK, which is mapped as a struct control.
+ *
+ * A call can also fail silently: a write stores nothing, or a read gives wrong bytes, and both report success.
  *
  * It also notes what a failed sync has lost. Linux then marks the pages as clean: they can still be read, and the next sync
  * succeeds, but they are not on the disk until they are written again.
  *
- * The file FAILING_DISK.log gets a line for each failed call, and for all others while is_tracing is set:
+ * The file FAILING_DISK.log gets a line for each failed call, and for all others but reads while is_tracing is set:
  *     failed|passed <tab> CALL <tab> PATH below the root
  */
 #define _GNU_SOURCE
@@ -40,14 +42,14 @@
 #define ALSO(name, other) extern __typeof__(other) other __attribute__((alias(#name)))
 
 /* These are in the order of the enums in FailingDisk.java. */
-enum call { CREATE, ALLOCATE, WRITE, TRUNCATE, SYNC, RENAME, LINK, DELETE };
-enum effect { NOTHING, HALF, ALL };
+enum call { CREATE, ALLOCATE, WRITE, TRUNCATE, SYNC, RENAME, LINK, DELETE, READ };
+enum effect { NOTHING, HALF, ALL, /* enum Corruption: */ LOST_WRITE, FLIPPED_BIT, ZEROS };
 
 enum { RULES = 4, RANGES = 64, SECTOR = 512 };
 
 struct rule {
 	int32_t calls; /* a bit for each enum call */
-	int32_t error;
+	int32_t error; /* 0 if the effect is a corruption */
 	int32_t effect;
 	int32_t skipped; /* so many more calls pass first */
 	int32_t failing; /* then so many fail */
@@ -83,7 +85,7 @@ static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 
 /* The engine has one asynchronous write under way at a time. */
 static struct iocb *failing_request;
-static int request_error;
+static long request_result;
 
 __attribute__((constructor)) static void map_control(void)
 {
@@ -100,6 +102,11 @@ __attribute__((constructor)) static void map_control(void)
 	root = getenv("FAILING_DISK_ROOT");
 }
 
+static bool fails(struct fate fate)
+{
+	return fate.error != 0 || fate.effect != ALL;
+}
+
 static const char *below_root(const char *path)
 {
 	const size_t length = root != NULL ? strlen(root) : 0;
@@ -108,14 +115,14 @@ static const char *below_root(const char *path)
 
 static struct fate decide(enum call call, const char *path)
 {
-	static const char *const names[] = { "CREATE", "ALLOCATE", "WRITE", "TRUNCATE", "SYNC", "RENAME", "LINK", "DELETE" };
+	static const char *const names[] = { "CREATE", "ALLOCATE", "WRITE", "TRUNCATE", "SYNC", "RENAME", "LINK", "DELETE", "READ" };
 	const char *name = below_root(path);
 	struct fate fate = PASSES;
 	if (name == NULL) {
 		return fate;
 	}
 	pthread_mutex_lock(&mutex);
-	for (struct rule *rule = control->rules; rule < control->rules + RULES && fate.error == 0; rule++) {
+	for (struct rule *rule = control->rules; rule < control->rules + RULES && !fails(fate); rule++) {
 		if ((rule->calls & 1 << call) == 0 || rule->failing == 0 || fnmatch(rule->pattern, name, 0) != 0) {
 			continue;
 		}
@@ -127,9 +134,9 @@ static struct fate decide(enum call call, const char *path)
 		}
 	}
 	pthread_mutex_unlock(&mutex);
-	if (fate.error != 0 || control->is_tracing) {
+	if (fails(fate) || (control->is_tracing && call != READ)) {
 		char line[PATH_MAX + 32];
-		const int length = snprintf(line, sizeof line, "%s\t%s\t%s\n", fate.error ? "failed" : "passed", names[call], name);
+		const int length = snprintf(line, sizeof line, "%s\t%s\t%s\n", fails(fate) ? "failed" : "passed", names[call], name);
 		REAL(write)(log_file, line, (size_t)length);
 	}
 	return fate;
@@ -238,11 +245,34 @@ static void note_write(int fd, int64_t inode, int64_t offset, int64_t length, bo
 	}
 }
 
+/* As after a write-back that got lost, the file has its new length, but its old bytes, or zeros where it had none. */
+static ssize_t lose_write(int fd, const struct iovec *parts, int count, off_t offset)
+{
+	off_t length = 0;
+	for (int i = 0; i < count; i++) {
+		length += (off_t)parts[i].iov_len;
+	}
+	const off_t at = offset >= 0 ? offset : lseek(fd, 0, (fcntl(fd, F_GETFL) & O_APPEND) != 0 ? SEEK_END : SEEK_CUR);
+	struct stat status;
+	/* Allocating can't cut off what another thread has written meanwhile, but not every file system has it. */
+	if (fstat(fd, &status) == 0 && status.st_size < at + length && fallocate(fd, 0, at, length) != 0 &&
+	    REAL(ftruncate)(fd, at + length) != 0) {
+		return -1;
+	}
+	if (offset < 0) {
+		lseek(fd, at + length, SEEK_SET);
+	}
+	return length;
+}
+
 /* A negative offset is the position of the descriptor. Half of a write is half of the sectors of its first part. */
 static ssize_t write_parts(int fd, const struct iovec *parts, int count, off_t offset)
 {
 	int64_t inode;
 	const struct fate fate = decide_for_descriptor(WRITE, fd, &inode);
+	if (fate.effect == LOST_WRITE) {
+		return lose_write(fd, parts, count, offset);
+	}
 	const struct iovec half = { count > 0 ? parts[0].iov_base : NULL, count > 0 ? parts[0].iov_len / SECTOR / 2 * SECTOR : 0 };
 	if (fate.effect != ALL) {
 		parts = &half;
@@ -277,6 +307,76 @@ ssize_t pwritev(int fd, const struct iovec *parts, int count, off_t offset)
 	return write_parts(fd, parts, count, offset);
 }
 ALSO(pwritev, pwritev64);
+
+/* Looking up the path of a descriptor is slow, and a process reads its sockets all the time. */
+static bool has_rule_for_reads(void)
+{
+	for (int i = 0; root != NULL && i < RULES; i++) {
+		if ((control->rules[i].calls & 1 << READ) != 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The place of a flipped bit follows from the offset and the length, so the same read gives the same wrong bytes again. */
+static void corrupt(enum effect effect, const struct iovec *parts, size_t length, off_t offset)
+{
+	const uint64_t bit = (((uint64_t)offset + length) * 0x9E3779B97F4A7C15u >> 24) % (8 * (uint64_t)length);
+	for (size_t at = 0; at < length; at += parts->iov_len, parts++) {
+		const size_t filled = parts->iov_len < length - at ? parts->iov_len : length - at;
+		if (effect == ZEROS) {
+			memset(parts->iov_base, 0, filled);
+		} else if (bit / 8 >= at && bit / 8 < at + filled) {
+			((uint8_t *)parts->iov_base)[bit / 8 - at] ^= (uint8_t)(1 << bit % 8);
+		}
+	}
+}
+
+/*
+ * Decides about a read that has returned this length. One that gave no bytes does not count: it was at the end of its file, or
+ * was not allowed to wait for the disk. A negative offset is the position of the descriptor.
+ */
+static ssize_t finish_read(int fd, const struct iovec *parts, off_t offset, ssize_t length)
+{
+	if (length <= 0 || !has_rule_for_reads()) {
+		return length;
+	}
+	int64_t inode;
+	const struct fate fate = decide_for_descriptor(READ, fd, &inode);
+	if (!fails(fate)) {
+		return length;
+	}
+	const off_t at = offset < 0 ? lseek(fd, 0, SEEK_CUR) - length : offset;
+	/* After an error, the caller must not find the right bytes in its buffer. */
+	corrupt(fate.error != 0 ? ZEROS : fate.effect, parts, (size_t)length, at);
+	if (fate.error != 0 && offset < 0) {
+		lseek(fd, at, SEEK_SET);
+	}
+	return finish(fate, length);
+}
+
+ssize_t read(int fd, void *bytes, size_t length)
+{
+	return finish_read(fd, &(struct iovec){ bytes, length }, -1, REAL(read)(fd, bytes, length));
+}
+
+ssize_t pread(int fd, void *bytes, size_t length, off_t offset)
+{
+	return finish_read(fd, &(struct iovec){ bytes, length }, offset, REAL(pread)(fd, bytes, length, offset));
+}
+ALSO(pread, pread64);
+
+ssize_t readv(int fd, const struct iovec *parts, int count)
+{
+	return finish_read(fd, parts, -1, REAL(readv)(fd, parts, count));
+}
+
+ssize_t preadv(int fd, const struct iovec *parts, int count, off_t offset)
+{
+	return finish_read(fd, parts, offset, REAL(preadv)(fd, parts, count, offset));
+}
+ALSO(preadv, preadv64);
 
 static int sync_file(int fd, int (*sync)(int))
 {
@@ -370,6 +470,7 @@ int mkostemp(char *name, int flags)
 	const struct fate fate = decide(CREATE, name);
 	return opened(fate, fate.effect == ALL ? REAL(mkostemp)(name, flags) : -1);
 }
+ALSO(mkostemp, mkostemp64);
 
 int mkdir(const char *name, mode_t mode)
 {
@@ -410,7 +511,7 @@ int rmdir(const char *name)
 	return unlinkat(AT_FDCWD, name, AT_REMOVEDIR);
 }
 
-/* A failing request is written at once, as far as its effect says. The kernel gets an empty one, whose event tells the error. */
+/* A failing request is written at once, as far as its effect says. The kernel gets an empty one, whose event tells the result. */
 static long submit(long context, long count, struct iocb **requests)
 {
 	struct iocb *request = requests[0];
@@ -419,13 +520,17 @@ static long submit(long context, long count, struct iocb **requests)
 	const int fd = (int)request->aio_fildes;
 	int64_t inode;
 	const struct fate fate = decide_for_descriptor(WRITE, fd, &inode);
-	if (fate.error == 0) {
+	if (!fails(fate)) {
 		note_write(fd, inode, request->aio_offset, (int64_t)part->iov_len, false);
+	} else if (fate.effect == LOST_WRITE) {
+		request_result = lose_write(fd, part, part == &single ? 1 : (int)request->aio_nbytes, request->aio_offset);
 	} else {
 		const size_t length = fate.effect == ALL ? part->iov_len : fate.effect == HALF ? part->iov_len / 8192 * 4096 : 0;
 		note_write(fd, inode, request->aio_offset, REAL(pwrite)(fd, part->iov_base, length, request->aio_offset), true);
+		request_result = -fate.error;
+	}
+	if (fails(fate)) {
 		request->aio_nbytes = 0;
-		request_error = fate.error;
 		failing_request = request;
 	}
 	return REAL(syscall)(SYS_io_submit, context, count, requests);
@@ -447,10 +552,13 @@ long syscall(long number, ...)
 		return write_parts((int)a[0], (struct iovec *)a[1], (int)a[2], a[3]);
 	}
 	const long result = REAL(syscall)(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+	if (number == SYS_preadv2) {
+		return finish_read((int)a[0], (struct iovec *)a[1], a[3], result);
+	}
 	for (long i = 0; number == SYS_io_getevents && i < result; i++) {
 		struct io_event *event = (struct io_event *)a[3] + i;
 		if ((struct iocb *)event->obj == failing_request) {
-			event->res = -request_error;
+			event->res = request_result;
 			failing_request = NULL;
 		}
 	}

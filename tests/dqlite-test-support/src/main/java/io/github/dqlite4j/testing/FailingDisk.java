@@ -15,9 +15,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * Lets the calls of a process fail that change files below a directory, by the library
- * {@code failing-disk.c}. The process must be started with {@link #wrapper()}.
+ * Lets the calls of a process fail that read or change files below a directory, by the
+ * library {@code failing-disk.c}. They fail with an error, or {@linkplain Corruption
+ * silently}. A deleted file that is still open keeps its name. The process must be
+ * started with {@link #wrapper()}.
  * <p>
  * To test all calls, {@linkplain #trace trace} some work, and then let each of the
  * {@link #sites()} fail. So a new kind of file is tested without being named.
@@ -97,8 +101,10 @@ public final class FailingDisk {
 			throw new IllegalStateException("There is no room for " + fault);
 		}
 		int at = RULE_SIZE * this.faults.indexOf(fault);
-		this.control.putInt(at + 4, fault.error().number)
-			.putInt(at + 8, fault.effect().ordinal())
+		Corruption corruption = fault.corruption();
+		this.control.putInt(at + 4, (corruption != null) ? 0 : fault.error().number)
+			.putInt(at + 8,
+					(corruption != null) ? Effect.values().length + corruption.ordinal() : fault.effect().ordinal())
 			.putInt(at + 12, fault.skipped())
 			.putInt(at + 16, fault.failing())
 			.put(at + PATTERN, pattern)
@@ -124,7 +130,15 @@ public final class FailingDisk {
 	}
 
 	/**
-	 * Set whether the calls that succeed are noted for {@link #sites()}.
+	 * Return how many calls a fault has skipped. One that skips all calls thus counts
+	 * them. Ask before {@link #recover()}.
+	 */
+	public int skippedBy(Fault fault) {
+		return fault.skipped() - this.control.getInt(RULE_SIZE * this.faults.indexOf(fault) + 12);
+	}
+
+	/**
+	 * Set whether the changes that succeed are noted for {@link #sites()}. Reads are not.
 	 */
 	public void trace(boolean tracing) {
 		this.control.putInt(IS_TRACING, tracing ? 1 : 0);
@@ -179,7 +193,21 @@ public final class FailingDisk {
 	 */
 	public enum Call {
 
-		CREATE, ALLOCATE, WRITE, TRUNCATE, SYNC, RENAME, LINK, DELETE
+		CREATE, ALLOCATE, WRITE, TRUNCATE, SYNC, RENAME, LINK, DELETE,
+
+		/**
+		 * A read that gives bytes. The engine may read a page twice: first from the
+		 * system's cache, and after a failure from the disk. Mapped files and
+		 * {@code FileChannel.transferTo} don't count.
+		 */
+		READ;
+
+		/**
+		 * Return the calls that change files, which are all but {@link #READ}.
+		 */
+		public static Call[] changes() {
+			return EnumSet.complementOf(EnumSet.of(READ)).toArray(Call[]::new);
+		}
 
 	}
 
@@ -196,6 +224,28 @@ public final class FailingDisk {
 
 		/** All of it, as when only the answer of a disk is lost. */
 		ALL
+
+	}
+
+	/**
+	 * How a call fails although it reports success.
+	 */
+	public enum Corruption {
+
+		/** A write stores nothing. The file keeps its old bytes, or grows by zeros. */
+		LOST_WRITE(Call.WRITE),
+
+		/** A read gives one wrong bit. The file stays as it is. */
+		FLIPPED_BIT(Call.READ),
+
+		/** A read gives only zeros. The file stays as it is. */
+		ZEROS(Call.READ);
+
+		private final Call call;
+
+		Corruption(Call call) {
+			this.call = call;
+		}
 
 	}
 
@@ -228,7 +278,7 @@ public final class FailingDisk {
 		static Site of(Call call, String path) {
 			return new Site(call,
 					path.replaceFirst("/\\.$", "")
-						.replaceAll("tmp-\\w{6}$", "tmp-??????")
+						.replaceAll("(tmp-(?:statement-)?)\\w{6}$", "$1??????")
 						.replaceAll("\\b\\d[-\\d]*\\b(?![-\\w])", "#")
 						.replaceAll("[-\\w]*\\p{XDigit}{8}[-\\w]*", "*")
 						.replaceAll("\\d+", "#")
@@ -250,30 +300,42 @@ public final class FailingDisk {
 	 * star matches slashes too
 	 * @param error their error
 	 * @param effect what they do all the same
+	 * @param corruption what they do in place of error and effect, if they report success
 	 * @param skipped how many of them succeed first
 	 * @param failing how many of them fail then
 	 */
-	public record Fault(Set<Call> calls, String pattern, Errno error, Effect effect, int skipped, int failing) {
+	public record Fault(Set<Call> calls, String pattern, Errno error, Effect effect, @Nullable Corruption corruption,
+			int skipped, int failing) {
 
 		/**
-		 * Return a fault in which all calls on some files fail with EIO, and do nothing.
+		 * Return a fault in which all changes of some files fail with EIO, and do
+		 * nothing.
 		 */
 		public static Fault of(String pattern) {
-			return of(pattern, Call.values());
+			return of(pattern, Call.changes());
 		}
 
 		/**
 		 * Return the same for some kinds of calls.
 		 */
 		public static Fault of(String pattern, Call... calls) {
-			return new Fault(EnumSet.copyOf(List.of(calls)), pattern, Errno.EIO, Effect.NOTHING, 0, Integer.MAX_VALUE);
+			return new Fault(EnumSet.copyOf(List.of(calls)), pattern, Errno.EIO, Effect.NOTHING, null, 0,
+					Integer.MAX_VALUE);
+		}
+
+		/**
+		 * Return a fault in which all writes or all reads of some files fail silently.
+		 */
+		public static Fault of(String pattern, Corruption corruption) {
+			return new Fault(EnumSet.of(corruption.call), pattern, Errno.EIO, Effect.NOTHING, corruption, 0,
+					Integer.MAX_VALUE);
 		}
 
 		/**
 		 * Return this fault with another error and effect.
 		 */
 		public Fault with(Errno error, Effect effect) {
-			return new Fault(this.calls, this.pattern, error, effect, this.skipped, this.failing);
+			return new Fault(this.calls, this.pattern, error, effect, null, this.skipped, this.failing);
 		}
 
 		/**
@@ -290,7 +352,7 @@ public final class FailingDisk {
 		 * @param failing how many fail then
 		 */
 		public Fault only(int skipped, int failing) {
-			return new Fault(this.calls, this.pattern, this.error, this.effect, skipped, failing);
+			return new Fault(this.calls, this.pattern, this.error, this.effect, this.corruption, skipped, failing);
 		}
 
 	}

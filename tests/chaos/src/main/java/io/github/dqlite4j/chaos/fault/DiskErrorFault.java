@@ -27,8 +27,8 @@ final class DiskErrorFault implements Fault {
 		List<Member> victims = (random.nextInt(4) == 0) ? order : order.subList(0, 1);
 		try {
 			for (Member victim : victims) {
-				Call[] calls = random.nextBoolean() ? Call.values()
-						: new Call[] { Call.values()[random.nextInt(Call.values().length)] };
+				Call[] calls = random.nextBoolean() ? Call.changes()
+						: new Call[] { Call.changes()[random.nextInt(Call.changes().length)] };
 				FailingDisk.Fault fault = FailingDisk.Fault.of("*", calls).withAny(random);
 				logger.info("The disk of {} has {}", victim, fault);
 				cluster.failingDisk(victim).fail(fault);

@@ -107,7 +107,7 @@ class DiskErrorTests {
 	void singleNodeOutlivesAnErrorOfEachCall() throws Exception {
 		Node node = start(1, withArchiveIn(this.directory.resolve("0"))).get(0);
 		List<Site> sites = sitesOf(node);
-		assertThat(sites).extracting(Site::call).contains(Call.values());
+		assertThat(sites).extracting(Site::call).contains(Call.changes());
 		long descriptors = node.descriptors();
 		List<Site> missed = new ArrayList<>();
 		for (Site site : sites) {
