@@ -157,6 +157,16 @@ public record StoppedNode(Path directory, NodeIdentity identity, Optional<String
 	}
 
 	/**
+	 * Return whether the snapshot that a start uses has damaged pages, as far as they
+	 * were read. They do not keep the node from starting, and no other file has their
+	 * content.
+	 * @return {@code false} also if an older snapshot and the log make up for them
+	 */
+	public boolean hasDamagedPages() {
+		return !this.state.findings().damagedPages().isEmpty();
+	}
+
+	/**
 	 * Return the end of the log.
 	 * @return the position of the last entry
 	 */

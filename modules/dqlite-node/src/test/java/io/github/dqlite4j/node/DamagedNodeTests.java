@@ -11,6 +11,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.node.directory.IdentityFile;
@@ -247,6 +249,44 @@ class DamagedNodeTests {
 			.withMessageContaining("Restore a backup");
 	}
 
+	/**
+	 * A directory can be opened like a file, and each read of it fails.
+	 */
+	@Test
+	void errorOfAReadIsNoDamage() throws Exception {
+		String snapshot = killed.newest(SNAPSHOT);
+		for (String name : List.of(RaftDirectory.PAGES, snapshot, snapshot + ".meta", killed.newest(CLOSED),
+				killed.openSegment(), "metadata1", RaftDirectory.PROGRESS)) {
+			DirectoryImage image = killed.copy().delete(name).put(name + "/" + "x".repeat(40), new byte[0]);
+			lay(image);
+			assertThatIOException().as(name).isThrownBy(() -> StoppedNode.read(this.directory));
+			assertRefused(image, "can't be read");
+		}
+	}
+
+	@Test
+	void startsWithADamagedPageThatNoOtherFileHas() throws Exception {
+		DirectoryImage image = withDamagedPayment(1);
+		StoppedNode status = StoppedNode.read(lay(image));
+		assertThat(status.isWhole()).isTrue();
+		assertThat(status.hasDamagedPages()).isTrue();
+		assertThat(status.problems()).singleElement().asString().contains("database ledger has a damaged page");
+		try (DirectoryLog log = new DirectoryLog(this.directory); DqliteNode node = builder(this.directory).start()) {
+			assertThat(log.text()).contains(status.problems());
+			assertThat(Sql.rows("jdbc:dqlite://" + node.address() + "/ledger", "SELECT total FROM account"))
+				.containsExactly(Integer.toString(PAYMENTS));
+		}
+		assertThat(this.directory.resolve("set-aside")).doesNotExist();
+	}
+
+	@Test
+	void prefersTheOlderSnapshotToADamagedPage() throws Exception {
+		// this payment is between the two snapshots
+		DirectoryImage image = withDamagedPayment(85);
+		assertThat(StoppedNode.read(lay(image)).hasDamagedPages()).isFalse();
+		assertRepaired(image, stopped.newest(SNAPSHOT));
+	}
+
 	@Test
 	void rebuildsItsIdentity() throws Exception {
 		byte[] otherId = new String(stopped.bytes(IdentityFile.NAME), StandardCharsets.UTF_8).replace("id=1", "id=3")
@@ -330,6 +370,10 @@ class DamagedNodeTests {
 		// a start would connect to any other address
 		assertThat(status.address()).isEqualTo(address);
 		assertThat(new MembersFile(this.directory).read()).allMatch((member) -> member.address().equals(address));
+		if (status.isWhole() && status.hasDamagedPages()) {
+			builder(this.directory).start().close();
+			return "started with a damaged page";
+		}
 		if (!status.isWhole()) {
 			assertRefused(image, status.problems().get(0));
 			if (recovers && status.last().index() > 0) {
@@ -347,6 +391,18 @@ class DamagedNodeTests {
 					stopped.files().get(RaftDirectory.PROGRESS));
 			return "lost the end together with its record, and logged that";
 		}
+	}
+
+	/**
+	 * Damage each copy of a payment. Its row has its key, a header, and its text.
+	 */
+	private static DirectoryImage withDamagedPayment(int id) {
+		String pages = new String(stopped.bytes(RaftDirectory.PAGES), StandardCharsets.ISO_8859_1);
+		Matcher row = Pattern.compile("\\x%02x\\x04\\x00..%c{300}".formatted(id, 'A' + id % 26), Pattern.DOTALL)
+			.matcher(pages);
+		DirectoryImage image = stopped.copy();
+		row.results().forEach((found) -> image.flip(RaftDirectory.PAGES, found.end() - 1, 0));
+		return image;
 	}
 
 	private static DirectoryImage afterPowerFailure() {

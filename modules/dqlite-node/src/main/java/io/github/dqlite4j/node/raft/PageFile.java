@@ -7,11 +7,14 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 
 import io.github.dqlite4j.node.raft.internal.XxHash;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,7 @@ final class PageFile implements Closeable {
 	private final Path file;
 
 	/** Branches, and the snapshots of a directory, share most of their chunks. */
-	private final Set<Long> soundChunks = new HashSet<>();
+	private final Map<Check, BitSet> checked = new HashMap<>();
 
 	private @Nullable FileChannel channel;
 
@@ -40,25 +43,59 @@ final class PageFile implements Closeable {
 	}
 
 	/**
-	 * Check a database. A start of the engine reads its table and its first page.
+	 * Check a database. The engine only loads it if it can read its table and its first
+	 * page, and if no page is beyond the end of the file.
 	 * @param size its bytes
 	 * @param chunks the references to its chunks
 	 * @param readsPages whether to read the other pages too
+	 * @param damaged receives those of them that are damaged
+	 * @throws FormatException if the engine would not load it
 	 */
-	void verify(String database, long size, DataInputStream chunks, boolean readsPages) throws IOException {
+	void verify(String database, long size, DataInputStream chunks, boolean readsPages, DamagedPages damaged)
+			throws IOException {
 		for (long first = 1; first <= size / SLOT; first += CHUNK_PAGES) {
-			long chunk = Long.reverseBytes(chunks.readLong());
-			if (!this.soundChunks.contains(chunk)) {
-				LongBuffer pages = read(chunk, database, 0).asLongBuffer();
-				long end = channel().size();
-				for (long number = first; pages.hasRemaining(); number++) {
-					long page = pages.get();
-					if (page != 0 && (readsPages || number == 1 || offset(page) + SLOT > end)) {
-						read(page, database, number);
-					}
-				}
-				this.soundChunks.add(chunk);
+			Check check = new Check(Long.reverseBytes(chunks.readLong()), first, readsPages);
+			BitSet places = this.checked.get(check);
+			if (places == null) {
+				places = damagedPlaces(database, check);
+				this.checked.put(check, places);
 			}
+			places.stream().forEach((place) -> damaged.add(database, check.first() + place));
+		}
+	}
+
+	private BitSet damagedPlaces(String database, Check check) throws IOException {
+		LongBuffer pages = read(check.chunk(), database, 0).asLongBuffer();
+		long end = channel().size();
+		BitSet places = new BitSet(0);
+		for (int place = 0; place < CHUNK_PAGES; place++) {
+			long page = pages.get(place);
+			long number = check.first() + place;
+			if (number == 1 || offset(page) + SLOT > end) {
+				read(page, database, number);
+			}
+			else if (page != 0 && check.readsPages() && readIfSound(page) == null) {
+				places.set(place);
+			}
+		}
+		return places;
+	}
+
+	/**
+	 * Read a slot. An error of the disk counts like a wrong checksum here, so that a bad
+	 * sector costs only its page.
+	 * @return {@code null} if it is damaged
+	 */
+	@Nullable ByteBuffer readIfSound(long reference) throws IOException {
+		try {
+			return read(reference, "", 0);
+		}
+		catch (FileSystemException | ClosedChannelException ex) {
+			// the file can't be opened, or the thread was interrupted
+			throw ex;
+		}
+		catch (IOException ex) {
+			return null;
 		}
 	}
 
@@ -146,6 +183,10 @@ final class PageFile implements Closeable {
 		if (this.channel != null) {
 			this.channel.close();
 		}
+	}
+
+	private record Check(long chunk, long first, boolean readsPages) {
+
 	}
 
 }

@@ -32,7 +32,7 @@ record Progress(long node, boolean stopped, long last, long closed, long openCou
 
 	static Progress read(Path file) throws IOException {
 		// the file is created before it is written
-		if (!Files.exists(file) || Files.size(file) == 0) {
+		if (Files.notExists(file) || Files.size(file) == 0) {
 			return NONE;
 		}
 		byte[] bytes = Files.readAllBytes(file);

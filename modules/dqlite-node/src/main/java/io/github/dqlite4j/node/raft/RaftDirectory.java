@@ -68,14 +68,33 @@ public final class RaftDirectory {
 		return read(directory, QUICKLY_READ);
 	}
 
+	/**
+	 * A snapshot with damaged pages is only used if an older one and the log do not lead
+	 * as far.
+	 */
 	private static RaftState read(Path directory, long mostBytes) throws IOException {
 		List<String> names = list(directory);
-		Findings findings = new Findings();
-		Progress progress = readProgress(directory, findings);
-		Snapshots snapshots = new Snapshots(directory, names);
-		snapshots.inspect(findings, mostBytes);
 		List<Segment> segments = readSegments(directory, names, LogChain.CLOSED);
 		segments.addAll(readSegments(directory, names, LogChain.OPEN));
+		try (PageFile pages = new PageFile(directory)) {
+			Findings findings = new Findings();
+			Snapshots snapshots = new Snapshots(directory, names);
+			snapshots.inspect(findings, pages, mostBytes, false);
+			RaftState sound = follow(directory, names, snapshots, segments, findings);
+			if (sound.hasAllEntries() || !snapshots.hasRejectedPages()) {
+				return sound;
+			}
+			findings = new Findings();
+			snapshots = new Snapshots(directory, names);
+			snapshots.inspect(findings, pages, mostBytes, true);
+			RaftState damaged = follow(directory, names, snapshots, segments, findings);
+			return (damaged.hasAllEntries() || damaged.last().index() > sound.last().index()) ? damaged : sound;
+		}
+	}
+
+	private static RaftState follow(Path directory, List<String> names, Snapshots snapshots, List<Segment> segments,
+			Findings findings) throws IOException {
+		Progress progress = readProgress(directory, findings);
 		LogChain log = new LogChain(snapshots, progress, findings);
 		log.follow(segments);
 		long logTerm = segments.stream().mapToLong(Segment::highestTerm).reduce(snapshots.position().term(), Math::max);

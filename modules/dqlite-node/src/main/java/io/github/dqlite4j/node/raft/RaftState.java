@@ -14,8 +14,8 @@ import io.github.dqlite4j.protocol.DatabaseName;
  *
  * @param term the last term that the node has seen
  * @param vote the id of the node that it voted for in that term, 0 for none
- * @param snapshot the position of the newest sound snapshot, {@link LogPosition#NONE} if
- * there is none
+ * @param snapshot the position of the snapshot that a start uses,
+ * {@link LogPosition#NONE} if there is none
  * @param last the position of the last entry that can be reached from there without a
  * gap, or of the snapshot if that is later
  * @param configuration the newest list of members
@@ -31,7 +31,8 @@ public record RaftState(long term, long vote, LogPosition snapshot, LogPosition 
 	 * @return the sentences; empty if there are none
 	 */
 	public List<String> problems() {
-		return Stream.of(this.findings.losses(), this.findings.lostVote(), this.findings.flaws())
+		return Stream
+			.of(this.findings.losses(), this.findings.lostVote(), this.findings.damagedPages(), this.findings.flaws())
 			.flatMap(List::stream)
 			.toList();
 	}
@@ -74,18 +75,20 @@ public record RaftState(long term, long vote, LogPosition snapshot, LogPosition 
 	 *
 	 * @param losses damage that has cost entries
 	 * @param lostVote damage that has cost the term or the vote
+	 * @param damagedPages the damaged pages of the snapshot that a start uses, as far as
+	 * they were read
 	 * @param flaws damage that other files make up for
 	 * @param unfinished the remains of a last write
 	 * @param notes what is no damage, and what could not be checked
 	 * @param steps the changes that leave exactly the readable entries. In this order, a
 	 * crash between them hides no loss
 	 */
-	public record Findings(List<String> losses, List<String> lostVote, List<String> flaws, List<String> unfinished,
-			List<String> notes, List<Step> steps) {
+	public record Findings(List<String> losses, List<String> lostVote, List<String> damagedPages, List<String> flaws,
+			List<String> unfinished, List<String> notes, List<Step> steps) {
 
 		Findings() {
 			this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
-					new ArrayList<>());
+					new ArrayList<>(), new ArrayList<>());
 		}
 
 	}

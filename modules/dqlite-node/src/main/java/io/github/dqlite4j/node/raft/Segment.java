@@ -59,7 +59,7 @@ record Segment(String name, long entries, long length, long lastTerm, long highe
 		/** Bytes that may be the remains of one unfinished write. */
 		UNFINISHED,
 
-		/** A bad batch that a later write followed, or bytes that the disk can't read. */
+		/** A bad batch that a later write followed. */
 		DAMAGED
 
 	}

@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.raft;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -101,7 +100,8 @@ final class SegmentReader {
 	 * Read a segment.
 	 * @param file the file
 	 * @return its readable beginning
-	 * @throws IOException if it can't be opened, which says nothing about its content
+	 * @throws IOException if it can't be opened or read, which says nothing about its
+	 * content
 	 */
 	static Segment read(Path file) throws IOException {
 		String name = file.getFileName().toString();
@@ -125,7 +125,7 @@ final class SegmentReader {
 		return (int) word(batch + PREAMBLE + WORD) >>> Byte.SIZE != SAME_WRITE;
 	}
 
-	private Rest readBatches(String name) throws ClosedChannelException {
+	private Rest readBatches(String name) throws IOException {
 		try {
 			if (this.size >= WORD && word(0) == FORMAT) {
 				this.position = WORD;
@@ -139,11 +139,7 @@ final class SegmentReader {
 			}
 			return readRest();
 		}
-		catch (ClosedChannelException ex) {
-			// the thread was interrupted
-			throw ex;
-		}
-		catch (IOException ex) {
+		catch (FormatException ex) {
 			return Rest.DAMAGED;
 		}
 	}

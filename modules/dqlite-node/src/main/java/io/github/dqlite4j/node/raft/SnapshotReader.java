@@ -89,11 +89,14 @@ final class SnapshotReader {
 	/**
 	 * Read a snapshot with its tables.
 	 * @param mostBytes up to which size of the data its pages are read too
-	 * @throws IOException if it is damaged
+	 * @return the damaged pages, in spite of which the engine loads it
+	 * @throws FormatException if it has other damage
 	 */
-	static void verify(Path file, PageFile pages, long mostBytes) throws IOException {
+	static DamagedPages verify(Path file, PageFile pages, long mostBytes) throws IOException {
 		boolean readsPages = contentSize(file) <= mostBytes;
-		read(file, SKIP, (name, size, length, chunks) -> pages.verify(name, size, chunks, readsPages));
+		DamagedPages damaged = new DamagedPages();
+		read(file, SKIP, (name, size, length, chunks) -> pages.verify(name, size, chunks, readsPages, damaged));
+		return damaged;
 	}
 
 	/**

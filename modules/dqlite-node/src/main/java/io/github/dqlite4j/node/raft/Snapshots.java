@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.raft.RaftState.Findings;
 import io.github.dqlite4j.node.raft.RaftState.Step;
@@ -33,6 +34,8 @@ final class Snapshots {
 	private long highestWritten;
 
 	private long highestBegun;
+
+	private boolean hasRejectedPages;
 
 	Snapshots(Path directory, List<String> names) {
 		this.directory = directory;
@@ -80,14 +83,9 @@ final class Snapshots {
 	/**
 	 * Check all snapshots.
 	 * @param mostBytes up to which size of the data the pages of a paged one are read
+	 * @param acceptsDamagedPages whether a snapshot with such pages counts as sound
 	 */
-	void inspect(Findings findings, long mostBytes) throws IOException {
-		try (PageFile pages = new PageFile(this.directory)) {
-			inspect(findings, pages, mostBytes);
-		}
-	}
-
-	private void inspect(Findings findings, PageFile pages, long mostBytes) throws IOException {
+	void inspect(Findings findings, PageFile pages, long mostBytes, boolean acceptsDamagedPages) throws IOException {
 		for (Name name : newestFirst()) {
 			String meta = name.data() + META;
 			this.highestBegun = Math.max(this.highestBegun, name.position().index());
@@ -100,34 +98,44 @@ final class Snapshots {
 				findings.notes().add("The old snapshot " + name.data() + " lacks the file " + meta + ".");
 				continue;
 			}
-			String problem = read(name, pages, mostBytes);
-			if (problem != null) {
-				findings.flaws().add(problem);
-				List.of(meta, name.data())
-					.stream()
-					.filter(this.names::contains)
-					.forEach((file) -> findings.steps().add(Step.setAside(file)));
+			Path file = this.directory.resolve(meta);
+			try {
+				rememberMembers(SnapshotReader.configuration(file));
+				file = this.directory.resolve(name.data());
+				List<String> damage = SnapshotReader.verify(file, pages, mostBytes).describe(name.data());
+				if (!damage.isEmpty() && !acceptsDamagedPages) {
+					this.hasRejectedPages |= this.position.index() == 0;
+					reject(name, String.join(" ", damage), findings);
+				}
+				else if (this.position.index() == 0) {
+					this.position = name.position();
+					findings.damagedPages().addAll(damage);
+				}
+			}
+			catch (IOException ex) {
+				reject(name, FormatException.describe(file, ex), findings);
 			}
 		}
 	}
 
-	private @Nullable String read(Name name, PageFile pages, long mostBytes) throws IOException {
-		Path file = this.directory.resolve(name.data() + META);
-		try {
-			Configuration members = SnapshotReader.configuration(file);
-			if (this.configuration.members().isEmpty()) {
-				this.configuration = members;
-			}
-			file = this.directory.resolve(name.data());
-			SnapshotReader.verify(file, pages, mostBytes);
+	private void rememberMembers(Configuration members) {
+		if (this.configuration.members().isEmpty()) {
+			this.configuration = members;
 		}
-		catch (IOException ex) {
-			return FormatException.describe(file, ex);
-		}
-		if (this.position.index() == 0) {
-			this.position = name.position();
-		}
-		return null;
+	}
+
+	private void reject(Name name, String problem, Findings findings) {
+		findings.flaws().add(problem);
+		Stream.of(name.data() + META, name.data())
+			.filter(this.names::contains)
+			.forEach((file) -> findings.steps().add(Step.setAside(file)));
+	}
+
+	/**
+	 * Return whether a newer snapshot than the sound one has only damaged pages.
+	 */
+	boolean hasRejectedPages() {
+		return this.hasRejectedPages;
 	}
 
 	/**

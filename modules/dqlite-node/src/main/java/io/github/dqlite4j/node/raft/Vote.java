@@ -65,7 +65,7 @@ record Vote(long version, long term, long candidate) {
 	private static Vote read(Path file, List<String> problems) throws IOException {
 		try {
 			// the engine takes a short file for one whose creation was interrupted
-			if (!Files.exists(file) || Files.size(file) < SIZE) {
+			if (Files.notExists(file) || Files.size(file) < SIZE) {
 				return NONE;
 			}
 			ByteBuffer words = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
