@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.FreePort;
 import org.jspecify.annotations.Nullable;
 
 import static io.github.dqlite4j.testing.RawClient.text;
@@ -51,7 +52,7 @@ final class ScriptedPeer implements AutoCloseable {
 
 	private final NodeAddress node;
 
-	private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+	private final ServerSocket server = new ServerSocket(FreePort.next(), 50, InetAddress.getLoopbackAddress());
 
 	private final List<Socket> accepted = new CopyOnWriteArrayList<>();
 
@@ -76,6 +77,10 @@ final class ScriptedPeer implements AutoCloseable {
 			while (true) {
 				Socket socket = this.server.accept();
 				this.accepted.add(socket);
+				if (this.server.isClosed()) {
+					// a waiting accept() keeps the port open until its thread wakes up
+					socket.close();
+				}
 				run(() -> receive(socket.getInputStream()));
 			}
 		});
