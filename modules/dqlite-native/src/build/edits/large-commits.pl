@@ -17,18 +17,18 @@ static int spilled_frames_write(struct vfsWalFile *file, uint32_t index, const v
 
 C
 change $file, qr/\tframe = vfsWalFrameLookup\(&f->database->wal, index\);\n\K/, <<'C';
-	if (frame == NULL && f->database->wal.spill.file != NULL) {
+	if (frame == NULL && f->database->wal.spill.files.pages != NULL) {
 		return spilled_frames_read(&f->database->wal, index, buf, amount);
 	}
 C
 change $file, qr/(?=\tif \(tx_index > f->database->wal\.n_tx\) \{)/, <<'C';
 	if (tx_index > f->database->wal.n_tx &&
-	    (f->database->wal.spill.file != NULL || tx_index > transaction_size_in_memory(f->vfs->config))) {
+	    (f->database->wal.spill.files.pages != NULL || tx_index > transaction_size_in_memory(f->vfs->config))) {
 		return spilled_frames_write(f, tx_index - f->database->wal.n_tx, buf, amount);
 	}
 C
 change $file, qr/\tif \(w->n_tx == 0\K(?=\) \{\n\t\treturn;)/, ' || spilled_frames_end(f)';
-change $file, qr/(?=\tvfsWalTruncate\(w\);\n\tmtx_destroy)/, "\ttemporary_file_close(w->spill.file);\n";
+change $file, qr/(?=\tvfsWalTruncate\(w\);\n\tmtx_destroy)/, "\tspill_files_close(w->spill.files);\n";
 
 # Its commit
 include 'src/leader.c', 'hooks/commits/large_commit.h';

@@ -184,7 +184,9 @@ int client_refuses_commit(const struct exec *exec)
 	if (is_gone(exec->leader) || generation_is_old(((const struct gateway *)exec->data)->client.file)) {
 		return RAFT_NOTLEADER;
 	}
-	return took_too_much_memory(exec->data, exec->failure) ? RAFT_ERROR : RAFT_OK;
+	const struct gateway *g = exec->data;
+	const bool keeps_rows = exec->failure != RAFT_ERROR || (sqlite3_errcode(exec->leader->conn) & 0xff) == SQLITE_CONSTRAINT;
+	return keeps_rows && !took_too_much_memory(g, exec->failure) ? RAFT_OK : RAFT_ERROR;
 }
 
 bool client_refuses(struct gateway *g, struct handle *req)

@@ -115,8 +115,8 @@ bool client_is_sending(const struct gateway *g);
 __attribute__((format(printf, 3, 4))) void client_end(struct gateway *g, int code, const char *format, ...);
 
 /*
- * Returns a code of Raft if what a statement has committed must not be replicated. SQLite may report an interrupt or a lack
- * of memory after its commit, and resetting a statement with RETURNING commits it.
+ * Returns a code of Raft if what a statement has committed must not be replicated. One that fails only keeps the rows of OR FAIL.
+ * SQLite may meet an interrupt, a lack of memory or a bad temporary file after its commit, and resetting one with RETURNING commits it.
  */
 int client_refuses_commit(const struct exec *exec);
 

@@ -10,7 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/file_io.h"
 #include "base/freed_pages.h"
 #include "base/shortage.h"
 #include "base/spare_descriptors.h"
@@ -18,6 +17,7 @@
 #include "hooks/clients/responses.h"
 #include "src/gateway.h"
 #include "src/server.h"
+#include "storage/checked_file.h"
 #include "storage/page_file.h"
 
 /* The disk gets a file, and gets its space back, in portions. A burst of gigabytes would hold up the writes of the log. */
@@ -31,7 +31,7 @@ struct temporary_file {
 	uint8_t **blocks; /* its beginning, which grows only until there is a file on the disk */
 	size_t block_count;
 
-	int fd; /* -1 until it is needed. It has a hole in place of the blocks. */
+	struct checked_file *rest; /* NULL until it is needed. It has a hole in place of the blocks. */
 	uint64_t on_disk;
 	uint64_t dropped;
 	uint64_t unflushed;
@@ -50,7 +50,7 @@ static uint64_t in_memory(const struct temporary_file *file)
 struct temporary_file *temporary_file_create(struct temporary_room *room, enum temporary_use use)
 {
 	struct temporary_file *file = awaited_calloc(sizeof *file);
-	*file = (struct temporary_file){ .room = room, .use = use, .fd = -1 };
+	*file = (struct temporary_file){ .room = room, .use = use };
 	return file;
 }
 
@@ -59,6 +59,19 @@ static void *close_descriptor(void *fd)
 	close((int)(intptr_t)fd);
 	spare_descriptors_refill();
 	return NULL;
+}
+
+/* The system frees the space within close(), which can take seconds, and the caller may be the thread of Raft. */
+static void close_on_disk(struct checked_file *rest)
+{
+	void *fd = (void *)(intptr_t)rest->fd;
+	checked_file_free(rest);
+	pthread_t closer;
+	if (pthread_create(&closer, NULL, close_descriptor, fd) == 0) {
+		pthread_detach(closer);
+	} else {
+		close_descriptor(fd);
+	}
 }
 
 static void empty(struct temporary_file *file)
@@ -70,14 +83,10 @@ static void empty(struct temporary_file *file)
 	freed_pages_add(in_memory(file));
 	file->room->in_memory -= in_memory(file);
 	file->room->on_disk -= file->on_disk;
-	/* The system frees the space within close(), which can take seconds, and the caller may be the thread of Raft. */
-	pthread_t closer;
-	if (file->fd >= 0 && pthread_create(&closer, NULL, close_descriptor, (void *)(intptr_t)file->fd) == 0) {
-		pthread_detach(closer);
-	} else if (file->fd >= 0) {
-		close_descriptor((void *)(intptr_t)file->fd);
+	if (file->rest != NULL) {
+		close_on_disk(file->rest);
 	}
-	*file = (struct temporary_file){ .room = file->room, .use = file->use, .fd = -1 };
+	*file = (struct temporary_file){ .room = file->room, .use = file->use };
 }
 
 void temporary_file_close(struct temporary_file *file)
@@ -91,7 +100,7 @@ void temporary_file_close(struct temporary_file *file)
 /* A statement on the thread of Raft is short, so it gets memory beyond the limit, and the next ones run on other threads. */
 static bool add_block(struct temporary_file *file)
 {
-	if (file->fd >= 0 || file->use == FOR_TRANSACTION) {
+	if (file->rest != NULL || file->use == FOR_TRANSACTION) {
 		return false;
 	}
 	if (file->room->in_memory + BLOCK > file->room->memory_limit) {
@@ -114,11 +123,16 @@ static bool add_block(struct temporary_file *file)
 static int open_on_disk(struct temporary_file *file)
 {
 	char path[PATH_MAX];
+	int fd;
 	do {
 		snprintf(path, sizeof path, "%s/tmp-statement-XXXXXX", file->room->directory);
-		file->fd = mkostemp(path, O_CLOEXEC);
-	} while (file->fd < 0 && shortage_retries(errno));
-	return file->fd < 0 || unlink(path) != 0 ? errno : 0;
+		fd = mkostemp(path, O_CLOEXEC);
+	} while (fd < 0 && shortage_retries(errno));
+	if (fd < 0) {
+		return errno;
+	}
+	file->rest = checked_file_create(fd);
+	return unlink(path) != 0 ? errno : 0;
 }
 
 static int grow_on_disk(struct temporary_file *file, uint64_t bytes)
@@ -126,7 +140,7 @@ static int grow_on_disk(struct temporary_file *file, uint64_t bytes)
 	if (file->room->on_disk + bytes > file->room->disk_limit) {
 		return ENOSPC;
 	}
-	const int error = file->fd < 0 ? open_on_disk(file) : 0;
+	const int error = file->rest == NULL ? open_on_disk(file) : 0;
 	if (error != 0) {
 		return error;
 	}
@@ -137,7 +151,7 @@ static int grow_on_disk(struct temporary_file *file, uint64_t bytes)
 	}
 	file->unflushed = 0;
 	/* This waits for the portion before, and tells if the disk has lost that. Some sandboxes lack the call. */
-	return sync_file_range(file->fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE) != 0 && (errno == EIO || errno == ENOSPC)
+	return sync_file_range(file->rest->fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE) != 0 && (errno == EIO || errno == ENOSPC)
 		   ? errno
 		   : 0;
 }
@@ -171,7 +185,7 @@ int temporary_file_write(struct temporary_file *file, const void *bytes, size_t 
 		return 0;
 	}
 	cold_reads_note();
-	return file_write_all(file->fd, (const uint8_t *)bytes + at, size - at, (off_t)(offset + at));
+	return checked_file_write(file->rest, (const uint8_t *)bytes + at, size - at, offset + at);
 }
 
 int temporary_file_read(struct temporary_file *file, void *bytes, size_t size, uint64_t offset)
@@ -185,13 +199,13 @@ int temporary_file_read(struct temporary_file *file, void *bytes, size_t size, u
 		return 0;
 	}
 	cold_reads_note();
-	return statement_run_breaks_off() ? EAGAIN : file_read_all(file->fd, (uint8_t *)bytes + at, size - at, (off_t)(offset + at));
+	return statement_run_breaks_off() ? EAGAIN : checked_file_read(file->rest, (uint8_t *)bytes + at, size - at, offset + at);
 }
 
 void temporary_file_drop_before(struct temporary_file *file, uint64_t offset)
 {
 	if (offset >= file->dropped + PORTION &&
-	    fallocate(file->fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, (off_t)file->dropped, PORTION) == 0) {
+	    fallocate(file->rest->fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, (off_t)file->dropped, PORTION) == 0) {
 		file->dropped += PORTION;
 		file->on_disk -= PORTION;
 		file->room->on_disk -= PORTION;
@@ -328,7 +342,7 @@ bool temporary_file_report(struct gateway *g, struct handle *req, int status)
 							   : "Let it sort less at a time, or give the node more memory";
 	} else {
 		snprintf(why, sizeof why, "a temporary file in the data directory has failed (%s)", page_file_error(error));
-		remedy = "Check the node's disk, and its limit of open files";
+		remedy = error == EMFILE || error == ENFILE ? "Raise the node's limit of open files" : "Repeat it, and check the node's disk";
 	}
 	client_warn_of_stop(g, why);
 	char text[CLIENT_TEXT_SIZE];

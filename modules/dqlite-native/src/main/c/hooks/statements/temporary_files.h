@@ -4,6 +4,7 @@
 /*
  * Files for sorts, temporary tables, statement journals and the pages of a large transaction. A file begins in memory, and goes on in
  * the data directory when the room there is taken. It has no name on the disk, so nothing is left of it after a crash.
+ * What is read back from there is checked (checked_file.h), because the other nodes would take a wrong page for a right one.
  *
  * One thread at a time uses a file. The functions return 0 or an errno: EFBIG past its own limit, and ENOSPC past that of all files.
  */

@@ -2,7 +2,7 @@
 #define DQLITE4J_SPILLED_FRAMES_H
 
 /*
- * The frames of a large transaction. Its first ones are in memory like those of any other, and the rest go to a temporary file. They
+ * The frames of a large transaction. Its first ones are in memory like those of any other, and the rest go to temporary files. They
  * never become a part of the WAL: at the commit they are taken away from SQLite, as in a rollback, and sent as parts (large_commit.h).
  */
 
@@ -13,12 +13,17 @@ struct temporary_file;
 struct vfsFrame;
 struct vfsMainFile;
 
+struct spill_files {
+	struct temporary_file *pages; /* NULL unless the transaction is large */
+	struct temporary_file *numbers;
+};
+
 /* Of a WAL. Only the connection with the write lock uses them. */
 struct spilled_frames {
-	struct temporary_file *file; /* NULL unless the transaction is large */
-	uint32_t count;              /* the most that it has had */
-	uint32_t committed;          /* how many of them belong to its commit, or 0 */
-	uint32_t next_index;         /* of the frame whose header has come, and whose page is next, or 0 */
+	struct spill_files files;
+	uint32_t count;      /* the most that it has had */
+	uint32_t committed;  /* how many of them belong to its commit, or 0 */
+	uint32_t next_index; /* of the frame whose header has come, and whose page is next, or 0 */
 	uint32_t next_number;
 };
 
@@ -29,8 +34,10 @@ struct spilled_commit {
 	uint32_t taken;
 	uint32_t in_memory;
 	struct vfsFrame **frames;
-	struct temporary_file *file;
+	struct spill_files files;
 };
+
+void spill_files_close(struct spill_files files);
 
 /* The pages that the open transaction has written if it is large, or else 0. Any thread may ask. */
 uint32_t spilled_frames_count(const struct vfsMainFile *file);

@@ -8,33 +8,19 @@
  * and the commit shows in the header of the index. So SQLite's pass that renews the checksums needs no disk.
  */
 
-#include <xxhash.h>
-
 #include "hooks/statements/temporary_files.h"
 #include "spilled_frames.h"
 
-struct spilled_frame {
-	uint32_t number;
-	uint32_t checksum; /* A page that the disk has changed must not reach the other nodes. */
-	uint8_t page[SLOT_SIZE];
-};
-
-/* `index` counts from 1 within the temporary file. */
-static uint64_t spilled_offset(uint32_t index)
+/* `index` counts from 1 within the temporary files. */
+static uint64_t spilled_offset(uint32_t index, size_t size)
 {
-	return (index - 1) * (uint64_t)sizeof(struct spilled_frame);
+	return (index - 1) * (uint64_t)size;
 }
 
-static int spilled_page(struct temporary_file *file, uint32_t index, uint64_t *number, void *page)
+void spill_files_close(struct spill_files files)
 {
-	struct spilled_frame frame;
-	const int error = temporary_file_read(file, &frame, sizeof frame, spilled_offset(index));
-	if (error != 0 || frame.checksum != XXH32(frame.page, SLOT_SIZE, frame.number)) {
-		return error != 0 ? error : EBADMSG;
-	}
-	*number = frame.number;
-	memcpy(page, frame.page, SLOT_SIZE);
-	return 0;
+	temporary_file_close(files.pages);
+	temporary_file_close(files.numbers);
 }
 
 static int spilled_frames_read(struct vfsWal *wal, unsigned index_in_wal, void *target, int size)
@@ -43,30 +29,28 @@ static int spilled_frames_read(struct vfsWal *wal, unsigned index_in_wal, void *
 		memset(target, 0, (size_t)size);
 		return SQLITE_OK;
 	}
-	uint64_t number;
-	return temporary_file_result(spilled_page(wal->spill.file, index_in_wal - pending_log_length(wal) - wal->n_tx, &number, target));
+	const uint32_t index = index_in_wal - pending_log_length(wal) - wal->n_tx;
+	return temporary_file_result(temporary_file_read(wal->spill.files.pages, target, SLOT_SIZE, spilled_offset(index, SLOT_SIZE)));
 }
 
 /* SQLite writes a new frame as a header and then a page. To change a frame, it only writes the page. */
 static int spilled_frames_write(struct vfsWalFile *file, uint32_t index, const void *source, int size)
 {
 	struct spilled_frames *spill = &file->database->wal.spill;
-	if (spill->file == NULL) {
-		spill->file = temporary_file_create(&file->vfs->temporary, FOR_TRANSACTION);
+	if (spill->files.pages == NULL) {
+		spill->files.pages = temporary_file_create(&file->vfs->temporary, FOR_TRANSACTION);
+		spill->files.numbers = temporary_file_create(&file->vfs->temporary, FOR_JOURNAL);
 	}
 	if (size == VFS__FRAME_HEADER_SIZE) {
 		spill->next_index = index;
 		spill->next_number = ByteGetBe32(source);
 		return SQLITE_OK;
 	}
-	struct spilled_frame frame;
-	frame.number = spill->next_number;
-	int error = spill->next_index == index ? 0 : temporary_file_read(spill->file, &frame.number, sizeof frame.number, spilled_offset(index));
-	spill->next_index = 0;
-	if (error == 0) {
-		frame.checksum = XXH32(memcpy(frame.page, source, SLOT_SIZE), SLOT_SIZE, frame.number);
-		error = temporary_file_write(spill->file, &frame, sizeof frame, spilled_offset(index));
+	int error = temporary_file_write(spill->files.pages, source, SLOT_SIZE, spilled_offset(index, SLOT_SIZE));
+	if (error == 0 && spill->next_index == index) {
+		error = temporary_file_write(spill->files.numbers, &spill->next_number, sizeof(uint32_t), spilled_offset(index, sizeof(uint32_t)));
 	}
+	spill->next_index = 0;
 	if (index > spill->count) {
 		__atomic_store_n(&spill->count, index, __ATOMIC_RELAXED);
 	}
@@ -84,7 +68,7 @@ uint32_t spilled_frames_count(const struct vfsMainFile *file)
 static bool spilled_frames_end(struct vfsMainFile *file)
 {
 	struct vfsWal *wal = &file->database->wal;
-	if (wal->spill.file == NULL) {
+	if (wal->spill.files.pages == NULL) {
 		return false;
 	}
 	const struct index_header header = wal_index_header(file->mappedShmRegions.ptr[0]);
@@ -93,7 +77,7 @@ static bool spilled_frames_end(struct vfsMainFile *file)
 		wal->spill.committed = wal_index_frames(&header) - in_memory;
 		return true;
 	}
-	temporary_file_close(wal->spill.file);
+	spill_files_close(wal->spill.files);
 	wal->spill = (struct spilled_frames){ 0 };
 	wal_index_free_after(file->database->shm.fd, in_memory);
 	return false;
@@ -113,7 +97,7 @@ struct spilled_commit spilled_commit_take(struct vfsMainFile *file)
 		.count = wal->n_tx + wal->spill.committed,
 		.in_memory = wal->n_tx,
 		.frames = wal->tx,
-		.file = wal->spill.file,
+		.files = wal->spill.files,
 	};
 	wal->spill = (struct spilled_frames){ 0 };
 	wal->tx = NULL;
@@ -135,8 +119,11 @@ int spilled_commit_next(struct spilled_commit *commit, uint64_t *number, void *p
 		return 0;
 	}
 	const uint32_t index = ++commit->taken - commit->in_memory;
-	temporary_file_drop_before(commit->file, spilled_offset(index));
-	return spilled_page(commit->file, index, number, page);
+	temporary_file_drop_before(commit->files.pages, spilled_offset(index, SLOT_SIZE));
+	uint32_t stored = 0;
+	const int error = temporary_file_read(commit->files.numbers, &stored, sizeof stored, spilled_offset(index, sizeof stored));
+	*number = stored;
+	return error != 0 ? error : temporary_file_read(commit->files.pages, page, SLOT_SIZE, spilled_offset(index, SLOT_SIZE));
 }
 
 void spilled_commit_free(struct spilled_commit *commit)
@@ -145,7 +132,7 @@ void spilled_commit_free(struct spilled_commit *commit)
 		vfsFrameDestroy(commit->frames[i]);
 	}
 	sqlite3_free(commit->frames);
-	temporary_file_close(commit->file);
+	spill_files_close(commit->files);
 }
 
 #endif
