@@ -1,5 +1,6 @@
 #include "follower.h"
 
+#include "hooks/vfs/database_pages.h"
 #include "hooks/vfs/generations.h"
 #include "src/lib/byte.h"
 
@@ -19,6 +20,19 @@ void follower_close(struct db *db)
 	sqlite3 *conn = db->follower;
 	db->follower = NULL;
 	sqlite3_close(conn);
+}
+
+void follower_drop_cut_pages(const struct db *db, struct vfsTransaction *entry)
+{
+	const uint32_t size = database_pages_count_after(db->vfs, db->filename, entry);
+	uint32_t kept = 0;
+	for (uint32_t i = 0; i < entry->n_pages; i++) {
+		if (entry->page_numbers[i] <= size) {
+			entry->page_numbers[kept] = entry->page_numbers[i];
+			entry->pages[kept++] = entry->pages[i];
+		}
+	}
+	entry->n_pages = kept;
 }
 
 void follower_close_if_deleted(struct db *db, const struct vfsTransaction *applied)

@@ -7,6 +7,8 @@
 
 #include "storage/page_table.h"
 
+struct vfsTransaction;
+
 struct page_file *database_pages_file(sqlite3_vfs *vfs);
 
 /* Returns a copy of what is committed, in the WAL too. It has no pages if the database does not exist. */
@@ -20,6 +22,9 @@ const struct page_table *database_pages_table(sqlite3_vfs *vfs, const char *name
 /* These two leave out pending commits. The second gives the newest content of each page, or NULL if the WAL does not have it. */
 uint32_t database_pages_count(sqlite3_vfs *vfs, const char *name);
 void database_pages_find_in_wal(sqlite3_vfs *vfs, const char *name, const uint64_t numbers[], uint32_t count, const void *found[]);
+
+/* The number of pages that a database will have after an entry, which is 1 if that deletes it */
+uint32_t database_pages_count_after(sqlite3_vfs *vfs, const char *name, const struct vfsTransaction *entry);
 
 /* What PRAGMA user_version gives, or 0 if the database does not exist */
 uint32_t database_pages_user_version(sqlite3_vfs *vfs, const char *name);

@@ -135,6 +135,17 @@ uint32_t database_pages_count(sqlite3_vfs *vfs, const char *name)
 	return d->wal.n_frames > 0 ? vfsFrameGetDatabaseSize(d->wal.frames[d->wal.n_frames - 1]) : d->table.count;
 }
 
+uint32_t database_pages_count_after(sqlite3_vfs *vfs, const char *name, const struct vfsTransaction *entry)
+{
+	for (uint32_t i = entry->n_pages; i-- > 0;) {
+		if (entry->page_numbers[i] == 1) {
+			const uint32_t count = ByteGetBe32((const uint8_t *)entry->pages[i] + VFS__IN_HEADER_DATABASE_SIZE_OFFSET);
+			return count > 0 ? count : 1;
+		}
+	}
+	return database_pages_count(vfs, name);
+}
+
 /* A follower has no index of its WAL. So this makes one pass, and counts the missing pages by a hash to skip most frames. */
 void database_pages_find_in_wal(sqlite3_vfs *vfs, const char *name, const uint64_t numbers[], uint32_t count, const void *found[])
 {

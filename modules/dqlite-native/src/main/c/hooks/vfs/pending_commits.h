@@ -37,7 +37,10 @@ bool pending_add(struct vfsMainFile *file);
 /* Says whether a connection sees the pending commits when it next begins to read. At most one does. */
 void pending_show(struct vfsMainFile *file, bool shown);
 
-/* Lists the last state of each page. The caller frees the two arrays with sqlite3_free. Returns false if memory is short. */
+/*
+ * Lists the last state of each page that the database still has. The caller frees the two arrays with sqlite3_free. Returns false
+ * if memory is short.
+ */
 bool pending_pages(struct vfsMainFile *file, struct vfsTransaction *pages, struct pending_end *end);
 
 /* Shows the commits up to an end to all connections. */

@@ -108,7 +108,8 @@ bool pending_pages(struct vfsMainFile *file, struct vfsTransaction *pages, struc
 		numbers[i] = (uint64_t)vfsFrameGetPageNumber(frames[i]) << 32 | i;
 	}
 	qsort(numbers, count, sizeof *numbers, compare_numbers);
-	for (unsigned i = 0; i < count; i++) {
+	const uint32_t size = vfsFrameGetDatabaseSize(frames[count - 1]);
+	for (unsigned i = 0; i < count && numbers[i] >> 32 <= size; i++) {
 		if (i + 1 == count || numbers[i + 1] >> 32 != numbers[i] >> 32) {
 			pages->pages[pages->n_pages] = frames[(uint32_t)numbers[i]]->page;
 			numbers[pages->n_pages++] = numbers[i] >> 32;
