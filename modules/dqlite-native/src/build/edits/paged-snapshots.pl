@@ -20,7 +20,6 @@ change $file, qr/\trv = raft_start\(&d->raft\);\n/, "\td->config.is_starting = t
 change $file, qr/(?=\trv = shortage_run_loop\(d\);)/, "\tdisk_room_watch(d);\n";
 change $file, qr/\trv = shortage_run_loop\(d\);\n\K/, "\tpage_care_close(d);\n";
 change $file, qr/\tregistry__close\(&d->registry\);\n\K/, "\tsnapshot_store_close(&d->config.snapshots);\n";
-change 'src/gateway.c', qr/if \(\K(?=data_quota_report\()/, 'page_care_report(g, req, raft_rc) || ';
 
 include "src/raft/$_.c", 'hooks/snapshots/snapshot_store.h' for qw(raft recv recv_install_snapshot replication snapshot uv uv_snapshot);
 change 'src/raft/uv.c', qr/\t\*voted_for = uv->metadata\.voted_for;\n\t\*snapshot = NULL;\n\K/, "\trv = snapshot_store_open(uv);\n\tif (rv != 0) {\n\t\treturn rv;\n\t}\n";

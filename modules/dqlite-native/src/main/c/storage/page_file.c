@@ -176,7 +176,7 @@ void page_file_release(struct page_file *file, slot_ref ref)
 	if (file->users[slot] != COUNTLESS && --file->users[slot] == 0) {
 		file->used--;
 		file->lowest_free = slot < file->lowest_free ? slot : file->lowest_free;
-		file->damaged = file->damaged != ref ? file->damaged : 0;
+		damage_list_remove_slot(&file->damaged, slot);
 		slot_cache_drop(&file->cache, slot);
 	}
 }
@@ -256,10 +256,23 @@ int page_file_sync(struct page_file *file, unsigned failed_syncs)
 static void note_damage(struct page_file *file, slot_ref ref, int error)
 {
 	page_file_lock(file);
-	if (file->damaged == 0) {
-		file->damaged = ref;
-		file->damage = error;
-	}
+	damage_list_add(&file->damaged, (struct damage){ ref, error });
+	page_file_unlock(file);
+}
+
+bool page_file_forget_damage(struct page_file *file, slot_ref ref)
+{
+	page_file_lock(file);
+	const bool was_noted = damage_list_find(&file->damaged, ref) != NULL;
+	damage_list_remove(&file->damaged, ref);
+	page_file_unlock(file);
+	return was_noted;
+}
+
+void page_file_copy_damage(struct page_file *file, struct damage_list *copy)
+{
+	page_file_lock(file);
+	*copy = file->damaged;
 	page_file_unlock(file);
 }
 
@@ -318,7 +331,9 @@ bool page_file_repair(struct page_file *file, slot_ref ref, const void *content,
 	const bool is_repaired = content != NULL && ref_to(slot_of(ref), content) == ref &&
 				 file_write_all(file->fd, content, SLOT_SIZE, offset_of(slot_of(ref))) == 0 &&
 				 page_file_sync(file, failed_syncs) == 0;
-	if (!is_repaired) {
+	if (is_repaired) {
+		page_file_forget_damage(file, ref);
+	} else {
 		note_damage(file, ref, damage);
 	}
 	return is_repaired;
@@ -327,7 +342,7 @@ bool page_file_repair(struct page_file *file, slot_ref ref, const void *content,
 static uint32_t needless_slots(const struct page_file *file)
 {
 	const uint32_t free_slots = file->slots - file->used - file->holes;
-	const uint32_t spare = file->used / 8 + SPARE_SLOTS;
+	const uint32_t spare = file->keeps_no_spare ? 0 : file->used / 8 + SPARE_SLOTS;
 	return free_slots > spare ? free_slots - spare : 0;
 }
 
@@ -365,6 +380,16 @@ void page_file_trim(struct page_file *file)
 	}
 }
 
+void page_file_trim_all(struct page_file *file)
+{
+	page_file_lock(file);
+	file->keeps_no_spare = true;
+	page_file_unlock(file);
+	while (page_file_meters(file).needs_trim) {
+		page_file_trim(file);
+	}
+}
+
 void page_file_fit_cache(struct page_file *file, uint64_t most)
 {
 	page_file_lock(file);
@@ -385,8 +410,8 @@ struct page_file_meters page_file_meters(struct page_file *file)
 		.cache_limit = (uint64_t)file->cache.capacity * SLOT_SIZE,
 		.hits = file->hits,
 		.misses = file->misses,
-		.damaged = file->damaged,
-		.damage = file->damage,
+		.damaged = file->damaged.count,
+		.damage_additions = file->damaged.additions,
 		.needs_trim = needless_slots(file) > 0,
 	};
 	page_file_unlock(file);
@@ -395,5 +420,5 @@ struct page_file_meters page_file_meters(struct page_file *file)
 
 const char *page_file_error(int error)
 {
-	return error == EBADMSG ? "a checksum is wrong" : error == ENODATA ? "the file is too short" : strerror(error);
+	return error == EBADMSG || error == ESTALE ? "a checksum is wrong" : error == ENODATA ? "the file is too short" : strerror(error);
 }

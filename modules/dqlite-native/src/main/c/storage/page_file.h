@@ -14,6 +14,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "damage_list.h"
 #include "slot_cache.h"
 #include "src/lib/queue.h"
 
@@ -28,8 +29,8 @@ struct page_file_meters {
 	uint64_t cache_limit;
 	uint64_t hits;
 	uint64_t misses;
-	slot_ref damaged; /* a slot that could not be read and still has users, or 0 */
-	int damage;       /* the errno of that, or EBADMSG for a wrong checksum */
+	unsigned damaged; /* slots that could not be read, and still have users */
+	unsigned damage_additions;
 	bool needs_trim;
 };
 
@@ -47,6 +48,7 @@ struct page_file {
 	uint32_t slots;
 	uint32_t used;
 	uint32_t holes;       /* free slots that take no space */
+	bool keeps_no_spare;
 	uint32_t lowest_free; /* none before it is free */
 	uint64_t lent;        /* uses by threads, which no table has */
 	struct slot_cache cache;
@@ -57,8 +59,7 @@ struct page_file {
 	queue durable_pages;    /* that are still in memory */
 	uint64_t hits;
 	uint64_t misses;
-	slot_ref damaged;
-	int damage;
+	struct damage_list damaged;
 };
 
 /* Until it is opened, its tables have all their pages in memory. */
@@ -110,8 +111,16 @@ void page_file_verify(struct page_file *file, const slot_ref refs[], unsigned co
 /* Writes the right content over a damaged slot. Without that content, or if that fails, it notes the damage and returns false. */
 bool page_file_repair(struct page_file *file, slot_ref ref, const void *content, int damage);
 
+/* Returns whether the damage was noted. */
+bool page_file_forget_damage(struct page_file *file, slot_ref ref);
+
+void page_file_copy_damage(struct page_file *file, struct damage_list *copy);
+
 /* Returns a portion of the free slots to the file system. Some stay, because the next snapshot would take them again. */
 void page_file_trim(struct page_file *file);
+
+/* Returns all free slots, when the file is about to be closed. */
+void page_file_trim_all(struct page_file *file);
 
 /* Gives the cache the room that the tables leave, up to `most` bytes. It always keeps a little. */
 void page_file_fit_cache(struct page_file *file, uint64_t most);

@@ -25,6 +25,16 @@ struct page_table *page_image_add(struct page_image *image, const char *name, st
 	return &image->databases[image->count++].table;
 }
 
+const struct page_table *page_image_find(const struct page_image *image, const char *name)
+{
+	for (size_t i = 0; i < image->count; i++) {
+		if (strcmp(image->databases[i].name, name) == 0) {
+			return &image->databases[i].table;
+		}
+	}
+	return NULL;
+}
+
 struct page_image *page_image_share(struct page_image *image)
 {
 	image->users++;

@@ -33,6 +33,9 @@ struct page_image *page_image_create(struct page_file *file);
 /* Takes over a table, and returns its place, which is valid until the next call. */
 struct page_table *page_image_add(struct page_image *image, const char *name, struct page_table table);
 
+/* Returns NULL if it has no such database. */
+const struct page_table *page_image_find(const struct page_image *image, const char *name);
+
 struct page_image *page_image_share(struct page_image *image);
 
 /* The image may be NULL. */

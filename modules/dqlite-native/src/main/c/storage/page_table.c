@@ -243,11 +243,27 @@ void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref r
 	page_file_unlock(table->file);
 }
 
+void page_table_put_unknown(struct page_table *table, uint32_t number, uint32_t checksum)
+{
+	struct damage_list *damaged = &table->file->damaged;
+	page_file_lock(table->file);
+	const slot_ref old = page_table_slot(table, number);
+	ASSERT_RULE(9, old != 0);
+	const struct damage *before = damage_list_find(damaged, old);
+	if (before != NULL && before->error == ESTALE) {
+		damage_list_remove(damaged, old);
+	}
+	const slot_ref ref = (uint64_t)checksum << 32 | (uint32_t)old;
+	change(table, number, ref);
+	damage_list_add(damaged, (struct damage){ ref, ESTALE });
+	page_file_unlock(table->file);
+}
+
 /* Only a start loads chunks, so nobody else changes the number of slots. A damaged snapshot is not the damage of a running node. */
 static int read_at_start(struct page_file *file, slot_ref ref, void *content)
 {
 	const int error = slot_of(ref) < file->slots ? page_file_read(file, ref, content, true) : ENODATA;
-	file->damaged = 0;
+	page_file_forget_damage(file, ref);
 	return error;
 }
 
@@ -329,20 +345,21 @@ int page_table_read(const struct page_table *table, uint32_t number, void *conte
 	if (known != NULL) {
 		memcpy(content, known, table->page_size);
 		file->hits += how != READ_ONCE;
+	} else {
+		page_file_borrow(file, ref);
 	}
 	page_file_unlock(file);
 	if (known != NULL) {
 		return 0;
 	}
 	const int error = page_file_read(file, ref, content, how != READ_IF_QUICK);
+	page_file_lock(file);
 	if (error == 0 && how != READ_ONCE) {
-		page_file_lock(file);
-		ASSERT_RULE(4, page_file_is_in_use(file, ref));
 		file->misses++;
-		file->damaged = file->damaged != ref ? file->damaged : 0;
 		slot_cache_put(&file->cache, ref, content, true);
-		page_file_unlock(file);
 	}
+	page_file_give_back(file, ref);
+	page_file_unlock(file);
 	return error;
 }
 

@@ -8,7 +8,8 @@
  * If a commit then changes a page, the database gets its own copy of that one chunk. So a copy needs no lock of SQLite, and keeps
  * its slots from being reused for as long as it exists.
  *
- * Many threads may read a table, or one may change it. Pages are numbered from 1. The functions take the lock of the file.
+ * Many threads may read a table, or one may change it. Only a page that gets its own content again may be written while others read.
+ * Pages are numbered from 1. The functions take the lock of the file.
  */
 
 #include <stddef.h>
@@ -76,6 +77,12 @@ bool page_table_write(struct page_table *table, uint32_t number, const void *con
 
 /* Takes over a slot with this content, which the caller has borrowed. */
 void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref ref, const void *content);
+
+/*
+ * Says that a page in a damaged slot now has another content, of which only the checksum is known. The reference keeps the slot,
+ * so reading it fails until the page is mended.
+ */
+void page_table_put_unknown(struct page_table *table, uint32_t number, uint32_t checksum);
 
 /* Appends the stored chunk with the next `count` pages. `twin` is the same chunk in another table, or NULL. Returns 0 or an errno. */
 int page_table_load_chunk(struct page_table *table, uint32_t count, slot_ref ref, struct chunk *twin);

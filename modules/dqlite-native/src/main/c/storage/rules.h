@@ -7,7 +7,7 @@
  * 1. The count of a slot is the number of its users. A user is an entry of a chunk, the durable page or chunk that is stored in
  *    the slot, or a thread that is writing or reading it without a table. Each releases the slot once, and at 0 it is free.
  * 2. Only a write, or the loading of a snapshot at the start, gives a free slot a user. All others copy a reference that is in use.
- * 3. Only free slots are written or returned to the file system. A repair is the exception, and writes what the slot should have.
+ * 3. Only free slots are written or returned to the file system. A repair is the exception, and writes what all its users expect.
  * 4. The cache has no free slot, and no table reads one. What a table reads has the checksum of its reference.
  * 5. A page leaves the memory only when it is durable: written, and synced with no failed sync in between.
  * 6. A stored chunk names only stored pages, and a snapshot only durable chunks. A failed attempt leaves nothing stored.

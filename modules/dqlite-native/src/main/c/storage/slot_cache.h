@@ -19,6 +19,11 @@ static inline uint32_t slot_of(slot_ref ref)
 	return (uint32_t)ref >> 1;
 }
 
+static inline uint32_t checksum_in(slot_ref ref)
+{
+	return (uint32_t)(ref >> 32);
+}
+
 uint32_t page_checksum(const void *page);
 
 /* Frames are numbered from 1, so that 0 ends a list. */

@@ -28,7 +28,7 @@ static const uint8_t requests[] = {
 	DQLITE_REQUEST_OPEN,    DQLITE_REQUEST_EXEC_SQL,    DQLITE_REQUEST_QUERY_SQL,      DQLITE_REQUEST_DUMP,
 	DQLITE_REQUEST_COPY,    DQLITE_REQUEST_CONNECTIONS, DQLITE_REQUEST_END_CONNECTION, DQLITE_REQUEST_STATUS,
 	DQLITE_REQUEST_RESERVE, DQLITE_REQUEST_INTRODUCE,   DQLITE_REQUEST_DATABASES,      DQLITE_REQUEST_READER,
-	DQLITE_REQUEST_SESSION, DQLITE_REQUEST_FENCE,       DQLITE_REQUEST_OUTCOME,
+	DQLITE_REQUEST_SESSION, DQLITE_REQUEST_FENCE,       DQLITE_REQUEST_OUTCOME,        DQLITE_REQUEST_PAGE,
 };
 
 static const char *const databases[] = { "main", "branch", "other" };
@@ -189,6 +189,9 @@ static void put_request(struct input *input, unsigned connection, struct random 
 	if (type == DQLITE_REQUEST_COPY) {
 		put_text(&body, PICK(databases, random_word(random)));
 		put_text(&body, one_in(random, 2) ? "copy" : "other");
+	} else if (type == DQLITE_REQUEST_PAGE) {
+		put_text(&body, PICK(databases, random_word(random)));
+		put_number(&body, random_below(random, 6), WORD);
 	} else if (type == DQLITE_REQUEST_INTRODUCE) {
 		put_text(&body, "an application");
 		put_number(&body, one_in(random, 2), WORD);

@@ -1,5 +1,6 @@
 /* What the storage does with damaged slots, with its space, and with the files of snapshots. */
 
+#include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -8,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "storage/bad_pages.h"
 #include "storage/page_scrub.h"
 #include "storage/snapshot_file.h"
 #include "storage/snapshot_stream.h"
@@ -75,7 +77,7 @@ TEST(damaged_page_is_an_error_until_it_is_replaced)
 	}
 	assert(page_file_meters(&file).damaged == 0);
 	assert(page_table_read(&databases.tables[0], number, page, READ_AFTER_ALL) == EBADMSG);
-	assert(page_file_meters(&file).damaged == slot_with(number));
+	assert(page_file_meters(&file).damaged == 1);
 	assert(repaired_by_scrub() == 0);
 	assert(snapshot_file_export(snapshot.image, export_path(), &(atomic_bool){ false }) == EBADMSG);
 	assert(access(export_path(), F_OK) != 0);
@@ -102,6 +104,97 @@ TEST(scrub_writes_again_what_the_memory_has)
 	disk_damage(&file, slot_with(30), random);
 	assert(repaired_by_scrub() == 4);
 	assert(repaired_by_scrub() == 0 && page_file_meters(&file).damaged == 0);
+	tear_down();
+}
+
+static bool is_readable(const struct page_table *table, uint32_t number)
+{
+	uint8_t page[SLOT_SIZE];
+	return page_table_read(table, number, page, READ_ONCE) == 0;
+}
+
+static struct bad_pages review(void)
+{
+	static struct damage_list noted;
+	page_file_copy_damage(&file, &noted);
+	return bad_pages_find(snapshot.image, &noted);
+}
+
+TEST(bad_pages_are_found_in_each_branch_and_take_only_their_own_content)
+{
+	set_up(0, MOST_PAGES, random);
+	databases.tables[1] = page_table_copy(&databases.tables[0]);
+	databases.models[1] = databases.models[0];
+	store();
+	const uint32_t numbers[] = { 2 + random_below(random, CHUNK_PAGES - 1), MOST_PAGES - random_below(random, CHUNK_PAGES) };
+	for (size_t i = 0; i < COUNT_OF(numbers); i++) {
+		disk_damage(&file, databases.tables[0].chunks[(numbers[i] - 1) / CHUNK_PAGES]->entries[(numbers[i] - 1) % CHUNK_PAGES], random);
+		assert(!is_readable(&databases.tables[0], numbers[i]));
+	}
+	struct bad_pages pages = review();
+	assert(pages.count == 4 && strcmp(pages.list[0].database, pages.list[2].database) != 0);
+	for (size_t i = 0; i < pages.count; i++) {
+		const uint32_t number = pages.list[i].number;
+		const struct page_table *table = page_image_find(snapshot.image, pages.list[i].database);
+		uint8_t page[SLOT_SIZE];
+		assert(number == numbers[i % 2] && pages.list[i].damage.error == EBADMSG && !pages.list[i].is_free);
+		fill_page(page, new_version(random));
+		assert(bad_page_mend(table, number, page) == NOT_THAT_PAGE);
+		fill_page(page, databases.models[0].versions[number]);
+		assert(bad_page_mend(table, number, page) == (i < 2 ? MENDED : NOT_THAT_PAGE));
+	}
+	bad_pages_free(&pages);
+	assert(repaired_by_scrub() == 0 && page_file_meters(&file).damaged == 0);
+	check_snapshot(&snapshot);
+	tear_down();
+}
+
+TEST(review_forgets_an_error_that_has_passed)
+{
+	set_up(0, 20, random);
+	faults.reads = 1;
+	assert(!is_readable(&databases.tables[0], 5));
+	struct bad_pages pages = review();
+	assert(pages.count == 1 && pages.list[0].number == 5);
+	bad_pages_free(&pages);
+	faults.reads = 0;
+	assert(review().count == 0 && page_file_meters(&file).damaged == 0);
+	tear_down();
+}
+
+TEST(unknown_version_is_neither_read_nor_written_over_the_known_one)
+{
+	set_up(100, 20, random);
+	struct page_table later = page_table_copy(&databases.tables[0]);
+	uint8_t page[SLOT_SIZE];
+	for (int i = 0; i < 3; i++) {
+		fill_page(page, new_version(random));
+		page_table_put_unknown(&later, 5, page_checksum(page));
+		assert(page_file_meters(&file).damaged == 1 && !is_readable(&later, 5));
+	}
+	assert(bad_page_mend(&later, 5, page) == NEEDS_NEW_SLOT);
+	page_table_resize(&later, 0);
+	assert(repaired_by_scrub() == 0);
+	check_snapshot(&snapshot);
+	tear_down();
+}
+
+/* The header names page 3, which names the leaves 4 and 5, and then itself as the next trunk. */
+TEST(only_leaves_of_the_free_list_are_free)
+{
+	set_up(0, 20, random);
+	uint32_t page[SLOT_SIZE / 4] = { [8] = htobe32(3) };
+	assert(page_table_write(&databases.tables[0], 1, page));
+	memcpy(page, (uint32_t[]){ htobe32(3), htobe32(2), htobe32(4), htobe32(5), htobe32(6) }, 5 * sizeof *page);
+	assert(page_table_write(&databases.tables[0], 3, page));
+	store();
+	for (uint32_t number = 5; number <= 6; number++) {
+		disk_damage(&file, slot_with(number), random);
+		assert(!is_readable(&databases.tables[0], number));
+	}
+	struct bad_pages pages = review();
+	assert(pages.count == 2 && pages.list[0].is_free && !pages.list[1].is_free);
+	bad_pages_free(&pages);
 	tear_down();
 }
 

@@ -144,7 +144,7 @@ static void add_sizes(struct table *table, struct dqlite_node *node)
 	add_value(table, "cache_hits", 0, file.hits);
 	add_value(table, "cache_misses", 0, file.misses);
 	add_value(table, "page_file_bytes", 0, node->config.disk_room.file_bytes);
-	add_value(table, "has_damaged_page", 0, node->config.page_care.has_damage);
+	add_value(table, "has_damaged_page", 0, node->config.page_mending.pages.count > 0);
 	add_value(table, "scrubbed_bytes", 0, node->config.page_care.reported.verified * SLOT_SIZE);
 	queue *item;
 	QUEUE_FOREACH(item, &node->registry.dbs)
@@ -161,13 +161,7 @@ static void add_sizes(struct table *table, struct dqlite_node *node)
 
 static void add_large_work(struct table *table, struct dqlite_node *node)
 {
-	struct commit_progress all = { 0 };
-	queue *item;
-	QUEUE_FOREACH(item, &node->registry.dbs)
-	{
-		const struct commit_progress one = large_commit_progress(large_commit_of(QUEUE_DATA(item, struct db, queue)));
-		all = (struct commit_progress){ all.sent + one.sent, all.total + one.total };
-	}
+	const struct commit_progress all = large_commits_progress(node);
 	add_value(table, "parts_bytes", 0, all.sent);
 	add_value(table, "parts_total_bytes", 0, all.total);
 	add_value(table, "draft_bytes", 0, drafts_size(node->config.drafts));

@@ -121,27 +121,28 @@ static void begin(struct dqlite_node *node)
 	}
 }
 
-bool base_fetch_read(struct dqlite_node *node, const struct page_table *table, uint32_t number, void *page)
+enum base_state base_fetch_read(struct dqlite_node *node, const struct page_table *table, uint32_t number, void *page)
 {
 	const struct base_fetch *fetch = node->config.changes.fetch;
 	if (fetch != NULL) {
 		page_file_lock(table->file);
 		const unsigned place = place_of(fetch, page_table_slot(table, number));
 		page_file_unlock(table->file);
-		if (place < fetch->count && fetch->errors[place] != 0) {
-			page_care_give_up(node, fetch->refs[place], fetch->errors[place]);
-			return false;
-		}
-		if (place < fetch->count) {
+		if (place < fetch->count && fetch->errors[place] == 0) {
 			memcpy(page, fetch->pages[place], SLOT_SIZE);
-			return true;
+			return BASE_IS_READ;
 		}
 	}
-	if (page_table_read(table, number, page, READ_IF_QUICK) != 0) {
-		begin(node);
-		return false;
+	if (page_table_read(table, number, page, READ_IF_QUICK) == 0) {
+		return BASE_IS_READ;
 	}
-	return true;
+	page_file_lock(table->file);
+	const bool is_bad = damage_list_find(&table->file->damaged, page_table_slot(table, number)) != NULL;
+	page_file_unlock(table->file);
+	if (!is_bad) {
+		begin(node);
+	}
+	return is_bad ? BASE_IS_BAD : BASE_IS_AWAITED;
 }
 
 bool base_fetch_is_running(const struct base_fetch *fetch)

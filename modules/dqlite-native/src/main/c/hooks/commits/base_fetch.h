@@ -16,11 +16,14 @@ struct base_fetch;
 struct dqlite_node;
 struct page_table;
 
-/*
- * Reads a page for the entry that is being applied. Returns false if that entry must wait: Raft is then told when to go on,
- * unless the page is damaged, which gives the node a fault.
- */
-bool base_fetch_read(struct dqlite_node *node, const struct page_table *table, uint32_t number, void *page);
+enum base_state {
+	BASE_IS_READ,
+	BASE_IS_AWAITED, /* Raft is told when to go on */
+	BASE_IS_BAD,     /* page_mending.h takes care of it */
+};
+
+/* Reads a page for the entry that is being applied. */
+enum base_state base_fetch_read(struct dqlite_node *node, const struct page_table *table, uint32_t number, void *page);
 
 bool base_fetch_is_running(const struct base_fetch *fetch);
 

@@ -7,7 +7,9 @@
 
 #include "base/shortage.h"
 #include "base_fetch.h"
+#include "follower.h"
 #include "hooks/vfs/database_pages.h"
+#include "hooks/vfs/generations.h"
 #include "log_format.h"
 #include "src/command.h"
 #include "src/raft/configuration.h"
@@ -107,6 +109,39 @@ static int diverge(struct dqlite_node *node, const char *database, uint32_t numb
 	return RAFT_BUSY;
 }
 
+/*
+ * A bad page can't be rebuilt, but the node may pass its changes once a member has shown a later version. The last of them makes
+ * that version. Until then the page stays bad, and `*page` becomes NULL.
+ */
+static int pass_bad_page(struct dqlite_node *node, const char *database, const struct page_change *change, void **page)
+{
+	const void *later = page_mending_later_version(node, database, change->number);
+	if (later == NULL) {
+		return RAFT_BUSY;
+	}
+	const bool is_reached = page_checksum(later) == change->checksum;
+	node->config.page_mending.fetched += is_reached;
+	*page = is_reached ? memcpy(*page, later, SLOT_SIZE) : NULL;
+	return RAFT_OK;
+}
+
+static int rebuild_page(struct dqlite_node *node, const char *database, const struct page_change *change, const void *in_wal, void **page)
+{
+	if (change->needs_base && in_wal != NULL) {
+		memcpy(*page, in_wal, SLOT_SIZE);
+	} else if (change->needs_base) {
+		const struct page_table *table = database_pages_table(&node->vfs, database);
+		if (table == NULL || change->number > table->count) {
+			return diverge(node, database, change->number);
+		}
+		const enum base_state base = base_fetch_read(node, table, change->number, *page);
+		if (base != BASE_IS_READ) {
+			return base == BASE_IS_BAD ? pass_bad_page(node, database, change, page) : RAFT_BUSY;
+		}
+	}
+	return page_change_apply(change, *page) ? RAFT_OK : diverge(node, database, change->number);
+}
+
 static int rebuild(struct dqlite_node *node, struct page_changes changes, struct frames *frames)
 {
 	struct page_change list[MOST_CHANGED_PAGES];
@@ -118,23 +153,49 @@ static int rebuild(struct dqlite_node *node, struct page_changes changes, struct
 	}
 	const void *in_wal[MOST_CHANGED_PAGES];
 	database_pages_find_in_wal(&node->vfs, changes.database, frames->page_numbers, frames->n_pages, in_wal);
-	const struct page_table *table = database_pages_table(&node->vfs, changes.database);
 	char *scratch = scratch_of(&node->config.changes, shortage_waiting_policy());
+	int rv = RAFT_OK;
+	for (uint32_t i = 0; rv == RAFT_OK && i < frames->n_pages; i++) {
+		frames->pages[i] = scratch + i * SLOT_SIZE;
+		rv = rebuild_page(node, changes.database, &list[i], in_wal[i], &frames->pages[i]);
+	}
+	return rv;
+}
+
+static bool lacks_a_page(const struct frames *frames)
+{
 	for (uint32_t i = 0; i < frames->n_pages; i++) {
-		void *page = frames->pages[i] = scratch + i * SLOT_SIZE;
-		if (list[i].needs_base) {
-			if (in_wal[i] != NULL) {
-				memcpy(page, in_wal[i], SLOT_SIZE);
-			} else if (table == NULL || list[i].number > table->count) {
-				return diverge(node, changes.database, list[i].number);
-			} else if (!base_fetch_read(node, table, list[i].number, page)) {
-				return RAFT_BUSY;
-			}
-		}
-		if (!page_change_apply(&list[i], page)) {
-			return diverge(node, changes.database, list[i].number);
+		if (frames->pages[i] == NULL) {
+			return true;
 		}
 	}
+	return false;
+}
+
+/* The WAL can't hold a page without its content, so such an entry makes a new generation, as the last part of a draft does. */
+static int apply_with_bad_pages(struct dqlite_node *node, struct page_changes changes, const struct frames *frames)
+{
+	sqlite3 *conn;
+	if (follower_open(registry__get(&node->registry, changes.database), &conn) != SQLITE_OK) {
+		return RAFT_NOMEM;
+	}
+	struct page_table table = database_pages_copy(&node->vfs, changes.database);
+	bool has_memory = true;
+	struct page_change change;
+	for (uint32_t i = 0; has_memory && page_changes_next(&changes, &change); i++) {
+		if (frames->pages[i] != NULL) {
+			has_memory = page_table_write(&table, change.number, frames->pages[i]);
+		} else {
+			page_table_put_unknown(&table, change.number, change.checksum);
+		}
+	}
+	const struct vfsTransaction entry = { frames->n_pages, frames->page_numbers, frames->pages };
+	page_table_resize(&table, database_pages_count_after(&node->vfs, changes.database, &entry));
+	if (!has_memory || !generation_begin(&node->vfs, changes.database, table, frames->n_pages)) {
+		page_table_resize(&table, 0);
+		return RAFT_NOMEM;
+	}
+	generation_follow(conn);
 	return RAFT_OK;
 }
 
@@ -149,16 +210,17 @@ static int write_pages(struct dqlite_node *node, struct page_changes changes)
 		.page_numbers = sqlite3_malloc64(changes.count * sizeof *frames.page_numbers),
 		.pages = sqlite3_malloc64(changes.count * sizeof *frames.pages),
 	};
-	const int rv = frames.page_numbers != NULL && frames.pages != NULL ? rebuild(node, changes, &frames) : RAFT_NOMEM;
-	if (rv != RAFT_OK) {
-		sqlite3_free(frames.page_numbers);
-		sqlite3_free(frames.pages);
-		return rv;
-	}
-	if (node->raft.last_applied + 1 == node->raft.commit_index) {
+	int rv = frames.page_numbers != NULL && frames.pages != NULL ? rebuild(node, changes, &frames) : RAFT_NOMEM;
+	if (rv == RAFT_OK && node->raft.last_applied + 1 == node->raft.commit_index) {
 		base_fetch_release(&node->config.changes.fetch);
 	}
-	return apply_frames(node->raft_fsm.data, &(struct command_frames){ .filename = changes.database, .is_commit = 1, .frames = frames });
+	if (rv == RAFT_OK && !lacks_a_page(&frames)) {
+		return apply_frames(node->raft_fsm.data, &(struct command_frames){ .filename = changes.database, .is_commit = 1, .frames = frames });
+	}
+	rv = rv == RAFT_OK ? apply_with_bad_pages(node, changes, &frames) : rv;
+	sqlite3_free(frames.page_numbers);
+	sqlite3_free(frames.pages);
+	return rv;
 }
 
 /* Returns how many of the pages had not changed since the last snapshot. */

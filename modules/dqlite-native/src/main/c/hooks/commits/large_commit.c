@@ -176,6 +176,13 @@ static void after_reading(struct raft_io_async_work *reading, int error)
 	}
 }
 
+/* The limit may have fallen since the statement ran, and each database with a commit has a draft. */
+static bool fits_smallest_disk(struct dqlite_node *node)
+{
+	const uint64_t limit = node->config.workspace.disk_limit;
+	return limit == 0 || large_commits_progress(node).total <= limit;
+}
+
 /* Parts stay in memory until a snapshot has them, so they wait for one like other writers (write_pause.h). */
 static void proceed(struct raft_timer *timer)
 {
@@ -185,7 +192,9 @@ static void proceed(struct raft_timer *timer)
 	if (has_to_end(commit)) {
 		return;
 	}
-	if (g->config->holds_parts || (snapshot_pace_is_overdue(g->raft) && g->raft->snapshot.pending.term != 0)) {
+	if (!fits_smallest_disk(node_of(g))) {
+		end(commit, RAFT_TOOBIG, "is rolled back, because the disk of a member has no room for it");
+	} else if (g->config->holds_parts || (snapshot_pace_is_overdue(g->raft) && g->raft->snapshot.pending.term != 0)) {
 		proceed_after(commit, POLL_MILLISECONDS);
 	} else if ((commit->content == NULL && (commit->content = malloc(PART_PAGES * SLOT_SIZE)) == NULL) ||
 		   g->raft->io->async_work(g->raft->io, &commit->reading, after_reading) != RAFT_OK) {
@@ -231,10 +240,22 @@ const struct large_commit *large_commit_of(const struct db *db)
 	return db != NULL && db->active_leader != NULL ? ((const struct gateway *)db->active_leader->data)->client.large_commit : NULL;
 }
 
-struct commit_progress large_commit_progress(const struct large_commit *commit)
+static struct commit_progress large_commit_progress(const struct large_commit *commit)
 {
 	return commit != NULL ? (struct commit_progress){ (uint64_t)commit->sent * SLOT_SIZE, (uint64_t)commit->frames.count * SLOT_SIZE }
 			      : (struct commit_progress){ 0 };
+}
+
+struct commit_progress large_commits_progress(struct dqlite_node *node)
+{
+	struct commit_progress all = { 0 };
+	queue *item;
+	QUEUE_FOREACH(item, &node->registry.dbs)
+	{
+		const struct commit_progress one = large_commit_progress(large_commit_of(QUEUE_DATA(item, struct db, queue)));
+		all = (struct commit_progress){ all.sent + one.sent, all.total + one.total };
+	}
+	return all;
 }
 
 void large_commit_tell_progress(struct gateway *g)

@@ -32,7 +32,8 @@ struct commit_progress {
 	uint64_t total;
 };
 
-struct commit_progress large_commit_progress(const struct large_commit *commit);
+/* Of all databases */
+struct commit_progress large_commits_progress(dqlite_node *node);
 
 /* For the holder of a write lock: tells the log from time to time how far its transaction has come, if that needs the disk. */
 void large_commit_tell_progress(struct gateway *g);

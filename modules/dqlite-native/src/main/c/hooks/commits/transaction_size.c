@@ -37,7 +37,10 @@ static unsigned pages_in(uint64_t bytes, const struct vfsConfig *vfs)
 
 unsigned transaction_size_in_pages(const struct vfsConfig *vfs)
 {
-	return pages_in(limit_of(CONTAINER_OF(vfs, struct config, vfs)), vfs);
+	const struct config *config = CONTAINER_OF(vfs, struct config, vfs);
+	const uint64_t by_disk = config->workspace.disk_limit;
+	const uint64_t limit = limit_of(config);
+	return pages_in(by_disk != 0 && by_disk < limit ? by_disk : limit, vfs);
 }
 
 unsigned transaction_size_in_memory(const struct vfsConfig *vfs)
@@ -46,12 +49,28 @@ unsigned transaction_size_in_memory(const struct vfsConfig *vfs)
 	return pages_in(bytes != 0 ? bytes : UINT64_MAX, vfs);
 }
 
+static void report_disk(struct handle *req, uint64_t limit, bool has_others)
+{
+	char text[CLIENT_TEXT_SIZE];
+	snprintf(text, sizeof text,
+		 "the transaction%s more than %" PRIu64 " MB of the database, which is what the disk space of the smallest node has room"
+		 " for. Change or delete the rows in several transactions, or give all nodes more disk space. DROP TABLE needs"
+		 " little room, and VACUUM that of the whole database",
+		 has_others ? " and those beside it change" : " changes", limit / MEGABYTE);
+	failure(req, FAILURE_TRANSACTION_SIZE, text);
+}
+
 bool transaction_size_report(struct gateway *g, struct handle *req, int status)
 {
-	if (status != RAFT_ERROR || sqlite3_extended_errcode(g->leader->conn) != FAILURE_TRANSACTION_SIZE) {
+	if (status != RAFT_TOOBIG && (status != RAFT_ERROR || sqlite3_extended_errcode(g->leader->conn) != FAILURE_TRANSACTION_SIZE)) {
 		return false;
 	}
 	const uint64_t limit = limit_of(g->config);
+	const uint64_t by_disk = g->config->workspace.disk_limit;
+	if (status == RAFT_TOOBIG || (by_disk != 0 && by_disk < limit)) {
+		report_disk(req, by_disk, status == RAFT_TOOBIG);
+		return true;
+	}
 	const bool in_megabytes = limit % MEGABYTE == 0;
 	const bool follows_memory = limit != LARGEST && limit != g->config->limits.transaction_size;
 	const bool awaits_parts = log_format_of(node_of(g)) < LOG_WITH_PARTS && (limit == LARGEST || g->config->limits.transaction_size_is_default != 0);

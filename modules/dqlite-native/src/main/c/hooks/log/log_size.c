@@ -4,7 +4,7 @@
 #include "src/raft/log.h"
 #include "src/raft/uv_fs.h"
 
-/* It only changes when a snapshot has been written, so the thread that writes one may read it. */
+/* The thread that writes a snapshot asks too. */
 static uint64_t trailing_bytes(const struct raft *r)
 {
 	return snapshot_pace_limit(r) / 2;

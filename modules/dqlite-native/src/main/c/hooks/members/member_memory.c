@@ -36,7 +36,7 @@ void member_memory_start(struct raft *r, uint64_t workspace, bool is_on_disk)
 
 void member_memory_set_disk(struct raft *r, uint64_t bytes)
 {
-	const bool has_quota = r->member_memory.own != UNLIMITED && r->member_memory.is_on_disk;
+	const bool has_quota = r->member_memory.own != UNLIMITED;
 	r->member_memory.own_disk = has_quota ? smaller_known((bytes >> 20) + (bytes >> 20 == 0), UINT32_MAX) : 0;
 }
 

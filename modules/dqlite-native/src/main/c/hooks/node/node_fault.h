@@ -30,7 +30,7 @@ struct node_fault {
 	pthread_mutex_t mutex;            /* guards the texts */
 	char cause[NODE_FAULT_SIZE];      /* of the first fault */
 	char warning[NODE_FAULT_SIZE];    /* of a failure that the node repeats while it goes on, or empty */
-	char damage[NODE_FAULT_SIZE];     /* of a lost page with which it goes on, or empty */
+	char damage[NODE_FAULT_SIZE];     /* of bad pages with which it goes on, or empty */
 };
 
 /* Any thread may call these two. `step` continues "it could not". Only the first fault is logged. */

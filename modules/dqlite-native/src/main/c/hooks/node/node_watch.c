@@ -181,6 +181,7 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 	struct node_watch *watch = &node->watch;
 	watch_leadership(node);
 	page_care_watch(node);
+	damage_policy_watch(node);
 	node_fault_watch(node);
 	if (node->config.snapshots.receiving_from != 0) {
 		pulse_on_part(raft, node->config.snapshots.receiving_from);

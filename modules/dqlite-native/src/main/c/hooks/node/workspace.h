@@ -22,6 +22,7 @@ struct workspace {
 	uint64_t old_generations;
 	uint64_t log_format;
 	atomic_uint_fast64_t transaction_limit; /* without parts; 0 unless it follows the memory */
+	atomic_uint_fast64_t disk_limit;        /* of a transaction, by the smallest disk; 0 for none */
 	atomic_uint_fast64_t largest_entry;     /* a larger transaction is sent in parts; 0 if there are none */
 };
 

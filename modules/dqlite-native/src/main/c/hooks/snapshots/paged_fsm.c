@@ -41,6 +41,21 @@ static void try_checkpoints(struct dqlite_node *node)
 	}
 }
 
+struct page_image *paged_fsm_image_without_wal(struct dqlite_node *node)
+{
+	try_checkpoints(node);
+	struct page_image *image = page_image_create(database_pages_file(&node->vfs));
+	queue *item;
+	QUEUE_FOREACH(item, &node->registry.dbs)
+	{
+		const char *name = QUEUE_DATA(item, struct db, queue)->filename;
+		if (database_pages_count(&node->vfs, name) > 0) {
+			page_image_add(image, name, page_table_copy(database_pages_table(&node->vfs, name)));
+		}
+	}
+	return image;
+}
+
 static int take(struct raft_fsm *fsm, struct raft_buffer *content[], unsigned *count)
 {
 	struct dqlite_node *node = CONTAINER_OF(fsm, struct dqlite_node, raft_fsm);

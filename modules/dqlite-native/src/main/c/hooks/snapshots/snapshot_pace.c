@@ -25,10 +25,16 @@ static uint64_t least_growth(const struct raft *r)
 	return r->snapshot.pace.size / 8;
 }
 
+/* 0 stands for no limit. */
+static uint64_t stricter(uint64_t a, uint64_t b)
+{
+	return a != 0 && (b == 0 || a < b) ? a : b != 0 ? b : UINT64_MAX;
+}
+
 uint64_t snapshot_pace_limit(const struct raft *r)
 {
-	const uint64_t setting = ((const struct dqlite_node *)r->data)->config.limits.log_size;
-	return setting != 0 ? setting : UINT64_MAX;
+	const struct config *config = &((const struct dqlite_node *)r->data)->config;
+	return stricter(config->limits.log_size, config->disk_room.for_log);
 }
 
 /*
@@ -87,8 +93,9 @@ bool snapshot_pace_is_much_more(uint64_t bytes, uint64_t than)
 
 bool snapshot_pace_is_overdue(const struct raft *r)
 {
-	const uint64_t share = member_memory_smallest(r) / PART_OF_WORKSPACE;
-	return share != 0 && snapshot_pace_growth(r) > share && snapshot_pace_growth(r) > snapshot_pace_limit(r);
+	const uint64_t on_disk = ((const struct dqlite_node *)r->data)->config.disk_room.for_log;
+	const uint64_t share = stricter(member_memory_smallest(r) / PART_OF_WORKSPACE, on_disk + on_disk / 4);
+	return snapshot_pace_growth(r) > share && snapshot_pace_growth(r) > snapshot_pace_limit(r);
 }
 
 bool snapshot_pace_holds_backlog(struct raft *r)

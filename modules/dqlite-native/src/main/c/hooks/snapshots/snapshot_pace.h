@@ -1,7 +1,7 @@
 #ifndef DQLITE4J_SNAPSHOT_PACE_H
 #define DQLITE4J_SNAPSHOT_PACE_H
 
-/* Decides when to take a snapshot: after log-size, or after an eighth of the data if that is less. */
+/* Decides when to take a snapshot: after log-size, or after an eighth of the data or what the disk allows if that is less. */
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -38,7 +38,7 @@ bool snapshot_pace_is_due(const struct raft *r);
 /* Whether the difference in disk space is worth a snapshot */
 bool snapshot_pace_is_much_more(uint64_t bytes, uint64_t than);
 
-/* Whether the log has outgrown its share of the memory, so that further entries should wait for the snapshot */
+/* Whether the log has outgrown its share of the memory or disk, so that further entries should wait for the snapshot */
 bool snapshot_pace_is_overdue(const struct raft *r);
 
 /* Whether a node that is behind should apply no more changes until a snapshot is written. A short log can change many pages. */

@@ -66,6 +66,11 @@ void snapshot_retry_after_get(struct uv *uv, int status, const char *error)
 	}
 }
 
+void snapshot_retry_replace(struct raft *r)
+{
+	r->snapshot.retry.is_damaged = true;
+}
+
 void dqlite_node_replace_snapshot(dqlite_node *node)
 {
 	node->config.fault.has_damaged_snapshot = true;

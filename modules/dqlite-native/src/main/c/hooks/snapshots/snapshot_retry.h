@@ -34,6 +34,9 @@ uint64_t snapshot_retry_expected_index(const struct uv *uv);
 /* The snapshot for a follower was read if `status` is 0. */
 void snapshot_retry_after_get(struct uv *uv, int status, const char *error);
 
+/* Has a new snapshot taken, because the newest has a bad page that the databases no longer have. */
+void snapshot_retry_replace(struct raft *r);
+
 /* The application has found the newest snapshot damaged. Any thread may call this until the node is destroyed. */
 DQLITE_API void dqlite_node_replace_snapshot(dqlite_node *node);
 

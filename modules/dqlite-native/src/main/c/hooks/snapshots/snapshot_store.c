@@ -86,8 +86,8 @@ static int load(struct uv *uv, struct uvSnapshotInfo *info, bool is_newest)
 			     error == EPROTO || error == ENOTSUP ? "the snapshot is malformed" : page_file_error(error),
 			     is_full ? ". The disk needs room for the data without compression. Nothing is lost" : "");
 		/* Only a whole snapshot writes, and so fills the disk. Otherwise the slots that seem free may have the data. */
-		while (is_full && page_file_meters(store->file).needs_trim) {
-			page_file_trim(store->file);
+		if (is_full) {
+			page_file_trim_all(store->file);
 		}
 		return RAFT_IOERR;
 	}
@@ -208,6 +208,9 @@ unsigned snapshot_store_to_keep(const struct uv *uv)
 {
 	if (uv->node_config == NULL) {
 		return 2;
+	}
+	if (atomic_exchange(&uv->node_config->page_mending.drops_older_snapshot, false) || uv->node_config->disk_room.is_tight) {
+		return 1;
 	}
 	const struct snapshot_store *store = &uv->node_config->snapshots;
 	return snapshot_pace_is_much_more(page_file_meters(store->file).used_bytes, page_image_size(store->newest->image, WHOLE_SNAPSHOT)) ? 1 : 2;

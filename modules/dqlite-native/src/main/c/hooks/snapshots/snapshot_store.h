@@ -44,7 +44,7 @@ int snapshot_store_get(struct uv *uv, const char *name, struct background_stream
 /* Writes the changed pages of a snapshot, and then its file. */
 int snapshot_store_put(struct uv *uv, const char *name, const struct raft_snapshot *snapshot, char *error);
 
-/* How many snapshots stay: two, unless the older one would keep a large part of the page file from being reused */
+/* How many snapshots stay: two, unless the older one has a bad page or keeps much of the page file, or the disk is tight */
 unsigned snapshot_store_to_keep(const struct uv *uv);
 
 /* Syncs the directory, and frees the slots of the snapshots that were deleted. */

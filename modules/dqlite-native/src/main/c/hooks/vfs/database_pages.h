@@ -19,6 +19,9 @@ bool database_pages_are_in_wal(sqlite3_vfs *vfs, const char *name);
 /* The pages without those in the WAL, or NULL if the database does not exist */
 const struct page_table *database_pages_table(sqlite3_vfs *vfs, const char *name);
 
+/* Gives a page of that table a content that no reader can tell from its old one. Returns false if memory is short. */
+bool database_pages_replace(sqlite3_vfs *vfs, const char *name, uint32_t number, const void *content);
+
 /* These two leave out pending commits. The second gives the newest content of each page, or NULL if the WAL does not have it. */
 uint32_t database_pages_count(sqlite3_vfs *vfs, const char *name);
 void database_pages_find_in_wal(sqlite3_vfs *vfs, const char *name, const uint64_t numbers[], uint32_t count, const void *found[]);

@@ -126,6 +126,11 @@ const struct page_table *database_pages_table(sqlite3_vfs *vfs, const char *name
 	return d != NULL ? &d->table : NULL;
 }
 
+bool database_pages_replace(sqlite3_vfs *vfs, const char *name, uint32_t number, const void *content)
+{
+	return page_table_write(&vfsDatabaseLookup(vfs->pAppData, name)->table, number, content);
+}
+
 uint32_t database_pages_count(sqlite3_vfs *vfs, const char *name)
 {
 	const struct vfsDatabase *d = vfsDatabaseLookup(vfs->pAppData, name);

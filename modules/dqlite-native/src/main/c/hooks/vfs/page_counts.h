@@ -11,6 +11,7 @@ struct vfsMainFile;
 /* In bytes */
 struct page_counts {
 	uint64_t data;        /* of the databases, with their free pages and with what open transactions have appended */
+	uint64_t committed;   /* the same without what those have appended */
 	uint64_t wal;         /* committed, but not yet checkpointed */
 	uint64_t uncommitted; /* changed by open transactions */
 };

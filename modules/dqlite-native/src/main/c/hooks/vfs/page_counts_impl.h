@@ -35,6 +35,7 @@ struct page_counts page_counts_update(sqlite3_vfs *vfs)
 			database->counted_pages = committed;
 		}
 		all->counted_pages += database->counted_pages;
+		counts.committed += committed * page_size;
 		counts.wal += database->wal.n_frames * page_size;
 		counts.uncommitted += __atomic_load_n(&database->wal.n_tx, __ATOMIC_RELAXED) * page_size;
 	}

@@ -292,6 +292,17 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Ask any node for a page of a database, and the last entry that it has applied. Only
+	 * the bundled engine knows this request. Answered by one {@link RowBatch}.
+	 */
+	public static Request page(String database, long number) {
+		return new Request(111, (writer) -> {
+			writer.putText(database);
+			writer.putLong(number);
+		});
+	}
+
+	/**
 	 * Ask for the members of the cluster with their roles. Any node answers with
 	 * {@link Response.Members}.
 	 */

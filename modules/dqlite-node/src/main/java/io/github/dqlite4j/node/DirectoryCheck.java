@@ -38,19 +38,17 @@ final class DirectoryCheck {
 	 * Check a directory.
 	 * @param directory the directory
 	 * @param settings the settings of the node
-	 * @param readsAllPages whether to check each page, as after an error of the disk
 	 * @return the decision
 	 * @throws NodeStartException if data is lost that no other node can have
 	 */
-	static DirectoryCheck of(DataDirectory directory, NodeOptions settings, boolean readsAllPages)
-			throws NodeStartException {
+	static DirectoryCheck of(DataDirectory directory, NodeOptions settings) throws NodeStartException {
 		if (directory.isFresh()) {
 			return new DirectoryCheck(directory, null, null);
 		}
 		try {
 			AdvertisedAddress configured = AdvertisedAddress.configured(settings);
 			StoppedNode node = StoppedNode.read(directory.path(), (configured != null) ? configured.toString() : null,
-					readsAllPages);
+					false);
 			NodeIdentity identity = node.identity();
 			if (identity.state() == State.LEFT) {
 				throw new NodeStartException(Reason.NO_MEMBER,

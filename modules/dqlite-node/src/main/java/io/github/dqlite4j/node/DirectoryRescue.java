@@ -118,7 +118,7 @@ final class DirectoryRescue {
 
 	private boolean hasAll(long stored) throws IOException {
 		StoppedNode files = StoppedNode.read(this.directory.path());
-		return files.isWhole() && files.last().index() >= stored;
+		return files.isWhole() && !files.hasDamagedPages() && files.last().index() >= stored;
 	}
 
 	/**

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param identity its identity
  * @param engine the node of the engine
  * @param files notices that files of the engine are lost
+ * @param pages fetches the pages that it can't read
  * @param transport how others reach it
  * @param agent the node's background tasks
  * @param membership the known members
@@ -28,16 +29,17 @@ import org.jspecify.annotations.Nullable;
  * @param statistics updates the statistics of the query planner
  * @param archiver archives its commits, or {@code null}
  */
-record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, Transport transport, NodeAgent agent,
-		Membership membership, Handover handover, IndexUpgrade indexes, StatisticsKeeper statistics,
+record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, PageMender pages, Transport transport,
+		NodeAgent agent, Membership membership, Handover handover, IndexUpgrade indexes, StatisticsKeeper statistics,
 		@Nullable Archiver archiver) {
 
 	/**
-	 * Return why the node has stopped replicating.
+	 * Look after its files and pages, and return why the node has stopped replicating.
 	 * @return a clause that continues "because", or {@code null} if it has not
 	 */
 	@Nullable String fault() {
 		this.files.checkIfChanged();
+		this.pages.look();
 		return this.engine.fault();
 	}
 
@@ -49,6 +51,7 @@ record NodeService(NodeIdentity identity, NativeNode engine, FileWatch files, Tr
 	 */
 	<E extends Exception> void stop(Collection<DatabaseName> databases, BeforeStop<E> before) throws E {
 		this.agent.close();
+		this.pages.close();
 		this.indexes.close();
 		this.statistics.close();
 		this.handover.holdBackWriters(databases);

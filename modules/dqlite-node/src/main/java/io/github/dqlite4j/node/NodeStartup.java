@@ -18,6 +18,7 @@ import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.node.directory.DiskSpace;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
+import io.github.dqlite4j.node.engine.BadPages;
 import io.github.dqlite4j.node.engine.Engine;
 import io.github.dqlite4j.node.engine.EngineLoader;
 import io.github.dqlite4j.node.engine.NativeNode;
@@ -43,6 +44,7 @@ import io.github.dqlite4j.node.membership.MemberCheck;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
 import io.github.dqlite4j.node.membership.RoleKeeper;
+import io.github.dqlite4j.node.raft.Surplus;
 import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
@@ -130,8 +132,9 @@ final class NodeStartup {
 		try {
 			LibraryDirectory.removeLeftovers(directory.path());
 			FirstData.discardUnfinished(directory);
-			DirectoryCheck check = DirectoryCheck.of(directory, settings, false);
-			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
+			DirectoryCheck check = DirectoryCheck.of(directory, settings);
+			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks,
+					() -> Surplus.of(directory.path()));
 			Rejoin rejoin = check.repair();
 			if (rejoin == null && !engine.hasPageFile()) {
 				leavePageFile(directory.path());
@@ -194,9 +197,14 @@ final class NodeStartup {
 	 * @throws NodeStartException if it cannot be started
 	 */
 	NodeService start() throws NodeStartException {
+		if (this.rejoin != null && this.rejoin.isNeedless()) {
+			logger.info("The files in {} can be read again, and the dqlite node starts with them",
+					this.directory.path());
+			this.rejoin = null;
+		}
 		if (this.rejoin == null) {
 			this.rejoin = this.hasDiverged ? Rejoin.diverged(this.directory)
-					: DirectoryCheck.of(this.directory, this.settings, true).repair();
+					: DirectoryCheck.of(this.directory, this.settings).repair();
 			this.hasDiverged = false;
 		}
 		return startChecked();
@@ -390,8 +398,9 @@ final class NodeStartup {
 			logger.info("Started dqlite node {} at {} in {} ({}), built from commit {}", identity.displayId(),
 					identity.address(), this.directory.path(),
 					(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
-			NodeService service = new NodeService(identity, node, new FileWatch(this.directory.path(), node), transport,
-					agent, membership, new Handover(identity, own, transport), indexes, statistics,
+			NodeService service = new NodeService(identity, node, new FileWatch(this.directory.path(), node),
+					new PageMender(identity.id(), own, new BadPages(this.engine, node), transport), transport, agent,
+					membership, new Handover(identity, own, transport), indexes, statistics,
 					startArchiver(own, membership, node));
 			serves = true;
 			return service;

@@ -56,9 +56,11 @@ final class Rejoin {
 
 	private static final Duration PAUSE = Duration.ofMillis(100);
 
+	private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(3);
+
 	private final DataDirectory directory;
 
-	private final StoppedNode node;
+	private StoppedNode node;
 
 	private final NodeIdentity successor;
 
@@ -70,6 +72,8 @@ final class Rejoin {
 	private boolean hasDiverged;
 
 	private @Nullable Deadline patience;
+
+	private Deadline nextLook = Deadline.within(BETWEEN_LOOKS);
 
 	private Rejoin(DataDirectory directory, StoppedNode node, long newId, boolean begun) {
 		this.directory = directory;
@@ -120,6 +124,24 @@ final class Rejoin {
 		catch (IOException ex) {
 			throw DataDirectory.notWritable(directory.path(), ex);
 		}
+	}
+
+	/**
+	 * Look at the files again from time to time, and return whether the node can start
+	 * with them after all. Once the others may have removed it, it can't.
+	 */
+	boolean isNeedless() {
+		if (this.begun || this.hasDiverged || !this.nextLook.isOver()) {
+			return false;
+		}
+		try {
+			this.node = StoppedNode.read(this.directory.path(), this.node.address(), false);
+		}
+		catch (IOException ex) {
+			logger.debug("The files in {} can't be read", this.directory.path(), ex);
+		}
+		this.nextLook = Deadline.within(BETWEEN_LOOKS);
+		return this.node.isWhole();
 	}
 
 	boolean replacesFiles() {

@@ -92,6 +92,24 @@ class DamagedMemberTests {
 
 	@Test
 	@Tag("slow")
+	void waitingMemberReturnsWhenItsFilesDo() throws Exception {
+		form("a", "b", "c");
+		long id = this.nodes.get("b").id();
+		DirectoryImage b = killAll().get("b");
+		String segment = b.openSegment();
+		byte[] sound = b.bytes(segment).clone();
+		b.flip(segment, b.batchFromEnd(segment, 5) + 100, 0).writeTo(path("b"));
+		start("c");
+		DqliteNode waiting = start("b");
+		assertThat(waiting.problem()).contains("have no leader");
+		Files.write(path("b").resolve(segment), sound);
+		Awaiting.until("it runs", waiting::isRunning);
+		assertThat(waiting.id()).isEqualTo(id);
+		assertThat(Ledger.payments(all())).isEqualTo(PAYMENTS);
+	}
+
+	@Test
+	@Tag("slow")
 	void rejoinsAfterEachKindOfLoss() throws Exception {
 		form("a", "b", "c");
 		DirectoryImage image = kill("b");

@@ -16,12 +16,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.node.ClusterRecovery;
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.protocol.DatabaseName;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RaftView;
@@ -75,7 +73,7 @@ class ChangedBytesTests {
 	 */
 	@Test
 	void smallCommitsAddLittleToTheLog() throws Exception {
-		start(3, 0);
+		this.nodes.startVoters(3, 0);
 		NodeProcess follower = this.nodes.follower();
 		updateOneRow(600);
 		follower.stop();
@@ -88,7 +86,7 @@ class ChangedBytesTests {
 	 */
 	@Test
 	void twoVotersKeepWholePages() throws Exception {
-		start(2, 0);
+		this.nodes.startVoters(2, 0);
 		NodeProcess follower = this.nodes.follower();
 		updateOneRow(100);
 		follower.stop();
@@ -100,7 +98,7 @@ class ChangedBytesTests {
 	 */
 	@Test
 	void changedPagesCountTowardsTheNextSnapshot() throws Exception {
-		NodeProcess leader = start(3, 5);
+		NodeProcess leader = this.nodes.startVoters(3, 5);
 		long before = RaftView.status(leader).committed();
 		for (int first = 0; first < 1200; first += 100) {
 			execute(Sheets.write(first, 100, 1, 1));
@@ -113,7 +111,7 @@ class ChangedBytesTests {
 
 	@Test
 	void followerGoesOnStoringWhileItWaitsForAnOldPage() throws Exception {
-		NodeProcess leader = start(3, 20);
+		NodeProcess leader = this.nodes.startVoters(3, 20);
 		NodeProcess follower = restart(this.nodes.follower());
 		SimulatedDisk disk = this.nodes.disk(follower).set(Trait.HOLD_READS, true);
 		long before = RaftView.status(leader).committed();
@@ -131,7 +129,7 @@ class ChangedBytesTests {
 
 	@Test
 	void followerThatCannotApplyTakesOnlySoManyEntries() throws Exception {
-		NodeProcess leader = start(3, 20);
+		NodeProcess leader = this.nodes.startVoters(3, 20);
 		NodeProcess follower = restart(this.nodes.follower());
 		SimulatedDisk disk = this.nodes.disk(follower).set(Trait.HOLD_READS, true);
 		execute(Sheets.write(COLD, 1, 1, 1));
@@ -147,7 +145,7 @@ class ChangedBytesTests {
 
 	@Test
 	void followerThatCannotReadAnOldPageGoesOnWhenItsDiskWorks() throws Exception {
-		start(3, 20);
+		this.nodes.startVoters(3, 20);
 		NodeProcess follower = restart(this.nodes.follower());
 		SimulatedDisk disk = this.nodes.disk(follower).set(Trait.FAIL_READS, true);
 		execute(Sheets.write(COLD, 1, 1, 1));
@@ -161,7 +159,7 @@ class ChangedBytesTests {
 	 */
 	@Test
 	void recoveredNodeAnswersOnlyWhenItHasTheOldPages() throws Exception {
-		NodeProcess survivor = start(3, 20);
+		NodeProcess survivor = this.nodes.startVoters(3, 20);
 		execute(Sheets.write(COLD, 100, 1, 1));
 		this.nodes.all.forEach(NodeProcess::kill);
 		try (ClusterRecovery recovery = ClusterRecovery.of(List.of(survivor.directory()))) {
@@ -176,7 +174,7 @@ class ChangedBytesTests {
 
 	@Test
 	void replicaThatDiffersIsReplaced() throws Exception {
-		start(3, 8);
+		this.nodes.startVoters(3, 8);
 		NodeProcess follower = this.nodes.follower();
 		restartWithAnotherRow(follower);
 		execute(Sheets.write(10, 1, 1, 1));
@@ -190,7 +188,7 @@ class ChangedBytesTests {
 	 */
 	@Test
 	void leaderThatDiffersSendsTheWholePage() throws Exception {
-		NodeProcess first = start(3, 8);
+		NodeProcess first = this.nodes.startVoters(3, 8);
 		NodeProcess differing = this.nodes.follower();
 		restartWithAnotherRow(differing);
 		this.nodes.lead(differing);
@@ -211,7 +209,7 @@ class ChangedBytesTests {
 	}
 
 	private void followModel(int megabytes, boolean reshapes) throws Exception {
-		start(3, megabytes);
+		this.nodes.startVoters(3, megabytes);
 		for (NodeProcess node : this.nodes.all) {
 			this.nodes.disk(node).set(Trait.UNCACHED, true);
 		}
@@ -265,18 +263,6 @@ class ChangedBytesTests {
 		int distance = 1 + random.nextInt(1 + (size - first) / count);
 		Sql.execute(connection, Sheets.write(first, count, distance, version));
 		IntStream.range(0, count).forEach((i) -> rows.put(first + i * distance, version));
-	}
-
-	private NodeProcess start(int size, int megabytes) throws Exception {
-		NodeProcess leader = this.nodes.start(size, 0);
-		Awaiting.until("the log has the newest format",
-				() -> RaftView.status(leader).format().current() == LogFormat.BUNDLED);
-		Awaiting.until("all vote",
-				() -> this.nodes.administration()
-					.members()
-					.stream()
-					.allMatch((member) -> member.role() == NodeRole.VOTER));
-		return this.nodes.start(size, megabytes);
 	}
 
 	private void execute(String sql) throws SQLException {

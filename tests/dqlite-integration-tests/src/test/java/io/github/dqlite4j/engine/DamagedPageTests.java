@@ -1,5 +1,6 @@
 package io.github.dqlite4j.engine;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import io.github.dqlite4j.client.DatabaseDump;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.StoppedNode;
-import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sheets;
@@ -61,15 +62,10 @@ class DamagedPageTests {
 		node.stop();
 		assertThat(Sheets.damage(node.directory(), 5000)).isPositive();
 		assertThat(String.join(" ", StoppedNode.read(node.directory()).problems()))
-			.containsPattern("page \\d+ of its database app has a wrong checksum");
+			.containsPattern("the database app has a damaged page in the file pages: \\d+");
 		node.restart();
 		node.awaitLog("restore the archive or a backup");
-		Cluster cluster = new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app"));
-		try (DatabaseDump dump = DatabaseDump.open(cluster, false, Deadline.after(Awaiting.DEADLINE))) {
-			assertThatIOException().isThrownBy(
-					() -> dump.copy(cluster.options().database(), (name, length) -> OutputStream.nullOutputStream()))
-				.withMessageContaining("if a page is damaged");
-		}
+		assertThatIOException().isThrownBy(this::dump).withMessageContaining("if a page is damaged");
 		assertThat(this.nodes.usage().pages().isDamaged()).isTrue();
 		try (Connection connection = this.nodes.connect("app")) {
 			assertDamaged(() -> Sheets.read(connection, "true"));
@@ -90,47 +86,141 @@ class DamagedPageTests {
 
 	@Test
 	void errorOfAReadEndsWhenTheDiskWorks() throws Exception {
-		SimulatedDisk disk = this.nodes.disk(this.nodes.start(1, 30));
+		NodeProcess node = this.nodes.start(1, 30);
+		SimulatedDisk disk = this.nodes.disk(node);
 		try (Connection connection = this.nodes.connect("app")) {
 			disk.set(Trait.FAIL_READS, true);
 			assertDamaged(() -> Sheets.read(connection, "true"));
+			node.awaitLog("of its database app, because its file pages is damaged");
 			disk.set(Trait.FAIL_READS, false);
+			node.awaitLog("can read all its pages again");
+			assertThat(this.nodes.usage().pages().isDamaged()).isFalse();
 			assertThat(Sheets.read(connection, "true")).hasSize(30 * Sheets.PER_MEGABYTE);
 		}
 	}
 
 	@Test
-	void transactionThatMeetsADamagedPageGoesOnWithTheNextLeader() throws Exception {
-		NodeProcess leader = this.nodes.start(3, 40);
+	void clusterOutlivesErrorsOfReadsOnAllMembers() throws Exception {
+		this.nodes.startVoters(3, 40);
+		try (Connection connection = this.nodes.connect("app")) {
+			setOnAll(Trait.FAIL_READS, true);
+			assertDamaged(() -> Sheets.read(connection, "true"));
+			Sql.execute(connection, "CREATE TABLE meanwhile AS SELECT 1 AS n");
+			setOnAll(Trait.FAIL_READS, false);
+			assertThat(Sheets.read(connection, "true")).hasSize(40 * Sheets.PER_MEGABYTE);
+		}
+		assertNoneHasStopped();
+	}
+
+	@Test
+	void singleNodeDropsABadFreePage() throws Exception {
+		NodeProcess node = this.nodes.start(1, 8);
+		try (Connection connection = this.nodes.connect("app")) {
+			Sql.execute(connection, "CREATE TABLE other AS SELECT 'kept' AS v", "DROP TABLE sheet");
+		}
+		node.stop();
+		assertThat(Sheets.damage(node.directory(), 300)).isPositive();
+		node.restart();
+		node.awaitLog("dropped 1 that were free");
+		dump();
+		node.stop();
+		assertThat(StoppedNode.read(node.directory()).problems()).isEmpty();
+		node.restart();
+		try (Connection connection = this.nodes.connect("app")) {
+			Sheets.create(connection, 8);
+			assertThat(Sql.rows(connection, "SELECT v FROM other")).containsExactly("kept");
+			assertThat(Sql.rows(connection, "PRAGMA integrity_check")).containsExactly("ok");
+		}
+	}
+
+	@Test
+	void transactionThatMeetsADamagedPageGoesOnWhileTheThirdVoterIsDown() throws Exception {
+		NodeProcess leader = this.nodes.startVoters(3, 40);
+		this.nodes.follower().kill();
 		assertThat(Sheets.damage(leader.directory(), 5000)).isPositive();
 		try (Connection connection = this.nodes.connect("app")) {
 			updateInOneBatch(connection);
 			assertThat(Sql.rows(connection, "SELECT version FROM sheet WHERE id IN (1, 2, 5000)")).containsOnly("1");
 		}
-		assertRepairs(leader);
+		assertMends(leader);
 	}
 
 	@Test
-	void oneOfTwoVotersHandsOverAndIsRepairedWhenAThirdHasJoined() throws Exception {
-		NodeProcess damaged = this.nodes.start(2, 40);
-		Awaiting.until("both vote", () -> this.nodes.administration().members().get(1).role() == NodeRole.VOTER);
+	void oneOfTwoVotersGetsThePageFromTheOther() throws Exception {
+		NodeProcess damaged = this.nodes.startVoters(2, 40);
 		assertThat(Sheets.damage(damaged.directory(), 5000)).isPositive();
 		try (Connection connection = this.nodes.connect("app")) {
-			Awaiting.until("the other voter answers", () -> Sheets.read(connection, "id = 5000").size() == 1);
+			assertThat(Sheets.read(connection, "id = 5000")).hasSize(1);
 		}
-		damaged.awaitLog("run three voters");
-		this.nodes.add();
-		assertRepairs(damaged);
+		assertMends(damaged);
+	}
+
+	@Test
+	void membersWithDifferentBadPagesMendEachOther() throws Exception {
+		this.nodes.startVoters(3, 8);
+		this.nodes.all.forEach(NodeProcess::kill);
+		for (int i = 0; i < 3; i++) {
+			assertThat(Sheets.damage(this.nodes.all.get(i).directory(), 100 + i)).isPositive();
+			assertThat(Sheets.damage(this.nodes.all.get(i).directory(), 100 + (i + 1) % 3)).isPositive();
+		}
+		for (NodeProcess node : this.nodes.all) {
+			node.restart();
+		}
+		try (Connection connection = this.nodes.connect("app")) {
+			assertThat(Sheets.read(connection, "true")).hasSize(8 * Sheets.PER_MEGABYTE);
+		}
+		for (NodeProcess node : this.nodes.all) {
+			node.awaitLog("it has fetched 2 from other members");
+		}
+		for (NodeProcess node : this.nodes.all) {
+			assertMends(node);
+		}
+	}
+
+	/**
+	 * No member has the version that a follower has lost. The branch is made between two
+	 * changes of that page, and keeps a version of its own.
+	 */
+	@Test
+	void followersPassTheChangesOfABadPage() throws Exception {
+		NodeProcess leader = this.nodes.startVoters(3, 8);
+		List<NodeProcess> followers = this.nodes.all.stream().filter((node) -> node != leader).toList();
+		try (Connection connection = this.nodes.connect("app")) {
+			for (int version = 1; version <= 20; version++) {
+				Sql.execute(connection, Sheets.write(100, 2, 1, version));
+				if (version == 10) {
+					this.nodes.administration().copy(new DatabaseName("app"), new DatabaseName("branch"));
+				}
+			}
+		}
+		this.nodes.awaitCaughtUp();
+		for (int i = 0; i < 2; i++) {
+			followers.get(i).kill();
+			assertThat(Sheets.damage(followers.get(i).directory(), 100 + i)).isPositive();
+		}
+		for (NodeProcess follower : followers) {
+			follower.restart();
+		}
+		for (NodeProcess follower : followers) {
+			follower.awaitLog("can read all its pages again");
+			this.nodes.awaitCaughtUp();
+			this.nodes.lead(follower);
+			try (Connection app = this.nodes.connect("app"); Connection branch = this.nodes.connect("branch")) {
+				assertThat(Sheets.read(app, "version > 0")).containsExactly("100|20", "101|20");
+				assertThat(Sheets.read(branch, "version > 0")).containsExactly("100|10", "101|10");
+			}
+		}
+		assertNoneHasStopped();
 	}
 
 	@Test
 	void scrubFindsADamagedPageOfAFollower() throws Exception {
-		this.nodes.start(3, 70);
+		this.nodes.startVoters(3, 70);
 		NodeProcess follower = this.nodes.follower();
 		follower.kill();
 		assertThat(Sheets.damage(follower.directory(), 9000)).isPositive();
 		follower.restart();
-		assertRepairs(follower);
+		assertMends(follower);
 	}
 
 	/**
@@ -167,12 +257,30 @@ class DamagedPageTests {
 		}
 	}
 
-	private void assertRepairs(NodeProcess member) throws Exception {
+	private void setOnAll(Trait trait, boolean isOn) throws IOException {
+		for (NodeProcess node : this.nodes.all) {
+			this.nodes.disk(node).set(trait, isOn);
+		}
+	}
+
+	private void dump() throws Exception {
+		Cluster cluster = new Cluster(DqliteUrl.parse(this.nodes.all.url("app")));
+		try (DatabaseDump dump = DatabaseDump.open(cluster, false, Deadline.after(Awaiting.DEADLINE))) {
+			dump.copy(cluster.options().database(), (name, length) -> OutputStream.nullOutputStream());
+		}
+	}
+
+	private void assertMends(NodeProcess member) throws Exception {
 		member.awaitLog("its file pages is damaged at byte");
-		member.awaitLog("joins it again as node");
-		this.nodes.awaitCaughtUp();
-		member.stop();
+		member.awaitLog("from other members, and dropped 0");
+		assertNoneHasStopped();
+		member.kill();
 		assertThat(StoppedNode.read(member.directory()).problems()).isEmpty();
+	}
+
+	private void assertNoneHasStopped() {
+		assertThat(this.nodes.all).noneMatch((node) -> node.log().contains("has stopped replicating"))
+			.noneMatch((node) -> node.log().contains("joins it again"));
 	}
 
 	/**

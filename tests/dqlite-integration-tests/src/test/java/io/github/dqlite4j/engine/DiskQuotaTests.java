@@ -1,8 +1,10 @@
 package io.github.dqlite4j.engine;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 
+import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sheets;
@@ -24,6 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class DiskQuotaTests {
+
+	private static final String[] LARGE_MACHINE = { "--memory", "2GB", "--log-size", "512MB" };
 
 	@TempDir
 	private Path directory;
@@ -75,6 +79,77 @@ class DiskQuotaTests {
 			Awaiting.until("the others go on", () -> this.nodes.usage().quota() > 50 << 20);
 			Sheets.create(connection, 30);
 		}
+	}
+
+	@Test
+	@Tag("slow")
+	void logFollowsASmallDiskWhateverItsSetting() throws Exception {
+		NodeProcess node = this.nodes.start(1, 0, LARGE_MACHINE);
+		this.nodes.disk(node).resize(420);
+		Awaiting.until("the quota follows the disk", () -> this.nodes.usage().quota() < 100 << 20);
+		try (Connection connection = this.nodes.connect("app")) {
+			Sheets.create(connection, 84);
+			for (int version = 1; version <= 3; version++) {
+				Sql.execute(connection, Sheets.write(0, 84 * Sheets.PER_MEGABYTE, 1, version));
+			}
+			assertThat(Sheets.read(connection, "version = 3")).hasSize(84 * Sheets.PER_MEGABYTE);
+		}
+		assertThat(node.log()).doesNotContain("nearly full");
+	}
+
+	@Test
+	@Tag("slow")
+	void nodeWhoseOwnLogHasFilledItsDiskMakesRoom() throws Exception {
+		NodeProcess node = this.nodes.start(1, 10, LARGE_MACHINE);
+		try (Connection connection = this.nodes.connect("app")) {
+			for (int version = 1; version <= 12; version++) {
+				Sql.execute(connection, Sheets.write(0, 10 * Sheets.PER_MEGABYTE, 1, version));
+			}
+			node.stop();
+			// 130 MB of log, and 64 MB of reserve
+			this.nodes.disk(node).resize(215);
+			node.restart();
+			node.awaitLog("starts without its reserve");
+			Awaiting.until("it has room for that", () -> Files.exists(node.directory().resolve(DiskReserve.NAME)));
+			assertThat(Sheets.read(connection, "version = 12")).hasSize(10 * Sheets.PER_MEGABYTE);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void transactionThatAFollowerHasNoRoomForIsRefused() throws Exception {
+		NodeProcess leader = this.nodes.startVoters(3, 60);
+		for (NodeProcess node : this.nodes.all) {
+			this.nodes.disk(node).resize((node != leader) ? 230 : 600);
+		}
+		Awaiting.until("the quota follows their disks", () -> this.nodes.usage().quota() < 40 << 20);
+		try (Connection connection = this.nodes.connect("app")) {
+			assertRefused("the disk space of the smallest node has room for",
+					() -> Sql.execute(connection, "UPDATE sheet SET version = 1"));
+			assertThat(Sheets.read(connection, "version = 0")).hasSize(60 * Sheets.PER_MEGABYTE);
+			for (int tenth = 1; tenth <= 10; tenth++) {
+				Sql.execute(connection,
+						"DELETE FROM sheet WHERE id % 4 = 0 AND id < " + tenth * 6 * Sheets.PER_MEGABYTE);
+			}
+			assertThat(Sheets.read(connection, "true")).hasSize(45 * Sheets.PER_MEGABYTE);
+		}
+		this.nodes.awaitCaughtUp();
+		assertThat(this.nodes.all).noneMatch((node) -> node.log().contains("nearly full"));
+	}
+
+	@Test
+	@Tag("slow")
+	void smallTmpfsRefusesInsertsWhileDeletingWorks() throws Exception {
+		NodeProcess node = this.nodes.start(1, 0, "--memory", "1GB", "--disk-reserve", "32MB");
+		node.stop();
+		this.nodes.disk(node).set(Trait.TMPFS, true).resize(160);
+		node.restart();
+		try (Connection connection = this.nodes.connect("app")) {
+			assertRefused("give all nodes more disk space", () -> Sheets.create(connection, 160));
+			Sql.execute(connection, "DELETE FROM sheet", Sheets.write(0, 500, 1, 1));
+			assertThat(Sheets.read(connection, "true")).hasSize(500);
+		}
+		assertThat(node.log()).doesNotContain("nearly full", "is short of memory");
 	}
 
 	@Test

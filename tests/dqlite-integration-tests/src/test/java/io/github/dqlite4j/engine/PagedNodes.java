@@ -9,7 +9,9 @@ import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -46,6 +48,18 @@ final class PagedNodes implements AutoCloseable {
 		}
 		awaitCaughtUp();
 		return leader();
+	}
+
+	/**
+	 * Do the same, but write only when all vote and the log has the newest format.
+	 */
+	NodeProcess startVoters(int size, int megabytes) throws Exception {
+		NodeProcess leader = start(size, 0);
+		Awaiting.until("the log has the newest format",
+				() -> RaftView.status(leader).format().current() == LogFormat.BUNDLED);
+		Awaiting.until("all vote",
+				() -> administration().members().stream().allMatch((member) -> member.role() == NodeRole.VOTER));
+		return start(size, megabytes);
 	}
 
 	void add(String... settings) throws Exception {

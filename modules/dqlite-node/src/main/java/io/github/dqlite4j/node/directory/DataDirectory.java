@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -277,12 +278,14 @@ public final class DataDirectory implements AutoCloseable {
 	 * Reserve disk space, or delete the reserve if none is configured.
 	 * @param size the size in bytes; 0 for none
 	 * @param disks finds the disk
+	 * @param surplus gives the bytes that the node frees once it runs
 	 * @return the reserve, or {@code null} for none
 	 * @throws NodeStartException if there is not enough space
 	 */
-	public @Nullable DiskReserve reserve(long size, DiskSpace.Finder disks) throws NodeStartException {
+	public @Nullable DiskReserve reserve(long size, DiskSpace.Finder disks, LongSupplier surplus)
+			throws NodeStartException {
 		try {
-			DiskReserve reserve = new DiskReserve(this.path, size, disks.find(this.path));
+			DiskReserve reserve = new DiskReserve(this.path, size, disks.find(this.path), surplus);
 			if (size == 0) {
 				reserve.release();
 				return null;

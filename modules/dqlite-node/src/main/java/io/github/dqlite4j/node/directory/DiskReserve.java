@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 import com.sun.jna.Native;
 import io.github.dqlite4j.node.engine.LibC;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * write its log stops at once, without handing over.
  * <p>
  * The file is kept while the node is stopped, so that other programs can't use the space.
- * The engine ignores it.
+ * The engine ignores it. A node that could free the missing space itself starts without
+ * the file, and gets it when there is room.
  */
 public final class DiskReserve {
 
@@ -53,13 +55,20 @@ public final class DiskReserve {
 
 	private final DiskSpace space;
 
+	private final LongSupplier surplus;
+
+	/** Whether the node runs without the file. */
+	private boolean isPostponed;
+
 	/**
 	 * Create the reserve of a node. Does not allocate it yet.
 	 * @param directory the node's data directory
 	 * @param size the size in bytes
 	 * @param space the free space on the disk
+	 * @param surplus gives the bytes that the node frees once it runs
 	 */
-	public DiskReserve(Path directory, long size, DiskSpace space) {
+	public DiskReserve(Path directory, long size, DiskSpace space, LongSupplier surplus) {
+		this.surplus = surplus;
 		this.directory = directory;
 		this.file = directory.resolve(NAME);
 		this.size = size;
@@ -72,6 +81,14 @@ public final class DiskReserve {
 	 */
 	public void take() throws NodeStartException {
 		try {
+			this.isPostponed = !hasRoom() && canMakeRoom();
+			if (this.isPostponed) {
+				release();
+				logger.warn(
+						"The disk of {} has only {} left. The dqlite node starts without its reserve, to free the space of its own log and drafts",
+						this.directory, megabytes(left()));
+				return;
+			}
 			if (isHeld()) {
 				requireSpace(lowWater());
 				return;
@@ -99,7 +116,31 @@ public final class DiskReserve {
 	 * @throws IOException if the free space is unknown
 	 */
 	boolean canBeTaken() throws IOException {
+		return hasRoom() || canMakeRoom();
+	}
+
+	private boolean hasRoom() throws IOException {
 		return left() >= (isHeld() ? lowWater() : highWater());
+	}
+
+	/**
+	 * A node that has stopped without the file has less than this needs, so it waits.
+	 */
+	private boolean canMakeRoom() throws IOException {
+		long left = left() + (isHeld() ? this.size : 0);
+		return left >= lowWater() + SMALLEST && left + this.surplus.getAsLong() >= highWater();
+	}
+
+	/**
+	 * Allocate the reserve of a node that runs without it, if there is room now.
+	 * @throws IOException if that fails
+	 */
+	void catchUp() throws IOException {
+		if (this.isPostponed && hasRoom()) {
+			allocate();
+			this.isPostponed = false;
+			logger.info("The dqlite node has made room for its reserve {}", this);
+		}
 	}
 
 	private boolean isHeld() throws IOException {

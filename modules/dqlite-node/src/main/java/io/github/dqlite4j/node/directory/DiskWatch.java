@@ -122,10 +122,14 @@ public final class DiskWatch implements AutoCloseable {
 	}
 
 	private @Nullable String ifNearlyFull() {
+		if (this.reserve == null) {
+			return null;
+		}
 		try {
-			long left = (this.reserve != null) ? this.reserve.left() : 0;
+			this.reserve.catchUp();
+			long left = this.reserve.left();
 			this.failureLogged = false;
-			return (this.reserve != null && left < this.reserve.lowWater()) ? afterRelease(this.reserve, left) : null;
+			return (left < this.reserve.lowWater()) ? afterRelease(this.reserve, left) : null;
 		}
 		catch (IOException ex) {
 			logFailure(ex);

@@ -48,6 +48,8 @@ public final class Engine {
 
 	private final @Nullable EnginePages pages;
 
+	private final @Nullable EngineMending mending;
+
 	private final @Nullable EngineTls tls;
 
 	private final String version;
@@ -55,7 +57,9 @@ public final class Engine {
 	private final String origin;
 
 	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, @Nullable EngineFaults faults,
-			@Nullable EnginePages pages, @Nullable EngineTls tls, String version, String origin) {
+			@Nullable EnginePages pages, @Nullable EngineMending mending, @Nullable EngineTls tls, String version,
+			String origin) {
+		this.mending = mending;
 		this.tls = tls;
 		this.pages = pages;
 		this.faults = faults;
@@ -87,9 +91,10 @@ public final class Engine {
 				"A node with the engine {} does not restart by itself after an error of its disk.");
 		EnginePages pages = ifPresent(handle, name, EnginePages.class, "dqlite_node_export_snapshot",
 				"A node with the engine {} keeps all data in memory.");
+		EngineMending mending = ifPresent(handle, name, EngineMending.class, "dqlite_node_bad_page", null);
 		EngineTls tls = ifPresent(handle, name, EngineTls.class, "dqlite_tls_attach", null);
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, tls, version,
-				origin);
+		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, mending, tls,
+				version, origin);
 	}
 
 	/**
@@ -161,6 +166,10 @@ public final class Engine {
 
 	@Nullable EnginePages pages() {
 		return this.pages;
+	}
+
+	@Nullable EngineMending mending() {
+		return this.mending;
 	}
 
 	@Nullable EngineTls tls() {

@@ -263,7 +263,7 @@ public final class NodeAgent implements AutoCloseable {
 	private void warnOfMemory() throws IOException {
 		String problem = this.memory.problem();
 		if (problem != null && !this.warnedOfMemory) {
-			logger.warn("The dqlite node at {} is short of memory. {}", this.identity.address(), problem);
+			logger.warn("The dqlite node at {} is short of room for its data. {}", this.identity.address(), problem);
 		}
 		this.warnedOfMemory = problem != null;
 	}

@@ -25,6 +25,8 @@ class DiskReserveTests {
 
 	private final AtomicLong left = new AtomicLong(200 * MEBIBYTE);
 
+	private final AtomicLong surplus = new AtomicLong();
+
 	@TempDir
 	private Path directory;
 
@@ -68,6 +70,29 @@ class DiskReserveTests {
 	}
 
 	@Test
+	void comesLaterIfTheNodeCanFreeWhatIsMissing() throws Exception {
+		DiskReserve reserve = reserve(SIZE);
+		this.left.set(50 * MEBIBYTE);
+		this.surplus.set(13 * MEBIBYTE);
+		assertThat(reserve.canBeTaken()).isFalse();
+		this.surplus.set(14 * MEBIBYTE);
+		assertThat(reserve.canBeTaken()).isTrue();
+		reserve.take();
+		reserve.catchUp();
+		assertThat(this.directory).isEmptyDirectory();
+		this.left.set(2 * SIZE);
+		reserve.catchUp();
+		assertThat(blockBytes()).isGreaterThanOrEqualTo(SIZE);
+	}
+
+	@Test
+	void nodeWithoutRoomForItsSegmentsWaitsWhateverItCouldFree() throws Exception {
+		this.left.set(47 * MEBIBYTE);
+		this.surplus.set(1000 * MEBIBYTE);
+		assertThat(reserve(SIZE).canBeTaken()).isFalse();
+	}
+
+	@Test
 	void reportsTheErrorOfTheOperatingSystem() throws Exception {
 		long tooLarge = 1L << 60;
 		this.left.set(Long.MAX_VALUE);
@@ -87,7 +112,7 @@ class DiskReserveTests {
 	}
 
 	private DiskReserve reserve(long size) {
-		return new DiskReserve(this.directory, size, this.left::get);
+		return new DiskReserve(this.directory, size, this.left::get, this.surplus::get);
 	}
 
 	/**
