@@ -243,20 +243,22 @@ void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref r
 	page_file_unlock(table->file);
 }
 
-void page_table_put_unknown(struct page_table *table, uint32_t number, uint32_t checksum)
+bool page_table_put_unknown(struct page_table *table, uint32_t number, uint32_t checksum)
 {
 	struct damage_list *damaged = &table->file->damaged;
 	page_file_lock(table->file);
 	const slot_ref old = page_table_slot(table, number);
-	ASSERT_RULE(9, old != 0);
 	const struct damage *before = damage_list_find(damaged, old);
 	if (before != NULL && before->error == ESTALE) {
 		damage_list_remove(damaged, old);
 	}
-	const slot_ref ref = (uint64_t)checksum << 32 | (uint32_t)old;
-	change(table, number, ref);
-	damage_list_add(damaged, (struct damage){ ref, ESTALE });
+	if (old != 0) {
+		const slot_ref ref = (uint64_t)checksum << 32 | (uint32_t)old;
+		change(table, number, ref);
+		damage_list_add(damaged, (struct damage){ ref, ESTALE });
+	}
 	page_file_unlock(table->file);
+	return old != 0;
 }
 
 /* Only a start loads chunks, so nobody else changes the number of slots. A damaged snapshot is not the damage of a running node. */

@@ -80,9 +80,9 @@ void page_table_put_stored(struct page_table *table, uint32_t number, slot_ref r
 
 /*
  * Says that a page in a damaged slot now has another content, of which only the checksum is known. The reference keeps the slot,
- * so reading it fails until the page is mended.
+ * so reading it fails until the page is mended. Returns false if the page is in no slot.
  */
-void page_table_put_unknown(struct page_table *table, uint32_t number, uint32_t checksum);
+bool page_table_put_unknown(struct page_table *table, uint32_t number, uint32_t checksum);
 
 /* Appends the stored chunk with the next `count` pages. `twin` is the same chunk in another table, or NULL. Returns 0 or an errno. */
 int page_table_load_chunk(struct page_table *table, uint32_t count, slot_ref ref, struct chunk *twin);

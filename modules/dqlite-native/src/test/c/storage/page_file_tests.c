@@ -169,7 +169,7 @@ TEST(unknown_version_is_neither_read_nor_written_over_the_known_one)
 	uint8_t page[SLOT_SIZE];
 	for (int i = 0; i < 3; i++) {
 		fill_page(page, new_version(random));
-		page_table_put_unknown(&later, 5, page_checksum(page));
+		assert(page_table_put_unknown(&later, 5, page_checksum(page)));
 		assert(page_file_meters(&file).damaged == 1 && !is_readable(&later, 5));
 	}
 	assert(bad_page_mend(&later, 5, page) == NEEDS_NEW_SLOT);

@@ -172,6 +172,20 @@ static bool lacks_a_page(const struct frames *frames)
 	return false;
 }
 
+static int write_known_pages(struct page_table *table, struct page_changes changes, const struct frames *frames)
+{
+	struct page_change change;
+	for (uint32_t i = 0; page_changes_next(&changes, &change); i++) {
+		if (frames->pages[i] == NULL && !page_table_put_unknown(table, change.number, change.checksum)) {
+			return RAFT_MALFORMED;
+		}
+		if (frames->pages[i] != NULL && change.number <= table->count && !page_table_write(table, change.number, frames->pages[i])) {
+			return RAFT_NOMEM;
+		}
+	}
+	return RAFT_OK;
+}
+
 /* The WAL can't hold a page without its content, so such an entry makes a new generation, as the last part of a draft does. */
 static int apply_with_bad_pages(struct dqlite_node *node, struct page_changes changes, const struct frames *frames)
 {
@@ -180,23 +194,18 @@ static int apply_with_bad_pages(struct dqlite_node *node, struct page_changes ch
 		return RAFT_NOMEM;
 	}
 	struct page_table table = database_pages_copy(&node->vfs, changes.database);
-	bool has_memory = true;
-	struct page_change change;
-	for (uint32_t i = 0; has_memory && page_changes_next(&changes, &change); i++) {
-		if (frames->pages[i] != NULL) {
-			has_memory = page_table_write(&table, change.number, frames->pages[i]);
-		} else {
-			page_table_put_unknown(&table, change.number, change.checksum);
-		}
-	}
 	const struct vfsTransaction entry = { frames->n_pages, frames->page_numbers, frames->pages };
 	page_table_resize(&table, database_pages_count_after(&node->vfs, changes.database, &entry));
-	if (!has_memory || !generation_begin(&node->vfs, changes.database, table, frames->n_pages)) {
-		page_table_resize(&table, 0);
-		return RAFT_NOMEM;
+	int rv = write_known_pages(&table, changes, frames);
+	if (rv == RAFT_OK && !generation_begin(&node->vfs, changes.database, table, frames->n_pages)) {
+		rv = RAFT_NOMEM;
 	}
-	generation_follow(conn);
-	return RAFT_OK;
+	if (rv == RAFT_OK) {
+		generation_follow(conn);
+	} else {
+		page_table_resize(&table, 0);
+	}
+	return rv;
 }
 
 static int write_pages(struct dqlite_node *node, struct page_changes changes)

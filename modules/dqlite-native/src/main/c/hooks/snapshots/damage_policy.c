@@ -44,13 +44,23 @@ static void warn(struct dqlite_node *node, struct damage_spell *spell)
 	}
 }
 
+static bool needs_a_bad_page(const struct bad_pages *pages)
+{
+	for (size_t i = 0; i < pages->count; i++) {
+		if (!pages->list[i].is_free) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* The others may lack the page too, and hand the leadership back. So each pause is as long as the spell was before it. */
 static void hand_over(struct dqlite_node *node, struct damage_spell *spell, uint64_t now)
 {
 	const uint64_t before = spell->handed_over_at - spell->began_at;
 	const uint64_t due_at = spell->handed_over_at == 0 ? spell->began_at + BEFORE_HANDOVER
 							   : spell->handed_over_at + (before > SHORTEST_PAUSE ? before : SHORTEST_PAUSE);
-	if (node->raft.state == RAFT_LEADER && now >= due_at && !node->config.fault.exists) {
+	if (node->raft.state == RAFT_LEADER && now >= due_at && !node->config.fault.exists && needs_a_bad_page(&node->config.page_mending.pages)) {
 		spell->handed_over_at = now;
 		raft_transfer(&node->raft, &node->config.damage_policy.handover, 0, NULL);
 	}

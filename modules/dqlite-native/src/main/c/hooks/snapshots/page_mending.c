@@ -14,7 +14,7 @@
 enum { PART_OF_AGE = 4, LONGEST_PAUSE = 10 * 1000 };
 
 /* If the leader has the same free page, it may send a change of it, so zeros are the second choice. */
-enum { WAIT_FOR_MEMBERS = 1000 };
+enum { WAIT_FOR_MEMBERS = 10 * 1000 };
 
 struct offer {
 	struct offer *next;
