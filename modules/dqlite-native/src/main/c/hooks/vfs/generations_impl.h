@@ -53,7 +53,9 @@ static bool generation_replace(struct vfs *all, struct vfsDatabase *old, struct 
 	}
 	new->table = table;
 	new->n_pages = table.count;
+	pthread_mutex_lock(&page_counts_mutex);
 	new->counted_pages = old->counted_pages;
+	pthread_mutex_unlock(&page_counts_mutex);
 	new->merged_pages = old->merged_pages + old->wal.n_frames + changed_pages;
 	for (unsigned i = 0; i < all->n_databases; i++) {
 		all->databases[i] = all->databases[i] == old ? new : all->databases[i];
