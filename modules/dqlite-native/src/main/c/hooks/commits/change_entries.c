@@ -179,7 +179,8 @@ static int write_known_pages(struct page_table *table, struct page_changes chang
 		if (frames->pages[i] == NULL && !page_table_put_unknown(table, change.number, change.checksum)) {
 			return RAFT_MALFORMED;
 		}
-		if (frames->pages[i] != NULL && change.number <= table->count && !page_table_write(table, change.number, frames->pages[i])) {
+		const bool exists = change.number >= 1 && change.number <= table->count;
+		if (frames->pages[i] != NULL && exists && !page_table_write(table, change.number, frames->pages[i])) {
 			return RAFT_NOMEM;
 		}
 	}

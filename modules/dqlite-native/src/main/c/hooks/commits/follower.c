@@ -27,7 +27,7 @@ void follower_drop_cut_pages(const struct db *db, struct vfsTransaction *entry)
 	const uint32_t size = database_pages_count_after(db->vfs, db->filename, entry);
 	uint32_t kept = 0;
 	for (uint32_t i = 0; i < entry->n_pages; i++) {
-		if (entry->page_numbers[i] <= size) {
+		if (entry->page_numbers[i] >= 1 && entry->page_numbers[i] <= size) {
 			entry->page_numbers[kept] = entry->page_numbers[i];
 			entry->pages[kept++] = entry->pages[i];
 		}

@@ -31,7 +31,7 @@ class CutPageTests {
 	void followerIgnoresThePagesBeyondTheNewSize(@TempDir Path directory) throws Exception {
 		try (ScriptedCluster cluster = new ScriptedCluster(directory, ScriptedCluster.PATIENT)) {
 			cluster.follow(cluster.voters(1, cluster.a, cluster.b));
-			assertThat(cluster.a.append(2, new Position(2, 2), 3, emptyDatabaseAndSecondPage()).confirmed())
+			assertThat(cluster.a.append(2, new Position(2, 2), 3, emptyDatabaseAndOtherPages()).confirmed())
 				.isEqualTo(3);
 			Awaiting.until("the entry is applied", () -> RaftView.status(cluster.node).applied() == 3);
 			cluster.node.stop();
@@ -39,16 +39,16 @@ class CutPageTests {
 		}
 	}
 
-	private static Entry emptyDatabaseAndSecondPage() {
-		ByteBuffer pages = ByteBuffer.allocate(2 * PAGE).put("SQLite format 3\0".getBytes(StandardCharsets.US_ASCII));
+	private static Entry emptyDatabaseAndOtherPages() {
+		ByteBuffer pages = ByteBuffer.allocate(3 * PAGE).put("SQLite format 3\0".getBytes(StandardCharsets.US_ASCII));
 		pages.putShort((short) PAGE).put(new byte[] { 2, 2, 0, 64, 32, 32 }).putInt(1).putInt(1);
 		pages.put(100, (byte) 13).putShort(105, (short) PAGE);
 		ByteArrayOutputStream command = new ByteArrayOutputStream();
 		// format 1 and the type of frames
 		command.writeBytes(words(1 | 2 << 8));
 		command.writeBytes(text("app"));
-		// no time, a commit, two pages, and their numbers
-		command.writeBytes(words(0, 1L << 32, 2 | (long) PAGE << 32, 1, 2));
+		// no time, a commit, three pages, and their numbers
+		command.writeBytes(words(0, 1L << 32, 3 | (long) PAGE << 32, 1, 2, 0));
 		command.writeBytes(pages.array());
 		return new Entry(2, 1, command.toByteArray());
 	}
