@@ -18,6 +18,7 @@ import io.github.dqlite4j.chaos.check.ViolationException;
 import io.github.dqlite4j.chaos.cluster.ChaosCluster;
 import io.github.dqlite4j.chaos.cluster.Replicas;
 import io.github.dqlite4j.chaos.setup.Setup;
+import io.github.dqlite4j.chaos.workload.ExceptionTable;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sheets;
 import io.github.dqlite4j.testing.Sql;
@@ -82,7 +83,7 @@ final class Ballast implements AutoCloseable {
 		}
 		catch (SQLException ex) {
 			// the workloads judge which other errors a fault may cause
-			if ("XX001".equals(ex.getSQLState())) {
+			if ("XX001".equals(ex.getSQLState()) && ExceptionTable.outcome(ex, false) == null) {
 				throw new ViolationException(Anomaly.TORN, "the ballast is damaged: " + ex);
 			}
 		}

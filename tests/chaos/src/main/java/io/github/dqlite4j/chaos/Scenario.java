@@ -72,7 +72,8 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 			case FAILOVER -> List.of(FaultKind.KILLED_LEADER, FaultKind.FROZEN_LEADER, FaultKind.CUT_OFF_LEADER,
 					FaultKind.TWO_LEADERS, FaultKind.CUT_CLIENTS, FaultKind.LATE_REQUESTS);
 			case SMALL_DISKS -> List.of(FaultKind.DISK_FULL, FaultKind.DISK_FULL, FaultKind.KILL, FaultKind.PAUSE);
-			case FAILING_DISKS -> List.of(FaultKind.DISK_ERRORS, FaultKind.DISK_ERRORS, FaultKind.DISK_ERRORS,
+			case FAILING_DISKS -> List.of(FaultKind.DISK_ERRORS, FaultKind.DISK_ERRORS, FaultKind.READ_ERRORS,
+					FaultKind.READ_ERRORS, FaultKind.LOST_WRITES, FaultKind.LOST_WRITES, FaultKind.BAD_PAGES,
 					FaultKind.KILL, FaultKind.TRANSFER);
 			case WRITE_CACHES -> List.of(FaultKind.POWER, FaultKind.POWER, FaultKind.POWER, FaultKind.LOST_MACHINE,
 					FaultKind.LOST_MACHINE, FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);

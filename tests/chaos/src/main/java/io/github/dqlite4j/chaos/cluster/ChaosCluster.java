@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
@@ -26,6 +27,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.BareNodeMain;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.StoppedNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
@@ -235,7 +237,10 @@ public final class ChaosCluster implements AutoCloseable {
 			// with the default, a short round of small commits would have no snapshot
 			options.addAll(List.of("--snapshot-threshold", "500"));
 		}
-		if (hasBallast()) {
+		if (this.topology == Topology.FAILING_DISKS) {
+			options.addAll(List.of("--memory", "32MB"));
+		}
+		else if (hasBallast()) {
 			// the cache gets three tenths of the budget
 			options.addAll(List.of("--memory", this.setup.dataMegabytes() / 3 + "MB"));
 		}
@@ -286,6 +291,33 @@ public final class ChaosCluster implements AutoCloseable {
 			List<NodeInfo> known = administration().members();
 			return known.size() == this.size && known.stream().allMatch((node) -> node.role() == NodeRole.VOTER);
 		});
+	}
+
+	/**
+	 * Wait until a member has mended its pages, and the cluster is whole. Otherwise the
+	 * next fault could damage the last sound copy of a page. The member is killed to
+	 * check its files, and a start also makes it look for damage that it has not met yet.
+	 * @param member a running member
+	 * @throws ViolationException if the damage stays
+	 */
+	public void awaitMended(Member member) throws IOException, InterruptedException {
+		long end = System.nanoTime() + this.setup.deadline(PATIENCE).toNanos();
+		for (int seconds = 0;; seconds = 2 * seconds + 1) {
+			awaitWhole();
+			TimeUnit.SECONDS.sleep(seconds);
+			member.kill();
+			List<String> problems = StoppedNode.read(member.process().directory()).problems();
+			if (problems.isEmpty()) {
+				break;
+			}
+			logger.info("The files of {} have problems: {}", member, problems);
+			member.launchDamaged();
+			if (System.nanoTime() > end) {
+				throw new ViolationException(Anomaly.NODE_NOT_BACK, member + " does not mend its files: " + problems);
+			}
+		}
+		member.launch();
+		awaitWhole();
 	}
 
 	/**

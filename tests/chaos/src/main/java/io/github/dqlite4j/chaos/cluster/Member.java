@@ -24,7 +24,7 @@ public final class Member {
 
 	private static final int NO_STATUS = -1;
 
-	private static final Pattern DAMAGE = Pattern.compile("(is|was) damaged[.,]");
+	private static final Pattern DAMAGE = Pattern.compile("(is|was) damaged([.,]| at byte)");
 
 	private final int number;
 
@@ -37,7 +37,7 @@ public final class Member {
 	/** Whether the process should be running. */
 	private boolean started = true;
 
-	/** Whether the process was started with files that a fault had damaged. */
+	/** Whether a fault has given the process a reason to report damage. */
 	private boolean damaged;
 
 	Member(int number, NodeProcess process, Setup setup) {
@@ -115,6 +115,13 @@ public final class Member {
 	 */
 	public void launchDamaged() {
 		launch();
+		expectDamage();
+	}
+
+	/**
+	 * Allow the running process to report damage.
+	 */
+	public void expectDamage() {
 		this.damaged = true;
 	}
 

@@ -28,7 +28,8 @@ public enum Topology {
 	SMALL_DISKS("on small disks"),
 
 	/**
-	 * Regular nodes whose calls to their disks can be made to fail.
+	 * Regular nodes whose calls to their disks can be made to fail. Their caches are
+	 * small, so that they read their disks too.
 	 */
 	FAILING_DISKS("on disks that fail"),
 

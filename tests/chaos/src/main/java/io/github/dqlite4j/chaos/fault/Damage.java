@@ -30,6 +30,8 @@ final class Damage {
 	/** The number of bytes that may be damaged, for each open segment. */
 	private final Map<Path, Long> written = new HashMap<>();
 
+	private boolean hasHitPages;
+
 	/**
 	 * Prepare damage to a directory. What is appended to open segments after this call is
 	 * spared from flipped bits, and is only cut off together with earlier bytes.
@@ -61,12 +63,21 @@ final class Damage {
 		for (String kind : kinds) {
 			List<Path> files = files(kind).stream().filter((file) -> size(file) > 0).toList();
 			if (!files.isEmpty()) {
+				this.hasHitPages = kind.equals("pages");
 				// the newest one matters most
 				return inflict(files.get(random.nextBoolean() ? files.size() - 1 : random.nextInt(files.size())),
 						random);
 			}
 		}
 		throw new IOException("There is no file to damage in " + this.directory);
+	}
+
+	/**
+	 * Return whether the damaged file is that of the pages. A node may start with it, and
+	 * mend it later.
+	 */
+	boolean hasHitPages() {
+		return this.hasHitPages;
 	}
 
 	private String inflict(Path path, Random random) throws IOException {

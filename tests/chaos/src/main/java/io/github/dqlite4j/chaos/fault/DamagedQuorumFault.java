@@ -49,6 +49,9 @@ final class DamagedQuorumFault implements Fault {
 		Victim.last(random, LONGEST_MILLIS);
 		sound.forEach(Member::launch);
 		cluster.awaitWhole();
+		if (damage.hasHitPages()) {
+			cluster.awaitMended(victim);
+		}
 	}
 
 }

@@ -59,6 +59,15 @@ public enum FaultKind {
 	/** Lets calls to the disks of nodes fail for a while. */
 	DISK_ERRORS("disk errors"),
 
+	/** Lets reads fail or give wrong bytes for a while, on one node or all. */
+	READ_ERRORS("errors of reads"),
+
+	/** Loses writes of pages or of temporary files on one node, without an error. */
+	LOST_WRITES("lost writes"),
+
+	/** Damages different pages on two nodes or all. */
+	BAD_PAGES("different bad pages"),
+
 	/** Delays syncs and synchronous writes, alone and during half of the other faults. */
 	SLOW_DISK("slow disks"),
 
@@ -101,7 +110,7 @@ public enum FaultKind {
 	boolean endsNodes() {
 		return switch (this) {
 			case KILL, KILL_ALL, KILLED_LEADER, TWO_LEADERS, STOP, KILLED_READER, DISK_FULL, MEMBERSHIP, DAMAGE,
-					DAMAGED_QUORUM, POWER, LOST_MACHINE ->
+					DAMAGED_QUORUM, LOST_WRITES, BAD_PAGES, POWER, LOST_MACHINE ->
 				true;
 			default -> false;
 		};

@@ -137,6 +137,9 @@ public final class Nemesis {
 			case LATE_REQUESTS -> new BrokenConnectionFault(this.burst, true);
 			case DISK_FULL -> new DiskFullFault();
 			case DISK_ERRORS -> new DiskErrorFault();
+			case READ_ERRORS -> new ReadErrorFault();
+			case LOST_WRITES -> new LostWriteFault();
+			case BAD_PAGES -> new BadPageFault();
 			case SLOW_DISK -> SlowDiskFault.alone();
 			case MEMBERSHIP -> new MembershipFault();
 			case DAMAGE -> new DamageFault();

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExceptionTable {
 
+	/**
+	 * The engine's code for a page that it can't read. SQLite's own is for wrong data.
+	 */
+	private static final int DAMAGED_PAGE = 25867;
+
 	private ExceptionTable() {
 	}
 
@@ -48,6 +53,8 @@ public final class ExceptionTable {
 			case "57014" -> (ex instanceof SQLTimeoutException) ? Outcome.FAILED : null;
 			// a limit of the node, or an operator, has ended the transaction
 			case "25P03", "57P01", "53100" -> Outcome.FAILED;
+			// no member could read a page; without such a fault, its log is a false alarm
+			case "XX001" -> (ex.getErrorCode() == DAMAGED_PAGE) ? Outcome.FAILED : null;
 			default -> null;
 		};
 	}

@@ -32,6 +32,12 @@ class ExceptionTableTests {
 	}
 
 	@Test
+	void pageMayBeUnreadableButNotMalformed() {
+		assertThat(outcome(new SQLException("", "XX001", 25867))).isEqualTo(Outcome.FAILED);
+		assertThat(outcome(new SQLException("", "XX001", 11))).isNull();
+	}
+
+	@Test
 	void batchHasTheOutcomeOfItsCause() {
 		SQLException cause = new SQLTransactionRollbackException("", "40001");
 		assertThat(outcome(new BatchUpdateException("", "40001", 0, new int[0], cause))).isEqualTo(Outcome.FAILED);
