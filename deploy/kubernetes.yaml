@@ -26,6 +26,7 @@ metadata:
   name: dqlite-archive
 spec:
   # All pods share the archive. Add the storageClassName of a network file system, or use S3: see docs/deployment.md.
+  # fsGroup may not apply to such a volume. Let user 10001 write to it, and check the column "archive" of "dqlite cluster".
   accessModes: ["ReadWriteMany"]
   resources:
     requests:
@@ -40,7 +41,8 @@ spec:
   replicas: 3
   # No pod is ready without a second one, so none may wait for another. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
-  # time for a pod to catch up before an update takes the next one
+  # An update waits until a pod is ready, and so has the data. This only adds a margin, which some versions of Kubernetes
+  # ignore with Parallel.
   minReadySeconds: 30
   selector:
     matchLabels:

@@ -122,6 +122,13 @@ groups:
         annotations:
           summary: Commits do not reach the archive. Health dqliteArchive of the leader says why.
           runbook: docs/archive.md#when-the-store-fails
+      - alert: DqliteFailingArchive
+        expr: dqlite_cluster_archive_failing > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The archive fails on a member. 'dqlite cluster' names it, and its log says why.
+          runbook: docs/archive.md#when-the-store-fails
       - alert: DqliteArchiveGap
         expr: increase(dqlite_archive_gaps_total[1h]) > 0
         labels: { severity: warning }

@@ -21,5 +21,6 @@ change 'src/request.h', qr/(?=\tX\(weight, WEIGHT, )/, <<'C';
 	X(status, STATUS, __VA_ARGS__)                       \
 	X(introduce, INTRODUCE, __VA_ARGS__)                 \
 C
+change 'src/config.h', qr/\tstruct lock_meters lock_meters;\n\K/, "\tatomic_uint archive_state;\n";
 include 'src/gateway.c', 'hooks/clients/monitoring.h';
 1;

@@ -189,6 +189,7 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "lock_holds", 0, locks->holds);
 	add_value(&table, "lock_hold_us", 0, locks->hold_ns / 1000);
 	add_value(&table, "abandonments", 0, locks->abandonments);
+	add_value(&table, "archive_state", 0, g->config->archive_state);
 	add_sizes(&table, node_of(g));
 	add_large_work(&table, node_of(g));
 	if (raft_state(raft) == RAFT_LEADER) {
@@ -196,6 +197,11 @@ int handle_status(struct gateway *g, struct handle *req)
 	}
 	table_respond(&table);
 	return 0;
+}
+
+void dqlite_node_set_archive_state(dqlite_node *node, unsigned state)
+{
+	node->config.archive_state = state;
 }
 
 int handle_introduce(struct gateway *g, struct handle *req)

@@ -69,6 +69,8 @@ class AlertRulesCheck {
 			dqlite_certificate_expiry_seconds | 1e6+0x40 | DqliteExpiringCertificate
 			dqlite_certificate_expiry_seconds | 2e6+0x40 | ''
 			dqlite_archive_lag_seconds | 31+0x40 | DqliteLaggingArchive
+			dqlite_cluster_archive_failing | 1+0x40 | DqliteFailingArchive
+			dqlite_cluster_archive_failing | 0+0x10 1+0x2 0+0x28 | ''
 			dqlite_archive_gaps_total | 0+0x20 1+0x20 | DqliteArchiveGap
 			dqlite_backup_newest_seconds | -180000+0x40 | DqliteMissingBackup
 			dqlite_backup_newest_seconds | -90000+0x40 | ''

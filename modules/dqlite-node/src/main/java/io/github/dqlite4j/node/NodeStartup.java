@@ -428,7 +428,7 @@ final class NodeStartup {
 		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
 				() -> !hasJoin() && membership.members().size() > 1,
 				new SnapshotSource(node::exportSnapshot, node::replaceSnapshot, node::requestSnapshot),
-				node::holdParts);
+				node::holdParts, node::setArchiveState);
 		archiver.start();
 		return archiver;
 	}

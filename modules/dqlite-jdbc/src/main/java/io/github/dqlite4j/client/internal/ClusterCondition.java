@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * was never meant to
  * @param upgrade for which members a switch of the {@link LogFormat} waits, or
  * {@code null}
+ * @param reports what the members have reported, by address
  */
-public record ClusterCondition(Map<String, MemberState> members, @Nullable String warning, @Nullable String upgrade) {
+public record ClusterCondition(Map<String, MemberState> members, @Nullable String warning, @Nullable String upgrade,
+		Map<String, NodeReport> reports) {
 
 	/**
 	 * The members have not been checked.
 	 */
-	public static final ClusterCondition UNKNOWN = new ClusterCondition(Map.of(), null, null);
+	public static final ClusterCondition UNKNOWN = new ClusterCondition(Map.of(), null, null, Map.of());
 
 }

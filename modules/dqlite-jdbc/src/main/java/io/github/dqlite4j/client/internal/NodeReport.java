@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param applied the index of the last entry that it has applied
  * @param data the size of its data, or {@code null} if its engine does not tell
  * @param format the format of its log
+ * @param archive the state of its archive, or {@code null} if its engine does not tell
  */
 public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed, long applied,
-		@Nullable DataUsage data, LogFormat format) {
+		@Nullable DataUsage data, LogFormat format, @Nullable ArchiveState archive) {
 
 	private static final String FREE_BYTES = "free_bytes:";
 
@@ -31,7 +32,7 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 	 * Create the report of a node that does not tell how far it has come.
 	 */
 	public NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag) {
-		this(raft, stalled, locks, lag, 0, 0, null, LogFormat.FIRST);
+		this(raft, stalled, locks, lag, 0, 0, null, LogFormat.FIRST, null);
 	}
 
 	/**
@@ -56,7 +57,8 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 				value(own, "lock_holds"), micros(own, "lock_hold_us"));
 		return new NodeReport(Raft.ofCode(value(own, "raft_state")), Duration.ofMillis(value(own, "stalled_ms")), locks,
 				Map.copyOf(lag), value(own, "commit_index"), value(own, "applied_index"), data(own),
-				new LogFormat(own.getOrDefault("log_format", 1L), own.getOrDefault("newest_log_format", 1L)));
+				new LogFormat(own.getOrDefault("log_format", 1L), own.getOrDefault("newest_log_format", 1L)),
+				ArchiveState.ofCode(own.get("archive_state")));
 	}
 
 	private static @Nullable DataUsage data(Map<String, Long> values) throws ProtocolException {

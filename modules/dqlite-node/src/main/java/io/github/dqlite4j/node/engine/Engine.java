@@ -52,15 +52,18 @@ public final class Engine {
 
 	private final @Nullable EngineTls tls;
 
+	private final @Nullable EngineStatus status;
+
 	private final String version;
 
 	private final String origin;
 
 	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, @Nullable EngineFaults faults,
-			@Nullable EnginePages pages, @Nullable EngineMending mending, @Nullable EngineTls tls, String version,
-			String origin) {
+			@Nullable EnginePages pages, @Nullable EngineMending mending, @Nullable EngineTls tls,
+			@Nullable EngineStatus status, String version, String origin) {
 		this.mending = mending;
 		this.tls = tls;
+		this.status = status;
 		this.pages = pages;
 		this.faults = faults;
 		this.library = library;
@@ -93,8 +96,9 @@ public final class Engine {
 				"A node with the engine {} keeps all data in memory.");
 		EngineMending mending = ifPresent(handle, name, EngineMending.class, "dqlite_node_bad_page", null);
 		EngineTls tls = ifPresent(handle, name, EngineTls.class, "dqlite_tls_attach", null);
+		EngineStatus status = ifPresent(handle, name, EngineStatus.class, "dqlite_node_set_archive_state", null);
 		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, mending, tls,
-				version, origin);
+				status, version, origin);
 	}
 
 	/**
@@ -170,6 +174,10 @@ public final class Engine {
 
 	@Nullable EngineMending mending() {
 		return this.mending;
+	}
+
+	@Nullable EngineStatus status() {
+		return this.status;
 	}
 
 	@Nullable EngineTls tls() {

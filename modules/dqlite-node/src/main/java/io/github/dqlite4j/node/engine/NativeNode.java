@@ -25,6 +25,7 @@ import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.PointerByReference;
+import io.github.dqlite4j.client.internal.ArchiveState;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -378,6 +379,16 @@ public final class NativeNode implements AutoCloseable {
 		EnginePages pages = this.engine.pages();
 		if (pages != null) {
 			unlessClosed((faults) -> pages.dqlite_node_hold_parts(this.node, holds ? 1 : 0));
+		}
+	}
+
+	/**
+	 * Set what the status of the node says about its archive.
+	 */
+	public void setArchiveState(ArchiveState state) {
+		EngineStatus status = this.engine.status();
+		if (status != null) {
+			unlessClosed((faults) -> status.dqlite_node_set_archive_state(this.node, state.ordinal()));
 		}
 	}
 

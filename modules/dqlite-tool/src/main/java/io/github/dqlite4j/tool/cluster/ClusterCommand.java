@@ -3,15 +3,18 @@ package io.github.dqlite4j.tool.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.ArchiveState;
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.LogFormat;
@@ -31,7 +34,7 @@ import picocli.CommandLine.Mixin;
  * {@code cluster}: lists the members.
  */
 @Command(name = "cluster", description = { "List the members: ID, address, role, leader, and whether they respond.",
-		"Also shows their state, that of their Raft, and how many entries of the log they lack." })
+		"Also shows their state, that of their Raft and archive, and how many entries of the log they lack." })
 public final class ClusterCommand implements Callable<Integer> {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -54,6 +57,7 @@ public final class ClusterCommand implements Callable<Integer> {
 		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
 		Map<NodeInfo, Optional<LogFormat>> formats = new LinkedHashMap<>();
+		Map<String, NodeReport> reports = new HashMap<>();
 		List<String> warnings = new ArrayList<>();
 		for (NodeInfo member : members) {
 			Response response = ask(cluster, member);
@@ -62,6 +66,9 @@ public final class ClusterCommand implements Callable<Integer> {
 			MemberState state = (response.answers() || member.address().equals(leader))
 					? MemberState.of(MemberState.dueRole(member.role(), members), report, committed) : MemberState.GONE;
 			states.put(member, state);
+			if (report != null) {
+				reports.put(member.address(), report);
+			}
 			formats.put(member, Optional.ofNullable(LogFormat.of(state, report)));
 			if (report != null && isDamaged(report.data())) {
 				warnings.add("The node " + member.address() + " has lost a page. Its log names the way back.");
@@ -75,11 +82,13 @@ public final class ClusterCommand implements Callable<Integer> {
 			row.put("raft", (report != null) ? report.raft().name().toLowerCase(Locale.ROOT) : null);
 			row.put("lag", member.address().equals(leader) ? Long.valueOf(0) : lag.get(member.id()));
 			row.put("state", state.toString());
+			row.put("archive", (report != null) ? Objects.toString(report.archive(), null) : null);
 			rows.add(row);
 		}
 		this.output.rows(rows);
 		Optional.ofNullable(MemberState.warning(states, false)).ifPresent(warnings::add);
 		Optional.ofNullable(LogFormat.waiting(formats)).ifPresent(warnings::add);
+		Optional.ofNullable(ArchiveState.warning(reports)).ifPresent(warnings::add);
 		warnings.forEach((warning) -> this.output.err().println("Warning: " + warning));
 		this.output.err().flush();
 		return ExitStatus.OK;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.JavaProcess;
@@ -181,6 +182,25 @@ class ArchiveCommandsTests {
 		VersionedContent restored = new VersionedContent(url);
 		assertThat(restored.everything()).isEqualTo(content);
 		assertThat(restored.query("f", "SELECT nextval('s')")).containsExactly("3");
+	}
+
+	@Test
+	void clusterShowsAnArchiveThatStoresNothing() throws Exception {
+		Path store = Files.createDirectory(directory.resolve("refusing"));
+		// as in a directory of another user, it can list, but not write
+		Path obstacle = Files.createFile(store.resolve(".unfinished"));
+		try (DqliteNode node = node("refused", NodeKey.ARCHIVE, "file:" + store)) {
+			String address = node.address().toString();
+			assertThat(archiveOf(target.address().toString())).isEqualTo("none");
+			Awaiting.until("the archive fails", () -> archiveOf(address).equals("failing")
+					&& Tool.run("cluster", "-n", address).ok().err().contains("The archive fails on " + address));
+			Files.delete(obstacle);
+			Awaiting.until("the archive works", () -> archiveOf(address).equals("ok"));
+		}
+	}
+
+	private static String archiveOf(String address) {
+		return Tool.run("cluster", "-n", address, "--json").ok().json().get(0).path("archive").asString();
 	}
 
 	private static DqliteNode node(String name, NodeKey key, String value) throws IOException {

@@ -2,7 +2,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
+import io.github.dqlite4j.client.internal.ArchiveState;
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -33,6 +36,9 @@ final class ClusterMetrics implements MeterBinder {
 			.description("Time until the first certificate expires that this instance presents or trusts")
 			.baseUnit("seconds")
 			.register(registry);
+		Gauge.builder("dqlite.cluster.archive.failing", this.monitor, ClusterMetrics::failingArchives)
+			.description("Number of members whose archive fails or is behind")
+			.register(registry);
 		for (NodeRole role : NodeRole.values()) {
 			Gauge.builder("dqlite.cluster.members", this.monitor, (cluster) -> members(cluster, role))
 				.description("Number of cluster members by role")
@@ -51,6 +57,12 @@ final class ClusterMetrics implements MeterBinder {
 			return Double.NaN;
 		}
 		return (view.lostAt() == null) ? 1 : 0;
+	}
+
+	private static double failingArchives(ClusterMonitor monitor) {
+		Map<String, NodeReport> reports = monitor.condition().reports();
+		return reports.values().stream().anyMatch((report) -> report.archive() != null)
+				? ArchiveState.troubled(reports).size() : Double.NaN;
 	}
 
 	private static double members(ClusterMonitor monitor, NodeRole role) {

@@ -179,8 +179,12 @@ final class MemberProbe implements AutoCloseable {
 		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		Map<String, MemberState> byAddress = new LinkedHashMap<>();
 		Map<NodeInfo, Optional<LogFormat>> formats = new LinkedHashMap<>();
+		Map<String, NodeReport> reported = new HashMap<>();
 		for (NodeInfo member : members) {
 			NodeReport report = reports.get(member.id());
+			if (report != null) {
+				reported.put(member.address(), report);
+			}
 			MemberState state = (report == null && missing.contains(member.id())) ? MemberState.GONE
 					: MemberState.of(MemberState.dueRole(member.role(), members), report, committed);
 			states.put(member, state);
@@ -191,7 +195,7 @@ final class MemberProbe implements AutoCloseable {
 			this.hadThreeVoters = true;
 		}
 		return new ClusterCondition(Collections.unmodifiableMap(byAddress),
-				MemberState.warning(states, this.hadThreeVoters), LogFormat.waiting(formats));
+				MemberState.warning(states, this.hadThreeVoters), LogFormat.waiting(formats), Map.copyOf(reported));
 	}
 
 	private void logChange(ClusterCondition condition) {

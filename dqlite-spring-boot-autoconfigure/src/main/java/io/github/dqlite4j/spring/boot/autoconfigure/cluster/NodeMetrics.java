@@ -8,6 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.node.NodeMemory;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.micrometer.core.instrument.Gauge;
@@ -45,7 +47,7 @@ final class NodeMetrics implements MeterBinder {
 			.strongReference(true)
 			.register(registry);
 		Gauge.builder("dqlite.node.data.size", this, NodeMetrics::dataSize)
-			.description("Size of the files in the data directory")
+			.description("Size of the files in the data directory, without the holes in the page file")
 			.baseUnit(BaseUnits.BYTES)
 			.strongReference(true)
 			.register(registry);
@@ -78,7 +80,17 @@ final class NodeMetrics implements MeterBinder {
 
 	private double dataSize() {
 		File directory = this.node.dataDirectory().toFile();
-		return directory.isDirectory() ? size(directory) : Double.NaN;
+		return directory.isDirectory() ? size(directory) - holes(new File(directory, "pages")) : Double.NaN;
+	}
+
+	/**
+	 * The page file keeps its length when pages are freed. Java can't count the blocks of
+	 * a file, but the engine reports them.
+	 */
+	private long holes(File pages) {
+		NodeReport report = this.monitor.condition().reports().get(this.node.address().toString());
+		DataUsage data = (report != null) ? report.data() : null;
+		return (data != null && data.pages() != null) ? Math.max(0, pages.length() - data.pages().onDisk()) : 0;
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import io.github.dqlite4j.client.internal.ArchiveState;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.DataUsage;
@@ -75,7 +76,7 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 			// not DOWN: one cause may hit all instances, which can still serve
 			builder.status(WARNING).withDetail("threads", deaths);
 		}
-		this.monitor.ifAvailable((members) -> describe(members.condition(), builder));
+		this.monitor.ifAvailable((members) -> describe(members.condition(), own != null, builder));
 		boolean stopped = own != null && hasStopped(cluster, own, builder);
 		ClusterObserver.Inspection inspection = cluster.inspect();
 		ClusterState state = inspection.state();
@@ -113,8 +114,9 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 	/**
 	 * The failure of another member is only a warning: this instance must stay in
 	 * service.
+	 * @param hasNode whether the instance has a node, whose archive has its own indicator
 	 */
-	private static void describe(ClusterCondition condition, Health.Builder builder) {
+	private static void describe(ClusterCondition condition, boolean hasNode, Health.Builder builder) {
 		if (!condition.members().isEmpty()) {
 			Map<String, String> states = new LinkedHashMap<>();
 			condition.members().forEach((address, state) -> states.put(address, state.toString()));
@@ -123,6 +125,10 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 		String upgrade = condition.upgrade();
 		if (upgrade != null) {
 			builder.withDetail("upgrade", upgrade);
+		}
+		String archive = hasNode ? null : ArchiveState.warning(condition.reports());
+		if (archive != null) {
+			builder.status(WARNING).withDetail("archive", archive);
 		}
 		String warning = condition.warning();
 		if (warning != null) {

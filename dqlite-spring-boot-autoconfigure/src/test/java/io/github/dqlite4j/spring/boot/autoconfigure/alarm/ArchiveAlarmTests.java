@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteArchiveAutoConfiguration;
@@ -61,6 +63,32 @@ class ArchiveAlarmTests {
 				Awaiting.until("the gap is counted", () -> gap.value(application) > 0);
 				Awaiting.until("health is UP", () -> indicator.health().getStatus().equals(Status.UP));
 			});
+	}
+
+	@Test
+	void standAloneNodeStoresNothing() throws IOException {
+		Alarm failing = Alarm.named("DqliteFailingArchive");
+		Path archive = Files.createDirectory(this.directory.resolve("archive"));
+		// as in a directory of another user, it can list, but not write
+		Path obstacle = Files.createFile(archive.resolve(".unfinished"));
+		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("data"))
+			.diskReserve(0)
+			.setting(NodeKey.ARCHIVE, "file:" + archive)
+			.setting(NodeKey.ARCHIVE_INTERVAL, "200ms")
+			.start()) {
+			Monitored.application("nodes=" + node.address()).run((application) -> {
+				Monitored.jdbc(application).execute("CREATE TABLE note (text TEXT)");
+				failing.awaitFiring(application);
+				Awaiting.untilAsserted("health names the node",
+						() -> assertThat(Monitored.awaitHealth(application, Monitored.WARNING, "").getDetails())
+							.extractingByKey("archive")
+							.asString()
+							.contains(node.address().toString()));
+				Files.delete(obstacle);
+				failing.awaitSilence(application);
+				Monitored.awaitHealth(application, Status.UP, "");
+			});
+		}
 	}
 
 }

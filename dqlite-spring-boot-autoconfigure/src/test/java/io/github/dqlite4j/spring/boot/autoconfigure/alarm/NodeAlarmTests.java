@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -81,6 +82,20 @@ class NodeAlarmTests {
 				sparse.setLength(1100 * MEBIBYTE);
 			}
 			assertThat(fires.call()).isTrue();
+		});
+	}
+
+	@Test
+	void holesInThePageFileDoNotCount() {
+		embedded().run((application) -> {
+			Monitored.jdbc(application).execute("CREATE TABLE note (text TEXT)");
+			// as after a large table was dropped
+			try (RandomAccessFile pages = new RandomAccessFile(this.directory.resolve("data/pages").toFile(), "rw")) {
+				pages.setLength(1100 * MEBIBYTE);
+			}
+			Awaiting.until("the member has answered",
+					() -> Monitored.gauge(application, "dqlite.cluster.pages.disk") >= 0);
+			assertThat(Alarm.named("DqliteGrowingDataDirectory").value(application)).isLessThan(1024.0 * MEBIBYTE);
 		});
 	}
 

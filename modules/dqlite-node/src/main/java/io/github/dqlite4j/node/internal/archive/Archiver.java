@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.ArchiveState;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
@@ -61,6 +62,9 @@ public final class Archiver {
 
 	private static final Duration SLOW = Duration.ofMinutes(1);
 
+	/** The lag that counts as normal, on top of the usual intervals. */
+	private static final Duration TOLERATED_LAG = Duration.ofSeconds(20);
+
 	private final ArchiveSettings settings;
 
 	private final Path directory;
@@ -72,6 +76,8 @@ public final class Archiver {
 	private final SnapshotSource snapshots;
 
 	private final PartsBrake brake;
+
+	private final Consumer<ArchiveState> showState;
 
 	private final CommitWatch commits;
 
@@ -96,10 +102,12 @@ public final class Archiver {
 	 * @param lacksJoin tells whether the node has other members, and no addresses to join
 	 * @param snapshots gives the engine's snapshots
 	 * @param holdParts tells the engine whether to hold back large transactions
+	 * @param showState tells the engine what to answer clients about the archive
 	 */
 	public Archiver(ArchiveSettings settings, Path directory, NodeEndpoint own,
 			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin, SnapshotSource snapshots,
-			Consumer<Boolean> holdParts) {
+			Consumer<Boolean> holdParts, Consumer<ArchiveState> showState) {
+		this.showState = showState;
 		this.brake = new PartsBrake(holdParts);
 		this.snapshots = snapshots;
 		this.lacksJoin = lacksJoin;
@@ -107,7 +115,7 @@ public final class Archiver {
 		this.directory = directory;
 		this.cluster = cluster;
 		this.commits = new CommitWatch(own);
-		this.watching = chore("watch", this::watch);
+		this.watching = chore("watch", this::watchAndShow);
 	}
 
 	/**
@@ -161,6 +169,24 @@ public final class Archiver {
 		long quarter = this.settings.interval().toMillis() / 4;
 		boolean isIdle = !this.hasStopped && this.commits.isQuietFor(this.settings.interval());
 		return Duration.ofMillis(Math.max(PAUSE_MILLIS, isIdle ? Math.min(quarter, LONGEST_PAUSE_MILLIS) : 0));
+	}
+
+	private boolean watchAndShow() throws IOException {
+		try {
+			return watch();
+		}
+		finally {
+			this.showState.accept(state());
+		}
+	}
+
+	private ArchiveState state() {
+		ArchiveStatus status = status();
+		if (status.problem() != null) {
+			return ArchiveState.FAILING;
+		}
+		Duration normal = TOLERATED_LAG.plus(this.settings.interval().multipliedBy(BEHIND_INTERVALS));
+		return (status.lag().compareTo(normal) > 0) ? ArchiveState.BEHIND : ArchiveState.OK;
 	}
 
 	private boolean watch() throws IOException {

@@ -175,6 +175,7 @@ class SpoolTests {
 					new SnapshotSource(Seed::writeWhole, () -> {
 					}, () -> {
 					}), (holds) -> {
+					}, (state) -> {
 					});
 			archiver.start();
 			this.test.commit(node, CREATE);
