@@ -427,8 +427,8 @@ final class NodeStartup {
 				this.settings.number(NodeKey.ARCHIVE_SPOOL), this.settings.number(NodeKey.DISK_RESERVE));
 		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
 				() -> !hasJoin() && membership.members().size() > 1,
-				new SnapshotSource(node::exportSnapshot, node::replaceSnapshot, node::requestSnapshot),
-				node::holdParts, node::setArchiveState);
+				new SnapshotSource(node::exportSnapshot, node::replaceSnapshot, node::requestSnapshot), node::holdParts,
+				node::setArchiveState);
 		archiver.start();
 		return archiver;
 	}

@@ -40,9 +40,10 @@ class ArchitectureTests {
 	 * Each package with those that it may use.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, ''", "internal.log, raft raft.internal directory",
-			"internal.archive, archive internal.log raft directory transport", "internal.libraries, failure",
-			"engine, failure internal.libraries", "tls, engine", "internal.disk, ''",
+	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, archive.internal",
+			"internal.log, raft raft.internal directory",
+			"internal.archive, archive archive.internal internal.log raft directory transport",
+			"internal.libraries, failure", "engine, failure internal.libraries", "tls, engine", "internal.disk, ''",
 			"directory, engine failure internal.disk", "transport, tls engine failure",
 			"internal.cluster, transport directory failure internal.disk",
 			"membership, transport directory raft failure internal.cluster" })

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.ClusterRecovery;
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Seed;
@@ -306,8 +307,11 @@ class ChangedBytesTests {
 				files.load(snapshot.toPath(), (bytes) -> {
 				});
 			}
-			replace(files.byName().get("app"), "sheet 10 in", "Sheet 10 in");
-			Seed.writeSnapshot(snapshot.toPath(), files.byName());
+			Map<String, CheckedFile> databases = files.byName();
+			Path app = databases.get("app").path();
+			replace(app, "sheet 10 in", "Sheet 10 in");
+			databases.put("app", CheckedFile.of(app));
+			Seed.writeSnapshot(snapshot.toPath(), databases);
 		}
 		node.restart();
 		this.nodes.awaitCaughtUp();

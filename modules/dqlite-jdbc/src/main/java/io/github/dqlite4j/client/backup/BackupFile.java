@@ -5,16 +5,14 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 import io.github.dqlite4j.client.DatabaseDump;
 import io.github.dqlite4j.client.backup.internal.PacedOutput;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 /**
@@ -34,7 +32,7 @@ final class BackupFile implements Closeable {
 
 	private final Path target;
 
-	private final Path temporary;
+	private CheckedFile temporary;
 
 	private final DatabaseName database;
 
@@ -46,7 +44,8 @@ final class BackupFile implements Closeable {
 		this.database = database;
 		this.target = target;
 		this.listener = listener;
-		this.temporary = Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", ".part");
+		this.temporary = CheckedFile
+			.of(Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", ".part"));
 	}
 
 	/**
@@ -71,7 +70,7 @@ final class BackupFile implements Closeable {
 		}
 	}
 
-	Path path() {
+	CheckedFile content() {
 		return this.temporary;
 	}
 
@@ -84,12 +83,12 @@ final class BackupFile implements Closeable {
 		if (!this.received) {
 			return false;
 		}
-		try (FileChannel file = FileChannel.open(this.temporary, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+		try (CheckedFile file = this.temporary) {
 			if (file.size() == 0 || !prepare(file)) {
 				return false;
 			}
 		}
-		this.listener.complete(this.database, this.temporary);
+		this.listener.complete(this.database, this.temporary.path());
 		return true;
 	}
 
@@ -100,9 +99,9 @@ final class BackupFile implements Closeable {
 	 * read-only directory.
 	 * @return whether the schema table on the first page has rows
 	 */
-	private static boolean prepare(FileChannel file) throws IOException {
+	private static boolean prepare(CheckedFile file) throws IOException {
 		ByteBuffer page = ByteBuffer.allocate(HEADER_SIZE + 8);
-		file.read(page, 0);
+		file.read(0, page.array(), 0, (int) Math.min(page.capacity(), file.size()));
 		int pageSize = Short.toUnsignedInt(page.getShort(16));
 		long size = Integer.toUnsignedLong(page.getInt(28)) * ((pageSize == 1) ? 65536 : pageSize);
 		if (!page.slice(0, MAGIC.remaining()).equals(MAGIC) || file.size() != size) {
@@ -110,7 +109,7 @@ final class BackupFile implements Closeable {
 					+ " bytes; its header declares " + size);
 		}
 		byte rollbackJournal = 1;
-		file.write(ByteBuffer.wrap(new byte[] { rollbackJournal, rollbackJournal }), 18);
+		file.write(18, new byte[] { rollbackJournal, rollbackJournal }, 0, 2);
 		return page.get(HEADER_SIZE) != LEAF || page.getShort(HEADER_SIZE + 3) != 0;
 	}
 
@@ -125,9 +124,9 @@ final class BackupFile implements Closeable {
 			}
 			return OutputStream.nullOutputStream();
 		}
-		FileChannel channel = FileChannel.open(this.temporary, StandardOpenOption.WRITE,
-				StandardOpenOption.TRUNCATE_EXISTING);
-		return new FilterOutputStream(new PacedOutput(Channels.newOutputStream(channel), () -> channel.force(false))) {
+		this.temporary.close();
+		this.temporary = CheckedFile.create(this.temporary.path());
+		return new FilterOutputStream(new PacedOutput(this.temporary.output(), this.temporary::force)) {
 
 			private long written;
 
@@ -145,8 +144,8 @@ final class BackupFile implements Closeable {
 	 * Wait until the copy is on disk.
 	 */
 	void force() throws IOException {
-		try (FileChannel file = FileChannel.open(this.temporary, StandardOpenOption.WRITE)) {
-			file.force(true);
+		try (CheckedFile file = this.temporary) {
+			file.force();
 		}
 	}
 
@@ -154,12 +153,14 @@ final class BackupFile implements Closeable {
 	 * Rename the copy to its final name. Replaces an existing file.
 	 */
 	void publish() throws IOException {
-		Files.move(this.temporary, this.target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+		Files.move(this.temporary.path(), this.target, StandardCopyOption.ATOMIC_MOVE,
+				StandardCopyOption.REPLACE_EXISTING);
 	}
 
 	@Override
 	public void close() throws IOException {
-		Files.deleteIfExists(this.temporary);
+		this.temporary.close();
+		Files.deleteIfExists(this.temporary.path());
 	}
 
 	/**

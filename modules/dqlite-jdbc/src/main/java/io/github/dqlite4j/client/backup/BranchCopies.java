@@ -12,6 +12,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.DatabaseDump;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 /**
@@ -131,16 +132,16 @@ final class BranchCopies implements Closeable {
 	 * @param checksum the checksum of the copy of the main branch
 	 * @param target the file to write
 	 */
-	void write(String checksum, Path target) throws IOException {
-		SortedMap<Integer, Path> files = new TreeMap<>();
+	void write(String checksum, CheckedFile target) throws IOException {
+		SortedMap<Integer, CheckedFile> files = new TreeMap<>();
 		for (Map.Entry<Integer, Copy> each : this.copies.entrySet()) {
 			Copy copy = each.getValue();
 			copy.database.close();
 			if (copy.listed && copy.file.complete()) {
-				files.put(each.getKey(), copy.file.path());
+				files.put(each.getKey(), copy.file.content());
 			}
 		}
-		Path registry = files.remove(REGISTRY);
+		CheckedFile registry = files.remove(REGISTRY);
 		new BranchArchive(checksum, this.lastCommit, registry, files).write(target);
 	}
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Backs up a database of a running cluster to a plain SQLite file. The backup contains
  * every transaction that was acknowledged before it began, and no partial ones (see
- * {@link DatabaseDump}). Its memory use does not depend on the size of the database.
+ * {@link DatabaseDump}). It needs 64 KB of memory for each GB.
  * <p>
  * The counters of sequences are copied after the database to a second file. They may be
  * ahead of the rows, which skips numbers, but never behind, which would repeat them.
@@ -127,14 +127,15 @@ public final class DatabaseBackup {
 						+ "', or it has no tables. Check the name.");
 			}
 			boolean withSequences = sequences.complete();
-			BackupSeal.mark(main.path());
-			String pages = BranchArchive.checksumOf(main.path());
+			BackupSeal.mark(main.content());
+			String pages = BranchArchive.checksumOf(main.content());
 			if (branches.isVersioned()) {
-				branches.write(pages, archive.path());
+				branches.write(pages, archive.content());
 			}
-			new BackupSeal(sender.cluster(), pages, withSequences ? BranchArchive.checksumOf(sequences.path()) : null,
-					branches.isVersioned() ? BranchArchive.checksumOf(archive.path()) : null)
-				.appendTo(main.path());
+			new BackupSeal(sender.cluster(), pages,
+					withSequences ? BranchArchive.checksumOf(sequences.content()) : null,
+					branches.isVersioned() ? BranchArchive.checksumOf(archive.content()) : null)
+				.appendTo(main.content());
 			main.force();
 			sequences.force();
 			archive.force();

@@ -1,9 +1,11 @@
 package io.github.dqlite4j.node.archive;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -18,8 +20,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
+import java.util.zip.CheckedOutputStream;
 
 import io.github.dqlite4j.client.backup.internal.PacedOutput;
+import io.github.dqlite4j.client.internal.CheckedFile;
+import io.github.dqlite4j.node.archive.internal.NameChecksum;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,9 +95,11 @@ final class FileStore implements ArchiveStore {
 		removeAbandoned(unfinished);
 		Path temporary = Files.createTempFile(unfinished, "", "");
 		try {
+			NameChecksum checksum = new NameChecksum(name);
 			try (OutputStream out = new PacedOutput(Files.newOutputStream(temporary), () -> this.sync.run(temporary))) {
-				Files.copy(file, out);
+				Files.copy(file, new CheckedOutputStream(out, checksum.content()));
 			}
+			checksum.verify(file);
 			setRights(temporary, FILE_RIGHTS);
 			this.sync.run(temporary);
 			Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
@@ -201,8 +208,9 @@ final class FileStore implements ArchiveStore {
 	public void get(String name, Path file) throws IOException {
 		checkRoot();
 		Path object = this.root.resolve(name);
-		try {
-			Files.copy(object, file, StandardCopyOption.REPLACE_EXISTING);
+		try (InputStream in = Files.newInputStream(object);
+				OutputStream out = Channels.newOutputStream(CheckedFile.openPrivate(file))) {
+			in.transferTo(out);
 		}
 		catch (AccessDeniedException ex) {
 			throw Files.isReadable(object) ? ex : denied(ex);

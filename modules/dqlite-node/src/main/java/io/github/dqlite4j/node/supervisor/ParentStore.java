@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.supervisor;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
-import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
 
@@ -47,6 +48,7 @@ final class ParentStore implements ArchiveStore {
 	static Message serve(ArchiveStore store, Message call) {
 		String name = call.field(2);
 		Path file = Path.of(call.field(3));
+		String checksum = "";
 		try {
 			switch (Operation.valueOf(call.field(1))) {
 				case PUT -> store.put(name, file);
@@ -56,10 +58,12 @@ final class ParentStore implements ArchiveStore {
 					List<String> lines = new ArrayList<>();
 					store.list(name, call.field(4),
 							(each, size) -> lines.add(size + " " + each.replaceAll("\\R", " ")));
-					Files.write(file, lines);
+					byte[] listing = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
+					Files.write(file, listing);
+					checksum = checksumOf(listing);
 				}
 			}
-			return Message.of(Message.Kind.STORE_ANSWER, call.field(0), Outcome.DONE.name(), "");
+			return Message.of(Message.Kind.STORE_ANSWER, call.field(0), Outcome.DONE.name(), checksum);
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			return failure(call, ex);
@@ -96,11 +100,14 @@ final class ParentStore implements ArchiveStore {
 	public void list(String folder, String after, ObjLongConsumer<String> each) throws IOException {
 		Path file = Files.createTempFile("dqlite-archive-", ".txt");
 		try {
-			call(Operation.LIST, folder, file.toString(), after);
-			try (Stream<String> lines = Files.lines(file)) {
-				lines.map((line) -> line.split(" ", 2))
-					.forEach((words) -> each.accept(words[1], Long.parseLong(words[0])));
+			String checksum = call(Operation.LIST, folder, file.toString(), after);
+			byte[] listing = Files.readAllBytes(file);
+			if (!checksumOf(listing).equals(checksum)) {
+				throw new IOException("The listing in " + file + " does not match its checksum. Check the disk");
 			}
+			new String(listing, StandardCharsets.UTF_8).lines()
+				.map((line) -> line.split(" ", 2))
+				.forEach((words) -> each.accept(words[1], Long.parseLong(words[0])));
 		}
 		finally {
 			Files.deleteIfExists(file);
@@ -112,7 +119,16 @@ final class ParentStore implements ArchiveStore {
 		call(Operation.DELETE, name, "", "");
 	}
 
-	private void call(Operation operation, String name, String file, String after) throws IOException {
+	private static String checksumOf(byte[] listing) {
+		CRC32C crc = new CRC32C();
+		crc.update(listing);
+		return Long.toString(crc.getValue());
+	}
+
+	/**
+	 * Return the text of the answer, which is the checksum of a listing.
+	 */
+	private String call(Operation operation, String name, String file, String after) throws IOException {
 		String number = Long.toString(this.calls.incrementAndGet());
 		CompletableFuture<Message> call = new CompletableFuture<>();
 		this.waiting.put(number, call);
@@ -127,6 +143,7 @@ final class ParentStore implements ArchiveStore {
 			if (outcome != Outcome.DONE) {
 				throw (outcome == Outcome.MISSING) ? new NoSuchFileException(name) : new IOException(answer.field(2));
 			}
+			return answer.field(2);
 		}
 		catch (ExecutionException ex) {
 			throw new IOException("The application, which reaches the store, has ended", ex);

@@ -3,6 +3,7 @@ package io.github.dqlite4j.s3.internal;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
@@ -10,13 +11,18 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.archive.internal.NameChecksum;
+import io.github.dqlite4j.s3.internal.UnfinishedUploads.Part;
+import io.github.dqlite4j.s3.internal.UnfinishedUploads.Upload;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
@@ -35,6 +41,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.utils.Md5Utils;
+import software.amazon.awssdk.utils.StringUtils;
 
 /**
  * A store in a bucket of S3.
@@ -50,14 +57,17 @@ final class S3Store implements ArchiveStore {
 
 	private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
+	private static final int NOT_FOUND = 404;
+
 	private static final int MOST_PARTS = 10_000;
 
 	private static final long SLOWEST_BYTES_PER_SECOND = 32 * 1024;
 
-	private static final int DOWNLOAD_ATTEMPTS = 5;
+	/** A transfer waits for so many timeouts, which is five minutes. */
+	private static final int PATIENCE_TIMEOUTS = 10;
 
-	/** An attempt that gets so many bytes further does not count as failed. */
-	private static final long HEADWAY = 1024 * 1024;
+	/** Aborting an upload must not hold up a stop. */
+	private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(5);
 
 	private final S3Location location;
 
@@ -71,6 +81,10 @@ final class S3Store implements ArchiveStore {
 
 	private final Duration timeout;
 
+	private final Patience patience;
+
+	private final UnfinishedUploads unfinished = new UnfinishedUploads();
+
 	private volatile boolean sizeChecked;
 
 	S3Store(S3Location location, S3Client client, boolean ownsClient, List<String> secrets, Duration timeout) {
@@ -80,18 +94,26 @@ final class S3Store implements ArchiveStore {
 		this.ownsClient = ownsClient;
 		this.secrets = secrets;
 		this.timeout = timeout;
+		this.patience = new Patience(timeout.multipliedBy(PATIENCE_TIMEOUTS));
 	}
 
+	/**
+	 * A small object is not waited for: a node repeats it anyway, and shows the failure
+	 * meanwhile.
+	 */
 	@Override
 	public void put(String name, Path file) throws IOException {
 		String key = this.location.key(name);
 		long size = Files.size(file);
 		try {
 			if (size > PART_SIZE) {
-				putInParts(key, file, size);
+				putInParts(name, file, size);
 			}
 			else {
 				byte[] content = Files.readAllBytes(file);
+				NameChecksum checksum = new NameChecksum(name);
+				checksum.content().update(content);
+				checksum.verify(file);
 				this.client.putObject((request) -> request.bucket(this.bucket)
 					.key(key)
 					.contentMD5(Md5Utils.md5AsBase64(content))
@@ -100,19 +122,53 @@ final class S3Store implements ArchiveStore {
 			if (!this.sizeChecked || size > PART_SIZE) {
 				checkSize(name, size);
 			}
+			this.patience.noteAnswer();
+			this.unfinished.abortAbandoned(this::abort);
 		}
 		catch (SdkException | UncheckedIOException | IllegalStateException ex) {
 			throw failure("write " + name + " to", ex);
 		}
 	}
 
-	private void putInParts(String key, Path file, long size) throws IOException {
+	private void putInParts(String name, Path file, long size) throws IOException {
+		String key = this.location.key(name);
+		Upload upload = this.unfinished.take(key);
+		if (upload == null) {
+			this.unfinished.abortAbandoned(this::abort);
+			upload = new Upload(key,
+					patiently("write " + name + " to",
+							() -> this.client.createMultipartUpload(
+									(request) -> request.bucket(this.bucket).key(key).overrideConfiguration(limit(0))))
+						.uploadId());
+		}
+		try {
+			finish(upload, name, file, size);
+		}
+		catch (IOException | RuntimeException ex) {
+			if (ex instanceof S3Exception refusal && hasLostParts(refusal)) {
+				this.unfinished.abandon(upload);
+			}
+			else {
+				this.unfinished.keep(upload);
+			}
+			throw ex;
+		}
+	}
+
+	private static boolean hasLostParts(S3Exception refusal) {
+		return refusal.statusCode() == NOT_FOUND
+				|| refusal.awsErrorDetails() != null && "InvalidPart".equals(refusal.awsErrorDetails().errorCode());
+	}
+
+	/**
+	 * Send the parts that the server lacks, and join all. The others are read too, since
+	 * the file may have another content than at the last call.
+	 */
+	private void finish(Upload upload, String name, Path file, long size) throws IOException {
 		long partSize = Math.max(PART_SIZE, size / MOST_PARTS + 1);
-		String upload = this.client
-			.createMultipartUpload((request) -> request.bucket(this.bucket).key(key).overrideConfiguration(limit(0)))
-			.uploadId();
+		List<CompletedPart> parts = new ArrayList<>();
+		NameChecksum checksum = new NameChecksum(name);
 		try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
-			List<CompletedPart> parts = new ArrayList<>();
 			long logged = System.nanoTime();
 			for (long left = size; left > 0; left -= partSize) {
 				if (System.nanoTime() - logged > LOG_INTERVAL.toNanos()) {
@@ -121,35 +177,65 @@ final class S3Store implements ArchiveStore {
 				}
 				byte[] content = new byte[Math.toIntExact(Math.min(left, partSize))];
 				in.readFully(content);
+				checksum.content().update(content);
 				int number = parts.size() + 1;
-				String tag = this.client
-					.uploadPart((request) -> request.bucket(this.bucket)
-						.key(key)
-						.uploadId(upload)
-						.partNumber(number)
-						.contentMD5(Md5Utils.md5AsBase64(content))
-						.overrideConfiguration(limit(content.length)), body(content))
-					.eTag();
-				parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
+				parts.add(CompletedPart.builder()
+					.partNumber(number)
+					.eTag(send(upload, name, number, content).tag())
+					.build());
 			}
-			this.client.completeMultipartUpload((request) -> request.bucket(this.bucket)
-				.key(key)
-				.uploadId(upload)
-				.multipartUpload((all) -> all.parts(parts))
-				.overrideConfiguration(limit(partSize)));
 		}
-		catch (IOException | RuntimeException ex) {
-			try {
-				this.client.abortMultipartUpload((request) -> request.bucket(this.bucket)
-					.key(key)
-					.uploadId(upload)
-					.overrideConfiguration(limit(0)));
-			}
-			catch (SdkException second) {
-				ex.addSuppressed(failure("discard an upload to", second));
-			}
-			throw ex;
+		checksum.verify(file);
+		patiently("write " + name + " to",
+				() -> this.client.completeMultipartUpload((request) -> request.bucket(this.bucket)
+					.key(upload.key())
+					.uploadId(upload.id())
+					.multipartUpload((all) -> all.parts(parts))
+					.overrideConfiguration(limit(partSize))));
+	}
+
+	private Part send(Upload upload, String name, int number, byte[] content) throws IOException {
+		String md5 = Md5Utils.md5AsBase64(content);
+		Part part = upload.parts().remove(number);
+		if (part == null || !part.md5().equals(md5)) {
+			part = new Part(md5,
+					patiently("write " + name + " to",
+							() -> this.client.uploadPart((request) -> request.bucket(this.bucket)
+								.key(upload.key())
+								.uploadId(upload.id())
+								.partNumber(number)
+								.contentMD5(md5)
+								.overrideConfiguration(limit(content.length)), body(content)))
+						.eTag());
 		}
+		upload.parts().put(number, part);
+		return part;
+	}
+
+	/**
+	 * Return whether the matter is settled: the parts are gone, or the server refuses.
+	 */
+	private boolean abort(Upload upload) {
+		try {
+			this.client.abortMultipartUpload((request) -> request.bucket(this.bucket)
+				.key(upload.key())
+				.uploadId(upload.id())
+				.overrideConfiguration(limit(0).toBuilder().apiCallTimeout(ABORT_TIMEOUT).build()));
+			return true;
+		}
+		catch (SdkException | UncheckedIOException | IllegalStateException ex) {
+			logger.debug("{}", failure("discard an upload to", ex).getMessage());
+			return !Patience.mayPass(ex);
+		}
+	}
+
+	private <T> T patiently(String action, Patience.Request<T> request) throws IOException {
+		return patiently(action, request, () -> 0);
+	}
+
+	private <T> T patiently(String action, Patience.Request<T> request, LongSupplier position) throws IOException {
+		return this.patience.run(request, position,
+				(ex) -> logger.warn("{}. Waiting for the server.", failure(action, ex).getMessage()));
 	}
 
 	/**
@@ -177,24 +263,8 @@ final class S3Store implements ArchiveStore {
 
 	@Override
 	public void get(String name, Path file) throws IOException {
-		try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-				StandardOpenOption.TRUNCATE_EXISTING)) {
-			long furthest = 0;
-			int failures = 0;
-			while (true) {
-				try {
-					downloadRest(name, out);
-					return;
-				}
-				catch (IOException ex) {
-					// the SDK repeats a request, but not the reading of its answer
-					failures += (out.position() - furthest < HEADWAY) ? 1 : 0;
-					furthest = Math.max(furthest, out.position());
-					if (failures == DOWNLOAD_ATTEMPTS) {
-						throw ex;
-					}
-				}
-			}
+		try (FileChannel out = CheckedFile.openPrivate(file)) {
+			patiently("read " + name + " from", () -> downloadRest(name, out), () -> file.toFile().length());
 		}
 		catch (NoSuchKeyException ex) {
 			throw new NoSuchFileException(this + "/" + name);
@@ -207,35 +277,47 @@ final class S3Store implements ArchiveStore {
 	/**
 	 * Objects never change, so a download can go on where it was cut. It asks for the
 	 * last byte again, because a server refuses an empty range.
+	 * @return the size of the object
 	 */
-	private void downloadRest(String name, FileChannel file) throws IOException {
+	private long downloadRest(String name, FileChannel file) throws IOException {
 		long from = Math.max(0, file.position() - 1);
 		try (ResponseInputStream<GetObjectResponse> in = this.client.getObject((request) -> request.bucket(this.bucket)
 			.key(this.location.key(name))
 			.range((from > 0) ? "bytes=" + from + "-" : null)
 			.overrideConfiguration(limit(0)))) {
+			this.patience.noteAnswer();
 			// a server may ignore the range
 			OutputStream out = Channels
 				.newOutputStream(file.truncate((in.response().contentRange() != null) ? from : 0));
 			long began = System.nanoTime();
 			long received = 0;
 			byte[] buffer = new byte[64 * 1024];
-			for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+			for (int count = receive(in, buffer); count >= 0; count = receive(in, buffer)) {
 				out.write(buffer, 0, count);
 				received += count;
 				if (System.nanoTime() - began > timeFor(received).toNanos()) {
 					in.abort();
-					throw new IOException(
-							"only " + received + " bytes came in " + timeFor(received).toSeconds() + " s");
+					throw RetryableException
+						.create("only " + received + " bytes came in " + timeFor(received).toSeconds() + " s");
 				}
 			}
 			Long size = in.response().contentLength();
 			if (size != null && size != received) {
-				throw new IOException("the connection ended after " + received + " of " + size + " bytes");
+				throw RetryableException.create("the connection ended after " + received + " of " + size + " bytes");
 			}
+			return file.position();
 		}
-		catch (RetryableException | UncheckedIOException ex) {
-			throw new IOException(ex.getMessage(), ex);
+	}
+
+	/**
+	 * A failure of the line is waited for, unlike one of the local disk.
+	 */
+	private static int receive(InputStream in, byte[] buffer) {
+		try {
+			return in.read(buffer);
+		}
+		catch (IOException ex) {
+			throw RetryableException.create(String.valueOf(ex.getMessage()), ex);
 		}
 	}
 
@@ -243,14 +325,12 @@ final class S3Store implements ArchiveStore {
 	public void list(String folder, String after, ObjLongConsumer<String> each) throws IOException {
 		String prefix = this.location.key(folder.isEmpty() ? "" : folder + "/");
 		try {
-			for (ListObjectsV2Response page : this.client
-				.listObjectsV2Paginator((request) -> request.bucket(this.bucket)
-					.prefix(prefix)
-					.delimiter("/")
-					.startAfter(after.isEmpty() ? null : prefix + after)
-					.overrideConfiguration(limit(0)))) {
+			String token = null;
+			do {
+				ListObjectsV2Response page = listPage(prefix, after, token);
 				// the SDK takes any page of a web server for an empty list
-				if (page.isTruncated() == null || page.isTruncated() && page.nextContinuationToken() == null) {
+				if (page.isTruncated() == null
+						|| page.isTruncated() && StringUtils.isEmpty(page.nextContinuationToken())) {
 					throw new IOException("the answer is no whole list of objects. Check the endpoint");
 				}
 				page.commonPrefixes()
@@ -264,11 +344,23 @@ final class S3Store implements ArchiveStore {
 						each.accept(name, object.size());
 					}
 				}
+				token = page.isTruncated() ? page.nextContinuationToken() : null;
 			}
+			while (token != null);
 		}
 		catch (IOException | SdkException | UncheckedIOException | IllegalStateException ex) {
 			throw failure("list", ex);
 		}
+	}
+
+	private ListObjectsV2Response listPage(String prefix, String after, @Nullable String token) throws IOException {
+		return patiently("list",
+				() -> this.client.listObjectsV2((request) -> request.bucket(this.bucket)
+					.prefix(prefix)
+					.delimiter("/")
+					.startAfter(after.isEmpty() ? null : prefix + after)
+					.continuationToken(token)
+					.overrideConfiguration(limit(0))));
 	}
 
 	@Override
@@ -325,6 +417,9 @@ final class S3Store implements ArchiveStore {
 
 	@Override
 	public void close() {
+		this.patience.end();
+		this.unfinished.abandonAll();
+		this.unfinished.abortAbandoned(this::abort);
 		if (this.ownsClient) {
 			this.client.close();
 		}

@@ -102,7 +102,8 @@ class FaultyServerTests {
 	@Test
 	void noticesADownloadThatEndsEarly() throws IOException {
 		answer(200, "half", 4);
-		try (ArchiveStore store = ArchiveStore.open("s3://bucket", settings())) {
+		try (S3Store store = new S3Store(S3Location.of("s3://bucket"), client(endpoint()), true, List.of(),
+				Duration.ofMillis(100))) {
 			assertThatIOException().isThrownBy(() -> store.get("a", this.directory.resolve("a")))
 				.withMessageContaining("Can't read a");
 		}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -30,6 +32,8 @@ final class BranchesRestore {
 	 * The files by the databases that they are restored to, the registry last.
 	 */
 	private final Map<DatabaseName, Path> files = new LinkedHashMap<>();
+
+	private final List<CheckedFile> unpacked = new ArrayList<>();
 
 	BranchesRestore(ConnectionOptions options) {
 		this.options = options;
@@ -61,14 +65,23 @@ final class BranchesRestore {
 					+ source.path() + ". Use the files of one backup, or --without-branches to restore only the"
 					+ " main branch.");
 		}
-		archive.branches().forEach((number, branch) -> this.files.put(this.names.branch(number), branch));
+		archive.branches().forEach((number, branch) -> add(this.names.branch(number), branch));
 		if (archive.registry() != null) {
-			this.files.put(this.names.registry(), archive.registry());
+			add(this.names.registry(), archive.registry());
 		}
 	}
 
+	private void add(DatabaseName database, CheckedFile file) {
+		this.files.put(database, file.path());
+		this.unpacked.add(file);
+	}
+
+	List<CheckedFile> unpacked() {
+		return List.copyOf(this.unpacked);
+	}
+
 	private static boolean belongsTo(BranchArchive archive, SourceFile source) throws IOException, SQLException {
-		return archive.checksum().equals(BranchArchive.checksumOf(source.path())) || source
+		return archive.checksum().equals(BranchArchive.checksumOf(CheckedFile.of(source.path()))) || source
 			.number("SELECT (" + VersionDatabases.LAST_COMMIT + ") IS " + Quoting.literal(archive.lastCommit())) != 0;
 	}
 

@@ -3,10 +3,12 @@ package io.github.dqlite4j.tool.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BackupSeal;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param withBranches whether the file with the branches is restored
  * @param lenient whether a difference is only a warning
  * @param warnings receives sentences for the user
+ * @param sound receives each file that matches
  */
-record Checksums(boolean withCounters, boolean withBranches, boolean lenient, Consumer<String> warnings) {
+record Checksums(boolean withCounters, boolean withBranches, boolean lenient, Consumer<String> warnings,
+		Consumer<CheckedFile> sound) {
 
 	/**
 	 * Compare the files that exist. Whether one may be missing depends on the content.
@@ -39,7 +43,7 @@ record Checksums(boolean withCounters, boolean withBranches, boolean lenient, Co
 			if (seal == null) {
 				return false;
 			}
-			seal.verify(file);
+			this.sound.accept(seal.verify(file));
 		}
 		catch (IOException ex) {
 			return differs(ex, "Use another backup, or --no-check to restore it anyway.");
@@ -54,7 +58,7 @@ record Checksums(boolean withCounters, boolean withBranches, boolean lenient, Co
 	private boolean verify(Path part, @Nullable String checksum, String option) {
 		try {
 			if (Files.exists(part)) {
-				BackupSeal.verifyPart(part, checksum);
+				Optional.ofNullable(BackupSeal.verifyPart(part, checksum)).ifPresent(this.sound);
 			}
 			return true;
 		}

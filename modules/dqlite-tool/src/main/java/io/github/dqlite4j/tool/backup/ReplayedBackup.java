@@ -1,14 +1,10 @@
 package io.github.dqlite4j.tool.backup;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -23,6 +19,7 @@ import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BackupSeal;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.archive.Replayed;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
@@ -38,16 +35,20 @@ final class ReplayedBackup {
 	private final String cluster;
 
 	/** The databases that have tables. */
-	private final Map<String, Path> files = new TreeMap<>();
+	private final Map<String, CheckedFile> files = new TreeMap<>();
 
 	ReplayedBackup(Replayed replayed) throws IOException, SQLException {
 		this.cluster = replayed.history();
-		for (Map.Entry<String, Path> each : replayed.databases().entrySet()) {
-			try (FileChannel channel = FileChannel.open(each.getValue(), StandardOpenOption.WRITE)) {
-				channel.write(ByteBuffer.wrap(new byte[] { 1, 1 }), JOURNAL_OFFSET);
+		for (Map.Entry<String, CheckedFile> each : replayed.files().entrySet()) {
+			try (CheckedFile file = each.getValue()) {
+				file.write(JOURNAL_OFFSET, new byte[] { 1, 1 }, 0, 2);
 			}
 			if (!texts(each.getValue(), "SELECT name FROM sqlite_schema LIMIT 1").isEmpty()) {
 				this.files.put(each.getKey(), each.getValue());
+			}
+			else {
+				// SQLite has read it without a check, and nothing reads it again
+				each.getValue().verify();
 			}
 		}
 	}
@@ -74,9 +75,9 @@ final class ReplayedBackup {
 	 * Move a database to the files of a backup. The main one appears last.
 	 */
 	void write(DatabaseName database, Path work, Path target) throws IOException, SQLException {
-		Path main = Objects.requireNonNull(this.files.get(database.value()));
-		Path branches = texts(main, VersionDatabases.HAS_VERSIONS).isEmpty() ? null
-				: Files.createTempFile(work, "branches", "");
+		CheckedFile main = Objects.requireNonNull(this.files.get(database.value()));
+		CheckedFile branches = texts(main, VersionDatabases.HAS_VERSIONS).isEmpty() ? null
+				: CheckedFile.create(Files.createTempFile(work, "branches", ""));
 		BackupSeal.mark(main);
 		String pages = BranchArchive.checksumOf(main);
 		if (branches != null) {
@@ -89,13 +90,13 @@ final class ReplayedBackup {
 		publish(main, target);
 	}
 
-	private BranchArchive branches(VersionDatabases names, Path main, String checksum)
+	private BranchArchive branches(VersionDatabases names, CheckedFile main, String checksum)
 			throws IOException, SQLException {
-		Path registry = this.files.get(names.registry().value());
-		SortedMap<Integer, Path> branches = new TreeMap<>();
+		CheckedFile registry = this.files.get(names.registry().value());
+		SortedMap<Integer, CheckedFile> branches = new TreeMap<>();
 		if (registry != null && !texts(registry, VersionDatabases.HAS_NUMBERS).isEmpty()) {
 			for (String number : texts(registry, VersionDatabases.NUMBERS)) {
-				Path branch = this.files.get(names.branch(Integer.parseInt(number)).value());
+				CheckedFile branch = this.files.get(names.branch(Integer.parseInt(number)).value());
 				if (branch != null) {
 					branches.put(Integer.valueOf(number), branch);
 				}
@@ -105,23 +106,25 @@ final class ReplayedBackup {
 				branches);
 	}
 
-	private static @Nullable String publishPart(@Nullable Path file, Path target) throws IOException {
-		return (file != null) ? BranchArchive.checksumOf(publish(file, target)) : null;
+	private static @Nullable String publishPart(@Nullable CheckedFile file, Path target) throws IOException {
+		if (file == null) {
+			return null;
+		}
+		String checksum = BranchArchive.checksumOf(file);
+		publish(file, target);
+		return checksum;
 	}
 
-	private static Path publish(Path file, Path target) throws IOException {
-		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-			channel.force(true);
+	private static void publish(CheckedFile file, Path target) throws IOException {
+		try (file) {
+			file.force();
 		}
-		if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-			Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-		}
-		return Files.move(file, target);
+		Files.move(file.path(), target);
 	}
 
-	private static List<String> texts(Path file, String sql) throws IOException, SQLException {
+	private static List<String> texts(CheckedFile file, String sql) throws IOException, SQLException {
 		List<String> texts = new ArrayList<>();
-		try (SourceFile source = SourceFile.open(file);
+		try (SourceFile source = SourceFile.open(file.path());
 				Statement statement = source.connection().createStatement();
 				ResultSet rows = statement.executeQuery(sql)) {
 			while (rows.next()) {

@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
@@ -67,6 +68,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	/** The moment that was taken from an archive, for the report. */
 	private final Map<String, Object> origin = new LinkedHashMap<>();
+
+	/** The files of the backup that have matched a checksum. */
+	private final List<CheckedFile> soundFiles = new ArrayList<>();
 
 	@Parameters(paramLabel = "SOURCE", arity = "0..1",
 			description = "The SQLite file, a plain dump of pg_dump, or the JDBC URL of another database.")
@@ -252,9 +256,15 @@ public final class RestoreCommand implements Callable<Integer> {
 			List<Map<String, Object>> report = new MissingRows(source, target, progress, this::warn)
 				.run(SettingText.entries(this.incompleteTables));
 			target.clearEvents();
+			verifyAgain(progress);
 			report.forEach((line) -> line.putAll(this.origin));
 			this.output.rows(report);
 			return ExitStatus.OK;
+		}
+		catch (CheckedFile.DamagedException ex) {
+			throw new CommandFailure(ExitStatus.FAILED,
+					ex.getMessage() + ". The rows that were inserted may be wrong: compare them with a sound backup.",
+					ex);
 		}
 		catch (SQLiteException ex) {
 			throw RestoreFailures.unreadable(name, ex);
@@ -295,6 +305,7 @@ public final class RestoreCommand implements Callable<Integer> {
 				RestoreResult result = copy(source, target, progress, engines);
 				target.run(sequences);
 				BranchesRestore.Counts restored = branches.count();
+				verifyAgain(progress);
 				target.finish();
 				progress.clear();
 				report(options, result, counters, restored, verified);
@@ -333,6 +344,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (!this.withoutBranches && Files.exists(archive)) {
 			progress.showTime("unpack " + archive.getFileName());
 			branches.unpack(source, directory, this.unchecked || verified);
+			this.soundFiles.addAll(branches.unpacked());
 			progress.clear();
 		}
 		else if (!this.withoutBranches && source.hasVersions() && source.hasTable(VersionDatabases.FORMAT_TABLE)) {
@@ -389,11 +401,22 @@ public final class RestoreCommand implements Callable<Integer> {
 			return new Checksums(withCounters, withBranches, this.unchecked, (warning) -> {
 				progress.clear();
 				warn(warning);
-			}).verify(file);
+			}, this.soundFiles::add).verify(file);
 		}
 		finally {
 			progress.clear();
 		}
+	}
+
+	/**
+	 * SQLite reads the files without a check, long after they were compared.
+	 */
+	private void verifyAgain(Progress progress) throws IOException {
+		for (CheckedFile file : this.soundFiles) {
+			progress.showTime("checksum " + file.path().getFileName());
+			file.verify();
+		}
+		progress.clear();
 	}
 
 	private void check(SourceFile source, TargetEngines engines, Progress progress) throws SQLException {

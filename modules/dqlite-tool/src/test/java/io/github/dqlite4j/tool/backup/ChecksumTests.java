@@ -1,6 +1,7 @@
 package io.github.dqlite4j.tool.backup;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,9 +11,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.protocol.DatabaseName;
+import io.github.dqlite4j.testing.FileDamage;
 import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.Relay;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -24,9 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests that {@code restore --force} deletes nothing for a file that fails its checksum
@@ -50,13 +63,63 @@ class ChecksumTests {
 
 	@BeforeEach
 	void backUpAndWriteAgain(TestInfo test, @TempDir Path directory) throws Exception {
-		this.url = node.url(test.getTestMethod().orElseThrow().getName());
+		this.url = node.url("d" + Integer.toHexString(test.getDisplayName().hashCode()));
 		this.file = directory.resolve("app.db");
 		Sql.execute(this.url, "CREATE SEQUENCE s", "SELECT nextval('s')", "CREATE TABLE note (text TEXT)",
 				"INSERT INTO note VALUES ('owes 1000')");
 		Tool.run("backup", "-u", this.url, this.file.toString()).ok();
 		this.sound = Files.readAllBytes(this.file);
 		Sql.execute(this.url, "INSERT INTO note VALUES ('later')");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4 })
+	void copyThatTheDiskChangesGetsNoChecksum(int damagedCopy) throws Exception {
+		String url = node.url("copy" + damagedCopy);
+		new VersionedContent(url).run("main", "CREATE SEQUENCE s", "CREATE TABLE t (id INTEGER PRIMARY KEY)",
+				"INSERT INTO t VALUES (nextval('s'))", "CALL dolt_commit('-Am', 'first')", "CALL dolt_branch('f')");
+		AtomicInteger copies = new AtomicInteger();
+		Path folder = Files.createDirectory(this.file.resolveSibling("changed"));
+		DatabaseBackup backup = new DatabaseBackup(new Cluster(DqliteUrl.parse(url)), new BackupListener() {
+			@Override
+			public void complete(DatabaseName database, Path copy) throws IOException {
+				if (copies.incrementAndGet() == damagedCopy) {
+					FileDamage.flip(copy);
+				}
+			}
+		});
+		assertThatIOException().isThrownBy(() -> backup.run(folder.resolve("app.db")))
+			.withMessageContaining("Check the disk");
+		assertThat(folder).isEmptyDirectory();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "--force, is not finished", "--missing-rows=note, may be wrong" })
+	void backupThatChangesAfterItsCheckFailsTheRestore(String option, String outcome) throws Exception {
+		Sql.execute(this.url, "DROP TABLE note", "CREATE TABLE note (id INTEGER PRIMARY KEY, text TEXT)",
+				"INSERT INTO note VALUES (1, 'owes 1000')");
+		Path backup = this.file.resolveSibling("keyed.db");
+		Tool.run("backup", "-u", this.url, backup.toString()).ok();
+		Sql.execute(this.url, "DELETE FROM note");
+		int amount = Files.readString(backup, StandardCharsets.ISO_8859_1).lastIndexOf("owes 1000") + 6;
+		AtomicBoolean isDamaged = new AtomicBoolean();
+		// the tool compares the checksum before it connects
+		try (Relay<Relay.Link> relay = Relay.to(node.address().toString(), () -> new Relay.Link() {
+			@Override
+			public Socket accept(Socket client) throws IOException {
+				synchronized (isDamaged) {
+					if (!isDamaged.getAndSet(true)) {
+						FileDamage.flip(backup, amount);
+					}
+				}
+				return client;
+			}
+		})) {
+			String url = this.url.replace(node.address().toString(), relay.address());
+			Tool restore = Tool.run("restore", "-u", url, backup.toString(), option);
+			restore.failed(ExitStatus.FAILED, "has changed by itself");
+			assertThat(restore.err()).contains(outcome);
+		}
 	}
 
 	private Tool restore(Path source, String... more) {
@@ -104,6 +167,7 @@ class ChecksumTests {
 	@Test
 	void wrongBitIsFoundInEveryPartOfTheFile() throws IOException {
 		Checksums checksums = new Checksums(true, true, false, (warning) -> {
+		}, (file) -> {
 		});
 		for (int position = 0; position < this.sound.length; position += (position < 100) ? 1 : 61) {
 			Files.write(this.file, this.sound);

@@ -11,6 +11,7 @@ import java.util.zip.GZIPOutputStream;
 
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
@@ -130,8 +131,10 @@ class UnrestorableFileTests {
 	void branchThatTheClusterRejects() throws Exception {
 		Path file = backup();
 		BranchArchive archive = BranchArchive.unpack(DatabaseBackup.branchesOf(file), this.directory);
-		Content.create(archive.branches().get(1), "CREATE TABLE t (a CHECK (reverse(a) <> ''))");
-		archive.write(DatabaseBackup.branchesOf(file));
+		Path branch = archive.branches().get(1).path();
+		Content.create(branch, "CREATE TABLE t (a CHECK (reverse(a) <> ''))");
+		archive.branches().put(1, CheckedFile.of(branch));
+		archive.write(CheckedFile.create(DatabaseBackup.branchesOf(file)));
 		assertRefused(file, "reverse", "--no-check");
 	}
 

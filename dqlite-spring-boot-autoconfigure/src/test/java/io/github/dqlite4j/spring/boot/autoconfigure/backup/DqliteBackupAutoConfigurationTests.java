@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.SQLiteConfig;
+
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -41,7 +43,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.sqlite.SQLiteConfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -130,8 +131,9 @@ class DqliteBackupAutoConfigurationTests {
 				Awaiting.until("a backup is taken", () -> backup.status().successes() == 1);
 				BranchArchive archive = BranchArchive.unpack(
 						DatabaseBackup.branchesOf(Objects.requireNonNull(backup.status().lastFile())), this.directory);
-				assertThat(Sql.rows("jdbc:sqlite:" + archive.registry(), "SELECT name FROM tag")).containsExactly("v1");
-				assertThat(Sql.rows("jdbc:sqlite:" + archive.branches().get(1), "SELECT text FROM note"))
+				assertThat(Sql.rows("jdbc:sqlite:" + archive.registry().path(), "SELECT name FROM tag"))
+					.containsExactly("v1");
+				assertThat(Sql.rows("jdbc:sqlite:" + archive.branches().get(1).path(), "SELECT text FROM note"))
 					.containsExactly("draft");
 			});
 	}

@@ -17,12 +17,14 @@ import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.internal.BackupSeal;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.internal.BackgroundTask;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -245,8 +247,9 @@ class ScheduledBackupTests {
 
 	private static void write(Path file, @Nullable String cluster, int pages) throws IOException {
 		Files.write(file, ByteBuffer.allocate(4096 * pages).putShort(16, (short) 4096).putInt(28, pages).array());
-		BackupSeal.mark(file);
-		new BackupSeal(cluster, BranchArchive.checksumOf(file), null, null).appendTo(file);
+		CheckedFile content = CheckedFile.of(file);
+		BackupSeal.mark(content);
+		new BackupSeal(cluster, BranchArchive.checksumOf(content), null, null).appendTo(content);
 	}
 
 	private List<String> names() throws IOException {

@@ -7,11 +7,12 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.internal.Sha256;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,10 @@ public record BackupSeal(@Nullable String cluster, String pages, @Nullable Strin
 	/**
 	 * Mark the header of a copy. The checksums are computed afterwards.
 	 */
-	public static void mark(Path file) throws IOException {
-		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+	public static void mark(CheckedFile file) throws IOException {
+		try (file) {
 			for (int offset : new int[] { Header.CHANGES, Header.VALID_FOR }) {
-				write(channel, ByteBuffer.allocate(Integer.BYTES).putInt(0, MARK), offset);
+				file.write(offset, ByteBuffer.allocate(Integer.BYTES).putInt(MARK).array(), 0, Integer.BYTES);
 			}
 		}
 	}
@@ -60,13 +61,16 @@ public record BackupSeal(@Nullable String cluster, String pages, @Nullable Strin
 	/**
 	 * Append this seal to the marked file for which it was computed.
 	 */
-	public void appendTo(Path file) throws IOException {
-		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-			Header header = Header.of(channel);
+	public void appendTo(CheckedFile file) throws IOException {
+		try (file) {
+			byte[] start = new byte[Header.SIZE];
+			file.read(0, start, 0, start.length);
+			Header header = Header.of(ByteBuffer.wrap(start));
 			String text = FIRST_LINE + line("format", FORMAT) + line("cluster", this.cluster)
 					+ line("pages", this.pages) + line("sequences", this.sequences) + line("branches", this.branches);
 			text += "\n".repeat(header.blockSize() - SHA_256_DIGITS - text.length());
-			write(channel, StandardCharsets.ISO_8859_1.encode(text + checksumOf(text)), header.size());
+			byte[] block = (text + checksumOf(text)).getBytes(StandardCharsets.ISO_8859_1);
+			file.write(header.size(), block, 0, block.length);
 		}
 	}
 
@@ -120,36 +124,47 @@ public record BackupSeal(@Nullable String cluster, String pages, @Nullable Strin
 
 	/**
 	 * Compare the file that has this seal with its checksum.
+	 * @return the file, to read what was compared
 	 * @throws IOException if they differ
 	 */
-	public void verify(Path file) throws IOException {
+	public CheckedFile verify(Path file) throws IOException {
+		AtomicLong left = new AtomicLong();
 		try (FileChannel channel = FileChannel.open(file)) {
-			long size = Header.of(channel).size();
-			MessageDigest digest = Sha256.newDigest();
-			int step = 64 * 1024;
-			for (long position = 0; position < size; position += step) {
-				digest.update(read(channel, position, (int) Math.min(step, size - position)).array());
-			}
-			if (!HexFormat.of().formatHex(digest.digest()).equals(this.pages)) {
-				throw damaged(file, "it does not match its checksum");
-			}
+			left.set(Header.of(channel).size());
 		}
+		MessageDigest digest = Sha256.newDigest();
+		CheckedFile content = CheckedFile.of(file, (bytes) -> {
+			int count = (int) Math.min(left.get(), bytes.remaining());
+			left.addAndGet(-count);
+			digest.update(bytes.limit(count));
+		});
+		if (!HexFormat.of().formatHex(digest.digest()).equals(this.pages)) {
+			throw damaged(file, "it does not match its checksum");
+		}
+		return content;
 	}
 
 	/**
 	 * Compare another file of the backup with its checksum.
 	 * @param part the file with the counters or the branches
 	 * @param checksum what the seal has for it
+	 * @return the file, to read what was compared; {@code null} if the backup has none
 	 * @throws IOException if the backup has such a file, and it is missing or differs
 	 */
-	public static void verifyPart(Path part, @Nullable String checksum) throws IOException {
-		if (checksum != null && !Files.exists(part)) {
+	public static @Nullable CheckedFile verifyPart(Path part, @Nullable String checksum) throws IOException {
+		if (checksum == null) {
+			return null;
+		}
+		if (!Files.exists(part)) {
 			throw new IOException("The file " + part + " is missing");
 		}
-		if (checksum != null && !checksum.equals(BranchArchive.checksumOf(part))) {
+		MessageDigest digest = Sha256.newDigest();
+		CheckedFile content = CheckedFile.of(part, digest::update);
+		if (!checksum.equals(HexFormat.of().formatHex(digest.digest()))) {
 			throw new IOException(
 					"The file " + part + " is damaged or belongs to another backup: it does not match its checksum");
 		}
+		return content;
 	}
 
 	private static IOException damaged(Path file, String finding) {
@@ -172,12 +187,6 @@ public record BackupSeal(@Nullable String cluster, String pages, @Nullable Strin
 		return bytes;
 	}
 
-	private static void write(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
-		while (bytes.hasRemaining()) {
-			channel.write(bytes, position + bytes.position());
-		}
-	}
-
 	/**
 	 * Fields of the
 	 * <a href="https://sqlite.org/fileformat2.html#the_database_header">header</a>.
@@ -189,12 +198,17 @@ public record BackupSeal(@Nullable String cluster, String pages, @Nullable Strin
 	 */
 	private record Header(long size, int blockSize, int changes, int validFor) {
 
+		private static final int SIZE = 100;
+
 		private static final int CHANGES = 24;
 
 		private static final int VALID_FOR = 92;
 
 		static Header of(FileChannel channel) throws IOException {
-			ByteBuffer bytes = read(channel, 0, 100);
+			return of(read(channel, 0, SIZE));
+		}
+
+		static Header of(ByteBuffer bytes) {
 			int declared = Short.toUnsignedInt(bytes.getShort(16));
 			int pageSize = (declared == 1) ? 65536 : declared;
 			return new Header(Integer.toUnsignedLong(bytes.getInt(28)) * pageSize, Math.max(pageSize, SMALLEST_BLOCK),

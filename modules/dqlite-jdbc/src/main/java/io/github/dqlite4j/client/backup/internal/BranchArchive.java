@@ -1,11 +1,9 @@
 package io.github.dqlite4j.client.backup.internal;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.util.HexFormat;
@@ -22,6 +20,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.internal.Sha256;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * have never been any
  * @param branches the files of the branches by their numbers
  */
-public record BranchArchive(String checksum, String lastCommit, @Nullable Path registry,
-		SortedMap<Integer, Path> branches) {
+public record BranchArchive(String checksum, String lastCommit, @Nullable CheckedFile registry,
+		SortedMap<Integer, CheckedFile> branches) {
 
 	/**
 	 * The format of backups that has last changed the archive. Those of 1 and 2 have
@@ -52,28 +51,28 @@ public record BranchArchive(String checksum, String lastCommit, @Nullable Path r
 	/**
 	 * Return the SHA-256 of a file.
 	 */
-	public static String checksumOf(Path file) throws IOException {
+	public static String checksumOf(CheckedFile file) throws IOException {
 		try (DigestOutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), Sha256.newDigest())) {
-			Files.copy(file, out);
+			file.copyTo(out);
 			return HexFormat.of().formatHex(out.getMessageDigest().digest());
 		}
 	}
 
 	/**
-	 * Write the archive.
+	 * Write the archive to an empty file.
 	 */
-	public void write(Path file) throws IOException {
-		try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+	public void write(CheckedFile file) throws IOException {
+		try (ZipOutputStream zip = new ZipOutputStream(file.output())) {
 			zip.setLevel(Deflater.BEST_SPEED);
 			zip.putNextEntry(new ZipEntry(DESCRIPTION));
 			zip.write(description().getBytes(StandardCharsets.ISO_8859_1));
 			if (this.registry != null) {
 				zip.putNextEntry(new ZipEntry(REGISTRY));
-				Files.copy(this.registry, zip);
+				this.registry.copyTo(zip);
 			}
-			for (Map.Entry<Integer, Path> branch : this.branches.entrySet()) {
+			for (Map.Entry<Integer, CheckedFile> branch : this.branches.entrySet()) {
 				zip.putNextEntry(new ZipEntry(entryOf(branch.getKey())));
-				Files.copy(branch.getValue(), zip);
+				branch.getValue().copyTo(zip);
 			}
 		}
 	}
@@ -98,14 +97,14 @@ public record BranchArchive(String checksum, String lastCommit, @Nullable Path r
 	public static BranchArchive unpack(Path file, Path directory) throws IOException {
 		try (ZipFile zip = new ZipFile(file.toFile())) {
 			Properties description = new Properties();
-			try (InputStream in = Files.newInputStream(extract(zip, DESCRIPTION, directory))) {
+			try (InputStream in = extract(zip, DESCRIPTION, directory).input()) {
 				description.load(in);
 			}
 			if (!FORMAT.equals(description.getProperty("format"))) {
 				throw new IOException("The file " + file + " has format " + description.getProperty("format")
 						+ ", but this release reads format " + FORMAT + ": use the release that has written it");
 			}
-			SortedMap<Integer, Path> branches = new TreeMap<>();
+			SortedMap<Integer, CheckedFile> branches = new TreeMap<>();
 			for (String number : description.getProperty("branches", "").split(" ")) {
 				if (!number.isEmpty()) {
 					branches.put(Integer.valueOf(number), extract(zip, entryOf(Integer.parseInt(number)), directory));
@@ -120,14 +119,15 @@ public record BranchArchive(String checksum, String lastCommit, @Nullable Path r
 		}
 	}
 
-	private static Path extract(ZipFile zip, String name, Path directory) throws IOException {
+	private static CheckedFile extract(ZipFile zip, String name, Path directory) throws IOException {
 		ZipEntry entry = zip.getEntry(name);
 		if (entry == null) {
 			throw new ZipException("it lacks " + name);
 		}
-		Path file = directory.resolve(name);
-		try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
-			Files.copy(in, file);
+		CheckedFile file = CheckedFile.create(directory.resolve(name));
+		try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32());
+				OutputStream out = file.output()) {
+			in.transferTo(out);
 			if (in.getChecksum().getValue() != entry.getCrc()) {
 				throw new ZipException(name + " has a wrong checksum");
 			}

@@ -61,8 +61,8 @@ public final class Archive {
 	}
 
 	/**
-	 * Write the databases as they were at a moment. The memory that this takes does not
-	 * depend on their size.
+	 * Write the databases as they were at a moment. This takes 1 MB of memory for each GB
+	 * of them.
 	 * @param historyId the history, or {@code null} for the newest that had begun by then
 	 * @param directory gets the files, and has none of them after a failure
 	 * @throws UnreachableMomentException if the archive lacks what the moment needs

@@ -365,6 +365,7 @@ public final class Archiver {
 		}
 		finally {
 			current.chores.forEach((chore) -> chore.stop(THREAD_TIMEOUT));
+			current.keeper.end();
 		}
 	}
 

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.internal.log.LocalLog;
 import io.github.dqlite4j.node.internal.log.LogFile;
@@ -40,6 +43,9 @@ final class BaseKeeper {
 	private static final int LOSS_INTERVALS = 1800;
 
 	private static final int WAIT_INTERVALS = 5;
+
+	/** The longest pause between two attempts to write or store a base. */
+	private static final int LONGEST_PAUSE_INTERVALS = 150;
 
 	private static final long WAIT_PAUSE_NANOS = 20_000_000;
 
@@ -70,6 +76,8 @@ final class BaseKeeper {
 
 	private final SnapshotSource snapshots;
 
+	private final WaitingBase waiting;
+
 	private final Set<Long> gaps = ConcurrentHashMap.newKeySet();
 
 	/**
@@ -93,6 +101,9 @@ final class BaseKeeper {
 	private volatile long resent = -1;
 
 	private volatile Deadline lossShown = Deadline.within(Duration.ZERO);
+
+	/** The pause after the last attempt at a base, or 0 if that has not failed. */
+	private int pauseIntervals;
 
 	private long auditedCursor = -1;
 
@@ -120,6 +131,7 @@ final class BaseKeeper {
 		this.shipper = shipper;
 		this.log = log;
 		this.spool = spool;
+		this.waiting = new WaitingBase(spool);
 		this.begun = begun;
 	}
 
@@ -181,6 +193,13 @@ final class BaseKeeper {
 	}
 
 	/**
+	 * Free the disk of a base that was not stored. Thread-safe.
+	 */
+	void end() {
+		this.waiting.end();
+	}
+
+	/**
 	 * Do what is due.
 	 * @param isLast whether the node has stopped, so that only a hole matters
 	 * @return whether anything was due
@@ -190,6 +209,7 @@ final class BaseKeeper {
 			this.checkedBreaks = -1;
 			this.hasLastAudit = true;
 		}
+		this.waiting.makeRoomForTheLog();
 		boolean isInDoubt = this.checkedBreaks != this.shipper.breaks();
 		boolean isAuditDue = this.isUnnamed.get() || this.nextIdleAudit.isOver()
 				|| this.nextAudit.isOver() && this.shipper.cursor() != this.auditedCursor;
@@ -216,6 +236,7 @@ final class BaseKeeper {
 		Catalog tail = this.history.tail();
 		Item base = tail.baseFor(Long.MAX_VALUE).orElse(null);
 		boolean isOurs = isLast || this.commits.leads() || this.shipper.uploads();
+		WaitingBase.Base kept = this.waiting.ifUseful(tail, base, cursor);
 		if (base == null || tail.reach(base.last()) < cursor) {
 			if (this.wasWhole) {
 				noteHole(tail, base);
@@ -223,7 +244,7 @@ final class BaseKeeper {
 			this.checkedBreaks = -1;
 			this.patience = (this.patience != null) ? this.patience : this.settings.afterIntervals(AUDIT_INTERVALS);
 			if (isOurs || this.patience.isOver()) {
-				mend(tail, base, scratch);
+				withGrowingPauses(1, () -> mend(tail, base, kept, scratch));
 			}
 			return;
 		}
@@ -243,7 +264,10 @@ final class BaseKeeper {
 			// the commits are safe, so a failure from here on need not be tried again
 			// soon
 			this.nextAttempt = this.settings.afterIntervals(WAIT_INTERVALS);
-			renewIfDue(tail, base, scratch);
+			withGrowingPauses(WAIT_INTERVALS, () -> renew(tail, base, kept));
+		}
+		else {
+			this.waiting.discard();
 		}
 		this.auditedCursor = cursor;
 		// a short log is cheap to list, so the uploader soon notices a lost object
@@ -251,6 +275,21 @@ final class BaseKeeper {
 		this.nextAudit = this.settings.withinBasePeriod(
 				isOurs ? Math.min(AUDIT_INTERVALS, UPLOADER_AUDIT_INTERVALS * requests) : AUDIT_INTERVALS);
 		this.nextIdleAudit = this.settings.afterIntervals(this.awaitsSnapshot ? WAIT_INTERVALS : AUDIT_INTERVALS);
+	}
+
+	/**
+	 * An attempt may write or send all data, so each failure doubles the pause.
+	 */
+	private void withGrowingPauses(int firstIntervals, Attempt attempt) throws IOException {
+		try {
+			attempt.run();
+			this.pauseIntervals = 0;
+		}
+		catch (IOException | RuntimeException | OutOfMemoryError ex) {
+			this.pauseIntervals = Math.max(firstIntervals, Math.min(2 * this.pauseIntervals, LONGEST_PAUSE_INTERVALS));
+			this.nextAttempt = this.settings.afterIntervals(this.pauseIntervals);
+			throw ex;
+		}
 	}
 
 	private void noteHole(Catalog tail, @Nullable Item base) {
@@ -268,12 +307,13 @@ final class BaseKeeper {
 	 * A node has a snapshot and all later entries. So it can either fill a hole, or store
 	 * a base behind it.
 	 */
-	private void mend(Catalog tail, @Nullable Item base, Path scratch) throws IOException {
+	private void mend(Catalog tail, @Nullable Item base, WaitingBase.@Nullable Base kept, Path scratch)
+			throws IOException {
 		long reach = tail.reach((base != null) ? base.last() : 0);
 		LogFile snapshot = this.log.snapshot().orElse(null);
 		if (base == null && (reach > 0 || snapshot == null)) {
 			Seed.writeEmptySnapshot(scratch);
-			this.history.put(Item.of(Item.Kind.BASE, 0, 0, Micros.now()), scratch);
+			this.history.put(Item.of(Item.Kind.BASE, 0, 0, Micros.now()), verified(scratch));
 		}
 		else if (snapshot == null || snapshot.last() <= reach) {
 			logger.warn("The archive {} lacks the object with entry {}. The node sends it again.", this.history.store(),
@@ -282,26 +322,23 @@ final class BaseKeeper {
 			this.shipper.rewind(reach);
 		}
 		else {
-			boolean hasDraft = hasDraft(snapshot);
-			Path held = whole(snapshot);
-			try {
-				if (hasDraft) {
-					HistoryName.announceFormat(this.history, this.begun, this.spool, HistoryName.PARTS_FORMAT);
-				}
-				if (base != null) {
-					recordGap(reach + 1, snapshot.last(), scratch);
-				}
-				putBase(0, snapshot.last(), timeOf(held), held);
+			boolean closesHole = kept != null && !kept.item().isIncrement() && kept.item().last() > reach;
+			WaitingBase.Base next = (kept != null && closesHole) ? kept
+					: whole(snapshot, hasDraft(snapshot) ? HistoryName.PARTS_FORMAT : HistoryName.FIRST_FORMAT);
+			if (base != null) {
+				recordGap(reach + 1, next.item().last(), scratch);
 			}
-			finally {
-				this.spool.discard(held);
-			}
+			upload(next);
 		}
 	}
 
 	private void recordGap(long first, long last, Path scratch) throws IOException {
-		Files.writeString(scratch, "Some of the entries " + first + " to " + last + " are not in this archive.\n");
-		this.history.put(Item.of(Item.Kind.GAP, first, last, 0), scratch);
+		CheckedFile text = CheckedFile.create(scratch);
+		try (OutputStream out = text.output()) {
+			out.write(("Some of the entries " + first + " to " + last + " are not in this archive.\n")
+				.getBytes(StandardCharsets.US_ASCII));
+		}
+		this.history.put(Item.of(Item.Kind.GAP, first, last, 0), text);
 		if (this.gaps.add(first)) {
 			logger.warn(
 					"The archive {} has a gap from entry {} to {}, whose moments can't be restored. It gets a new base"
@@ -325,20 +362,38 @@ final class BaseKeeper {
 	}
 
 	/**
-	 * Return a temporary file with a verified snapshot and all its pages, and with its
-	 * time.
+	 * Make a snapshot with all its pages the waiting base.
 	 */
-	private Path whole(LogFile snapshot) throws IOException {
+	private WaitingBase.Base whole(LogFile snapshot, int format) throws IOException {
+		this.waiting.discard();
 		Path held = this.spool.hold(snapshot.path());
-		Path whole = null;
+		Path file = held;
 		try {
-			whole = RaftDirectory.isPaged(held) ? export(snapshot, held) : held;
-			return whole;
-		}
-		finally {
-			if (!held.equals(whole)) {
+			if (RaftDirectory.isPaged(held)) {
+				file = export(snapshot, held);
 				this.spool.discard(held);
 			}
+			return this.waiting.keep(new WaitingBase.Base(Item.of(Item.Kind.BASE, 0, snapshot.last(), timeOf(file)),
+					verified(file), format));
+		}
+		catch (IOException | RuntimeException | OutOfMemoryError ex) {
+			this.spool.discard(file);
+			throw ex;
+		}
+	}
+
+	/**
+	 * A snapshot ends with a checksum that its writer has computed in memory.
+	 */
+	private static CheckedFile verified(Path snapshot) throws IOException {
+		CheckedFile content = CheckedFile.of(snapshot);
+		try {
+			RaftDirectory.verifySnapshot(snapshot);
+			return content;
+		}
+		catch (FormatException ex) {
+			throw new IOException("The base in " + snapshot + " is damaged: " + ex.getMessage() + ". Check the disk",
+					ex);
 		}
 	}
 
@@ -363,17 +418,44 @@ final class BaseKeeper {
 		return Math.max(0, Micros.of(Files.getLastModifiedTime(snapshot).toInstant())) + TICK_MICROS;
 	}
 
-	private void putBase(long first, long last, long time, Path content) throws IOException {
-		long size = Files.size(content);
-		if (size >= LARGE) {
-			logger.info("Uploading a base of {} MB to the archive {}", size >> 20, this.history.store());
+	private void upload(WaitingBase.Base base) throws IOException {
+		if (base.format() > HistoryName.FIRST_FORMAT) {
+			HistoryName.announceFormat(this.history, this.begun, this.spool, base.format());
 		}
-		Item base = this.history.put(Item.of(Item.Kind.BASE, first, last, time), content);
-		logger.info("The archive {} has a new base at entry {}{}", this.history.store(), last,
-				base.isIncrement() ? ", with the changes since entry " + (first - 1) : "");
+		Item item = seal(base);
+		if (item.size() >= LARGE) {
+			logger.info("Uploading a base of {} MB to the archive {}", item.size() >> 20, this.history.store());
+		}
+		this.history.putSealed(item, base.content());
+		this.waiting.discard();
+		logger.info("The archive {} has a new base at entry {}{}", this.history.store(), item.last(),
+				item.isIncrement() ? ", with the changes since entry " + (item.first() - 1) : "");
 	}
 
-	private void renewIfDue(Catalog tail, Item base, Path scratch) throws IOException {
+	/**
+	 * This reads the file before each upload, so a base that has gone bad while it waited
+	 * is written anew.
+	 */
+	private Item seal(WaitingBase.Base base) throws IOException {
+		try {
+			return base.item().sealed(this.history.id(), base.content());
+		}
+		catch (IOException ex) {
+			this.waiting.discard();
+			throw ex;
+		}
+	}
+
+	private void renew(Catalog tail, Item base, WaitingBase.@Nullable Base kept) throws IOException {
+		if (kept != null) {
+			uploadAfterItsLog(kept);
+		}
+		else {
+			renewIfDue(tail, base);
+		}
+	}
+
+	private void renewIfDue(Catalog tail, Item base) throws IOException {
 		List<Item> lineage = tail.lineage(base);
 		boolean isOld = Math.abs(Micros.now() - base.latest()) >= TimeUnit.MICROSECONDS
 			.convert(this.settings.basePeriod());
@@ -398,21 +480,41 @@ final class BaseKeeper {
 			return;
 		}
 		if (!this.commits.hasNewFormat() || !IncrementWriter.canFollow(lineage) || base.equals(this.lastOfLineage)) {
-			renewWhole(snapshot);
+			uploadAfterItsLog(whole(snapshot, HistoryName.FIRST_FORMAT));
 			return;
 		}
 		if (!awaitArchived(snapshot.last())) {
 			return;
 		}
-		IncrementWriter increment = new IncrementWriter(this.history, this.spool);
-		if (increment.write(lineage, snapshot.last(), size, scratch)) {
-			HistoryName.announceFormat(this.history, this.begun, this.spool, increment.format());
-			putBase(base.last() + 1, snapshot.last(), time, scratch);
+		WaitingBase.Base increment = increment(lineage, Item.of(Item.Kind.BASE, base.last() + 1, snapshot.last(), time),
+				size);
+		if (increment != null) {
+			upload(increment);
 		}
 		else {
 			this.lastOfLineage = base;
-			this.spool.discard(scratch);
-			renewIfDue(tail, base, scratch);
+			renewIfDue(tail, base);
+		}
+	}
+
+	/**
+	 * Make an increment the waiting base, or return {@code null} if a whole one is
+	 * better.
+	 */
+	private WaitingBase.@Nullable Base increment(List<Item> lineage, Item item, long dataSize) throws IOException {
+		Path file = this.spool.temporary();
+		WaitingBase.Base written = null;
+		try {
+			IncrementWriter writer = new IncrementWriter(this.history, this.spool);
+			if (writer.write(lineage, item.last(), dataSize, file)) {
+				written = this.waiting.keep(new WaitingBase.Base(item, writer.content(), writer.format()));
+			}
+			return written;
+		}
+		finally {
+			if (written == null) {
+				this.spool.discard(file);
+			}
 		}
 	}
 
@@ -428,15 +530,9 @@ final class BaseKeeper {
 		}
 	}
 
-	private void renewWhole(LogFile snapshot) throws IOException {
-		Path held = whole(snapshot);
-		try {
-			if (awaitArchived(snapshot.last())) {
-				putBase(0, snapshot.last(), timeOf(held), held);
-			}
-		}
-		finally {
-			this.spool.discard(held);
+	private void uploadAfterItsLog(WaitingBase.Base base) throws IOException {
+		if (awaitArchived(base.item().last())) {
+			upload(base);
 		}
 	}
 
@@ -449,6 +545,13 @@ final class BaseKeeper {
 			LockSupport.parkNanos(WAIT_PAUSE_NANOS);
 		}
 		return archived() >= entry;
+	}
+
+	@FunctionalInterface
+	private interface Attempt {
+
+		void run() throws IOException;
+
 	}
 
 }

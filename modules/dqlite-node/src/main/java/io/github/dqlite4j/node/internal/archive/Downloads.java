@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ final class Downloads implements Closeable {
 	private final ExecutorService threads = Executors.newFixedThreadPool(AHEAD,
 			(task) -> Archiver.daemon("download", task));
 
-	private @Nullable Path current;
+	private @Nullable CheckedFile current;
 
 	Downloads(HistoryStore history, List<Item> items, Path parent) throws IOException {
 		this.history = history;
@@ -54,7 +55,7 @@ final class Downloads implements Closeable {
 	 * Return the file of the next item, which lasts until the next call.
 	 * @throws HistoryStore.BadItemException if that item is missing or damaged
 	 */
-	Path next() throws IOException {
+	CheckedFile next() throws IOException {
 		return next((bytes) -> {
 		});
 	}
@@ -62,17 +63,14 @@ final class Downloads implements Closeable {
 	/**
 	 * The same, and tell each second of a long download how many bytes it has.
 	 */
-	Path next(LongConsumer progress) throws IOException {
+	CheckedFile next(LongConsumer progress) throws IOException {
 		if (this.current != null) {
-			Files.deleteIfExists(this.current);
+			Files.deleteIfExists(this.current.path());
 		}
 		while (this.begun.size() < AHEAD && this.items.hasNext()) {
 			Item item = this.items.next();
 			Path file = this.directory.resolve(UUID.randomUUID().toString());
-			this.begun.add(new Download(file, this.threads.submit(() -> {
-				this.history.get(item, file);
-				return file;
-			})));
+			this.begun.add(new Download(file, this.threads.submit(() -> this.history.get(item, file))));
 		}
 		try {
 			this.current = this.begun.remove().await(progress);
@@ -104,9 +102,9 @@ final class Downloads implements Closeable {
 		Files.delete(this.directory);
 	}
 
-	private record Download(Path file, Future<Path> result) {
+	private record Download(Path file, Future<CheckedFile> result) {
 
-		Path await(LongConsumer progress) throws ExecutionException, InterruptedException {
+		CheckedFile await(LongConsumer progress) throws ExecutionException, InterruptedException {
 			while (true) {
 				try {
 					return this.result.get(1, TimeUnit.SECONDS);

@@ -1,13 +1,16 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.Seed;
@@ -19,6 +22,8 @@ import io.github.dqlite4j.node.internal.log.Seed;
  * @param id the identity of the cluster that writes it
  */
 record HistoryStore(ArchiveStore store, String id) {
+
+	private static final int DOWNLOADS = 2;
 
 	/**
 	 * Return the items that end with an entry or later, ordered by their ends.
@@ -103,26 +108,38 @@ record HistoryStore(ArchiveStore store, String id) {
 	/**
 	 * Store an item, and return it with its checksum and size.
 	 */
-	Item put(Item item, Path content) throws IOException {
+	Item put(Item item, CheckedFile content) throws IOException {
 		Item sealed = item.sealed(this.id, content);
-		this.store.put(sealed.name(this.id), content);
+		putSealed(sealed, content);
 		return sealed;
 	}
 
+	void putSealed(Item sealed, CheckedFile content) throws IOException {
+		this.store.put(sealed.name(this.id), content.path());
+	}
+
 	/**
-	 * Fetch an item, and compare its checksum.
+	 * Fetch an item, and compare its checksum. A wrong one may be the fault of the line
+	 * or of the local disk, so the object is only blamed after a second download.
+	 * @return the file, to read what was compared
 	 * @throws BadItemException if it is missing or damaged
 	 */
-	void get(Item item, Path file) throws IOException {
-		try {
-			this.store.get(item.name(this.id), file);
+	CheckedFile get(Item item, Path file) throws IOException {
+		for (int attempt = 0; attempt < DOWNLOADS; attempt++) {
+			try {
+				this.store.get(item.name(this.id), file);
+			}
+			catch (NoSuchFileException ex) {
+				throw new BadItemException(item, describe(item, "is missing"), true);
+			}
+			CRC32C crc = item.beginChecksum(this.id);
+			CheckedFile content = CheckedFile.of(file, crc::update);
+			if ((int) crc.getValue() == item.checksum()) {
+				return content;
+			}
+			Files.delete(file);
 		}
-		catch (NoSuchFileException ex) {
-			throw new BadItemException(item, describe(item, "is missing"), true);
-		}
-		if (item.sealed(this.id, file).checksum() != item.checksum()) {
-			throw bad(item, "is damaged: its checksum is wrong");
-		}
+		throw bad(item, "is damaged: its checksum is wrong");
 	}
 
 	void delete(Item item) throws IOException {

@@ -4,15 +4,17 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.log.ChangedPages;
 import io.github.dqlite4j.node.internal.log.PageChange;
 import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.raft.FormatException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -35,6 +37,8 @@ final class IncrementWriter {
 	private final Spool spool;
 
 	private int format = HistoryName.PARTS_FORMAT;
+
+	private @Nullable CheckedFile content;
 
 	IncrementWriter(HistoryStore history, Spool spool) {
 		this.history = history;
@@ -66,8 +70,8 @@ final class IncrementWriter {
 			if (!collect(lineage.get(lineage.size() - 1), logs, target, dataSize / 2, changes, file)) {
 				return false;
 			}
-			try (OutputStream stored = Files.newOutputStream(file);
-					DataOutputStream out = LogWriter.compressing(stored)) {
+			this.content = CheckedFile.create(file);
+			try (OutputStream stored = this.content.output(); DataOutputStream out = LogWriter.compressing(stored)) {
 				changes.writeTo(out);
 			}
 			this.format = changes.hasPartialPages() ? HistoryName.CHANGES_FORMAT : HistoryName.PARTS_FORMAT;
@@ -77,7 +81,14 @@ final class IncrementWriter {
 				.log("{} The archive {} gets a whole base.", ex.getMessage(), this.history.store());
 			return false;
 		}
-		return lineage.stream().skip(1).mapToLong(Item::size).sum() + Files.size(file) <= whole.size() / 2;
+		return lineage.stream().skip(1).mapToLong(Item::size).sum() + content().size() <= whole.size() / 2;
+	}
+
+	/**
+	 * Return the written increment.
+	 */
+	CheckedFile content() {
+		return Objects.requireNonNull(this.content);
 	}
 
 	/**
@@ -102,8 +113,9 @@ final class IncrementWriter {
 			if (reached.get() == target || reached.get() < before.last() || listed.first() > before.last() + 1) {
 				break;
 			}
-			Item log = fetch(listed, scratch);
-			long mark = LogReader.read(log, scratch, before.last(), (entry, pages) -> {
+			Fetched fetched = fetch(listed, scratch);
+			Item log = fetched.log();
+			long mark = LogReader.read(log, fetched.content(), before.last(), (entry, pages) -> {
 				try {
 					changes.apply(entry, pages);
 				}
@@ -127,19 +139,20 @@ final class IncrementWriter {
 	/**
 	 * Fetch a log, or the one into which it has been merged, and return that.
 	 */
-	private Item fetch(Item log, Path file) throws IOException {
+	private Fetched fetch(Item log, Path file) throws IOException {
 		if (Thread.currentThread().isInterrupted()) {
 			throw new InterruptedIOException("Writing a base was interrupted");
 		}
 		try {
-			this.history.get(log, file);
-			return log;
+			return new Fetched(log, this.history.get(log, file));
 		}
 		catch (HistoryStore.BadItemException ex) {
 			Item merged = this.history.mergedInto(ex).orElseThrow(() -> ex);
-			this.history.get(merged, file);
-			return merged;
+			return new Fetched(merged, this.history.get(merged, file));
 		}
+	}
+
+	private record Fetched(Item log, CheckedFile content) {
 	}
 
 }

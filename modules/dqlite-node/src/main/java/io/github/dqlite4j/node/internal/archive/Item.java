@@ -1,18 +1,16 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
+import io.github.dqlite4j.node.archive.internal.NameChecksum;
 import io.github.dqlite4j.node.internal.log.Entry;
 
 /**
@@ -52,14 +50,18 @@ record Item(Kind kind, long first, long last, long earliest, long latest, long m
 	/**
 	 * Return this item with the checksum and size of a content.
 	 */
-	Item sealed(String history, Path content) throws IOException {
-		CRC32C crc = new CRC32C();
-		crc.update(stem(history).getBytes(StandardCharsets.US_ASCII));
-		try (InputStream in = new CheckedInputStream(Files.newInputStream(content), crc)) {
-			long bytes = in.transferTo(OutputStream.nullOutputStream());
-			return new Item(this.kind, this.first, this.last, this.earliest, this.latest, this.mark,
-					(int) crc.getValue(), bytes);
-		}
+	Item sealed(String history, CheckedFile content) throws IOException {
+		CRC32C crc = beginChecksum(history);
+		content.copyTo(new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
+		return new Item(this.kind, this.first, this.last, this.earliest, this.latest, this.mark, (int) crc.getValue(),
+				content.size());
+	}
+
+	/**
+	 * Return a checksum that lacks only the content.
+	 */
+	CRC32C beginChecksum(String history) {
+		return NameChecksum.begin(stem(history));
 	}
 
 	String name(String history) {

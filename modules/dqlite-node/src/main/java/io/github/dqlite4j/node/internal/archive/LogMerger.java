@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.internal.archive;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.log.Spool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,7 +154,8 @@ final class LogMerger {
 		Path source = this.spool.temporary();
 		Path target = this.spool.temporary();
 		try {
-			Item stored = this.history.put(write(group, source, target), target);
+			CheckedFile content = CheckedFile.create(target);
+			Item stored = this.history.put(write(group, source, content), content);
 			this.unusable.remove(stored);
 			this.merged
 				.add(new Merged(stored, group.covered().stream().filter(stored::replaces).toList(), after(pause())));
@@ -170,16 +171,15 @@ final class LogMerger {
 	 * The marks of all logs must agree. A restore could otherwise no longer see that two
 	 * copies of a cluster have written them.
 	 */
-	private Item write(MergeGroup group, Path source, Path target) throws IOException {
+	private Item write(MergeGroup group, Path scratch, CheckedFile target) throws IOException {
 		Map<Long, List<Item>> endings = group.covered().stream().collect(Collectors.groupingBy(Item::last));
 		Item first = group.sources().get(0);
-		fetch(first, source);
+		CheckedFile source = fetch(first, scratch);
 		long markBefore = LogReader.read(first, source, first.first() - 1, (entry, pages) -> false);
-		try (OutputStream out = Files.newOutputStream(target);
-				LogWriter writer = new LogWriter(out, first.first() - 1, markBefore)) {
+		try (OutputStream out = target.output(); LogWriter writer = new LogWriter(out, first.first() - 1, markBefore)) {
 			for (Item log : group.sources()) {
 				if (!log.equals(first)) {
-					fetch(log, source);
+					source = fetch(log, scratch);
 				}
 				Item before = writer.item();
 				long mark = LogReader.read(log, source, before.last(), (entry, pages) -> {
@@ -201,11 +201,10 @@ final class LogMerger {
 		}
 	}
 
-	private void fetch(Item log, Path file) throws IOException {
+	private CheckedFile fetch(Item log, Path file) throws IOException {
 		requireNoInterrupt();
-		if (!this.recent.copy(log, file)) {
-			this.history.get(log, file);
-		}
+		CheckedFile copy = this.recent.copy(log, file);
+		return (copy != null) ? copy : this.history.get(log, file);
 	}
 
 	/**

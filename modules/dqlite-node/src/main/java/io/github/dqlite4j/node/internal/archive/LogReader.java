@@ -4,10 +4,9 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.PageChange;
 
@@ -33,8 +32,8 @@ final class LogReader implements Entry.Pages {
 	 * @param after that entry, which is in the log or just before it
 	 * @return the mark that the log has for it, or 0 if it has none
 	 */
-	static long read(Item log, Path file, long after, Entry.Visitor visitor) throws IOException {
-		try (InputStream stored = Files.newInputStream(file);
+	static long read(Item log, CheckedFile file, long after, Entry.Visitor visitor) throws IOException {
+		try (InputStream stored = file.input();
 				DataInputStream in = new DataInputStream(
 						new BufferedInputStream(new GZIPInputStream(stored, BUFFER), BUFFER))) {
 			return new LogReader(in).read(log, after, visitor);

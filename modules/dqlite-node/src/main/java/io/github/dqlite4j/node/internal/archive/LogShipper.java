@@ -2,7 +2,6 @@ package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.LocalLog;
@@ -256,8 +256,9 @@ final class LogShipper {
 	 * Upload one object, and return {@code false} if the node lacks its first entry.
 	 */
 	private boolean uploadNext(long committed, long snapshot) throws IOException {
-		Path file = this.spool.temporary();
+		Path path = this.spool.temporary();
 		try {
+			CheckedFile file = CheckedFile.create(path);
 			Item item = write(file, committed);
 			if (item.last() == this.cursor) {
 				return false;
@@ -281,13 +282,12 @@ final class LogShipper {
 			throw ex;
 		}
 		finally {
-			this.spool.discard(file);
+			this.spool.discard(path);
 		}
 	}
 
-	private Item write(Path file, long committed) throws IOException {
-		try (OutputStream out = Files.newOutputStream(file);
-				LogWriter writer = new LogWriter(out, this.cursor, this.mark)) {
+	private Item write(CheckedFile file, long committed) throws IOException {
+		try (OutputStream out = file.output(); LogWriter writer = new LogWriter(out, this.cursor, this.mark)) {
 			this.log.read(this.cursor + 1, committed, (entry, pages) -> {
 				long size = (long) entry.pages() * Entry.PAGE_SIZE;
 				if (size > OBJECT_SIZE) {

@@ -1,10 +1,13 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+
+import io.github.dqlite4j.client.internal.CheckedFile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The logs that this node has uploaded and not yet merged, as far as they fit into a
@@ -18,22 +21,27 @@ final class RecentLogs {
 
 	private final Map<Item, byte[]> contents = new ConcurrentHashMap<>();
 
-	void add(Item log, Path file) throws IOException {
+	void add(Item log, CheckedFile file) throws IOException {
 		if (this.contents.size() < MOST_LOGS
 				&& this.contents.keySet().stream().mapToLong(Item::size).sum() + log.size() <= MOST_BYTES) {
-			this.contents.put(log, Files.readAllBytes(file));
+			try (InputStream in = file.input()) {
+				this.contents.put(log, in.readAllBytes());
+			}
 		}
 	}
 
 	/**
-	 * Write a log to a file, and return {@code false} if it is not here.
+	 * Write a log to a file, or return {@code null} if it is not here.
 	 */
-	boolean copy(Item log, Path file) throws IOException {
+	@Nullable CheckedFile copy(Item log, Path file) throws IOException {
 		byte[] content = this.contents.get(log);
-		if (content != null) {
-			Files.write(file, content);
+		if (content == null) {
+			return null;
 		}
-		return content != null;
+		try (CheckedFile copy = CheckedFile.create(file)) {
+			copy.write(0, content, 0, content.length);
+			return copy;
+		}
 	}
 
 	void forget(long upTo) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.Increment;
@@ -91,13 +92,13 @@ final class Replay {
 	 */
 	private void rebuildBase() throws IOException {
 		Origin.Position source = Origin.of(this.history).restoredFrom().orElse(null);
-		Map<String, Path> databases = Map.of();
+		Map<String, CheckedFile> databases = Map.of();
 		Item base = Item.of(Item.Kind.BASE, 0, 0, 0);
 		if (source != null) {
 			Replayed first = new Replay(new HistoryStore(this.history.store(), source.history()),
 					Moment.entry(source.entry()), this.directory, this.progress)
 				.run(List.of());
-			databases = first.databases();
+			databases = first.files();
 			base = Item.of(Item.Kind.BASE, 0, Seed.INDEX, Micros.of(first.reached()));
 		}
 		else if (this.catalog.reach(0) == 0) {
@@ -108,8 +109,8 @@ final class Replay {
 			Seed.writeSnapshot(this.rebuiltBase, databases);
 		}
 		finally {
-			for (Path file : databases.values()) {
-				Files.delete(file);
+			for (CheckedFile file : databases.values()) {
+				Files.delete(file.path());
 			}
 		}
 		this.catalog = this.catalog.withBase(base);
@@ -290,7 +291,7 @@ final class Replay {
 			for (Item item : route.subList(1, route.size())) {
 				long earlier = done;
 				this.progress.report(earlier, total);
-				Path file = downloads.next((bytes) -> this.progress.report(earlier + bytes, total));
+				CheckedFile file = downloads.next((bytes) -> this.progress.report(earlier + bytes, total));
 				if (item.isIncrement()) {
 					applyIncrement(item, file, files);
 				}
@@ -305,17 +306,18 @@ final class Replay {
 	}
 
 	/**
-	 * Fetching a whole base and unpacking it each count as half of its bytes.
+	 * Fetching a whole base and unpacking it each count as half of its bytes. Unpacking
+	 * compares the checksum at its end.
 	 */
 	private void load(Item base, Downloads downloads, DatabaseFiles files, long total) throws IOException {
 		Path file = (this.rebuiltBase != null) ? this.rebuiltBase
-				: downloads.next((bytes) -> this.progress.report(bytes / 2, total));
+				: downloads.next((bytes) -> this.progress.report(bytes / 2, total)).path();
 		double content = Math.max(1, RaftDirectory.snapshotContentSize(file));
 		files.load(file,
 				(bytes) -> this.progress.report((long) (base.size() * (1 + Math.min(1, bytes / content)) / 2), total));
 	}
 
-	private void applyIncrement(Item increment, Path file, DatabaseFiles files) throws IOException {
+	private void applyIncrement(Item increment, CheckedFile file, DatabaseFiles files) throws IOException {
 		try {
 			Increment.apply(file, files);
 		}
@@ -324,7 +326,8 @@ final class Replay {
 		}
 	}
 
-	private void applyLog(Item log, Path file, Item before, long target, DatabaseFiles files) throws IOException {
+	private void applyLog(Item log, CheckedFile file, Item before, long target, DatabaseFiles files)
+			throws IOException {
 		long mark = LogReader.read(log, file, before.last(), (entry, pages) -> {
 			try {
 				files.apply(entry, pages);

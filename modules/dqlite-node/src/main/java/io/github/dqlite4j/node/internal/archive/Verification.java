@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.log.Increment;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.raft.RaftDirectory;
@@ -75,12 +76,12 @@ final class Verification {
 		}
 	}
 
-	private void decode(Item item, Path file, Item before) throws IOException {
+	private void decode(Item item, CheckedFile file, Item before) throws IOException {
 		if (item.isIncrement()) {
 			Increment.verify(file);
 		}
 		else if (item.kind() == Item.Kind.BASE) {
-			RaftDirectory.verifySnapshot(file);
+			RaftDirectory.verifySnapshot(file.path());
 		}
 		else if (item.kind() == Item.Kind.LOG) {
 			long mark = LogReader.read(item, file, before.last(), (entry, pages) -> true);

@@ -2,18 +2,19 @@ package io.github.dqlite4j.node.internal.log;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 
 /**
@@ -31,9 +32,9 @@ public final class DatabaseFiles extends EntryTarget {
 	private static final int PAGES_PER_REPORT = 1024;
 
 	/** Until they are closed, also the drafts of a snapshot. */
-	private final Map<String, Path> files = new TreeMap<>();
+	private final Map<String, CheckedFile> files = new TreeMap<>();
 
-	private final Map<String, RandomAccessFile> open = new HashMap<>();
+	private final Set<CheckedFile> open = new HashSet<>();
 
 	private final byte[] page = new byte[Entry.PAGE_SIZE];
 
@@ -89,8 +90,7 @@ public final class DatabaseFiles extends EntryTarget {
 			commitDraft(change.name());
 		}
 		for (Increment.Change change : changes) {
-			if (this.files.containsKey(change.name())
-					&& file(change.name()).length() > change.kept() * Entry.PAGE_SIZE) {
+			if (this.files.containsKey(change.name()) && file(change.name()).size() > change.kept() * Entry.PAGE_SIZE) {
 				resize(change.name(), change.kept());
 			}
 			if (change.size() >= 0) {
@@ -100,16 +100,12 @@ public final class DatabaseFiles extends EntryTarget {
 	}
 
 	void read(String name, int number, byte[] content) throws IOException {
-		RandomAccessFile file = file(name);
-		file.seek((number - 1L) * Entry.PAGE_SIZE);
-		file.readFully(content);
+		file(name).read((number - 1L) * Entry.PAGE_SIZE, content, 0, content.length);
 	}
 
 	@Override
 	void write(String name, int number, byte[] content) throws IOException {
-		RandomAccessFile file = file(name);
-		file.seek((number - 1L) * Entry.PAGE_SIZE);
-		file.write(content);
+		file(name).write((number - 1L) * Entry.PAGE_SIZE, content, 0, content.length);
 	}
 
 	@Override
@@ -138,17 +134,19 @@ public final class DatabaseFiles extends EntryTarget {
 		if (pages == 0) {
 			remove(name);
 		}
-		else if (pages * Entry.PAGE_SIZE != file(name).length()) {
-			file(name).setLength(pages * Entry.PAGE_SIZE);
+		else {
+			file(name).setSize(pages * Entry.PAGE_SIZE);
 		}
 	}
 
 	@Override
 	void copy(String source, String target) throws IOException {
 		remove(target);
-		Path file = this.files.get(source);
+		CheckedFile file = this.files.get(source);
 		if (file != null) {
-			Files.copy(file, path(target), StandardCopyOption.REPLACE_EXISTING);
+			try (OutputStream out = file(target).output()) {
+				file.copyTo(out);
+			}
 		}
 	}
 
@@ -159,7 +157,7 @@ public final class DatabaseFiles extends EntryTarget {
 
 	@Override
 	void commitDraft(String name) throws IOException {
-		Path draft = this.files.get(name + RaftDirectory.DRAFT);
+		CheckedFile draft = this.files.get(name + RaftDirectory.DRAFT);
 		if (draft != null) {
 			remove(name);
 			this.files.remove(name + RaftDirectory.DRAFT);
@@ -172,25 +170,17 @@ public final class DatabaseFiles extends EntryTarget {
 		remove(name + RaftDirectory.DRAFT);
 	}
 
-	private RandomAccessFile file(String name) throws IOException {
-		RandomAccessFile file = this.open.get(name);
+	private CheckedFile file(String name) throws IOException {
+		CheckedFile file = this.files.get(name);
 		if (file == null) {
-			if (this.open.size() == MOST_OPEN) {
-				closeFiles();
-			}
-			file = new RandomAccessFile(path(name).toFile(), "rw");
-			this.open.put(name, file);
+			file = CheckedFile.createForPages(createFile());
+			this.files.put(name, file);
 		}
+		if (this.open.size() == MOST_OPEN && !this.open.contains(file)) {
+			closeFiles();
+		}
+		this.open.add(file);
 		return file;
-	}
-
-	private Path path(String name) throws IOException {
-		Path path = this.files.get(name);
-		if (path == null) {
-			path = createFile();
-			this.files.put(name, path);
-		}
-		return path;
 	}
 
 	/**
@@ -198,16 +188,16 @@ public final class DatabaseFiles extends EntryTarget {
 	 */
 	public void remove(String name) throws IOException {
 		closeFiles();
-		Path path = this.files.remove(name);
-		if (path != null) {
-			Files.delete(path);
+		CheckedFile file = this.files.remove(name);
+		if (file != null) {
+			Files.delete(file.path());
 		}
 	}
 
 	/**
 	 * Return the file of each database, once they are closed.
 	 */
-	public Map<String, Path> byName() {
+	public Map<String, CheckedFile> byName() {
 		return new TreeMap<>(this.files);
 	}
 
@@ -223,7 +213,7 @@ public final class DatabaseFiles extends EntryTarget {
 	}
 
 	private void closeFiles() throws IOException {
-		for (RandomAccessFile file : this.open.values()) {
+		for (CheckedFile file : this.open) {
 			file.close();
 		}
 		this.open.clear();

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.node.internal.log;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -9,11 +7,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.raft.FormatException;
 
 /**
@@ -33,7 +31,7 @@ public abstract class EntryTarget implements Closeable {
 	private final Path directory;
 
 	/** The scratch file of each database with an unfinished transaction. */
-	private final Map<String, Path> parts = new HashMap<>();
+	private final Map<String, CheckedFile> parts = new HashMap<>();
 
 	private final byte[] page = new byte[Entry.PAGE_SIZE];
 
@@ -96,13 +94,13 @@ public abstract class EntryTarget implements Closeable {
 		if (entry.pages() == 0) {
 			return;
 		}
-		Path file = this.parts.get(name);
+		CheckedFile file = this.parts.get(name);
 		if (file == null) {
 			if (!part.isFirst() && !hasDraft(name)) {
 				throw new FormatException("The entry " + entry.index() + " continues a transaction of the database "
 						+ name + " whose first part is missing");
 			}
-			file = createFile();
+			file = CheckedFile.create(createFile());
 			this.parts.put(name, file);
 		}
 		append(file, entry.pages(), pages);
@@ -114,9 +112,8 @@ public abstract class EntryTarget implements Closeable {
 		}
 	}
 
-	private void append(Path file, int count, Entry.Pages pages) throws IOException {
-		try (DataOutputStream out = new DataOutputStream(
-				new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.APPEND), BUFFER))) {
+	private void append(CheckedFile file, int count, Entry.Pages pages) throws IOException {
+		try (DataOutputStream out = new DataOutputStream(file.output())) {
 			for (int i = 0; i < count; i++) {
 				out.writeInt(pages.next(this.page));
 				out.write(this.page);
@@ -124,9 +121,9 @@ public abstract class EntryTarget implements Closeable {
 		}
 	}
 
-	private void writeAll(Path file, String name, long size) throws IOException {
-		try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER))) {
-			for (long left = Files.size(file); left > 0; left -= Integer.BYTES + Entry.PAGE_SIZE) {
+	private void writeAll(CheckedFile file, String name, long size) throws IOException {
+		try (DataInputStream in = new DataInputStream(file.input())) {
+			for (long left = file.size(); left > 0; left -= Integer.BYTES + Entry.PAGE_SIZE) {
 				int number = in.readInt();
 				in.readFully(this.page);
 				if (Integer.toUnsignedLong(number) <= size) {
@@ -137,16 +134,16 @@ public abstract class EntryTarget implements Closeable {
 	}
 
 	private void dropParts(String name) throws IOException {
-		Path file = this.parts.remove(name);
+		CheckedFile file = this.parts.remove(name);
 		if (file != null) {
-			Files.delete(file);
+			Files.delete(file.path());
 		}
 	}
 
 	long unfinishedBytes() throws IOException {
 		long bytes = 0;
-		for (Path file : this.parts.values()) {
-			bytes += Files.size(file);
+		for (CheckedFile file : this.parts.values()) {
+			bytes += file.size();
 		}
 		return bytes;
 	}

@@ -5,11 +5,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+
+import io.github.dqlite4j.client.internal.CheckedFile;
 
 /**
  * Reads an incremental base, which {@link ChangedPages} writes: how each changed database
@@ -27,8 +27,8 @@ public final class Increment {
 	 * Turn the databases of the earlier base into those of this one.
 	 * @throws PageChange.MismatchException if it does not fit them
 	 */
-	public static void apply(Path file, DatabaseFiles files) throws IOException {
-		try (InputStream stored = Files.newInputStream(file); DataInputStream in = open(stored)) {
+	public static void apply(CheckedFile file, DatabaseFiles files) throws IOException {
+		try (InputStream stored = file.input(); DataInputStream in = open(stored)) {
 			List<Change> changes = readChanges(in);
 			files.derive(changes);
 			byte[] page = new byte[Entry.PAGE_SIZE];
@@ -58,8 +58,8 @@ public final class Increment {
 	 * Read all of an incremental base.
 	 * @throws IOException if it is damaged
 	 */
-	public static void verify(Path file) throws IOException {
-		try (InputStream stored = Files.newInputStream(file); DataInputStream in = open(stored)) {
+	public static void verify(CheckedFile file) throws IOException {
+		try (InputStream stored = file.input(); DataInputStream in = open(stored)) {
 			for (long left = readChanges(in).stream().mapToLong(Change::pages).sum(); left > 0; left--) {
 				if (in.readInt() == PARTIAL) {
 					PageChange.read(in);

@@ -15,10 +15,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.directory.AtomicFile;
 import io.github.dqlite4j.node.raft.Checksum;
 import io.github.dqlite4j.node.raft.RaftDirectory;
@@ -79,13 +81,18 @@ public final class Seed {
 	 */
 	public static void write(Path dataDirectory, long nodeId, String address, Map<String, Path> databases)
 			throws IOException {
-		write(dataDirectory, nodeId, address, databases, SILENT);
+		Map<String, CheckedFile> files = new LinkedHashMap<>();
+		for (Map.Entry<String, Path> each : databases.entrySet()) {
+			files.put(each.getKey(), CheckedFile.of(each.getValue()));
+		}
+		write(dataDirectory, nodeId, address, files, SILENT);
 	}
 
 	/**
-	 * The same, and tell how many bytes of the databases are written.
+	 * The same with files whose content is known, and tell how many bytes of the
+	 * databases are written.
 	 */
-	public static void write(Path dataDirectory, long nodeId, String address, Map<String, Path> databases,
+	public static void write(Path dataDirectory, long nodeId, String address, Map<String, CheckedFile> databases,
 			LongConsumer progress) throws IOException {
 		String name = "snapshot-" + TERM + "-" + INDEX + "-0";
 		Path temporary = Files.createTempFile(dataDirectory, "tmp-", "");
@@ -113,8 +120,8 @@ public final class Seed {
 	/**
 	 * Write only the snapshot with which a founder of these databases starts.
 	 */
-	public static void writeSnapshot(Path file, Map<String, Path> databases) throws IOException {
-		try (OutputStream out = Files.newOutputStream(file)) {
+	public static void writeSnapshot(Path file, Map<String, CheckedFile> databases) throws IOException {
+		try (OutputStream out = Channels.newOutputStream(CheckedFile.openPrivate(file))) {
 			new Seed(out, SILENT).writeSnapshot(databases);
 		}
 	}
@@ -165,14 +172,14 @@ public final class Seed {
 		return meta.putInt(WORD, Checksum.of(meta.array(), 2 * WORD, 2 * WORD + length)).array();
 	}
 
-	private void writeSnapshot(Map<String, Path> databases) throws IOException {
+	private void writeSnapshot(Map<String, CheckedFile> databases) throws IOException {
 		long total = 2 * WORD;
-		for (Map.Entry<String, Path> each : databases.entrySet()) {
+		for (Map.Entry<String, CheckedFile> each : databases.entrySet()) {
 			total += header(each.getKey(), 0).length + size(each.getValue());
 		}
 		begin(total, databases.size());
-		for (Map.Entry<String, Path> each : databases.entrySet()) {
-			try (DataInputStream in = new DataInputStream(Files.newInputStream(each.getValue()))) {
+		for (Map.Entry<String, CheckedFile> each : databases.entrySet()) {
+			try (DataInputStream in = new DataInputStream(each.getValue().input())) {
 				writeDatabase(each.getKey(), size(each.getValue()), in);
 			}
 		}
@@ -214,14 +221,14 @@ public final class Seed {
 		return buffer(length + 2 * WORD).put(text).putLong(length, size).array();
 	}
 
-	private static long size(Path file) throws IOException {
-		try (InputStream in = Files.newInputStream(file)) {
+	private static long size(CheckedFile file) throws IOException {
+		try (InputStream in = file.input()) {
 			ByteBuffer header = ByteBuffer.wrap(Arrays.copyOf(in.readNBytes(Entry.PAGE_SIZE), Entry.PAGE_SIZE));
 			long size = Integer.toUnsignedLong(header.getInt(EntryTarget.SIZE_OFFSET)) * Entry.PAGE_SIZE;
 			if (!header.slice(0, SQLITE_MAGIC.length).equals(ByteBuffer.wrap(SQLITE_MAGIC))
-					|| header.getShort(SQLITE_MAGIC.length) != Entry.PAGE_SIZE || size == 0
-					|| size > Files.size(file)) {
-				throw new IOException("The file " + file + " is no whole SQLite database with pages of 4096 bytes");
+					|| header.getShort(SQLITE_MAGIC.length) != Entry.PAGE_SIZE || size == 0 || size > file.size()) {
+				throw new IOException(
+						"The file " + file.path() + " is no whole SQLite database with pages of 4096 bytes");
 			}
 			return size;
 		}

@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BackupSeal;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.directory.DataDirectory;
@@ -134,7 +135,7 @@ public final class FirstData {
 			Path work = Files.createDirectory(this.directory.path().resolve(WORK));
 			Replayed replayed = (moment != null) ? replay(moment, work) : null;
 			Seed.write(this.directory.path(), founder.id(), founder.address(),
-					(replayed != null) ? replayed.databases() : unpack(work),
+					(replayed != null) ? replayed.files() : unpack(work),
 					(bytes) -> logProgress("Writing the restored data to {}: {} bytes", this.directory.path(), bytes));
 			if (this.store != null && !this.isReadOnly) {
 				recordOrigin(this.store, replayed, work);
@@ -238,21 +239,22 @@ public final class FirstData {
 		}
 	}
 
-	private Map<String, Path> unpack(Path work) throws IOException {
-		Map<String, Path> files = new LinkedHashMap<>();
+	private Map<String, CheckedFile> unpack(Path work) throws IOException {
+		Map<String, CheckedFile> files = new LinkedHashMap<>();
 		for (Map.Entry<DatabaseName, Path> backup : this.source.backups().entrySet()) {
 			Path file = backup.getValue().toAbsolutePath();
-			BackupSeal seal = verified(file);
-			files.put(backup.getKey().value(), file);
-			if (seal.sequences() != null) {
-				files.put(backup.getKey().ofSequences().value(), DatabaseBackup.sequencesOf(file));
+			BackupSeal seal = sealOf(file);
+			files.put(backup.getKey().value(), seal.verify(file));
+			CheckedFile sequences = BackupSeal.verifyPart(DatabaseBackup.sequencesOf(file), seal.sequences());
+			if (sequences != null) {
+				files.put(backup.getKey().ofSequences().value(), sequences);
 			}
-			if (seal.branches() != null) {
+			if (BackupSeal.verifyPart(DatabaseBackup.branchesOf(file), seal.branches()) != null) {
 				VersionDatabases names = new VersionDatabases(backup.getKey());
 				BranchArchive branches = BranchArchive.unpack(DatabaseBackup.branchesOf(file),
 						Files.createTempDirectory(work, "branches"));
 				branches.branches().forEach((number, branch) -> files.put(names.branch(number).value(), branch));
-				Path registry = branches.registry();
+				CheckedFile registry = branches.registry();
 				if (registry != null) {
 					files.put(names.registry().value(), registry);
 				}
@@ -265,7 +267,7 @@ public final class FirstData {
 	/**
 	 * The pages go to the engine as they are, so only a checksum can vouch for them.
 	 */
-	private static BackupSeal verified(Path file) throws IOException {
+	private static BackupSeal sealOf(Path file) throws IOException {
 		if (!Files.isRegularFile(file)) {
 			throw new IOException("There is no file " + file);
 		}
@@ -275,9 +277,6 @@ public final class FirstData {
 					"The file " + file + " is no backup with a checksum. Older backups, changed ones and other"
 							+ " SQLite files need 'dqlite restore', which checks their content");
 		}
-		seal.verify(file);
-		BackupSeal.verifyPart(DatabaseBackup.sequencesOf(file), seal.sequences());
-		BackupSeal.verifyPart(DatabaseBackup.branchesOf(file), seal.branches());
 		return seal;
 	}
 

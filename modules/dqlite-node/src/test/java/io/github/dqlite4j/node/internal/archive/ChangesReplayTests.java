@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.log.PageChange;
 import io.github.dqlite4j.node.raft.FormatException;
 import org.junit.jupiter.api.Tag;
@@ -181,7 +182,7 @@ class ChangesReplayTests {
 		assertThat(writeIncrement(earlier)).isTrue();
 		int last = this.model.last();
 		return this.model.history.put(Item.of(Item.Kind.BASE, earlier.last() + 1, last, Micros.of(time(last))),
-				this.directory.resolve("increment"));
+				CheckedFile.of(this.directory.resolve("increment")));
 	}
 
 }

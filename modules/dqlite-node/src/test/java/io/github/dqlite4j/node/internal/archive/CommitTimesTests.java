@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.Fixtures;
@@ -69,7 +70,7 @@ class CommitTimesTests {
 		Fixtures.unpack("archive-1", "archive", this.test.root);
 		HistoryStore history = this.test.history();
 		Item base = history.catalog().bases().get(1);
-		history.put(Item.of(Item.Kind.BASE, 0, base.last(), 1), this.test.file(base));
+		history.put(Item.of(Item.Kind.BASE, 0, base.last(), 1), CheckedFile.of(this.test.file(base)));
 		history.delete(base);
 		Instant inGap = history.catalog().spans().get(0).to().plusMillis(1);
 		assertThatIOException().isThrownBy(() -> this.test.replay(Moment.at(inGap))).withMessageContaining("has a gap");

@@ -30,6 +30,12 @@ final class FailingStore implements ArchiveStore {
 	/** The names whose uploads fail, as in a full store. */
 	volatile Predicate<String> refuses = (name) -> false;
 
+	volatile Hook beforePut = (name, file) -> {
+	};
+
+	volatile Hook afterGet = (name, file) -> {
+	};
+
 	private final ArchiveStore store;
 
 	FailingStore(Path directory) {
@@ -43,6 +49,7 @@ final class FailingStore implements ArchiveStore {
 		if (this.refuses.test(name)) {
 			throw new IOException("No space left on device");
 		}
+		this.beforePut.run(name, file);
 		this.store.put(name, file);
 		check();
 	}
@@ -51,6 +58,7 @@ final class FailingStore implements ArchiveStore {
 	public void get(String name, Path file) throws IOException {
 		check();
 		this.store.get(name, file);
+		this.afterGet.run(name, file);
 	}
 
 	@Override
@@ -81,6 +89,12 @@ final class FailingStore implements ArchiveStore {
 	@Override
 	public String toString() {
 		return this.store.toString();
+	}
+
+	interface Hook {
+
+		void run(String name, Path file) throws IOException;
+
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,7 +180,8 @@ class IncrementTests {
 		boolean isWritten = new IncrementWriter(this.model.history, this.model.spool)
 			.write(this.model.history.catalog().lineage(earlier), last, PAGES * 4096L, this.file);
 		return isWritten ? this.model.history
-			.put(Item.of(Item.Kind.BASE, earlier.last() + 1, last, Micros.of(time(last))), this.file) : null;
+			.put(Item.of(Item.Kind.BASE, earlier.last() + 1, last, Micros.of(time(last))), CheckedFile.of(this.file))
+				: null;
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
@@ -173,7 +174,7 @@ class LargeDataArchiveTests {
 	private List<Entry> parts(String database) throws IOException {
 		List<Entry> entries = new ArrayList<>();
 		for (Item log : this.test.history().catalog().logs()) {
-			LogReader.read(log, this.test.file(log), 0, (entry, pages) -> entries.add(entry));
+			LogReader.read(log, CheckedFile.of(this.test.file(log)), 0, (entry, pages) -> entries.add(entry));
 		}
 		return entries.stream().filter((entry) -> entry.part() != null && entry.database().equals(database)).toList();
 	}

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.internal.log.Entry;
@@ -69,7 +70,7 @@ class LogMergerTests {
 		this.spool = new Spool(directory, this.history.id(), Long.MAX_VALUE, 0);
 		HistoryName.announce(this.history, Micros.of(START), this.spool, HistoryName.FIRST_FORMAT);
 		Seed.writeEmptySnapshot(directory.resolve("base"));
-		this.history.put(Item.of(Item.Kind.BASE, 0, 0, Micros.of(START)), directory.resolve("base"));
+		this.history.put(Item.of(Item.Kind.BASE, 0, 0, Micros.of(START)), CheckedFile.of(directory.resolve("base")));
 	}
 
 	@Test
@@ -80,7 +81,7 @@ class LogMergerTests {
 		for (int hour = 0; hour < HOURS; hour++) {
 			this.store.requests.clear();
 			for (long last = hour * 3600L + 2; last <= (hour + 1) * 3600L; last += 2) {
-				this.recent.add(upload(last - 1, last, 0), this.directory.resolve("log"));
+				this.recent.add(upload(last - 1, last, 0), CheckedFile.of(this.directory.resolve("log")));
 				this.nanos += TimeUnit.SECONDS.toNanos(2);
 				merger.run(true, last);
 			}
@@ -273,7 +274,7 @@ class LogMergerTests {
 				});
 			}
 		}
-		return this.history.put(writer.item(), file);
+		return this.history.put(writer.item(), CheckedFile.of(file));
 	}
 
 	private long time(long entry) {

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.PageChange;
 import io.github.dqlite4j.node.internal.log.Spool;
@@ -200,7 +201,7 @@ final class ModelHistory {
 
 					});
 		}
-		this.history.put(writer.item(), file);
+		this.history.put(writer.item(), CheckedFile.of(file));
 		this.states.add(Map.copyOf(this.state));
 		return index;
 	}
@@ -219,7 +220,7 @@ final class ModelHistory {
 				out.write(each.getValue());
 			}
 		}
-		return this.history.put(Item.of(Item.Kind.BASE, 0, last(), Micros.of(time(last()))), file);
+		return this.history.put(Item.of(Item.Kind.BASE, 0, last(), Micros.of(time(last()))), CheckedFile.of(file));
 	}
 
 	private static byte[] words(long first, long second) {

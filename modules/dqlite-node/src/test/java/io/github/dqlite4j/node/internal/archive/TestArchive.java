@@ -13,6 +13,7 @@ import java.util.function.LongUnaryOperator;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
@@ -115,7 +116,7 @@ final class TestArchive {
 		for (Item log : history.catalog().logs()) {
 			LogWriter writer = new LogWriter(Files.newOutputStream(file), log.first() - 1, 0);
 			try (writer) {
-				LogReader.read(log, this.root.resolve(log.name(history.id())), 0, (entry, pages) -> {
+				LogReader.read(log, CheckedFile.of(this.root.resolve(log.name(history.id()))), 0, (entry, pages) -> {
 					times.add(entry.time());
 					writer.write(new Entry(entry.index(), entry.term(), entry.kind(),
 							entry.hasData() ? clock.applyAsLong(entry.time()) : 0, false, entry.database(),
@@ -124,7 +125,7 @@ final class TestArchive {
 				});
 			}
 			history.delete(log);
-			history.put(writer.item(), file);
+			history.put(writer.item(), CheckedFile.of(file));
 		}
 		return times;
 	}
@@ -132,7 +133,8 @@ final class TestArchive {
 	DqliteNode.Builder seeded(Replayed replayed) throws IOException {
 		Path data = Files.createTempDirectory(this.directory, "restored");
 		String address = FreePort.address();
-		Seed.write(data, NodeIdentity.FOUNDER, address, replayed.databases());
+		Seed.write(data, NodeIdentity.FOUNDER, address, replayed.files(), (bytes) -> {
+		});
 		new ClusterFile(data).begin(true);
 		new IdentityFile(data).write(new NodeIdentity(NodeIdentity.FOUNDER, address, false, NodeIdentity.State.MEMBER));
 		return DqliteNode.builder(data).address(address).diskReserve(0);

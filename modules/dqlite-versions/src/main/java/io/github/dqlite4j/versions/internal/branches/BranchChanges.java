@@ -121,7 +121,7 @@ public record BranchChanges(Branches branches, String branch) {
 				return change.apply(repository);
 			}
 			catch (ScratchException ex) {
-				throw new SQLException(ex.getMessage(), SqlState.DISK_FULL, ex.getCause());
+				throw ex.toSqlException();
 			}
 		});
 	}

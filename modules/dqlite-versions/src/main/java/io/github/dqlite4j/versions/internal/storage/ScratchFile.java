@@ -2,10 +2,9 @@ package io.github.dqlite4j.versions.internal.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+
+import io.github.dqlite4j.client.internal.CheckedFile;
 
 /**
  * A temporary file that hands out regions. On Unix it has no name, so it is gone after a
@@ -15,7 +14,7 @@ final class ScratchFile {
 
 	private final Path directory;
 
-	private final FileChannel channel;
+	private final CheckedFile file;
 
 	private final ScratchCodec codec = new ScratchCodec();
 
@@ -26,8 +25,7 @@ final class ScratchFile {
 
 	ScratchFile(Path directory) throws IOException {
 		this.directory = directory;
-		this.channel = FileChannel.open(Files.createTempFile(directory, "dqlite-merge-", null), StandardOpenOption.READ,
-				StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+		this.file = CheckedFile.createUnnamed(directory, "dqlite-merge-");
 	}
 
 	ScratchCodec codec() {
@@ -46,11 +44,11 @@ final class ScratchFile {
 		ByteBuffer bytes = ByteBuffer.allocate(length);
 		try {
 			// a region at the end may not have been written yet
-			int count = 0;
-			while (bytes.hasRemaining() && count >= 0) {
-				count = this.channel.read(bytes, position + bytes.position());
+			long written = Math.max(0, Math.min(length, this.file.size() - position));
+			if (written > 0) {
+				this.file.read(position, bytes.array(), 0, (int) written);
 			}
-			return bytes.clear();
+			return bytes;
 		}
 		catch (IOException ex) {
 			throw new ScratchException(this.directory, ex);
@@ -62,10 +60,7 @@ final class ScratchFile {
 	 */
 	void write(long position, ByteBuffer bytes) {
 		try {
-			bytes.clear();
-			while (bytes.hasRemaining()) {
-				this.channel.write(bytes, position + bytes.position());
-			}
+			this.file.write(position, bytes.array(), 0, bytes.capacity());
 		}
 		catch (IOException ex) {
 			throw new ScratchException(this.directory, ex);
@@ -74,7 +69,7 @@ final class ScratchFile {
 
 	void close() {
 		try {
-			this.channel.close();
+			this.file.close();
 		}
 		catch (IOException ex) {
 			// nobody needs the content, and the merge may be committed

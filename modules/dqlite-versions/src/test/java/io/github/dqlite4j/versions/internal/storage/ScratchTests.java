@@ -1,6 +1,10 @@
 package io.github.dqlite4j.versions.internal.storage;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,11 +16,14 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.versions.RowChange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link Scratch}, against the collections of the JDK.
@@ -63,6 +70,34 @@ class ScratchTests {
 			list.addAll(List.of("a", "b", "a"));
 			assertThat(list).containsExactly("a", "b", "a");
 		}
+	}
+
+	@Test
+	@EnabledOnOs(OS.LINUX)
+	void fileThatHasLostAWriteGivesNoOlderValue() throws IOException {
+		try (Scratch scratch = new Scratch(0, this.directory)) {
+			Map<String, String> map = scratch.map();
+			map.put("key", "old");
+			byte[] earlier = Files.readAllBytes(openFile());
+			map.put("key", "new");
+			Files.write(openFile(), earlier, StandardOpenOption.WRITE);
+			assertThatExceptionOfType(ScratchException.class).isThrownBy(() -> map.get("key"))
+				.withMessageContaining("Check the disk");
+		}
+	}
+
+	/**
+	 * The file has no name, so only its descriptor leads to it.
+	 */
+	private Path openFile() throws IOException {
+		try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+			for (Path each : descriptors) {
+				if (Files.isRegularFile(each) && Files.readSymbolicLink(each).startsWith(this.directory.toRealPath())) {
+					return each;
+				}
+			}
+		}
+		throw new AssertionError("No file is open in " + this.directory);
 	}
 
 	private static Map<String, Object> row(Random random) {
