@@ -119,7 +119,13 @@ final class DirectoryCheck {
 		findings.unfinished()
 			.forEach((note) -> logger.warn("In the data directory {}: {} They were cut off.", checked.directory(),
 					note));
-		if (!checked.problems().isEmpty()) {
+		if (checked.hasDamagedPages()) {
+			logger.warn(
+					"The data directory {} is damaged. {} The dqlite node starts with all other pages.{}"
+							+ " Check the disk.",
+					checked.directory(), String.join(" ", checked.problems()), repair.describe());
+		}
+		else if (!checked.problems().isEmpty()) {
 			logger.warn(
 					"The data directory {} was damaged. {} The other files have all data, and the dqlite node"
 							+ " starts with them.{} Check the disk.",

@@ -272,7 +272,7 @@ class DamagedNodeTests {
 		assertThat(status.hasDamagedPages()).isTrue();
 		assertThat(status.problems()).singleElement().asString().contains("database ledger has a damaged page");
 		try (DirectoryLog log = new DirectoryLog(this.directory); DqliteNode node = builder(this.directory).start()) {
-			assertThat(log.text()).contains(status.problems());
+			assertThat(log.text()).contains(status.problems()).doesNotContain("have all data");
 			assertThat(Sql.rows("jdbc:dqlite://" + node.address() + "/ledger", "SELECT total FROM account"))
 				.containsExactly(Integer.toString(PAYMENTS));
 		}
