@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
@@ -24,7 +26,9 @@ import io.github.dqlite4j.node.engine.NativeNode.NativeException;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.salvage.Outcome;
 import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.raft.Reading;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Recovers a cluster that has permanently lost more than half of its voters. The node
  * with the most advanced of the remaining data directories becomes the only member. The
  * others then join it with empty directories. A damaged directory counts with the part of
- * its log that can be read, so an only member can be recovered too.
+ * its log that can be read, so an only member can be recovered too. If it has damaged
+ * pages, all rows on the other pages are {@linkplain #salvage(Path) saved}.
  * <p>
  * The recovered cluster has a new identity, which names the previous one.
  * <p>
@@ -47,6 +52,8 @@ public final class ClusterRecovery implements AutoCloseable {
 
 	private final List<StoppedNode> nodes = new ArrayList<>();
 
+	private @Nullable List<Outcome> salvaged;
+
 	private boolean changed;
 
 	private ClusterRecovery() {
@@ -54,7 +61,7 @@ public final class ClusterRecovery implements AutoCloseable {
 
 	/**
 	 * Lock and read the remaining data directories. Changes nothing except the lock
-	 * files.
+	 * files, unless it finishes a recovery that was interrupted.
 	 * @param directories the remaining data directories of one cluster, at least one
 	 * @return the recovery, which must be closed
 	 * @throws NodeStartException if a node is running or its directory can't be written
@@ -70,11 +77,15 @@ public final class ClusterRecovery implements AutoCloseable {
 		try {
 			for (Path directory : directories) {
 				// read the identity first, so that other directories get no lock file
-				Path path = StoppedNode.read(directory, null, false).directory();
+				Path path = StoppedNode.read(directory, null, Reading.RECOVERY).directory();
 				recovery.locks.add(DirectoryLock.acquire(path));
-				recovery.nodes.add(StoppedNode.read(path));
+				finishReplacement(path);
+				recovery.nodes.add(StoppedNode.read(path, null, Reading.RECOVERY));
 			}
-			recovery.nodes.sort(Comparator.comparing(StoppedNode::last).thenComparing(StoppedNode::isWhole).reversed());
+			recovery.nodes.sort(Comparator.comparing(StoppedNode::last)
+				.thenComparing((node) -> !node.hasDamagedPages())
+				.thenComparing(StoppedNode::isWhole)
+				.reversed());
 			recovery.check();
 			usable = true;
 			return recovery;
@@ -83,6 +94,17 @@ public final class ClusterRecovery implements AutoCloseable {
 			if (!usable) {
 				recovery.close();
 			}
+		}
+	}
+
+	/**
+	 * Finish what a recovery that was confirmed has begun.
+	 */
+	private static void finishReplacement(Path directory) throws IOException {
+		DirectorySalvage salvage = new DirectorySalvage(directory);
+		if (salvage.isReplacing()) {
+			salvage.replace();
+			salvage.discard();
 		}
 	}
 
@@ -124,8 +146,9 @@ public final class ClusterRecovery implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether acknowledged writes may be lost. In a cluster of two, both voters
-	 * have each of them, so one sound directory is enough if the other is not ahead.
+	 * Return whether acknowledged entries of the log may be lost. In a cluster of two,
+	 * both voters have each of them, so one sound directory is enough if the other is not
+	 * ahead.
 	 * @return {@code false} if the survivor is known to have them all
 	 */
 	public boolean mayLoseData() {
@@ -173,7 +196,7 @@ public final class ClusterRecovery implements AutoCloseable {
 			throw new IOException("The node in " + survivor.directory()
 					+ " has not joined a cluster: there is nothing in" + " its log to recover.");
 		}
-		if (survivor.isAlone() && survivor.isWhole()) {
+		if (survivor.isAlone() && survivor.isWhole() && !survivor.hasDamagedPages()) {
 			throw new IOException("The node in " + survivor.directory() + " is the only member of its cluster already:"
 					+ " there is nothing to recover. Start it."
 					+ (survivor.problems().isEmpty() ? "" : " " + String.join(" ", survivor.problems())
@@ -227,7 +250,32 @@ public final class ClusterRecovery implements AutoCloseable {
 	}
 
 	/**
-	 * Overwrite the list of members in the survivor's log.
+	 * Find out what the damaged pages of the survivor cost. This writes the saved rows to
+	 * a folder in its directory, which needs room for the data and is deleted by
+	 * {@link #close()}. Nothing else is changed.
+	 * @param library the file of the engine, or {@code null} to look it up
+	 * @return the losses; none if the survivor has no damaged pages
+	 * @throws IOException if the engine can't be loaded, or the rows can't be written
+	 */
+	public Salvage salvage(@Nullable Path library) throws IOException {
+		StoppedNode survivor = survivor();
+		List<Outcome> outcomes = this.salvaged;
+		if (outcomes == null) {
+			outcomes = survivor.hasDamagedPages() ? new DirectorySalvage(survivor.directory()).prepare(
+					EngineLoader.shared().load(library, survivor.directory()), survivor,
+					this.nodes.subList(1, this.nodes.size())) : List.of();
+			this.salvaged = outcomes;
+		}
+		Map<String, List<String>> tables = new TreeMap<>();
+		outcomes.forEach((outcome) -> tables.put(outcome.database(), outcome.tables()));
+		tables.values().removeIf(List::isEmpty);
+		return new Salvage(tables, outcomes.stream().flatMap((outcome) -> outcome.losses().stream()).toList(),
+				outcomes.stream().flatMap((outcome) -> outcome.remarks().stream()).toList());
+	}
+
+	/**
+	 * Overwrite the list of members in the survivor's log. If it has damaged pages,
+	 * replace its files by the {@linkplain #salvage(Path) saved rows}.
 	 * @param library the file of the engine, or {@code null} to look it up
 	 * @throws NodeStartException if the engine can't be loaded or reports an error
 	 * @throws IOException if the directory can't be written
@@ -238,16 +286,23 @@ public final class ClusterRecovery implements AutoCloseable {
 		}
 		StoppedNode survivor = survivor();
 		Engine engine = EngineLoader.shared().load(library, survivor.directory());
+		salvage(library);
 		RecoveryMarker marker = new RecoveryMarker(Instant.now().truncatedTo(ChronoUnit.SECONDS),
 				survivor.last().index(), false);
 		marker.write(survivor.directory());
 		this.changed = true;
 		DirectoryRepair repair = new DirectoryRepair(survivor.directory());
-		repair.keepReadablePart(survivor);
-		overwriteMembers(engine, survivor.directory(), survivor.identity());
-		if (!survivor.hasAllEntries()) {
-			// until now, it has kept the node from starting with its shortened log
-			repair.setAside(RaftDirectory.PROGRESS);
+		if (survivor.hasDamagedPages()) {
+			repair.restoreIdentity(survivor);
+			new DirectorySalvage(survivor.directory()).replace();
+		}
+		else {
+			repair.keepReadablePart(survivor);
+			overwriteMembers(engine, survivor.directory(), survivor.identity());
+			if (!survivor.hasAllEntries()) {
+				// until now, it has kept the node from starting with its shortened log
+				repair.setAside(RaftDirectory.PROGRESS);
+			}
 		}
 		StoppedNode recovered = StoppedNode.read(survivor.directory(), null, false);
 		if (!recovered.isAlone()) {
@@ -281,6 +336,14 @@ public final class ClusterRecovery implements AutoCloseable {
 	@Override
 	public void close() throws IOException {
 		IOException failure = null;
+		try {
+			if (!this.locks.isEmpty() && !this.nodes.isEmpty() && survivor().hasDamagedPages()) {
+				new DirectorySalvage(survivor().directory()).discard();
+			}
+		}
+		catch (IOException ex) {
+			failure = ex;
+		}
 		for (DirectoryLock lock : this.locks) {
 			try {
 				lock.discard();
@@ -293,6 +356,18 @@ public final class ClusterRecovery implements AutoCloseable {
 		if (failure != null) {
 			throw failure;
 		}
+	}
+
+	/**
+	 * What damaged pages cost.
+	 *
+	 * @param tables the tables that have lost rows or may have, by their database;
+	 * {@code sqlite_schema} stands for definitions
+	 * @param losses a sentence for each of them
+	 * @param remarks sentences on what else to check, such as foreign keys
+	 */
+	public record Salvage(Map<String, List<String>> tables, List<String> losses, List<String> remarks) {
+
 	}
 
 }

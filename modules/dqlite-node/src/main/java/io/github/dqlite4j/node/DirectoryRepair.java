@@ -3,6 +3,7 @@ package io.github.dqlite4j.node;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -104,7 +105,23 @@ final class DirectoryRepair {
 		}
 	}
 
-	private void copyAside(String name) throws IOException {
+	/**
+	 * Put a file into the directory, and keep it where it is too.
+	 */
+	void takeOver(Path file) throws IOException {
+		Path target = this.directory.resolve(file.getFileName());
+		try {
+			Files.createLink(target, file);
+		}
+		catch (FileSystemException | UnsupportedOperationException ex) {
+			// the file system has no links
+			Files.copy(file, target);
+		}
+		sync(target);
+		sync(this.directory);
+	}
+
+	void copyAside(String name) throws IOException {
 		if (Files.exists(this.directory.resolve(name))) {
 			sync(Files.copy(this.directory.resolve(name), placeFor(name)));
 			sync(this.aside);

@@ -18,6 +18,7 @@ import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.raft.LogPosition;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;
+import io.github.dqlite4j.node.raft.Reading;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +60,15 @@ public record StoppedNode(Path directory, NodeIdentity identity, Optional<String
 	 * @param readsAllPages whether to check each page, however large the data is
 	 */
 	static StoppedNode read(Path directory, @Nullable String address, boolean readsAllPages) throws IOException {
+		return read(directory, address, readsAllPages ? Reading.FULL : Reading.QUICK);
+	}
+
+	static StoppedNode read(Path directory, @Nullable String address, Reading reading) throws IOException {
 		if (!Files.isDirectory(directory)) {
 			throw new NotDirectoryException(directory + " is not a directory");
 		}
 		Path real = directory.toRealPath();
-		RaftState state = readsAllPages ? RaftDirectory.read(real) : RaftDirectory.readQuickly(real);
+		RaftState state = RaftDirectory.read(real, reading);
 		NodeIdentity identity = null;
 		String problem = "The file " + IdentityFile.NAME + " is missing.";
 		try {

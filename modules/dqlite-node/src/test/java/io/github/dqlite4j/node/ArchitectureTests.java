@@ -43,7 +43,8 @@ class ArchitectureTests {
 	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, archive.internal",
 			"internal.log, raft raft.internal directory",
 			"internal.archive, archive archive.internal internal.log raft directory transport",
-			"internal.libraries, failure", "engine, failure internal.libraries", "tls, engine", "internal.disk, ''",
+			"internal.salvage, internal.log transport", "internal.libraries, failure",
+			"engine, failure internal.libraries", "tls, engine", "internal.disk, ''",
 			"directory, engine failure internal.disk", "transport, tls engine failure",
 			"internal.cluster, transport directory failure internal.disk",
 			"membership, transport directory raft failure internal.cluster" })

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.node.raft.RaftState.Findings;
 import io.github.dqlite4j.node.raft.RaftState.Step;
+import io.github.dqlite4j.node.raft.RaftState.Stretch;
 import io.github.dqlite4j.node.raft.Segment.Rest;
 
 /**
@@ -29,6 +30,8 @@ final class LogChain {
 
 	/** The steps for the part of the log behind a loss, in the order of the log. */
 	private final List<Step> unreachable = new ArrayList<>();
+
+	private final List<Stretch> stretches = new ArrayList<>();
 
 	private LogPosition last;
 
@@ -54,6 +57,13 @@ final class LogChain {
 	 */
 	Configuration configuration() {
 		return this.configuration;
+	}
+
+	/**
+	 * Return where the entries after the snapshot are, up to the last one.
+	 */
+	List<Stretch> stretches() {
+		return List.copyOf(this.stretches);
 	}
 
 	void follow(List<Segment> found) {
@@ -82,6 +92,10 @@ final class LogChain {
 		setAsideOlder(older, keptFrom, !newer.isEmpty() || hasEntries(open));
 		this.unreachable.forEach((step) -> this.findings.steps().add(0, step));
 		this.findings.steps().addAll(0, unclosed.steps());
+		for (Step step : unclosed.steps()) {
+			this.stretches.replaceAll((stretch) -> stretch.file().equals(step.newName())
+					? new Stretch(step.file(), stretch.first(), stretch.last()) : stretch);
+		}
 	}
 
 	/**
@@ -141,6 +155,7 @@ final class LogChain {
 		long readable = first(segment) + segment.entries() - 1;
 		if (isWhole() && readable > reached && readable <= end(segment)) {
 			this.last = new LogPosition(segment.lastTerm(), readable);
+			this.stretches.add(new Stretch(segment.name(), first(segment), readable));
 			if (!isSound(segment)) {
 				this.unreachable.add(new Step(segment.name(), segment.length(), name(first(segment), readable)));
 			}
@@ -181,6 +196,8 @@ final class LogChain {
 			return;
 		}
 		if (segment.entries() > 0) {
+			this.stretches
+				.add(new Stretch(segment.name(), this.last.index() + 1, this.last.index() + segment.entries()));
 			this.last = new LogPosition(segment.lastTerm(), this.last.index() + segment.entries());
 		}
 		if (segment.rest() == Rest.NOTHING || segment.rest() == Rest.ZEROS) {

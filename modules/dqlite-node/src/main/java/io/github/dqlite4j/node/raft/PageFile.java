@@ -12,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,11 +26,12 @@ import org.jspecify.annotations.Nullable;
  * word with the slot's checksum in its upper half, then its number, and a set bit. 0
  * stands for a page of zeros. The engine's side is in {@code page_file.h}.
  */
-final class PageFile implements Closeable {
+public final class PageFile implements Closeable {
 
-	private static final int SLOT = 4096;
+	static final int SLOT = 4096;
 
-	private static final int CHUNK_PAGES = SLOT / Long.BYTES;
+	/** The pages of which a chunk has the references. */
+	public static final int CHUNK_PAGES = SLOT / Long.BYTES;
 
 	private final Path file;
 
@@ -38,7 +40,10 @@ final class PageFile implements Closeable {
 
 	private @Nullable FileChannel channel;
 
-	PageFile(Path directory) {
+	/**
+	 * Name the file of a directory. The first read opens it.
+	 */
+	public PageFile(Path directory) {
 		this.file = directory.resolve(RaftDirectory.PAGES);
 	}
 
@@ -48,30 +53,38 @@ final class PageFile implements Closeable {
 	 * @param size its bytes
 	 * @param chunks the references to its chunks
 	 * @param readsPages whether to read the other pages too
-	 * @param damaged receives those of them that are damaged
-	 * @throws FormatException if the engine would not load it
+	 * @param damaged receives the pages that are damaged
+	 * @throws FormatException if the engine would not load it, unless that is tolerated
 	 */
-	void verify(String database, long size, DataInputStream chunks, boolean readsPages, DamagedPages damaged)
-			throws IOException {
+	void verify(String database, long size, DataInputStream chunks, boolean readsPages, Tolerance tolerance,
+			DamagedPages damaged) throws IOException {
 		for (long first = 1; first <= size / SLOT; first += CHUNK_PAGES) {
-			Check check = new Check(Long.reverseBytes(chunks.readLong()), first, readsPages);
+			Check check = new Check(Long.reverseBytes(chunks.readLong()), first, readsPages,
+					tolerance != Tolerance.ANY_SLOT);
 			BitSet places = this.checked.get(check);
 			if (places == null) {
 				places = damagedPlaces(database, check);
 				this.checked.put(check, places);
 			}
-			places.stream().forEach((place) -> damaged.add(database, check.first() + place));
+			places.stream()
+				.mapToLong((place) -> check.first() + place)
+				.filter((number) -> number <= size / SLOT)
+				.forEach((number) -> damaged.add(database, number));
 		}
 	}
 
 	private BitSet damagedPlaces(String database, Check check) throws IOException {
-		LongBuffer pages = read(check.chunk(), database, 0).asLongBuffer();
 		long end = channel().size();
 		BitSet places = new BitSet(0);
+		ByteBuffer chunk = check.isForEngine() ? read(check.chunk(), database, 0) : readIfSound(check.chunk());
+		if (chunk == null) {
+			places.set(0, CHUNK_PAGES);
+			return places;
+		}
 		for (int place = 0; place < CHUNK_PAGES; place++) {
-			long page = pages.get(place);
+			long page = chunk.getLong(place * Long.BYTES);
 			long number = check.first() + place;
-			if (number == 1 || offset(page) + SLOT > end) {
+			if (check.isForEngine() && (number == 1 || offset(page) + SLOT > end)) {
 				read(page, database, number);
 			}
 			else if (page != 0 && check.readsPages() && readIfSound(page) == null) {
@@ -86,9 +99,40 @@ final class PageFile implements Closeable {
 	 * sector costs only its page.
 	 * @return {@code null} if it is damaged
 	 */
-	@Nullable ByteBuffer readIfSound(long reference) throws IOException {
+	public @Nullable ByteBuffer readIfSound(long reference) throws IOException {
+		ByteBuffer slot = readUnchecked(reference);
+		return (reference == 0 || slot != null && matches(reference, slot.array())) ? slot : null;
+	}
+
+	/**
+	 * Read a slot in which one bit may have flipped. Other damage passes for such a bit
+	 * in one of 130,000 cases, so this is only for slots whose structure is checked too.
+	 * @return {@code null} if it has other damage
+	 */
+	public @Nullable ByteBuffer readMended(long reference) throws IOException {
+		ByteBuffer slot = readUnchecked(reference);
+		if (slot == null || reference == 0 || matches(reference, slot.array())) {
+			return slot;
+		}
+		byte[] bytes = slot.array();
+		boolean isBlank = Arrays.equals(bytes, new byte[SLOT]);
+		for (int bit = 0; !isBlank && bit < SLOT * Byte.SIZE; bit++) {
+			byte mask = (byte) (1 << bit % Byte.SIZE);
+			bytes[bit / Byte.SIZE] ^= mask;
+			if (matches(reference, bytes)) {
+				return slot;
+			}
+			bytes[bit / Byte.SIZE] ^= mask;
+		}
+		return null;
+	}
+
+	/**
+	 * Return whatever is in a slot, or {@code null} if the disk can't read it.
+	 */
+	@Nullable ByteBuffer readUnchecked(long reference) throws IOException {
 		try {
-			return read(reference, "", 0);
+			return content(reference);
 		}
 		catch (FileSystemException | ClosedChannelException ex) {
 			// the file can't be opened, or the thread was interrupted
@@ -97,6 +141,29 @@ final class PageFile implements Closeable {
 		catch (IOException ex) {
 			return null;
 		}
+	}
+
+	/**
+	 * Return the reference to a slot with a content.
+	 */
+	public static long reference(int slot, byte[] content) {
+		XxHash checksum = new XxHash();
+		checksum.update(content, 0, SLOT);
+		return (long) checksum.value() << Integer.SIZE | (long) slot << 1 | 1;
+	}
+
+	/**
+	 * Return whether a content has the checksum in a reference.
+	 */
+	public static boolean matches(long reference, byte[] content) {
+		return reference(0, content) >>> Integer.SIZE == reference >>> Integer.SIZE;
+	}
+
+	/**
+	 * Return the number of the slot in a reference.
+	 */
+	public static int slot(long reference) {
+		return (int) reference >>> 1;
 	}
 
 	/**
@@ -142,21 +209,27 @@ final class PageFile implements Closeable {
 	 * @param number the page in it, or 0 for a chunk
 	 */
 	private ByteBuffer read(long reference, String database, long number) throws IOException {
-		ByteBuffer slot = ByteBuffer.allocate(SLOT).order(ByteOrder.LITTLE_ENDIAN);
-		if (reference == 0) {
-			return slot;
+		ByteBuffer slot = content(reference);
+		if (slot == null) {
+			throw damage(database, number, "is beyond the end");
 		}
-		while (slot.hasRemaining()) {
-			if (channel().read(slot, offset(reference) + slot.position()) < 0) {
-				throw damage(database, number, "is beyond the end");
-			}
-		}
-		XxHash checksum = new XxHash();
-		checksum.update(slot.array(), 0, SLOT);
-		if (checksum.value() != (int) (reference >>> Integer.SIZE)) {
+		if (reference != 0 && !matches(reference, slot.array())) {
 			throw damage(database, number, "has a wrong checksum at byte " + offset(reference));
 		}
-		return slot.flip();
+		return slot;
+	}
+
+	/**
+	 * Return the bytes of a slot, or {@code null} if it is beyond the end.
+	 */
+	private @Nullable ByteBuffer content(long reference) throws IOException {
+		ByteBuffer slot = ByteBuffer.allocate(SLOT).order(ByteOrder.LITTLE_ENDIAN);
+		while (reference != 0 && slot.hasRemaining()) {
+			if (channel().read(slot, offset(reference) + slot.position()) < 0) {
+				return null;
+			}
+		}
+		return slot.clear();
 	}
 
 	private static FormatException damage(String database, long number, String finding) {
@@ -165,7 +238,7 @@ final class PageFile implements Closeable {
 	}
 
 	private static long offset(long reference) {
-		return (long) ((int) reference >>> 1) * SLOT;
+		return (long) slot(reference) * SLOT;
 	}
 
 	private FileChannel channel() throws IOException {
@@ -185,7 +258,23 @@ final class PageFile implements Closeable {
 		}
 	}
 
-	private record Check(long chunk, long first, boolean readsPages) {
+	/**
+	 * The damage in this file in spite of which a snapshot is used.
+	 */
+	enum Tolerance {
+
+		/** None at all. */
+		NONE,
+
+		/** Pages that the engine does not need to load the snapshot. */
+		DATA_PAGES,
+
+		/** Also first pages, chunks and a lost end, which only a recovery gets around. */
+		ANY_SLOT
+
+	}
+
+	private record Check(long chunk, long first, boolean readsPages, boolean isForEngine) {
 
 	}
 

@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.node.raft.PageFile.Tolerance;
 import io.github.dqlite4j.node.raft.RaftState.Findings;
 import io.github.dqlite4j.node.raft.RaftState.Recorded;
+import io.github.dqlite4j.node.raft.RaftState.Sources;
 import io.github.dqlite4j.node.raft.RaftState.Step;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +44,8 @@ public final class RaftDirectory {
 	 */
 	public static final String DRAFT = "-wal";
 
-	/**
-	 * With more data, the log seldom reaches back to the older snapshot. So a start could
-	 * do nothing about a damaged page that the running node can't.
-	 */
-	private static final long QUICKLY_READ = 64L << 20;
+	private static final Pattern OWN_FILE = Pattern
+		.compile("metadata[12]|open-\\d+|\\d{16}-\\d{16}|snapshot-.*|pages|tmp-.*|corrupt-.*");
 
 	private RaftDirectory() {
 	}
@@ -57,48 +57,49 @@ public final class RaftDirectory {
 	 * @throws IOException if the directory can't be read
 	 */
 	public static RaftState read(Path directory) throws IOException {
-		return read(directory, Long.MAX_VALUE);
+		return read(directory, Reading.FULL);
 	}
 
 	/**
-	 * Read a directory in a time that hardly grows with the data. Beyond 64 MB, the pages
-	 * are left to the engine, which checks each one that it reads.
+	 * Read a directory in a time that hardly grows with the data.
 	 */
 	public static RaftState readQuickly(Path directory) throws IOException {
-		return read(directory, QUICKLY_READ);
+		return read(directory, Reading.QUICK);
 	}
 
 	/**
-	 * A snapshot with damaged pages is only used if an older one and the log do not lead
-	 * as far.
+	 * Read a directory for a purpose. A snapshot with damaged pages is only used if one
+	 * with less damage and the log do not lead as far.
 	 */
-	private static RaftState read(Path directory, long mostBytes) throws IOException {
+	public static RaftState read(Path directory, Reading reading) throws IOException {
 		List<String> names = list(directory);
-		List<Segment> segments = readSegments(directory, names, LogChain.CLOSED);
-		segments.addAll(readSegments(directory, names, LogChain.OPEN));
+		List<Segment> segments = readSegments(directory, names, LogChain.CLOSED, reading);
+		segments.addAll(readSegments(directory, names, LogChain.OPEN, reading));
+		RaftState best = null;
 		try (PageFile pages = new PageFile(directory)) {
-			Findings findings = new Findings();
-			Snapshots snapshots = new Snapshots(directory, names);
-			snapshots.inspect(findings, pages, mostBytes, false);
-			RaftState sound = follow(directory, names, snapshots, segments, findings);
-			if (sound.hasAllEntries() || !snapshots.hasRejectedPages()) {
-				return sound;
+			for (Tolerance tolerance : reading.tolerances()) {
+				Findings findings = new Findings();
+				Snapshots snapshots = new Snapshots(directory, names);
+				snapshots.inspect(findings, pages, reading, tolerance);
+				RaftState state = follow(directory, reading, names, snapshots, segments, findings);
+				if (best == null || state.hasAllEntries() || state.last().index() > best.last().index()) {
+					best = state;
+				}
+				if (state.hasAllEntries() || state.snapshot().index() == snapshots.highestWritten()) {
+					break;
+				}
 			}
-			findings = new Findings();
-			snapshots = new Snapshots(directory, names);
-			snapshots.inspect(findings, pages, mostBytes, true);
-			RaftState damaged = follow(directory, names, snapshots, segments, findings);
-			return (damaged.hasAllEntries() || damaged.last().index() > sound.last().index()) ? damaged : sound;
 		}
+		return Objects.requireNonNull(best);
 	}
 
-	private static RaftState follow(Path directory, List<String> names, Snapshots snapshots, List<Segment> segments,
-			Findings findings) throws IOException {
-		Progress progress = readProgress(directory, findings);
+	private static RaftState follow(Path directory, Reading reading, List<String> names, Snapshots snapshots,
+			List<Segment> segments, Findings findings) throws IOException {
+		Progress progress = readProgress(directory, reading, findings);
 		LogChain log = new LogChain(snapshots, progress, findings);
 		log.follow(segments);
 		long logTerm = segments.stream().mapToLong(Segment::highestTerm).reduce(snapshots.position().term(), Math::max);
-		Vote vote = Vote.read(directory, progress.vote(), logTerm, findings.lostVote());
+		Vote vote = Vote.read(directory, progress.vote(), logTerm, reading, findings.lostVote());
 		if (progress.node() == 0 && log.last().index() > 0) {
 			findings.notes()
 				.add("There is no record of how far the log went, as after an earlier release or with another engine."
@@ -113,7 +114,7 @@ public final class RaftDirectory {
 		Recorded recorded = new Recorded(progress.node(), Math.max(progress.last(), highestIndex(names)),
 				Math.max(logTerm, progress.vote().term()), progress.vote().version(), progress.stopped());
 		return new RaftState(vote.term(), vote.candidate(), snapshots.position(), log.last(), log.configuration(),
-				valid(databasesOf(segments)), recorded, findings);
+				valid(databasesOf(segments)), recorded, findings, new Sources(snapshots.chosen(), log.stretches()));
 	}
 
 	/**
@@ -126,13 +127,13 @@ public final class RaftDirectory {
 		RecoveredEntry.correctTerm(directory);
 	}
 
-	private static Progress readProgress(Path directory, Findings findings) throws IOException {
+	private static Progress readProgress(Path directory, Reading reading, Findings findings) throws IOException {
 		Path file = directory.resolve(PROGRESS);
 		try {
 			return Progress.read(file);
 		}
 		catch (IOException ex) {
-			findings.flaws().add(FormatException.describe(file, ex));
+			findings.flaws().add(reading.describe(file, ex));
 			findings.steps().add(Step.setAside(PROGRESS));
 			return Progress.NONE;
 		}
@@ -152,8 +153,8 @@ public final class RaftDirectory {
 	public static Set<DatabaseName> allDatabases(Path directory) throws IOException {
 		// Entries move from open to closed segments, and from there into a snapshot. In
 		// this order none is missed, even if a file disappears before it is read.
-		List<String> databases = databasesOf(readSegments(directory, list(directory), LogChain.OPEN));
-		databases.addAll(databasesOf(readSegments(directory, list(directory), LogChain.CLOSED)));
+		List<String> databases = databasesOf(readSegments(directory, list(directory), LogChain.OPEN, Reading.FULL));
+		databases.addAll(databasesOf(readSegments(directory, list(directory), LogChain.CLOSED, Reading.FULL)));
 		Path snapshot = new Snapshots(directory, list(directory)).newestFile();
 		if (snapshot != null) {
 			databases.addAll(SnapshotReader.databases(snapshot));
@@ -241,17 +242,25 @@ public final class RaftDirectory {
 		SnapshotReader.read(file, databases);
 	}
 
-	private static List<String> list(Path directory) throws IOException {
+	/**
+	 * Return the names of the files with the log, the snapshots and the vote.
+	 */
+	public static List<String> files(Path directory) throws IOException {
+		return list(directory).stream().filter(OWN_FILE.asMatchPredicate()).toList();
+	}
+
+	static List<String> list(Path directory) throws IOException {
 		try (Stream<Path> files = Files.list(directory)) {
 			return files.map((file) -> file.getFileName().toString()).sorted().toList();
 		}
 	}
 
-	private static List<Segment> readSegments(Path directory, List<String> names, Pattern kind) throws IOException {
+	private static List<Segment> readSegments(Path directory, List<String> names, Pattern kind, Reading reading)
+			throws IOException {
 		List<Segment> segments = new ArrayList<>();
 		for (String name : names) {
 			if (kind.matcher(name).matches()) {
-				segments.add(SegmentReader.read(directory.resolve(name)));
+				segments.add(SegmentReader.read(directory.resolve(name), reading));
 			}
 		}
 		return segments;

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.protocol.DatabaseName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of the Raft files in a data directory.
@@ -22,9 +23,10 @@ import io.github.dqlite4j.protocol.DatabaseName;
  * @param databases the databases changed by the entries that are still in the log
  * @param recorded what the node has recorded about itself
  * @param findings what is wrong with the files
+ * @param sources the files that lead to the last entry
  */
 public record RaftState(long term, long vote, LogPosition snapshot, LogPosition last, Configuration configuration,
-		Set<DatabaseName> databases, Recorded recorded, Findings findings) {
+		Set<DatabaseName> databases, Recorded recorded, Findings findings, Sources sources) {
 
 	/**
 	 * Return a sentence for each damaged or missing file.
@@ -90,6 +92,27 @@ public record RaftState(long term, long vote, LogPosition snapshot, LogPosition 
 			this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
 					new ArrayList<>(), new ArrayList<>());
 		}
+
+	}
+
+	/**
+	 * The files from which the data after the last entry follows.
+	 *
+	 * @param snapshot the name of the snapshot, or {@code null} if there is none
+	 * @param log the segments with the entries after it, in order
+	 */
+	public record Sources(@Nullable String snapshot, List<Stretch> log) {
+
+	}
+
+	/**
+	 * The readable entries of a segment.
+	 *
+	 * @param file its name
+	 * @param first its first entry, which the snapshot may have too
+	 * @param last its last readable one
+	 */
+	public record Stretch(String file, long first, long last) {
 
 	}
 

@@ -99,15 +99,16 @@ final class SegmentReader {
 	/**
 	 * Read a segment.
 	 * @param file the file
+	 * @param reading decides what an error of a read means
 	 * @return its readable beginning
 	 * @throws IOException if it can't be opened or read, which says nothing about its
 	 * content
 	 */
-	static Segment read(Path file) throws IOException {
+	static Segment read(Path file, Reading reading) throws IOException {
 		String name = file.getFileName().toString();
 		try (FileChannel channel = FileChannel.open(file)) {
 			SegmentReader reader = new SegmentReader(channel);
-			Rest rest = reader.readBatches(name);
+			Rest rest = reader.readBatches(name, reading);
 			return reader.soFar(name, rest, reader.withoutLastWrite);
 		}
 		catch (NoSuchFileException ex) {
@@ -125,7 +126,7 @@ final class SegmentReader {
 		return (int) word(batch + PREAMBLE + WORD) >>> Byte.SIZE != SAME_WRITE;
 	}
 
-	private Rest readBatches(String name) throws IOException {
+	private Rest readBatches(String name, Reading reading) throws IOException {
 		try {
 			if (this.size >= WORD && word(0) == FORMAT) {
 				this.position = WORD;
@@ -139,7 +140,8 @@ final class SegmentReader {
 			}
 			return readRest();
 		}
-		catch (FormatException ex) {
+		catch (IOException ex) {
+			reading.requireDamage(ex);
 			return Rest.DAMAGED;
 		}
 	}

@@ -89,13 +89,15 @@ final class SnapshotReader {
 	/**
 	 * Read a snapshot with its tables.
 	 * @param mostBytes up to which size of the data its pages are read too
-	 * @return the damaged pages, in spite of which the engine loads it
+	 * @return the damaged pages
 	 * @throws FormatException if it has other damage
 	 */
-	static DamagedPages verify(Path file, PageFile pages, long mostBytes) throws IOException {
+	static DamagedPages verify(Path file, PageFile pages, long mostBytes, PageFile.Tolerance tolerance)
+			throws IOException {
 		boolean readsPages = contentSize(file) <= mostBytes;
 		DamagedPages damaged = new DamagedPages();
-		read(file, SKIP, (name, size, length, chunks) -> pages.verify(name, size, chunks, readsPages, damaged));
+		read(file, SKIP,
+				(name, size, length, chunks) -> pages.verify(name, size, chunks, readsPages, tolerance, damaged));
 		return damaged;
 	}
 
@@ -108,6 +110,14 @@ final class SnapshotReader {
 			read(file, databases, (name, size, length, chunks) -> databases.take(name, size, 0,
 					new DataInputStream(pages.content(name, chunks))));
 		}
+	}
+
+	/**
+	 * Pass on each database of a paged snapshot, with the references to its chunks in
+	 * place of its content.
+	 */
+	static void readChunks(Path file, RaftDirectory.Databases databases) throws IOException {
+		read(file, SKIP, databases);
 	}
 
 	private static void read(Path file, RaftDirectory.Databases ifWhole, RaftDirectory.Databases ifPaged)

@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.node.raft.PageFile.Tolerance;
 import io.github.dqlite4j.node.raft.RaftState.Findings;
 import io.github.dqlite4j.node.raft.RaftState.Step;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class Snapshots {
 
 	private long highestBegun;
 
-	private boolean hasRejectedPages;
+	private @Nullable String chosen;
 
 	Snapshots(Path directory, List<String> names) {
 		this.directory = directory;
@@ -82,10 +83,9 @@ final class Snapshots {
 
 	/**
 	 * Check all snapshots.
-	 * @param mostBytes up to which size of the data the pages of a paged one are read
-	 * @param acceptsDamagedPages whether a snapshot with such pages counts as sound
+	 * @param tolerance the damage with which a paged one counts as sound
 	 */
-	void inspect(Findings findings, PageFile pages, long mostBytes, boolean acceptsDamagedPages) throws IOException {
+	void inspect(Findings findings, PageFile pages, Reading reading, Tolerance tolerance) throws IOException {
 		for (Name name : newestFirst()) {
 			String meta = name.data() + META;
 			this.highestBegun = Math.max(this.highestBegun, name.position().index());
@@ -102,18 +102,19 @@ final class Snapshots {
 			try {
 				rememberMembers(SnapshotReader.configuration(file));
 				file = this.directory.resolve(name.data());
-				List<String> damage = SnapshotReader.verify(file, pages, mostBytes).describe(name.data());
-				if (!damage.isEmpty() && !acceptsDamagedPages) {
-					this.hasRejectedPages |= this.position.index() == 0;
+				List<String> damage = SnapshotReader.verify(file, pages, reading.mostBytes(), tolerance)
+					.describe(name.data());
+				if (!damage.isEmpty() && tolerance == Tolerance.NONE) {
 					reject(name, String.join(" ", damage), findings);
 				}
 				else if (this.position.index() == 0) {
 					this.position = name.position();
+					this.chosen = name.data();
 					findings.damagedPages().addAll(damage);
 				}
 			}
 			catch (IOException ex) {
-				reject(name, FormatException.describe(file, ex), findings);
+				reject(name, reading.describe(file, ex), findings);
 			}
 		}
 	}
@@ -132,10 +133,21 @@ final class Snapshots {
 	}
 
 	/**
-	 * Return whether a newer snapshot than the sound one has only damaged pages.
+	 * Return the name of the newest sound snapshot.
 	 */
-	boolean hasRejectedPages() {
-		return this.hasRejectedPages;
+	@Nullable String chosen() {
+		return this.chosen;
+	}
+
+	/**
+	 * Return the newest file of a snapshot before an entry, without reading it.
+	 */
+	@Nullable Path before(long index) {
+		return newestFirst().stream()
+			.filter((name) -> name.position().index() < index && this.names.contains(name.data()))
+			.map((name) -> this.directory.resolve(name.data()))
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**

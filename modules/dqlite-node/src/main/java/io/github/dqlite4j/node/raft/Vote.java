@@ -28,12 +28,14 @@ record Vote(long version, long term, long candidate) {
 	 * @param directory the data directory
 	 * @param recorded the last recorded vote, which may be an older one
 	 * @param logTerm the highest term in the log
+	 * @param reading decides what an error of a read means
 	 * @param problems receives a sentence if term and vote can't be trusted
 	 * @return the newer vote
 	 */
-	static Vote read(Path directory, Vote recorded, long logTerm, List<String> problems) throws IOException {
-		Vote first = read(directory.resolve("metadata1"), problems);
-		Vote second = read(directory.resolve("metadata2"), problems);
+	static Vote read(Path directory, Vote recorded, long logTerm, Reading reading, List<String> problems)
+			throws IOException {
+		Vote first = read(directory.resolve("metadata1"), reading, problems);
+		Vote second = read(directory.resolve("metadata2"), reading, problems);
 		Vote newer = (first.version > second.version) ? first : second;
 		Vote older = (first.version > second.version) ? second : first;
 		if (!problems.isEmpty()) {
@@ -62,7 +64,7 @@ record Vote(long version, long term, long candidate) {
 				|| this.term == other.term && (other.candidate == 0 || other.candidate == this.candidate));
 	}
 
-	private static Vote read(Path file, List<String> problems) throws IOException {
+	private static Vote read(Path file, Reading reading, List<String> problems) throws IOException {
 		try {
 			// the engine takes a short file for one whose creation was interrupted
 			if (Files.notExists(file) || Files.size(file) < SIZE) {
@@ -77,7 +79,7 @@ record Vote(long version, long term, long candidate) {
 			return vote;
 		}
 		catch (IOException ex) {
-			problems.add(FormatException.describe(file, ex));
+			problems.add(reading.describe(file, ex));
 			return NONE;
 		}
 	}

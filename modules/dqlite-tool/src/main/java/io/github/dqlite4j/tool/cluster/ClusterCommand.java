@@ -71,7 +71,7 @@ public final class ClusterCommand implements Callable<Integer> {
 			}
 			formats.put(member, Optional.ofNullable(LogFormat.of(state, report)));
 			if (report != null && isDamaged(report.data())) {
-				warnings.add("The node " + member.address() + " has lost a page. Its log names the way back.");
+				warnings.add("The node " + member.address() + " can't read all its pages. Its log says what to do.");
 			}
 			Map<String, @Nullable Object> row = new LinkedHashMap<>();
 			row.put("id", Members.id(member));

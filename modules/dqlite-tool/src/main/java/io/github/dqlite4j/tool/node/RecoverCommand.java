@@ -10,10 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.node.ClusterRecovery;
+import io.github.dqlite4j.node.ClusterRecovery.Salvage;
 import io.github.dqlite4j.node.StoppedNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "recover", description = {
 		"Create a new cluster from the remaining data when more than half of the voters are permanently lost"
-				+ " or damaged, or when the addresses of all nodes change. Of a damaged log, the part that can be read is kept.",
+				+ " or damaged, or when the addresses of all nodes change. Of a damaged log, the part that can be read is kept."
+				+ " If pages are damaged, all other rows are saved, and the tables that have lost rows are named.",
 		"Stop all nodes first and copy all remaining data directories to one machine. The node with the most recent"
 				+ " data becomes the only member of the cluster. The other nodes then join it with empty directories. Run the"
 				+ " command only once." })
@@ -63,13 +66,14 @@ public final class RecoverCommand implements Callable<Integer> {
 		}
 		try (ClusterRecovery recovery = ClusterRecovery.of(List.copyOf(found))) {
 			announce(recovery);
+			Salvage salvage = salvage(recovery);
 			if (!this.dryRun) {
 				confirm();
 				recovery.run(this.library);
 				whatNow(recovery);
 			}
 			if (this.output.isJson()) {
-				this.output.row(describe(recovery));
+				this.output.row(describe(recovery, salvage));
 			}
 			return ExitStatus.OK;
 		}
@@ -86,7 +90,10 @@ public final class RecoverCommand implements Callable<Integer> {
 		this.output.say("The most recent data is in " + survivor.directory()
 				+ ". This node becomes the only member of the cluster.");
 		List<NodeInfo> missing = recovery.missingVoters();
-		if (recovery.hasQuorum()) {
+		if (survivor.hasDamagedPages() && !recovery.mayLoseData()) {
+			this.output.say("Its log has all acknowledged transactions.");
+		}
+		else if (recovery.hasQuorum()) {
 			this.output
 				.say("The data directories of more than half of the voters are here, so no acknowledged data is lost."
 						+ (canStart(recovery)
@@ -102,6 +109,26 @@ public final class RecoverCommand implements Callable<Integer> {
 		if (!others(recovery).isEmpty()) {
 			this.output.say("Never start the other nodes again with their current data.");
 		}
+	}
+
+	private Salvage salvage(ClusterRecovery recovery) throws IOException {
+		StoppedNode survivor = recovery.survivor();
+		if (!survivor.hasDamagedPages()) {
+			return recovery.salvage(this.library);
+		}
+		this.output.say("");
+		this.output.say("Saving the rows around the damaged pages, to find out what is lost...");
+		Salvage salvage = recovery.salvage(this.library);
+		if (salvage.losses().isEmpty()) {
+			this.output.say("The damaged pages cost no row.");
+		}
+		salvage.losses().forEach((loss) -> this.output.say("DATA LOSS: " + loss));
+		salvage.remarks().forEach(this.output::say);
+		if (!salvage.losses().isEmpty()) {
+			this.output.say("The archive, a backup or another member may still have what is lost.");
+		}
+		this.output.say("The damaged files are kept in " + survivor.directory().resolve("set-aside") + ".");
+		return salvage;
 	}
 
 	/**
@@ -190,7 +217,7 @@ public final class RecoverCommand implements Callable<Integer> {
 		return members.stream().map(NodeInfo::address).collect(Collectors.joining(", "));
 	}
 
-	private Map<String, Object> describe(ClusterRecovery recovery) {
+	private Map<String, Object> describe(ClusterRecovery recovery, Salvage salvage) {
 		Map<String, Object> row = new LinkedHashMap<>();
 		StoppedNode survivor = recovery.survivor();
 		row.put("recovered", !this.dryRun);
@@ -199,6 +226,16 @@ public final class RecoverCommand implements Callable<Integer> {
 		row.put("last_term", survivor.last().term());
 		row.put("last_index", survivor.last().index());
 		row.put("lost_entries", recovery.mayLoseData() ? recovery.lastWritten() - survivor.last().index() : 0);
+		row.put("tables_with_lost_rows",
+				salvage.tables()
+					.entrySet()
+					.stream()
+					.flatMap((database) -> database.getValue()
+						.stream()
+						.map((table) -> new TreeMap<>(Map.of("database", database.getKey(), "table", table))))
+					.toList());
+		row.put("losses", salvage.losses());
+		row.put("remarks", salvage.remarks());
 		row.put("problems", recovery.nodes().stream().flatMap((node) -> node.problems().stream()).toList());
 		row.put("quorum_of_directories", recovery.hasQuorum());
 		row.put("missing_voters", recovery.missingVoters().stream().map(NodeInfo::address).toList());

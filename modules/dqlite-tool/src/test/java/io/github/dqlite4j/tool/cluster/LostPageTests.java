@@ -16,22 +16,35 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * With 70 MB of data, a start does not read all pages, so a damaged node runs.
+ * Tests for a single node with a page that no other file has.
  */
 @Tag("slow")
 class LostPageTests {
 
 	@Test
-	void clusterNamesTheNode(@TempDir Path directory) throws Exception {
+	void clusterNamesTheNodeAndRecoverSavesTheOtherRows(@TempDir Path directory) throws Exception {
 		try (NodeProcess server = Servers.start(directory.resolve("node"), "--memory", "32MB")) {
 			try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + server.address() + "/app")) {
 				Sheets.create(connection, 70);
 			}
-			assertThat(warningsOf(server)).doesNotContain("lost a page");
+			assertThat(warningsOf(server)).doesNotContain("can't read");
 			server.stop();
 			assertThat(Sheets.damage(server.directory(), 5000)).isPositive();
 			server.restart();
-			Awaiting.until("the tool warns", () -> warningsOf(server).contains(server.address() + " has lost a page"));
+			Awaiting.until("the tool warns",
+					() -> warningsOf(server).contains(server.address() + " can't read all its pages"));
+			server.stop();
+			String data = server.directory().toString();
+			assertThat(Tool.run("recover", data, "--dry-run").ok().out())
+				.contains("DATA LOSS: The table sheet of the database app has lost rows. Rows that are saved: 17919.");
+			assertThat(Tool.run("recover", data, "--yes", "--json").ok().json().get("tables_with_lost_rows"))
+				.singleElement()
+				.hasToString("{\"database\":\"app\",\"table\":\"sheet\"}");
+			server.restart();
+			try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + server.address() + "/app")) {
+				assertThat(Sheets.read(connection, "true")).hasSize(17919).doesNotContain("5000|0");
+			}
+			assertThat(warningsOf(server)).isEmpty();
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.node.internal.log;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import java.util.function.LongConsumer;
 import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.directory.AtomicFile;
 import io.github.dqlite4j.node.raft.Checksum;
+import io.github.dqlite4j.node.raft.LogPosition;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.internal.XxHash;
 
@@ -36,6 +38,8 @@ public final class Seed {
 	private static final int WORD = 8;
 
 	private static final int FORMAT = 1;
+
+	private static final int PAGED = 2;
 
 	private static final int TERM = 1;
 
@@ -108,6 +112,26 @@ public final class Seed {
 		// the first write of a term, without a vote
 		AtomicFile.write(dataDirectory.resolve("metadata1"),
 				buffer(4 * WORD).putLong(FORMAT).putLong(1).putLong(TERM).array());
+	}
+
+	/**
+	 * Write the files that a {@link PagedSeed} needs beside its file of pages.
+	 * @param tables the name, the sizes and the chunks of each database
+	 */
+	static void writePaged(Path dataDirectory, long nodeId, String address, LogPosition position, int databases,
+			byte[] tables) throws IOException {
+		ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+		Seed seed = new Seed(snapshot, SILENT);
+		seed.begin(2 * WORD + tables.length, PAGED, databases);
+		for (int at = 0; at < tables.length; at += BLOCK) {
+			seed.writeBlock(Arrays.copyOfRange(tables, at, Math.min(at + BLOCK, tables.length)));
+		}
+		seed.end();
+		String name = "snapshot-" + position.term() + "-" + position.index() + "-0";
+		AtomicFile.write(dataDirectory.resolve(name + ".meta"), members(nodeId, address));
+		AtomicFile.write(dataDirectory.resolve(name), snapshot.toByteArray());
+		AtomicFile.write(dataDirectory.resolve("metadata1"),
+				buffer(4 * WORD).putLong(FORMAT).putLong(1).putLong(position.term()).array());
 	}
 
 	/**
@@ -187,13 +211,17 @@ public final class Seed {
 	}
 
 	private void begin(long total, int databases) throws IOException {
+		begin(total, FORMAT, databases);
+	}
+
+	private void begin(long total, int format, int databases) throws IOException {
 		byte[] descriptor = buffer(LZ4_FLAGS.length + WORD).put(LZ4_FLAGS).putLong(total).array();
 		XxHash hash = new XxHash();
 		hash.update(descriptor, 0, descriptor.length);
 		writeInt(LZ4_MAGIC);
 		this.out.write(descriptor);
 		this.out.write(hash.value() >> Byte.SIZE);
-		writeBlock(buffer(2 * WORD).putLong(FORMAT).putLong(databases).array());
+		writeBlock(buffer(2 * WORD).putLong(format).putLong(databases).array());
 	}
 
 	private void end() throws IOException {
