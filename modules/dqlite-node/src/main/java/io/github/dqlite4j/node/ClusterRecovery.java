@@ -28,7 +28,6 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.salvage.Outcome;
 import io.github.dqlite4j.node.raft.RaftDirectory;
-import io.github.dqlite4j.node.raft.Reading;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
@@ -77,10 +76,10 @@ public final class ClusterRecovery implements AutoCloseable {
 		try {
 			for (Path directory : directories) {
 				// read the identity first, so that other directories get no lock file
-				Path path = StoppedNode.read(directory, null, Reading.RECOVERY).directory();
+				Path path = StoppedNode.readForRecovery(directory).directory();
 				recovery.locks.add(DirectoryLock.acquire(path));
 				finishReplacement(path);
-				recovery.nodes.add(StoppedNode.read(path, null, Reading.RECOVERY));
+				recovery.nodes.add(StoppedNode.readForRecovery(path));
 			}
 			recovery.nodes.sort(Comparator.comparing(StoppedNode::last)
 				.thenComparing((node) -> !node.hasDamagedPages())

@@ -18,7 +18,6 @@ import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.node.directory.DiskSpace;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
-import io.github.dqlite4j.node.engine.BadPages;
 import io.github.dqlite4j.node.engine.Engine;
 import io.github.dqlite4j.node.engine.EngineLoader;
 import io.github.dqlite4j.node.engine.NativeNode;
@@ -44,7 +43,7 @@ import io.github.dqlite4j.node.membership.MemberCheck;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
 import io.github.dqlite4j.node.membership.RoleKeeper;
-import io.github.dqlite4j.node.raft.Surplus;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
@@ -134,7 +133,7 @@ final class NodeStartup {
 			FirstData.discardUnfinished(directory);
 			DirectoryCheck check = DirectoryCheck.of(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks,
-					() -> Surplus.of(directory.path()));
+					() -> RaftDirectory.surplus(directory.path()));
 			Rejoin rejoin = check.repair();
 			if (rejoin == null && !engine.hasPageFile()) {
 				leavePageFile(directory.path());
@@ -399,7 +398,7 @@ final class NodeStartup {
 					identity.address(), this.directory.path(),
 					(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
 			NodeService service = new NodeService(identity, node, new FileWatch(this.directory.path(), node),
-					new PageMender(identity.id(), own, new BadPages(this.engine, node), transport), transport, agent,
+					new PageMender(identity.id(), own, node, transport), transport, agent,
 					membership, new Handover(identity, own, transport), indexes, statistics,
 					startArchiver(own, membership, node));
 			serves = true;

@@ -10,8 +10,8 @@ import java.util.concurrent.locks.LockSupport;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.engine.BadPages;
-import io.github.dqlite4j.node.engine.BadPages.Page;
+import io.github.dqlite4j.node.engine.NativeNode;
+import io.github.dqlite4j.node.engine.NativeNode.BadPage;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
 import io.github.dqlite4j.node.transport.NodeSession;
@@ -47,7 +47,7 @@ final class PageMender implements AutoCloseable {
 
 	private final NodeEndpoint own;
 
-	private final BadPages pages;
+	private final NativeNode node;
 
 	private final Transport transport;
 
@@ -55,7 +55,7 @@ final class PageMender implements AutoCloseable {
 
 	private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
-	private List<Page> wanted = List.of();
+	private List<BadPage> wanted = List.of();
 
 	private long wantedSince;
 
@@ -65,13 +65,13 @@ final class PageMender implements AutoCloseable {
 	 * Create the mender of a running node.
 	 * @param id its id
 	 * @param own where it answers
-	 * @param pages its bad pages
+	 * @param node the node
 	 * @param transport how the others are reached
 	 */
-	PageMender(long id, NodeEndpoint own, BadPages pages, Transport transport) {
+	PageMender(long id, NodeEndpoint own, NativeNode node, Transport transport) {
 		this.id = id;
 		this.own = own;
-		this.pages = pages;
+		this.node = node;
 		this.transport = transport;
 	}
 
@@ -79,7 +79,7 @@ final class PageMender implements AutoCloseable {
 	 * Begin to ask if pages are bad. This is to be called often, by one thread.
 	 */
 	void look() {
-		List<Page> bad = this.pages.list();
+		List<BadPage> bad = this.node.badPages();
 		if (!bad.isEmpty() && !bad.equals(this.wanted)) {
 			this.wanted = bad;
 			this.wantedSince = System.nanoTime();
@@ -115,22 +115,22 @@ final class PageMender implements AutoCloseable {
 		}).start();
 	}
 
-	private void fetch(List<Page> bad, NodeInfo member) throws IOException {
+	private void fetch(List<BadPage> bad, NodeInfo member) throws IOException {
 		NodeEndpoint endpoint = this.transport.endpointOf(NodeAddress.parse(member.address()));
 		try (NodeSession session = new NodeSession(endpoint, TIMEOUT)) {
-			for (Page page : bad) {
+			for (BadPage page : bad) {
 				fetch(page, session);
 			}
 		}
 	}
 
-	private void fetch(Page page, NodeSession session) throws IOException {
+	private void fetch(BadPage page, NodeSession session) throws IOException {
 		Deadline patience = Deadline.within(TIMEOUT);
 		while (true) {
 			try {
 				RowBatch answer = session.ask(Request.page(page.database(), page.number()), RowBatch.class);
 				if (answer.next()) {
-					this.pages.offer(page, answer.getLong(0), answer.getBytes(1));
+					this.node.offer(page, answer.getLong(0), answer.getBytes(1));
 				}
 				return;
 			}

@@ -18,7 +18,6 @@ import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.raft.LogPosition;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;
-import io.github.dqlite4j.node.raft.Reading;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
@@ -60,15 +59,22 @@ public record StoppedNode(Path directory, NodeIdentity identity, Optional<String
 	 * @param readsAllPages whether to check each page, however large the data is
 	 */
 	static StoppedNode read(Path directory, @Nullable String address, boolean readsAllPages) throws IOException {
-		return read(directory, address, readsAllPages ? Reading.FULL : Reading.QUICK);
+		return read(directory, address, readsAllPages ? RaftDirectory::read : RaftDirectory::readQuickly);
 	}
 
-	static StoppedNode read(Path directory, @Nullable String address, Reading reading) throws IOException {
+	/**
+	 * Read a data directory to save what can be saved.
+	 */
+	static StoppedNode readForRecovery(Path directory) throws IOException {
+		return read(directory, null, RaftDirectory::readForRecovery);
+	}
+
+	private static StoppedNode read(Path directory, @Nullable String address, Reader reader) throws IOException {
 		if (!Files.isDirectory(directory)) {
 			throw new NotDirectoryException(directory + " is not a directory");
 		}
 		Path real = directory.toRealPath();
-		RaftState state = RaftDirectory.read(real, reading);
+		RaftState state = reader.read(real);
 		NodeIdentity identity = null;
 		String problem = "The file " + IdentityFile.NAME + " is missing.";
 		try {
@@ -192,6 +198,13 @@ public record StoppedNode(Path directory, NodeIdentity identity, Optional<String
 	 */
 	boolean isAlone() {
 		return members().size() == 1 && members().get(0).id() == id();
+	}
+
+	@FunctionalInterface
+	private interface Reader {
+
+		RaftState read(Path directory) throws IOException;
+
 	}
 
 }

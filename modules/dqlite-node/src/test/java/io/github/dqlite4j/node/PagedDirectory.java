@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.node.ClusterRecovery.Salvage;
-import io.github.dqlite4j.node.raft.PageFile;
 import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.raft.internal.Slots;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 
@@ -138,7 +138,7 @@ final class PagedDirectory {
 		return IntStream.iterate(0, (at) -> at < this.slots.length, (at) -> at + PAGE).filter((at) -> {
 			long reference = words.getLong(at + (number - 1) % 512 * Long.BYTES);
 			return places.stream()
-				.anyMatch((place) -> reference == PageFile.reference(place / PAGE, this.pages.get(number - 1).array()));
+				.anyMatch((place) -> reference == Slots.reference(place / PAGE, this.pages.get(number - 1).array()));
 		}).boxed().toList();
 	}
 

@@ -383,6 +383,22 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Return the pages that the node wants from other members.
+	 * @return none while it looks at the last offers, or if it is closed
+	 */
+	public List<BadPage> badPages() {
+		return new BadPages(this.engine, this).list();
+	}
+
+	/**
+	 * Give the node a page of another member. It only takes what has the right checksum.
+	 * @param applied the last entry that this member has applied
+	 */
+	public void offer(BadPage page, long applied, byte[] content) {
+		new BadPages(this.engine, this).offer(page, applied, content);
+	}
+
+	/**
 	 * Set what the status of the node says about its archive.
 	 */
 	public void setArchiveState(ArchiveState state) {
@@ -624,6 +640,15 @@ public final class NativeNode implements AutoCloseable {
 		 */
 		boolean convert(long id, boolean encrypts, ByteBuffer bytes);
 
+	}
+
+	/**
+	 * A page that the node can't read from its disk.
+	 *
+	 * @param database the name of its database
+	 * @param number its number, from 1
+	 */
+	public record BadPage(String database, int number) {
 	}
 
 	/**

@@ -68,10 +68,17 @@ public final class RaftDirectory {
 	}
 
 	/**
-	 * Read a directory for a purpose. A snapshot with damaged pages is only used if one
-	 * with less damage and the log do not lead as far.
+	 * Read a directory to save what can be saved, whatever the damage to its pages.
 	 */
-	public static RaftState read(Path directory, Reading reading) throws IOException {
+	public static RaftState readForRecovery(Path directory) throws IOException {
+		return read(directory, Reading.RECOVERY);
+	}
+
+	/**
+	 * A snapshot with damaged pages is only used if one with less damage and the log do
+	 * not lead as far.
+	 */
+	private static RaftState read(Path directory, Reading reading) throws IOException {
 		List<String> names = list(directory);
 		List<Segment> segments = readSegments(directory, names, LogChain.CLOSED, reading);
 		segments.addAll(readSegments(directory, names, LogChain.OPEN, reading));
@@ -243,13 +250,35 @@ public final class RaftDirectory {
 	}
 
 	/**
+	 * Pass on each database and draft of a paged snapshot, with the references to its
+	 * chunks in place of its content.
+	 */
+	public static void readChunks(Path file, Databases databases) throws IOException {
+		SnapshotReader.readChunks(file, databases);
+	}
+
+	/**
+	 * Return the newest file of a snapshot before an entry, without reading it.
+	 */
+	public static @Nullable Path snapshotBefore(Path directory, long index) throws IOException {
+		return new Snapshots(directory, list(directory)).before(index);
+	}
+
+	/**
+	 * Estimate the disk space of a stopped node that only its engine can free.
+	 */
+	public static long surplus(Path directory) {
+		return Surplus.of(directory);
+	}
+
+	/**
 	 * Return the names of the files with the log, the snapshots and the vote.
 	 */
 	public static List<String> files(Path directory) throws IOException {
 		return list(directory).stream().filter(OWN_FILE.asMatchPredicate()).toList();
 	}
 
-	static List<String> list(Path directory) throws IOException {
+	private static List<String> list(Path directory) throws IOException {
 		try (Stream<Path> files = Files.list(directory)) {
 			return files.map((file) -> file.getFileName().toString()).sorted().toList();
 		}

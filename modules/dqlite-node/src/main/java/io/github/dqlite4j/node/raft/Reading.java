@@ -12,7 +12,7 @@ import io.github.dqlite4j.node.raft.PageFile.Tolerance;
 /**
  * The purpose for which a directory is read.
  */
-public enum Reading {
+enum Reading {
 
 	/**
 	 * For a start. Beyond 64 MB, the pages are left to the engine, which checks each one

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Estimates the disk space of a stopped node that only its engine can free: a long log,
  * and the draft of a large transaction.
  */
-public final class Surplus {
+final class Surplus {
 
 	private static final Pattern CLOSED_SEGMENT = Pattern.compile("\\d+-\\d+");
 
@@ -24,7 +24,7 @@ public final class Surplus {
 	/**
 	 * Return the bytes in a data directory, or 0 if its files can't be read.
 	 */
-	public static long of(Path directory) {
+	static long of(Path directory) {
 		try (Stream<Path> files = Files.list(directory)) {
 			List<String> names = files.map((file) -> file.getFileName().toString()).toList();
 			long log = names.stream()

@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.node.raft.DamagedSnapshot;
 import io.github.dqlite4j.node.raft.LogPosition;
-import io.github.dqlite4j.node.raft.PageFile;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;
 import io.github.dqlite4j.node.raft.RaftState.Stretch;
+import io.github.dqlite4j.node.raft.internal.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +33,11 @@ public final class DamagedDatabases extends EntryTarget {
 
 	private final RaftState state;
 
-	private final PageFile stored;
+	private final Slots stored;
 
 	private final SlotWriter scratchWriter;
 
-	private final PageFile scratch;
+	private final Slots scratch;
 
 	private final Map<String, Database> databases = new TreeMap<>();
 
@@ -52,9 +51,9 @@ public final class DamagedDatabases extends EntryTarget {
 		super(scratch);
 		this.directory = directory;
 		this.state = state;
-		this.stored = new PageFile(directory);
+		this.stored = new Slots(directory.resolve(RaftDirectory.PAGES));
 		this.scratchWriter = new SlotWriter(scratch);
-		this.scratch = new PageFile(scratch);
+		this.scratch = new Slots(scratch.resolve(RaftDirectory.PAGES));
 	}
 
 	/**
@@ -122,7 +121,7 @@ public final class DamagedDatabases extends EntryTarget {
 		Database database = database(name);
 		database.put(number,
 				database.unshared.get(number)
-						? this.scratchWriter.write(PageFile.slot(database.references[number]), content)
+						? this.scratchWriter.write(Slots.slot(database.references[number]), content)
 						: this.scratchWriter.append(content));
 		database.inScratch.set(number);
 		database.unshared.set(number);
@@ -323,7 +322,7 @@ public final class DamagedDatabases extends EntryTarget {
 			for (DamagedDatabases member : this.members) {
 				Database theirs = member.databases.get(database);
 				byte[] content = (theirs != null && reference != 0) ? theirs.read(number) : null;
-				if (content != null && PageFile.matches(reference, content)) {
+				if (content != null && Slots.matches(reference, content)) {
 					write(database, number, content);
 				}
 			}

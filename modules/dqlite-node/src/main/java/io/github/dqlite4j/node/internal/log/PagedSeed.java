@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.node.raft.LogPosition;
-import io.github.dqlite4j.node.raft.PageFile;
+import io.github.dqlite4j.node.raft.internal.Slots;
 
 /**
  * Writes the files of an only member as {@link Seed} does, but with a file of pages. So
@@ -44,7 +44,7 @@ public final class PagedSeed implements Closeable {
 	 */
 	public void write(int number, byte[] page) throws IOException {
 		int place = number - 1;
-		chunk(place / PageFile.CHUNK_PAGES).putLong(place % PageFile.CHUNK_PAGES * Long.BYTES, this.slots.append(page));
+		chunk(place / Slots.CHUNK_PAGES).putLong(place % Slots.CHUNK_PAGES * Long.BYTES, this.slots.append(page));
 	}
 
 	private ByteBuffer chunk(int index) {
@@ -58,7 +58,7 @@ public final class PagedSeed implements Closeable {
 	 * Name the current database, and begin the next one.
 	 */
 	public void endDatabase(String name, int pages) throws IOException {
-		int count = (pages + PageFile.CHUNK_PAGES - 1) / PageFile.CHUNK_PAGES;
+		int count = (pages + Slots.CHUNK_PAGES - 1) / Slots.CHUNK_PAGES;
 		byte[] text = name.getBytes(StandardCharsets.UTF_8);
 		int padded = (text.length / Long.BYTES + 1) * Long.BYTES;
 		ByteBuffer table = buffer(padded + (2 + count) * Long.BYTES).put(text).position(padded);

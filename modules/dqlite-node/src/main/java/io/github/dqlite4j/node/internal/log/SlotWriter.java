@@ -9,11 +9,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-import io.github.dqlite4j.node.raft.PageFile;
 import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.raft.internal.Slots;
 
 /**
- * Writes a new {@linkplain PageFile file of pages}. Each write returns the reference,
+ * Writes a new {@linkplain Slots file of pages}. Each write returns the reference,
  * whose checksum guards the later read.
  */
 final class SlotWriter implements Closeable {
@@ -37,7 +37,7 @@ final class SlotWriter implements Closeable {
 		while (rest.hasRemaining()) {
 			this.channel.write(rest, (long) slot * Entry.PAGE_SIZE + rest.position());
 		}
-		return PageFile.reference(slot, content);
+		return Slots.reference(slot, content);
 	}
 
 	void sync() throws IOException {

@@ -1,5 +1,5 @@
 /**
- * What the reader and the writer of snapshots share. Not API.
+ * What the readers and the writers of snapshots and pages share. Not API.
  */
 @NullMarked
 package io.github.dqlite4j.node.raft.internal;

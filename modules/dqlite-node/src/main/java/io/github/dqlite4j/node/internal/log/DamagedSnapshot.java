@@ -1,12 +1,16 @@
-package io.github.dqlite4j.node.raft;
+package io.github.dqlite4j.node.internal.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.raft.internal.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * snapshot. A guessed page is sound in itself, but may be an earlier version. That holds
  * for the chunk's own references too, because a lost write leaves an earlier chunk.
  */
-public final class DamagedSnapshot {
+final class DamagedSnapshot {
 
-	private final PageFile pages;
+	private final Slots pages;
 
 	private final Visitor visitor;
 
 	private final Map<String, Chunks> older;
 
-	private DamagedSnapshot(PageFile pages, Visitor visitor, Map<String, Chunks> older) {
+	private DamagedSnapshot(Slots pages, Visitor visitor, Map<String, Chunks> older) {
 		this.pages = pages;
 		this.visitor = visitor;
 		this.older = older;
@@ -37,9 +41,8 @@ public final class DamagedSnapshot {
 	 * @param index the last entry of the snapshot
 	 * @param pages the file of pages beside it
 	 */
-	public static void read(Path snapshot, long index, PageFile pages, Visitor visitor) throws IOException {
-		Path directory = snapshot.resolveSibling("");
-		Map<String, Chunks> older = readOlder(new Snapshots(directory, RaftDirectory.list(directory)).before(index));
+	static void read(Path snapshot, long index, Slots pages, Visitor visitor) throws IOException {
+		Map<String, Chunks> older = readOlder(RaftDirectory.snapshotBefore(snapshot.resolveSibling(""), index));
 		DamagedSnapshot reader = new DamagedSnapshot(pages, visitor, older);
 		for (Map.Entry<String, Chunks> database : readChunks(snapshot).entrySet()) {
 			for (int chunk = 0; chunk < database.getValue().references().length; chunk++) {
@@ -52,22 +55,25 @@ public final class DamagedSnapshot {
 		try {
 			return (snapshot != null) ? readChunks(snapshot) : Map.of();
 		}
+		catch (FileSystemException | ClosedChannelException ex) {
+			// the file can't be opened, or the thread was interrupted
+			throw ex;
+		}
 		catch (IOException ex) {
-			Reading.RECOVERY.requireDamage(ex);
 			return Map.of();
 		}
 	}
 
 	private static Map<String, Chunks> readChunks(Path snapshot) throws IOException {
 		// its checksum is at its end, and must vouch for the sizes
-		SnapshotReader.verify(snapshot);
+		RaftDirectory.verifySnapshot(snapshot);
 		Map<String, Chunks> databases = new HashMap<>();
-		SnapshotReader.readChunks(snapshot, (name, size, length, content) -> {
+		RaftDirectory.readChunks(snapshot, (name, size, length, content) -> {
 			long[] references = new long[Math.toIntExact(length / Long.BYTES)];
 			for (int i = 0; i < references.length; i++) {
 				references[i] = Long.reverseBytes(content.readLong());
 			}
-			databases.put(name, new Chunks(Math.toIntExact(size / PageFile.SLOT), references));
+			databases.put(name, new Chunks(Math.toIntExact(size / Slots.SIZE), references));
 		});
 		return databases;
 	}
@@ -78,9 +84,9 @@ public final class DamagedSnapshot {
 		boolean isGuessed = false;
 		if (references == null) {
 			references = guess(reference, olderChunk(database, chunk));
-			isGuessed = !PageFile.matches(reference, references.array());
+			isGuessed = !Slots.matches(reference, references.array());
 		}
-		int first = chunk * PageFile.CHUNK_PAGES + 1;
+		int first = chunk * Slots.CHUNK_PAGES + 1;
 		for (int number = first; number <= chunks.pages() && references.hasRemaining(); number++) {
 			long page = references.getLong();
 			if (isSound(page) || page == 0 && !isGuessed) {
@@ -97,7 +103,7 @@ public final class DamagedSnapshot {
 
 	private ByteBuffer guess(long chunk, ByteBuffer earlier) throws IOException {
 		ByteBuffer references = orZeros(this.pages.readUnchecked(chunk));
-		for (int at = 0; at < PageFile.SLOT; at += Long.BYTES) {
+		for (int at = 0; at < Slots.SIZE; at += Long.BYTES) {
 			if (!isSound(references.getLong(at))) {
 				references.putLong(at, earlier.getLong(at));
 			}
@@ -127,14 +133,14 @@ public final class DamagedSnapshot {
 	}
 
 	private static ByteBuffer orZeros(@Nullable ByteBuffer slot) {
-		return (slot != null) ? slot : ByteBuffer.allocate(PageFile.SLOT).order(ByteOrder.LITTLE_ENDIAN);
+		return (slot != null) ? slot : ByteBuffer.allocate(Slots.SIZE).order(ByteOrder.LITTLE_ENDIAN);
 	}
 
 	/**
 	 * Receives the pages of a snapshot. A lost first page may be followed by its
 	 * replacement.
 	 */
-	public interface Visitor {
+	interface Visitor {
 
 		/**
 		 * Take a page that can be read.
