@@ -11,7 +11,7 @@
 
 enum { COPIES = 3, PART_FOR_COMMITS = 16, PART_FOR_LOG = 6, STAT_BLOCK = 512, MEGABYTE = 1 << 20, NEXT_SEGMENT = 8 << 20 };
 
-/* However full a disk is, a few rows can be deleted. */
+/* However full a disk is, a few rows can be deleted. That must not need a temporary file. */
 enum { LEAST_COMMIT = 2 * MEGABYTE };
 
 bool disk_room_is_memory(const char *directory)
@@ -33,6 +33,11 @@ uint64_t disk_room_for_commit(const struct raft *r, uint64_t committed)
 	const uint64_t usable = member_memory_disk_quota(r) * COPIES;
 	const uint64_t bytes = usable > committed ? (usable - committed) / 4 * 3 : 0;
 	return usable == 0 ? 0 : bytes > LEAST_COMMIT ? bytes / MEGABYTE * MEGABYTE : LEAST_COMMIT;
+}
+
+uint64_t disk_room_for_entry(uint64_t for_commit)
+{
+	return for_commit == 0 ? 0 : for_commit / PART_FOR_LOG > LEAST_COMMIT ? for_commit / PART_FOR_LOG : LEAST_COMMIT;
 }
 
 /* Without room for a second copy beside what a start needs, a snapshot frees what the node has kept from better times. */

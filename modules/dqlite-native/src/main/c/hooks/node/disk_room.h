@@ -39,4 +39,7 @@ void disk_room_watch(struct dqlite_node *node);
  */
 uint64_t disk_room_for_commit(const struct raft *r, uint64_t committed);
 
+/* How much of that may be one entry, which is in the log as a whole. */
+uint64_t disk_room_for_entry(uint64_t for_commit);
+
 #endif

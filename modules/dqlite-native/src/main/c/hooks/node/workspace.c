@@ -16,8 +16,6 @@ enum {
 	/* How often one entry holds each of its pages: in the log, and in the WAL, the buffer for the disk, or the page file */
 	COPIES_IN_COMMIT = 2,
 	PART_FOR_TEMPORARY_FILES = 8,
-	/* of what the disk has room for, because one entry is in the log as a whole */
-	PART_FOR_ENTRY = 6,
 	/* for those files, and for one entry, however large the workspace is */
 	AMPLE = 256 * MEGABYTE,
 };
@@ -119,7 +117,7 @@ void workspace_divide(struct dqlite_node *node)
 	config->workspace.log_format = log_format_of(node);
 	const bool has_parts = config->workspace.log_format >= LOG_WITH_PARTS && (smallest == 0 || !member_memory_holds_data(&node->raft));
 	const uint64_t by_disk = disk_room_for_commit(&node->raft, pages.committed);
-	const uint64_t entry = within(within(within(AMPLE, limits->log_size), by_memory), by_disk / PART_FOR_ENTRY);
+	const uint64_t entry = within(within(within(AMPLE, limits->log_size), by_memory), disk_room_for_entry(by_disk));
 	config->workspace.largest_entry = has_parts ? whole_megabytes(entry) : 0;
 	config->workspace.disk_limit = has_parts ? by_disk : whole_megabytes(by_disk / COPIES_IN_COMMIT);
 }

@@ -293,7 +293,9 @@ public final class ClusterRecovery implements AutoCloseable {
 		DirectoryRepair repair = new DirectoryRepair(survivor.directory());
 		if (survivor.hasDamagedPages()) {
 			repair.restoreIdentity(survivor);
-			new DirectorySalvage(survivor.directory()).replace();
+			DirectorySalvage salvage = new DirectorySalvage(survivor.directory());
+			salvage.replace();
+			salvage.discard();
 		}
 		else {
 			repair.keepReadablePart(survivor);

@@ -113,8 +113,8 @@ class CrashTests {
 	@Test
 	void failedNodeDoesNotAffectOthers() throws Exception {
 		DqliteNode.builder(this.directory).start().close();
-		// only the engine fails on a link to itself
-		Files.createSymbolicLink(this.directory.resolve("metadata2"), Path.of("metadata2"));
+		// the engine creates a file of this name to try the disk
+		Files.createDirectory(this.directory.resolve(".probe"));
 		List<Path> before = files();
 		for (int i = 0; i < 3; i++) {
 			assertRefused("create the node");

@@ -216,6 +216,8 @@ class SalvageTests {
 				Sql.execute(connection, TABLE, ROWS);
 				Sql.rows(connection, LEAVES + "'t'").forEach((page) -> this.pages.add(Integer.valueOf(page)));
 				awaitSnapshots(2, cluster.toArray(DqliteNode[]::new));
+				// until the log no longer begins with the first entry
+				awaitSnapshots(2, cluster.toArray(DqliteNode[]::new));
 				Sql.execute(connection, "UPDATE t SET v = 2 WHERE id = 3", "UPDATE t SET v = 3 WHERE id = 3");
 			}
 		}

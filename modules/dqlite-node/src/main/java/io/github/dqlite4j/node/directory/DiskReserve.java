@@ -81,21 +81,21 @@ public final class DiskReserve {
 	 */
 	public void take() throws NodeStartException {
 		try {
-			this.isPostponed = !hasRoom() && canMakeRoom();
+			if (!isHeld()) {
+				Files.deleteIfExists(this.file);
+			}
+			long left = left();
+			this.isPostponed = left < needed() && canMakeRoom();
 			if (this.isPostponed) {
 				release();
-				logger.warn(
-						"The disk of {} has only {} left. The dqlite node starts without its reserve, to free the space of its own log and drafts",
-						this.directory, megabytes(left()));
+				logger.warn("The disk of {} has only {} left. The dqlite node starts without its reserve, to free the"
+						+ " space of its own log and drafts", this.directory, megabytes(left()));
 				return;
 			}
-			if (isHeld()) {
-				requireSpace(lowWater());
-				return;
+			requireSpace(left, needed());
+			if (!isHeld()) {
+				allocate();
 			}
-			Files.deleteIfExists(this.file);
-			requireSpace(highWater());
-			allocate();
 		}
 		catch (NodeStartException ex) {
 			throw ex;
@@ -120,7 +120,11 @@ public final class DiskReserve {
 	}
 
 	private boolean hasRoom() throws IOException {
-		return left() >= (isHeld() ? lowWater() : highWater());
+		return left() >= needed();
+	}
+
+	private long needed() throws IOException {
+		return isHeld() ? lowWater() : highWater();
 	}
 
 	/**
@@ -147,8 +151,7 @@ public final class DiskReserve {
 		return Files.exists(this.file) && Files.size(this.file) == this.size;
 	}
 
-	private void requireSpace(long least) throws IOException {
-		long left = left();
+	private void requireSpace(long left, long least) throws NodeStartException {
 		if (left < least) {
 			throw new NodeStartException(Reason.DISK_FULL,
 					"The disk of the data directory " + this.directory + " has " + megabytes(left)
