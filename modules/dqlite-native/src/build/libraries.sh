@@ -14,7 +14,7 @@ libuv_for_linux="async core dl epoll fs getaddrinfo getnameinfo linux-core linux
 # Prints the directory of the cache for $platform.
 cached_libraries() {
 	echo "$cache/libraries-$platform-$({
-		cat "$here/libraries.sh" "$here"/libuv-edits/*
+		cat "$here/libraries.sh" "$here"/libuv-edits/* "$here"/sqlite-edits/*
 		compiler_flags
 		"$platform-cc" --version
 		for part in sqlite3 libuv1 lz4; do
@@ -30,6 +30,8 @@ unpack_libraries() {
 	done
 	perl "$here/edit.pl" "$work/libuv1" "$here/libuv-edits" >/dev/null ||
 		fail "The engine is not built from libuv $(version_of libuv1) without its edit. Change the edit so that it fits."
+	perl "$here/edit.pl" "$work/sqlite3" "$here/sqlite-edits" >/dev/null ||
+		fail "The engine is not built from SQLite $(version_of sqlite3) without its edits. Change an edit so that it fits, or remove one that SQLite no longer needs."
 	(cd "$work/sqlite3" && CC="$own-cc" CC_FOR_BUILD="$own-cc" ./configure --disable-tcl --disable-readline --update-limit &&
 		make sqlite3.c) >"$work/sqlite3.log" 2>&1 ||
 		fail "The source of SQLite could not be prepared:$(printf '\n' && tail -n 20 "$work/sqlite3.log")"

@@ -85,6 +85,12 @@ static int authorize(void *unused, int action, const char *name, const char *val
 	return allows_compiling(action, name, value) ? rv : SQLITE_DENY;
 }
 
+static int deny_all(void *unused, int action, const char *name, const char *value, const char *schema, const char *trigger)
+{
+	(void)unused, (void)action, (void)name, (void)value, (void)schema, (void)trigger;
+	return SQLITE_DENY;
+}
+
 void reader_restrict(struct gateway *g, const char *name)
 {
 	text_as_line(g->client.reader, sizeof g->client.reader, name);
@@ -123,7 +129,9 @@ void reader_introduced(struct gateway *g, const char *name)
 void reader_opened(struct gateway *g)
 {
 	if (is_reader(g)) {
-		sqlite3_set_authorizer(g->leader->conn, authorize, NULL);
+		/* sqlite-edits/deep-readers.pl limits the depth of queries by this mark. Setting it needs memory. */
+		const bool marked = sqlite3_set_clientdata(g->leader->conn, "dqlite4j.reader", g, NULL) == SQLITE_OK;
+		sqlite3_set_authorizer(g->leader->conn, marked ? authorize : deny_all, NULL);
 	}
 }
 
