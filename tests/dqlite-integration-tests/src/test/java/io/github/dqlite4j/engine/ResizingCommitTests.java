@@ -128,8 +128,9 @@ class ResizingCommitTests {
 			tables.put(table, new Rows(old.count(), old.version() + 1));
 			return "UPDATE " + table + " SET version = version + 1";
 		}
-		if (choice == 3) {
-			tables.put(table, new Rows(1 + random.nextInt(old.count()), old.version()));
+		// a write that changes nothing would not wait for the gate
+		if (choice == 3 && old.count() > 1) {
+			tables.put(table, new Rows(1 + random.nextInt(old.count() - 1), old.version()));
 			return "DELETE FROM " + table + " WHERE id > " + tables.get(table).count();
 		}
 		return drop(tables, table);

@@ -156,7 +156,7 @@ class TemporaryFileTests {
 				SQLException failure = catchThrowableOfType(SQLException.class, () -> Sql.execute(connection, update));
 				assertThat(failure.getSQLState()).isEqualTo("53100");
 				assertThat(failure.getMessage())
-					.contains((error == Errno.EIO) ? "Check the node's disk" : "disk space");
+					.contains((error == Errno.EIO) ? "check the node's disk" : "disk space");
 				disk.recover();
 			}
 			try (RawClient client = new RawClient(node.address()).open("app")) {
