@@ -1,7 +1,6 @@
 package io.github.dqlite4j.client;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -14,13 +13,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.FailoverCounts;
 import io.github.dqlite4j.client.leader.LeaderProbe;
-import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.leader.internal.KnownCluster;
 import io.github.dqlite4j.client.net.Deadline;
@@ -56,12 +53,6 @@ public final class Cluster {
 	 */
 	private static final long MIN_SEARCH_MILLIS = 100;
 
-	/**
-	 * How long the last leader has to confirm its leadership before the other nodes are
-	 * asked as well.
-	 */
-	private static final Duration HEAD_START = Duration.ofMillis(500);
-
 	private static final Map<ConnectionOptions, WeakReference<Cluster>> shared = new ConcurrentHashMap<>();
 
 	private final ConnectionOptions options;
@@ -82,7 +73,9 @@ public final class Cluster {
 
 	private final GroupingRules groupingRules;
 
-	private final ReentrantLock searchLock = new ReentrantLock();
+	private final LeaderFinder finder;
+
+	private final SpareConnections spares = new SpareConnections();
 
 	private final List<Consumer<NodeAddress>> leaderListeners = new CopyOnWriteArrayList<>();
 
@@ -102,11 +95,12 @@ public final class Cluster {
 	 * @param options the connection options
 	 */
 	public Cluster(ConnectionOptions options) {
-		this(options, new KnownCluster(options.nodes()));
+		this(options, new KnownCluster(options.nodes()), new LeaderFinder());
 	}
 
-	private Cluster(ConnectionOptions options, KnownCluster known) {
+	private Cluster(ConnectionOptions options, KnownCluster known, LeaderFinder finder) {
 		this.options = options;
+		this.finder = finder;
 		this.known = known;
 		this.connector = createConnector(options, options.tls());
 		this.probe = new LeaderProbe(options.connectTimeout(), this.connector, known);
@@ -145,18 +139,32 @@ public final class Cluster {
 
 	/**
 	 * Create a cluster that shares what is known from other databases of the same nodes,
-	 * and begins with their leader.
+	 * and begins with their leader. It shares their search if it connects as they do.
 	 */
 	private static Cluster besideOthers(ConnectionOptions options) {
-		Cluster created = null;
+		KnownCluster known = null;
+		LeaderFinder finder = null;
+		NodeAddress leader = null;
 		for (WeakReference<Cluster> reference : shared.values()) {
 			Cluster other = reference.get();
 			if (other != null && other.options.nodes().equals(options.nodes())) {
-				created = (created != null) ? created : new Cluster(options, other.known);
-				created.leader = (other.leader != null) ? other.leader : created.leader;
+				known = (known != null) ? known : other.known;
+				finder = (other.known == known && connectAlike(other.options, options)) ? other.finder : finder;
+				leader = (other.leader != null) ? other.leader : leader;
 			}
 		}
-		return (created != null) ? created : new Cluster(options);
+		Cluster created = new Cluster(options, (known != null) ? known : new KnownCluster(options.nodes()),
+				(finder != null) ? finder : new LeaderFinder());
+		created.leader = leader;
+		if (finder == null && leader != null) {
+			created.finder.note(leader);
+		}
+		return created;
+	}
+
+	private static boolean connectAlike(ConnectionOptions one, ConnectionOptions other) {
+		return Objects.equals(one.tls(), other.tls()) && Objects.equals(one.allowList(), other.allowList())
+				&& one.connectTimeout().equals(other.connectTimeout());
 	}
 
 	/**
@@ -170,6 +178,14 @@ public final class Cluster {
 
 	KnownCluster known() {
 		return this.known;
+	}
+
+	LeaderFinder finder() {
+		return this.finder;
+	}
+
+	SpareConnections spares() {
+		return this.spares;
 	}
 
 	/**
@@ -353,79 +369,16 @@ public final class Cluster {
 			}
 			LockSupport.parkNanos(PAUSE_NANOS);
 			if (Thread.currentThread().isInterrupted()) {
-				throw interrupted();
+				throw LeaderFinder.interrupted();
 			}
 		}
-	}
-
-	private static InterruptedIOException interrupted() {
-		return new InterruptedIOException("the thread was interrupted while it searched for the leader");
 	}
 
 	NodeConnection connectToLeader(Deadline deadline) throws IOException {
-		while (true) {
-			NodeAddress last = this.leader;
-			LeaderSearch search = new LeaderSearch(this.probe);
-			try {
-				NodeConnection connection = (last != null) ? search.askFirst(last, HEAD_START, deadline) : null;
-				connection = (connection != null) ? connection : runInTurn(search, last, deadline);
-				if (connection != null) {
-					found(connection);
-					return connection;
-				}
-			}
-			finally {
-				search.finish();
-			}
-		}
-	}
-
-	/**
-	 * Only one thread asks all nodes. The others wait until it finds another leader, or
-	 * the last leader answers them after all.
-	 * @return the connection, or {@code null} if there is another leader to try
-	 */
-	private @Nullable NodeConnection runInTurn(LeaderSearch search, @Nullable NodeAddress last, Deadline deadline)
-			throws IOException {
-		do {
-			boolean locked = lockForSearch(deadline.earlier(Deadline.after(Duration.ofNanos(PAUSE_NANOS))));
-			try {
-				if (!Objects.equals(this.leader, last) && !deadline.isOver()) {
-					return null;
-				}
-				NodeConnection connection = search.pollFirst();
-				if (connection == null && locked) {
-					connection = search.run(deadline);
-					// before the next thread gets the lock
-					found(connection);
-				}
-				if (connection != null) {
-					return connection;
-				}
-			}
-			finally {
-				if (locked) {
-					this.searchLock.unlock();
-				}
-			}
-		}
-		while (!deadline.isOver());
-		throw new NoLeaderException(this.options.leaderTimeout().toMillis(),
-				Map.of("This client", "another thread is still searching for the leader"));
-	}
-
-	private boolean lockForSearch(Deadline deadline) throws InterruptedIOException {
-		try {
-			return this.searchLock.tryLock(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw interrupted();
-		}
-	}
-
-	private void found(NodeConnection connection) {
+		NodeConnection spare = this.spares.poll(this.leaderId);
+		NodeConnection connection = (spare != null) ? spare : this.finder.connect(this.probe, true, deadline);
 		found(connection.address(), connection.identity().id());
+		return connection;
 	}
 
 	/**
@@ -435,7 +388,9 @@ public final class Cluster {
 	void leaderNamed(Response.Leader named) {
 		try {
 			if (named.id() != this.leaderId) {
-				found(LeaderProbe.advertised(named), named.id());
+				NodeAddress address = LeaderProbe.advertised(named);
+				this.finder.note(address);
+				found(address, named.id());
 			}
 		}
 		catch (IOException ex) {

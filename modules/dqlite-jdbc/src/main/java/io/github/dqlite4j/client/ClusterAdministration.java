@@ -17,7 +17,6 @@ import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.internal.ReaderId;
 import io.github.dqlite4j.client.internal.ReaderTable;
 import io.github.dqlite4j.client.leader.LeaderProbe;
-import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.leader.internal.KeptConnections;
 import io.github.dqlite4j.client.leader.internal.KeptConnections.Loan;
@@ -59,6 +58,8 @@ public final class ClusterAdministration {
 
 	private final NodeConnector connector;
 
+	private final LeaderFinder finder;
+
 	private final Duration timeout;
 
 	private final KeptConnections kept;
@@ -81,12 +82,13 @@ public final class ClusterAdministration {
 	public ClusterAdministration(List<NodeAddress> nodes, Duration timeout, @Nullable ClientTls tls) {
 		this.cluster = new KnownCluster(nodes);
 		this.connector = new NodeConnector(MAX_MESSAGE_SIZE, tls, null);
+		this.finder = new LeaderFinder();
 		this.kept = new KeptConnections(Duration.ZERO);
 		this.timeout = timeout;
 	}
 
 	/**
-	 * Create an instance that shares the known nodes and the TLS options of a cluster.
+	 * Create an instance that shares the search and the TLS options of a cluster.
 	 * @param cluster the cluster
 	 * @param timeout the timeout of one operation
 	 */
@@ -103,6 +105,7 @@ public final class ClusterAdministration {
 		this.kept = kept;
 		this.cluster = cluster.known();
 		this.connector = cluster.connector();
+		this.finder = cluster.finder();
 		this.timeout = timeout;
 	}
 
@@ -554,7 +557,7 @@ public final class ClusterAdministration {
 
 	private NodeConnection connect(Deadline deadline) throws IOException {
 		this.connector.prepare();
-		return new LeaderSearch(new LeaderProbe(CONNECT_TIMEOUT, this.connector, this.cluster)).run(deadline);
+		return this.finder.connect(new LeaderProbe(CONNECT_TIMEOUT, this.connector, this.cluster), false, deadline);
 	}
 
 }

@@ -81,10 +81,12 @@ final class ReceiptLookup {
 			throws IOException, EngineException {
 		connection.observeBy(this.cluster.leaderWatch());
 		connection.interruptible(true);
-		try (connection) {
+		try {
 			for (long pause = FIRST_PAUSE_NANOS; !deadline.isOver(); pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS)) {
 				Resolution outcome = Resolution.read(connection.exchange(request, RowBatch.class, deadline));
 				if (outcome != null) {
+					connection.interruptible(false);
+					this.cluster.spares().offer(connection);
 					return outcome;
 				}
 				LockSupport.parkNanos(pause);
@@ -98,6 +100,7 @@ final class ReceiptLookup {
 			if (ex.code() != UNKNOWN_REQUEST) {
 				throw ex;
 			}
+			connection.close();
 			return new Resolution.Unknown(
 					"the leader " + connection.address() + " runs an engine that keeps no receipts");
 		}

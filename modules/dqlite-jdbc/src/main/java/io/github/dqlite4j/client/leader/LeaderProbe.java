@@ -83,37 +83,35 @@ public final class LeaderProbe {
 		this.identities.remove(address);
 	}
 
+	SearchConnections newConnections() {
+		return new SearchConnections(this.connector::connect);
+	}
+
 	/**
 	 * Connect to the leader that a node names, which may be the node itself.
 	 * @param node the node to ask
 	 * @param patience how long to wait for another node that it names, which may be a
 	 * leader that has just failed
 	 * @param deadline when to give up in any case
+	 * @param connections those of the search
+	 * @param witness hears what each node answers
 	 * @return a connection to the leader, with its identity
 	 * @throws LeaderUnknownException if the node knows no leader
 	 * @throws OtherClusterException if the leader is not that of the expected cluster
 	 * @throws IOException if the node can't be reached, or if the named leader does not
 	 * confirm its leadership
 	 */
-	public NodeConnection connectIfLeader(NodeAddress node, Duration patience, Deadline deadline) throws IOException {
-		return connectIfLeader(node, patience, deadline, (asked, answer) -> {
-		});
-	}
-
-	/**
-	 * Connect to the leader that a node names, and tell a witness what each node answers.
-	 */
 	NodeConnection connectIfLeader(NodeAddress node, Duration patience, Deadline deadline,
-			BiConsumer<NodeAddress, Response.Leader> witness) throws IOException {
+			SearchConnections connections, BiConsumer<NodeAddress, Response.Leader> witness) throws IOException {
 		Deadline attempt = deadline.earlier(Deadline.after(this.connectTimeout));
-		ConnectedNode introduction = connectAndAsk(node, attempt, witness);
+		Inquiry inquiry = new Inquiry(connections, attempt, witness);
+		ConnectedNode introduction = connectAndAsk(node, attempt, inquiry);
 		if (introduction.leads()) {
 			return introduction.connection();
 		}
-		introduction.connection().close();
 		NodeAddress leader = advertised(introduction.leader());
 		try {
-			return connectToNamed(leader, node, attempt.earlier(Deadline.after(patience)), witness);
+			return connectToNamed(leader, node, attempt.earlier(Deadline.after(patience)), inquiry);
 		}
 		catch (IOException ex) {
 			// the address may now belong to another node, possibly the leader: verify it
@@ -140,11 +138,11 @@ public final class LeaderProbe {
 		}
 	}
 
-	private NodeConnection connectToNamed(NodeAddress leader, NodeAddress informant, Deadline attempt,
-			BiConsumer<NodeAddress, Response.Leader> witness) throws IOException {
+	private NodeConnection connectToNamed(NodeAddress leader, NodeAddress informant, Deadline attempt, Inquiry inquiry)
+			throws IOException {
 		ConnectedNode introduction;
 		try {
-			introduction = connectAndAsk(leader, attempt, witness);
+			introduction = connectAndAsk(leader, attempt, inquiry);
 		}
 		catch (OtherClusterException ex) {
 			throw ex;
@@ -161,7 +159,6 @@ public final class LeaderProbe {
 		if (introduction.leads()) {
 			return introduction.connection();
 		}
-		introduction.connection().close();
 		throw new IOException(informant + " names the leader " + leader + ", which does not confirm it");
 	}
 
@@ -171,26 +168,23 @@ public final class LeaderProbe {
 
 	/**
 	 * Connect to a node, ask it for the leader, and determine whether that is the node
-	 * itself.
+	 * itself. The connection to any other node goes back to the search.
 	 */
-	private ConnectedNode connectAndAsk(NodeAddress node, Deadline attempt,
-			BiConsumer<NodeAddress, Response.Leader> witness) throws IOException {
-		NodeConnection connection = null;
-		boolean introduced = false;
+	private ConnectedNode connectAndAsk(NodeAddress node, Deadline attempt, Inquiry inquiry) throws IOException {
+		NodeConnection connection = inquiry.connections().take(node, attempt, inquiry.deadline());
+		boolean leads = false;
 		try {
-			connection = this.connector.connect(node, attempt);
 			Response.Leader leader = ask(connection, Request.leaderAndCluster(), Response.Leader.class, attempt);
-			witness.accept(node, leader);
+			inquiry.witness().accept(node, leader);
 			if (!leader.isKnown()) {
 				throw new LeaderUnknownException(node, members(connection, attempt));
 			}
-			boolean leads = leads(connection, leader, attempt);
-			introduced = true;
+			leads = leads(connection, leader, attempt);
 			return new ConnectedNode(connection, leader, leads);
 		}
 		finally {
-			if (connection != null && !introduced) {
-				connection.close();
+			if (!leads) {
+				inquiry.connections().giveBack(connection);
 			}
 		}
 	}
@@ -250,6 +244,8 @@ public final class LeaderProbe {
 			return connection.exchange(request, type, deadline);
 		}
 		catch (EngineException ex) {
+			// a refusal may be about this connection alone
+			connection.close();
 			if (ex.code() == FailureKind.NOT_AUTHORIZED_CODE) {
 				throw new TlsException(String.valueOf(ex.getMessage()), ex);
 			}
@@ -268,6 +264,18 @@ public final class LeaderProbe {
 		catch (IllegalArgumentException ex) {
 			throw new IOException("names a leader that can't be reached: " + ex.getMessage(), ex);
 		}
+	}
+
+	/**
+	 * The question to one node, and to the leader that it names.
+	 *
+	 * @param connections those of the search
+	 * @param deadline when to give up a new connection
+	 * @param witness hears what each node answers
+	 */
+	private record Inquiry(SearchConnections connections, Deadline deadline,
+			BiConsumer<NodeAddress, Response.Leader> witness) {
+
 	}
 
 	/**

@@ -5,12 +5,12 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Searches for the leader. All known nodes are asked in parallel, and again after a
- * pause, until the leader is found. A slow node does not delay the others.
+ * growing, random pause on the same connection, until the leader is found. A slow node
+ * does not delay the others.
  * <p>
  * If a node knows no leader, which is possible for nodes that do not vote, the members
  * that it lists are asked as well. The list may be outdated or wrong, but the leader must
@@ -81,11 +82,13 @@ public final class LeaderSearch {
 
 	private final ClusterSurvey survey;
 
+	private final SearchConnections connections;
+
 	private final Map<NodeAddress, Candidate> candidates = new LinkedHashMap<>();
 
 	private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 
-	private final Map<String, String> reasons = new HashMap<>();
+	private final Map<String, String> reasons = new ConcurrentHashMap<>();
 
 	private long start;
 
@@ -99,6 +102,7 @@ public final class LeaderSearch {
 		this.probe = probe;
 		this.known = probe.cluster();
 		this.survey = new ClusterSurvey(this.known.configured());
+		this.connections = probe.newConnections();
 	}
 
 	private static Thread newThread(Runnable task) {
@@ -171,7 +175,15 @@ public final class LeaderSearch {
 	 */
 	public void finish() {
 		this.finished = true;
+		this.connections.close();
 		closeAnswers();
+	}
+
+	/**
+	 * Return the last failure of each node so far. Any thread may call this.
+	 */
+	public Map<String, String> reasons() {
+		return Map.copyOf(this.reasons);
 	}
 
 	/**
@@ -241,6 +253,7 @@ public final class LeaderSearch {
 		finally {
 			if (!accepted) {
 				leader.close();
+				this.connections.giveBack(leader);
 				recordFailure(node, new IOException("belongs to another cluster (" + found + ")"), Duration.ZERO);
 			}
 		}
@@ -271,7 +284,8 @@ public final class LeaderSearch {
 	private Answer ask(NodeAddress node, Duration wait, Deadline deadline) {
 		long start = System.nanoTime();
 		try {
-			return new Answer(node, this.probe.connectIfLeader(node, wait, deadline, this.survey::answered), null,
+			return new Answer(node,
+					this.probe.connectIfLeader(node, wait, deadline, this.connections, this.survey::answered), null,
 					Duration.ZERO);
 		}
 		catch (IOException ex) {

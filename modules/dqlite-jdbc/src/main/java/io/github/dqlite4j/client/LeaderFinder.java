@@ -1,0 +1,211 @@
+package io.github.dqlite4j.client;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.github.dqlite4j.client.leader.LeaderProbe;
+import io.github.dqlite4j.client.leader.LeaderSearch;
+import io.github.dqlite4j.client.leader.NoLeaderException;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.net.NodeConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads all connections of a process to the leader, whatever their database. Thread-safe.
+ * <p>
+ * Only a few threads connect at a time. Many handshakes at once would share the little
+ * CPU time of a small machine, and all miss their deadline. If the last leader fails one
+ * of these threads, that one searches, and the others wait for its result.
+ */
+final class LeaderFinder {
+
+	private static final int MOST_CONNECTING = 4;
+
+	private static final long LOOK_MILLIS = 20;
+
+	/**
+	 * How long the last leader has to confirm its leadership before the other nodes are
+	 * asked as well. One that was slow last time gets more.
+	 */
+	private static final long SHORTEST_HEAD_START_MILLIS = 500;
+
+	private static final long LONGEST_HEAD_START_MILLIS = 2000;
+
+	private final Semaphore turns = new Semaphore(MOST_CONNECTING, true);
+
+	private final ReentrantLock lock = new ReentrantLock();
+
+	private final Condition searchEnded = this.lock.newCondition();
+
+	private volatile @Nullable LeaderSearch running;
+
+	private volatile @Nullable NodeAddress leader;
+
+	private volatile long headStartMillis = SHORTEST_HEAD_START_MILLIS;
+
+	static InterruptedIOException interrupted() {
+		return new InterruptedIOException("the thread was interrupted while it searched for the leader");
+	}
+
+	/**
+	 * Record a leader that was found in another way.
+	 */
+	void note(NodeAddress found) {
+		this.leader = found;
+	}
+
+	/**
+	 * Connect to the leader.
+	 * @param trustsLast whether to try the last leader before all nodes, however long ago
+	 * it was found
+	 * @throws NoLeaderException if none was found in time
+	 */
+	NodeConnection connect(LeaderProbe probe, boolean trustsLast, Deadline deadline) throws IOException {
+		long start = System.nanoTime();
+		boolean triesLast = trustsLast || this.running != null;
+		try {
+			// an interrupted thread can still reach a leader, as long as it need not wait
+			if (!(Thread.currentThread().isInterrupted() && this.turns.tryAcquire())
+					&& !this.turns.tryAcquire(deadline.remainingMillis(), TimeUnit.MILLISECONDS)) {
+				throw late(start);
+			}
+			try {
+				NodeConnection connection = attempt(probe, triesLast, deadline);
+				while (connection == null && !deadline.isOver()) {
+					connection = attempt(probe, true, deadline);
+				}
+				if (connection == null) {
+					throw late(start);
+				}
+				return connection;
+			}
+			finally {
+				this.turns.release();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw interrupted();
+		}
+	}
+
+	/**
+	 * Return a connection, or {@code null} if there is another leader to try, or no time.
+	 */
+	private @Nullable NodeConnection attempt(LeaderProbe probe, boolean triesLast, Deadline deadline)
+			throws IOException, InterruptedException {
+		if (!awaitSearch(deadline)) {
+			return null;
+		}
+		NodeAddress last = this.leader;
+		long start = System.nanoTime();
+		LeaderSearch search = new LeaderSearch(probe);
+		try {
+			NodeConnection connection = (triesLast && last != null)
+					? search.askFirst(last, Duration.ofMillis(this.headStartMillis), deadline) : null;
+			connection = (connection != null) ? connection : searchInTurn(search, last, deadline);
+			if (connection != null && connection.address().equals(last)) {
+				this.headStartMillis = Math.max(SHORTEST_HEAD_START_MILLIS,
+						Math.min(2 * millisSince(start), LONGEST_HEAD_START_MILLIS));
+			}
+			else if (connection != null) {
+				note(connection.address());
+			}
+			return connection;
+		}
+		finally {
+			search.finish();
+		}
+	}
+
+	/**
+	 * Search, unless another thread finds another leader first, or the last one answers
+	 * after all.
+	 */
+	private @Nullable NodeConnection searchInTurn(LeaderSearch search, @Nullable NodeAddress last, Deadline deadline)
+			throws NoLeaderException, InterruptedException {
+		do {
+			if (!Objects.equals(this.leader, last) && !deadline.isOver()) {
+				return null;
+			}
+			NodeConnection connection = search.pollFirst();
+			if (connection != null) {
+				return connection;
+			}
+			if (begin(search, last)) {
+				return run(search, deadline);
+			}
+			awaitSearch(deadline.earlier(Deadline.after(Duration.ofMillis(LOOK_MILLIS))));
+		}
+		while (!deadline.isOver());
+		return null;
+	}
+
+	private boolean begin(LeaderSearch search, @Nullable NodeAddress last) {
+		this.lock.lock();
+		try {
+			boolean begins = this.running == null && Objects.equals(this.leader, last);
+			this.running = begins ? search : this.running;
+			return begins;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private NodeConnection run(LeaderSearch search, Deadline deadline) throws NoLeaderException {
+		try {
+			NodeConnection connection = search.run(deadline);
+			note(connection.address());
+			return connection;
+		}
+		finally {
+			this.lock.lock();
+			try {
+				this.running = null;
+				this.searchEnded.signalAll();
+			}
+			finally {
+				this.lock.unlock();
+			}
+		}
+	}
+
+	/**
+	 * Wait until no search is running, and return whether that was in time.
+	 */
+	private boolean awaitSearch(Deadline deadline) throws InterruptedException {
+		this.lock.lock();
+		try {
+			while (this.running != null && !deadline.isOver()) {
+				this.searchEnded.await(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
+			}
+			return this.running == null;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private NoLeaderException late(long start) {
+		LeaderSearch search = this.running;
+		Map<String, String> reasons = new HashMap<>((search != null) ? search.reasons() : Map.of());
+		reasons.put("This client", (search != null) ? "another thread is still searching for the leader"
+				: "other threads are still connecting to the leader");
+		return new NoLeaderException(millisSince(start), reasons);
+	}
+
+	private static long millisSince(long nanoTime) {
+		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanoTime);
+	}
+
+}
