@@ -60,7 +60,7 @@ class ArchitectureTests {
 	 */
 	private static final Map<String, String> ARROWS = Map.ofEntries(Map.entry("protocol", ""),
 			Map.entry("client.tls", "client.internal"), Map.entry("client.tls.internal", "client.tls"),
-			Map.entry("client.net", "protocol client.tls client.internal"),
+			Map.entry("client.net", "protocol client.tls client.tls.internal client.internal"),
 			Map.entry("client.leader.internal", "protocol client.net client.internal"),
 			Map.entry("client.leader", "client.leader.internal protocol client.tls client.net client.internal"),
 			Map.entry("client", "client.leader.internal protocol client.tls client.net client.leader client.internal"),

@@ -108,6 +108,7 @@ public final class TestCertificates {
 				case "clientAuth" -> builder.addExtendedKeyUsageClientAuth();
 				case "expiring" -> builder.notAfter(day(29));
 				case "last-day" -> builder.notAfter(day(1));
+				case "seconds" -> builder.notAfter(Instant.now().plusSeconds(Long.parseLong(value)));
 				case "expired" -> builder.notBefore(day(-10)).notAfter(day(-5));
 				case "early" -> builder.notBefore(day(10)).notAfter(day(90));
 				default -> throw new IllegalArgumentException(option);

@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.internal.ResponseWait;
 import javax.net.ssl.SSLSocket;
 
 import io.github.dqlite4j.client.tls.TlsException;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import io.github.dqlite4j.protocol.FrameHead;
 import io.github.dqlite4j.protocol.FrameReader;
 import io.github.dqlite4j.protocol.FrameWriter;
@@ -123,6 +124,7 @@ public final class NodeConnection implements Closeable {
 		if (encryption != null) {
 			guarded(deadline, () -> {
 				encryption.startHandshake();
+				CertificateExpiry.requireValid(encryption.getSession());
 				return true;
 			});
 		}

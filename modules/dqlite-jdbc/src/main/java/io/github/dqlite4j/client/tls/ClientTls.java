@@ -17,7 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientTls {
 
+	/**
+	 * The name of the protocol (ALPN) by which a node tells that it is no client. Nobody
+	 * answers it, and it grants nothing but a handshake that waits for no client's.
+	 */
+	public static final String MEMBER_PROTOCOL = "dqlite4j-member";
+
 	private final TlsContext context;
+
+	private final boolean isMember;
 
 	private final boolean verifyHostName;
 
@@ -28,6 +36,16 @@ public final class ClientTls {
 	 * @param options the TLS options
 	 */
 	public ClientTls(TlsOptions options) {
+		this(options, false);
+	}
+
+	/**
+	 * Create an instance. No file is read yet.
+	 * @param options the TLS options
+	 * @param isMember whether it is for the connections of a node
+	 */
+	public ClientTls(TlsOptions options, boolean isMember) {
+		this.isMember = isMember;
 		this.context = new TlsContext(options);
 		this.verifyHostName = options.verifyHostName();
 		Object source = (options.sslContext() instanceof TlsContext.OfNode node) ? node.first() : options.sslContext();
@@ -106,7 +124,7 @@ public final class ClientTls {
 		SSLSocket secured = (SSLSocket) this.context.get()
 			.getSocketFactory()
 			.createSocket(socket, certifiedName(host), port, true);
-		if (this.secret != null || this.verifyHostName) {
+		if (this.secret != null || this.verifyHostName || this.isMember) {
 			secured.setSSLParameters(configure(secured.getSSLParameters()));
 		}
 		return secured;
@@ -131,6 +149,9 @@ public final class ClientTls {
 	}
 
 	private SSLParameters configure(SSLParameters parameters) {
+		if (this.isMember) {
+			parameters.setApplicationProtocols(new String[] { MEMBER_PROTOCOL });
+		}
 		if (this.secret != null) {
 			this.secret.configureClient(parameters);
 		}

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 import javax.net.ssl.SSLContext;
@@ -13,7 +14,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
+import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.TlsContext;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +59,13 @@ final class ClientHello {
 		return this.bytes[0] == TLS_HANDSHAKE;
 	}
 
+	/**
+	 * Return whether the client says that it is a node. It has proved nothing yet.
+	 */
+	boolean isOfMember() {
+		return new String(this.bytes, StandardCharsets.ISO_8859_1).contains(ClientTls.MEMBER_PROTOCOL);
+	}
+
 	boolean isPlainText() {
 		return this.bytes[0] == PLAIN_PREAMBLE;
 	}
@@ -77,6 +87,7 @@ final class ClientHello {
 			cipher.setUseClientMode(false);
 			cipher.setSSLParameters(restrict(cipher.getSSLParameters(), secrets));
 			new RecordExchange(cipher, this.socket).shakeHands(inputFromStart());
+			CertificateExpiry.requireValid(cipher.getSession());
 			return new DirectChannel(descriptor, cipher,
 					(secrets != null) ? secrets.readerOf(cipher.getSession()) : null);
 		}
@@ -84,6 +95,7 @@ final class ClientHello {
 			.createSocket(this.socket, new ByteArrayInputStream(this.bytes), false);
 		secured.setSSLParameters(restrict(secured.getSSLParameters(), secrets));
 		secured.startHandshake();
+		CertificateExpiry.requireValid(secured.getSession());
 		return new TlsChannel(this.socket, secured, secured.getInputStream(),
 				(secrets != null) ? secrets.readerOf(secured.getSession()) : null);
 	}

@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
  * Performs the TLS handshakes with clients. A client needs a thread and some memory
  * before its certificate is known, so the number and duration of handshakes are limited.
  * If there are too many, the oldest one is dropped, because real clients are faster.
+ * <p>
+ * They take {@link Turns} on half of the cores. Members have turns of their own, so an
+ * election never waits for clients.
  */
 final class Handshakes {
 
@@ -34,7 +37,14 @@ final class Handshakes {
 
 	private final Queue<Socket> pending = new ConcurrentLinkedQueue<>();
 
+	private final Turns clients;
+
+	private final Turns members;
+
 	Handshakes(ServerTls tls, TlsLinks links, Duration timeout, int limit) {
+		int cores = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+		this.clients = new Turns(cores, timeout.dividedBy(2));
+		this.members = new Turns(cores, timeout.dividedBy(2));
 		this.tls = tls;
 		this.links = links;
 		this.timeout = timeout;
@@ -84,18 +94,18 @@ final class Handshakes {
 	 * @throws IOException if the handshake fails; the message continues a sentence about
 	 * the client
 	 */
-	Secured run(Socket socket, boolean direct) throws IOException {
+	Secured run(AcceptedSocket socket, boolean direct) throws IOException {
 		long start = System.nanoTime();
 		ScheduledFuture<?> end = this.links.closeAfter(socket, this.timeout);
 		try {
-			return this.tls.accept(socket, direct);
+			return inTurns(socket, direct);
 		}
 		catch (IOException ex) {
 			boolean late = System.nanoTime() - start >= this.timeout.toNanos();
 			drain(socket);
 			if (late) {
 				throw new IOException("it did not complete the TLS handshake within " + this.timeout.toMillis()
-						+ " ms: it does not speak TLS, or the network is slow", ex);
+						+ " ms: it does not speak TLS, the network is slow, or this process is short of CPU time", ex);
 			}
 			if (!this.pending.remove(socket)) {
 				throw new IOException(
@@ -108,6 +118,20 @@ final class Handshakes {
 			if (end != null) {
 				end.cancel(false);
 			}
+		}
+	}
+
+	private Secured inTurns(AcceptedSocket socket, boolean direct) throws IOException {
+		ClientHello hello = ClientHello.read(socket);
+		socket.unread(hello.bytes());
+		try {
+			if (hello.isTls()) {
+				socket.takeTurns((hello.isOfMember() ? this.members : this.clients).newTurn());
+			}
+			return this.tls.accept(socket, direct);
+		}
+		finally {
+			socket.endTurns();
 		}
 	}
 

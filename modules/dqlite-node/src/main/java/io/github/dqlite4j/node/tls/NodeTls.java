@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 
@@ -76,7 +75,7 @@ public final class NodeTls implements Closeable {
 	public NodeTls(TlsOptions options, Duration handshakeTimeout, int maxHandshakes) {
 		this.options = options;
 		TlsOptions outgoing = (options.sslContext() instanceof TlsContext.OfNode node) ? node.outgoing() : null;
-		this.client = new ClientTls((outgoing != null) ? outgoing : options);
+		this.client = new ClientTls((outgoing != null) ? outgoing : options, true);
 		this.server = new ServerTls(options);
 		this.dialer = new TlsDialer(this.client, this.links);
 		this.handshakeTimeout = handshakeTimeout;
@@ -141,7 +140,7 @@ public final class NodeTls implements Closeable {
 			this.links.every(Duration.ofSeconds(1), "dqlite-tls-keys", direct::forgetClosed);
 		}
 		Handshakes handshakes = new Handshakes(this.server, this.links, this.handshakeTimeout, this.maxHandshakes);
-		new TlsListener(new ServerSocket(), engine, direct, handshakes, gate, this.links, this.keepalive)
+		new TlsListener(new AcceptedSocket.Server(), engine, direct, handshakes, gate, this.links, this.keepalive)
 			.listen(address);
 		if (this.options.sslContext() instanceof TlsContext.OfNode secrets) {
 			new LocalClients(secrets, address, this.advertisedHost, engine, this.links).open();

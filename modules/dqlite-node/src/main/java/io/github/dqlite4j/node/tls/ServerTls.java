@@ -8,6 +8,7 @@ import javax.net.ssl.SSLSocket;
 import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,7 @@ final class ServerTls {
 		secured.setUseClientMode(false);
 		secured.setNeedClientAuth(true);
 		secured.startHandshake();
+		CertificateExpiry.requireValid(secured.getSession());
 		return new TlsChannel(socket, secured);
 	}
 

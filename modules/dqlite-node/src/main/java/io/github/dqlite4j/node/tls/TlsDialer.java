@@ -18,6 +18,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.TlsException;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,10 +98,12 @@ final class TlsDialer {
 		SocketDescriptor descriptor = (cipher != null) ? SocketDescriptor.of(socket) : null;
 		if (cipher != null && descriptor != null) {
 			new RecordExchange(cipher, socket).shakeHands(socket.getInputStream());
+			CertificateExpiry.requireValid(cipher.getSession());
 			return new DirectChannel(descriptor, cipher, null);
 		}
 		SSLSocket secured = this.tls.secure(socket, node.host(), node.port());
 		secured.startHandshake();
+		CertificateExpiry.requireValid(secured.getSession());
 		return new TlsChannel(socket, secured);
 	}
 

@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,7 +27,7 @@ final class TlsListener implements Closeable {
 
 	private static final long PAUSE_NANOS = 100_000_000;
 
-	private final ServerSocket server;
+	private final AcceptedSocket.Server server;
 
 	private final String engine;
 
@@ -52,7 +51,7 @@ final class TlsListener implements Closeable {
 	 * @param links the connections of the node
 	 * @param keepalive how long the machine of a client may be silent
 	 */
-	TlsListener(ServerSocket server, String engine, @Nullable DirectLinks direct, Handshakes handshakes,
+	TlsListener(AcceptedSocket.Server server, String engine, @Nullable DirectLinks direct, Handshakes handshakes,
 			ReaderGate readers, TlsLinks links, Duration keepalive) {
 		this.server = server;
 		this.engine = engine;
@@ -98,7 +97,7 @@ final class TlsListener implements Closeable {
 		}
 	}
 
-	private void admit(Socket socket) throws IOException {
+	private void admit(AcceptedSocket socket) throws IOException {
 		boolean served = false;
 		try {
 			SocketSettings.apply(socket, this.keepalive);
@@ -114,7 +113,7 @@ final class TlsListener implements Closeable {
 		}
 	}
 
-	private void serve(Socket socket) {
+	private void serve(AcceptedSocket socket) {
 		String peer = "a client";
 		boolean relayed = false;
 		try {

@@ -3,8 +3,6 @@ package io.github.dqlite4j.node.tls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +94,7 @@ class TlsShortageTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
 	void listenerSurvivesAFailedThreadStart(int start) throws Exception {
-		listen(new ServerSocket());
+		listen(new AcceptedSocket.Server());
 		this.failingListenerStart.set(start);
 		assertThatThrownBy(this::ask).isInstanceOf(IOException.class);
 		assertRecovers();
@@ -105,9 +103,9 @@ class TlsShortageTests {
 	@Test
 	void listenerSurvivesFailedAccepts() throws Exception {
 		AtomicInteger calls = new AtomicInteger();
-		listen(new ServerSocket() {
+		listen(new AcceptedSocket.Server() {
 			@Override
-			public Socket accept() throws IOException {
+			public AcceptedSocket accept() throws IOException {
 				return switch (calls.incrementAndGet()) {
 					case 1 -> throw new IOException("Too many open files");
 					case 2 -> throw new OutOfMemoryError("Java heap space");
@@ -124,17 +122,17 @@ class TlsShortageTests {
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		log.start();
 		logger.addAppender(log);
-		CompletableFuture<Socket> late = new CompletableFuture<>();
+		CompletableFuture<AcceptedSocket> late = new CompletableFuture<>();
 		try {
-			listen(new ServerSocket() {
+			listen(new AcceptedSocket.Server() {
 				@Override
-				public Socket accept() {
+				public AcceptedSocket accept() {
 					return late.join();
 				}
 
 				@Override
 				public void close() throws IOException {
-					late.complete(new Socket());
+					late.complete(new AcceptedSocket());
 					Awaiting.until("the listener has met the client",
 							() -> TlsShortageTests.this.threads.element().getState() == Thread.State.TIMED_WAITING
 									|| !TlsShortageTests.this.threads.element().isAlive());
@@ -151,9 +149,9 @@ class TlsShortageTests {
 
 	@Test
 	void deadListenerIsReported() throws Exception {
-		listen(new ServerSocket() {
+		listen(new AcceptedSocket.Server() {
 			@Override
-			public Socket accept() {
+			public AcceptedSocket accept() {
 				throw new NoClassDefFoundError(ENGINE);
 			}
 		});
@@ -164,7 +162,7 @@ class TlsShortageTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
 	void failedThreadStartIsAFailedDial(int start) throws Exception {
-		listen(new ServerSocket());
+		listen(new AcceptedSocket.Server());
 		this.failingDialerStart.set(start);
 		PeerDialer peers = new PeerDialer((node, hosts) -> this.dialer.dial(node, hosts, Awaiting.DEADLINE, null));
 		try (Memory name = new Memory(64); Memory descriptor = new Memory(Integer.BYTES)) {
@@ -195,7 +193,7 @@ class TlsShortageTests {
 		});
 	}
 
-	private void listen(ServerSocket socket) throws IOException {
+	private void listen(AcceptedSocket.Server socket) throws IOException {
 		Handshakes handshakes = new Handshakes(this.server, this.accepting, Awaiting.DEADLINE, 4);
 		new TlsListener(socket, ENGINE, null, handshakes, new ReaderGate(List::of), this.accepting, Duration.ZERO)
 			.listen(new InetSocketAddress("127.0.0.1", 0));
