@@ -175,6 +175,15 @@ bool catch_up_keeps_majority(const struct raft *r)
 	return configurationVoterCount(&r->configuration) % 2 == 0;
 }
 
+raft_index catch_up_goal(struct raft *r, unsigned i)
+{
+	struct catch_up *state = &r->leader_state.progress[i].catch_up;
+	if (state->goal == 0 || !catch_up_keeps_majority(r)) {
+		state->goal = logLastIndex(r->log);
+	}
+	return state->goal;
+}
+
 /* A follower may be silent for long while it stores a snapshot. Raft ends that state after a timeout. */
 static raft_index needed_by(struct raft *r, unsigned i)
 {

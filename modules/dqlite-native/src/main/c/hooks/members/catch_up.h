@@ -23,6 +23,7 @@ struct catch_up {
 	raft_time sent_at;
 	raft_index snapshot_index; /* of the last snapshot that was sent. Its entry may be in no file. */
 	raft_term snapshot_term;
+	raft_index goal; /* of a promotion that took too long, or 0 */
 };
 
 /* Takes care of a follower whose next entry is not in memory. Returns false if it needs a snapshot. */
@@ -36,6 +37,12 @@ bool catch_up_is_in_touch(struct raft *r, unsigned i);
 
 /* Whether one more voter leaves the majority as it is: two of two, or two of three. */
 bool catch_up_keeps_majority(const struct raft *r);
+
+/*
+ * The entry that a member needs for its vote. If that leaves the majority as it is, a repeated promotion asks for no more than the
+ * first one did. So a member that falls further and further behind gets there too.
+ */
+raft_index catch_up_goal(struct raft *r, unsigned i);
 
 /* Keeps the files of the entries that followers are waiting for. */
 void catch_up_keep_needed(struct raft *r);

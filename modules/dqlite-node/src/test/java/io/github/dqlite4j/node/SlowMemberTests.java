@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,8 +48,12 @@ class SlowMemberTests {
 		this.nodes.close();
 	}
 
-	@Test
-	void standbyThatStaysBehindReplacesADeadVoter() throws Exception {
+	/**
+	 * Longer than the election timeout, and longer than the leader waits at a time.
+	 */
+	@ParameterizedTest
+	@ValueSource(ints = { 500, 6000 })
+	void standbyThatStaysBehindReplacesADeadVoter(int millis) throws Exception {
 		String dying = FreePort.address();
 		String slow = FreePort.address();
 		try (CuttingProxy toDying = new CuttingProxy(dying); Relay<SlowLink> toSlow = Relay.to(slow, SlowLink::new)) {
@@ -58,8 +64,7 @@ class SlowMemberTests {
 			NodeClient client = new NodeClient(TcpAddress.resolve(leader.address()), Awaiting.DEADLINE);
 			try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + leader.address() + "/app")) {
 				Sql.execute(connection, "CREATE TABLE t (n INTEGER)");
-				// longer than the election timeout
-				this.delay = Duration.ofMillis(500);
+				this.delay = Duration.ofMillis(millis);
 				toDying.cut();
 				Awaiting.until("the standby votes", () -> {
 					Sql.execute(connection, "INSERT INTO t VALUES (1)");

@@ -179,6 +179,33 @@ class RaftRuleTests {
 	}
 
 	/**
+	 * The first promotion ends after 50 seconds.
+	 */
+	@Test
+	void repeatedPromotionAsksForNoMoreThanTheFirst() throws Exception {
+		start(200);
+		this.cluster.follow(Entry.membership(1, this.cluster.self(Role.VOTER), member(this.a, Role.VOTER),
+				member(this.b, Role.STANDBY)));
+		this.cluster.elect(this.a);
+		this.a.confirm(3, 3);
+		try (RawClient operator = this.cluster.client().timeout((int) Awaiting.DEADLINE.toMillis())) {
+			Awaiting.until("the entry is committed", () -> RaftView.status(this.cluster.node).applied() == 3);
+			assertThat(operator.request(ASSIGN, words(this.b.id(), VOTER))).startsWith("failure");
+			try (RawClient writer = this.cluster.client().open("app"); RawClient other = this.cluster.client()) {
+				writer.sendExec("CREATE TABLE t (v)");
+				this.a.confirm(3,
+						this.a.await((message) -> message.lastIndex() > 3 && message.hasEntries()).lastIndex());
+				assertThat(writer.receive()).isEqualTo(WatchedNode.DONE);
+				operator.send(ASSIGN, words(this.b.id(), VOTER));
+				Awaiting.until("the promotion has begun",
+						() -> other.request(ASSIGN, words(this.a.id(), VOTER)).startsWith("failure 5 "));
+			}
+			this.b.confirm(3, 3);
+			Awaiting.until("all vote", () -> members().stream().allMatch((member) -> member.role() == NodeRole.VOTER));
+		}
+	}
+
+	/**
 	 * The former leader may have more entries of its term, and so may a standby after a
 	 * crash of the sole voter.
 	 */

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
@@ -13,6 +15,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.membership.RolePolicy.RoleChange;
 import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -34,12 +37,12 @@ public final class RoleKeeper {
 
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final Duration QUICK = Duration.ofMillis(200);
+	private static final Duration POLL = Duration.ofMillis(100);
 
 	/**
-	 * The engine gives up a promotion if the member needs longer for what it lacks.
+	 * How long to wait for a replacement before the members are looked at again.
 	 */
-	private static final Duration CATCH_UP_ROUND = Duration.ofSeconds(5);
+	private static final Duration WAIT = Duration.ofSeconds(5);
 
 	private final long leader;
 
@@ -54,6 +57,11 @@ public final class RoleKeeper {
 	 * that a member that never gets the data does not keep them from voting.
 	 */
 	private long tooSlow;
+
+	/**
+	 * The entry that each standby needs before a dead voter makes room for it.
+	 */
+	private final Map<Long, Long> goals = new HashMap<>();
 
 	/**
 	 * Create the role keeper.
@@ -88,14 +96,23 @@ public final class RoleKeeper {
 			}
 		}
 		Optional<RoleChange> change = this.policy.next(this.leader, states);
+		Optional<MemberState> dead = deadVoterInTheWay(states);
+		if (dead.isEmpty()) {
+			this.goals.clear();
+		}
 		if (change.isEmpty()) {
 			return true;
 		}
 		NodeRole role = change.get().role();
 		List<NodeInfo> candidates = new ArrayList<>(change.get().candidates());
 		candidates.sort(Comparator.comparing((candidate) -> role == NodeRole.VOTER && candidate.id() == this.tooSlow));
+		Optional<NodeReport> own = (role == NodeRole.VOTER && dead.isPresent()) ? status(this.commands)
+				: Optional.empty();
+		if (own.isPresent()) {
+			return !makeRoom(dead.get().info(), candidates, own.get().committed());
+		}
 		for (NodeInfo candidate : candidates) {
-			if (role == NodeRole.VOTER && makeRoom(states, candidate) || assign(candidate, role)) {
+			if (assign(candidate, role)) {
 				return false;
 			}
 		}
@@ -103,42 +120,65 @@ public final class RoleKeeper {
 	}
 
 	/**
-	 * Demote a dead voter first if its replacement has the data, but stays behind the
-	 * writers. The engine accepts such a member as a third voter. As a fourth, which
-	 * every commit would have to wait for, its promotion would never end, and would block
-	 * all other changes.
-	 * @return whether a voter was demoted
+	 * Return the dead voter that must lose its vote before another member gets one. The
+	 * engine accepts a member that stays behind the writers as a third voter. As a
+	 * fourth, which every commit would have to wait for, its promotion would never end,
+	 * and would block all other changes.
 	 */
-	private boolean makeRoom(List<MemberState> states, NodeInfo candidate) throws IOException {
+	private Optional<MemberState> deadVoterInTheWay(List<MemberState> states) {
 		List<MemberState> voters = states.stream().filter((member) -> member.is(NodeRole.VOTER)).toList();
-		Optional<MemberState> dead = voters.stream()
-			.filter((voter) -> !voter.online() && voter.id() != this.leader)
+		return voters.stream()
+			.filter((voter) -> voters.size() % 2 == 1 && !voter.online() && voter.id() != this.leader)
 			.findFirst();
-		if (voters.size() % 2 == 0 || dead.isEmpty() || candidate.role() != NodeRole.STANDBY) {
-			return false;
-		}
-		NodeClient member = new NodeClient(this.transport.endpointOf(NodeAddress.parse(candidate.address())),
-				ANSWER_TIMEOUT);
-		long committed = status(this.commands).map(NodeReport::committed).orElse(0L);
-		return !applies(member, committed, QUICK) && applies(member, committed, CATCH_UP_ROUND)
-				&& assign(dead.get().info(), NodeRole.SPARE);
 	}
 
 	/**
-	 * Wait until a member has applied the log up to an index.
-	 * @return whether it has done so in time
+	 * Demote a dead voter once a replacement has what was committed when it was first
+	 * needed. However slow that member is, it gets there.
+	 * @return whether a member has changed, or one is on its way
 	 */
-	private static boolean applies(NodeClient member, long index, Duration timeout) {
-		Deadline deadline = Deadline.within(timeout);
-		Optional<NodeReport> report = status(member);
-		while (report.isPresent() && report.get().applied() < index) {
-			if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
-				return false;
+	private boolean makeRoom(NodeInfo dead, List<NodeInfo> candidates, long committed) throws IOException {
+		boolean waits = false;
+		for (NodeInfo candidate : candidates) {
+			if (candidate.role() == NodeRole.SPARE) {
+				if (assign(candidate, NodeRole.STANDBY)) {
+					return true;
+				}
 			}
-			LockSupport.parkNanos(QUICK.toNanos() / 2);
-			report = status(member);
+			else if (applies(candidate, this.goals.computeIfAbsent(candidate.id(), (id) -> committed))) {
+				return assign(dead, NodeRole.SPARE);
+			}
+			else {
+				this.tooSlow = candidate.id();
+				waits = true;
+			}
 		}
-		return report.isPresent();
+		return waits;
+	}
+
+	/**
+	 * Wait a while for a member to apply the log up to an index.
+	 * @return whether it has done so, or runs an engine that does not tell
+	 */
+	private boolean applies(NodeInfo member, long index) throws IOException {
+		Deadline deadline = Deadline.within(WAIT);
+		try (NodeSession session = new NodeSession(this.transport.endpointOf(NodeAddress.parse(member.address())),
+				ANSWER_TIMEOUT)) {
+			while (NodeReport.read(session.ask(Request.status(), RowBatch.class)).applied() < index) {
+				if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
+					return false;
+				}
+				LockSupport.parkNanos(POLL.toNanos());
+			}
+			return true;
+		}
+		catch (RefusedException ex) {
+			return true;
+		}
+		catch (IOException ex) {
+			this.tooSlow = member.id();
+			throw ex;
+		}
 	}
 
 	private static Optional<NodeReport> status(NodeClient node) {
@@ -146,7 +186,7 @@ public final class RoleKeeper {
 			return Optional.of(NodeReport.read(node.ask(Request.status(), RowBatch.class)));
 		}
 		catch (IOException ex) {
-			logger.debug("A member does not tell how far it has come: {}", ex.getMessage());
+			logger.debug("The leader does not tell how far it has come: {}", ex.getMessage());
 			return Optional.empty();
 		}
 	}

@@ -14,7 +14,7 @@ import io.github.dqlite4j.protocol.NodeRole;
  * Decides on the roles of the members. Returns one change at a time, based on the current
  * state.
  * <p>
- * A node that does not answer keeps its role until another node has replaced it. Demoting
+ * A node that does not answer keeps its role until another node can replace it. Demoting
  * a voter without a replacement would gain nothing while it is offline, and its vote
  * would be missing if a second node fails after it has returned: two of three voters are
  * a quorum, one of two is not.
