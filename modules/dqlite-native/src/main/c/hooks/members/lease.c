@@ -2,6 +2,7 @@
 
 #include <time.h>
 
+#include "patience.h"
 #include "peer_link.h"
 #include "pulse.h"
 #include "src/raft.h"
@@ -91,7 +92,7 @@ bool lease_on_answer(struct raft *r, unsigned i, const struct raft_append_entrie
 	if ((answer->rejected & STAMP) == 0) {
 		return false;
 	}
-	const uint64_t sent_at = answer->rejected & ~STAMP;
+	const uint64_t sent_at = answer->rejected & ~(STAMP | PATIENCE_MARK);
 	if (sent_at < r->lease.led_since || sent_at > lease_now()) {
 		return true; /* from an earlier leadership of this node */
 	}

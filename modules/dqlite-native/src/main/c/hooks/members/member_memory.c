@@ -5,7 +5,8 @@
 #include "src/raft/log.h"
 #include "src/raft/progress.h"
 
-/* Bits of the features. The lowest are left to dqlite, and catch_up.h has bit 6. In the answer to a pulse, leases have the upper half. */
+/* Bits of the features. The lowest are left to dqlite, patience.c has bit 3, and catch_up.h bit 6. */
+/* In the answer to a pulse, leases have the upper half. */
 enum { BUSY = 1 << 4, ON_DISK = 1 << 5, SETTLED = 1 << 7, SHIFT = 8, DISK_SHIFT = 32, UNLIMITED = 0xffffff };
 
 enum { LARGE_PART = 8, LONGEST_BACKLOG = 4 << 20, MOST_IN_BACKLOG = 2048 };

@@ -1,5 +1,6 @@
 #include "pulse.h"
 
+#include "patience.h"
 #include "peer_link.h"
 #include "src/raft.h"
 #include "src/raft/flags.h"
@@ -47,7 +48,7 @@ int pulse_send(struct raft *r, const struct raft_server *follower)
 		.append_entries = { .term = r->current_term,
 				    .prev_log_term = member_memory_announce(r),
 				    .leader_commit = member_memory_announce_quota(r),
-				    .prev_log_index = lease_stamp() },
+				    .prev_log_index = lease_stamp() | patience_mark(r) },
 	};
 	return submit(r, &message);
 }

@@ -7,6 +7,7 @@
 #include "hooks/clients/streamed_dump.h"
 #include "hooks/commits/large_commit.h"
 #include "hooks/members/catch_up.h"
+#include "hooks/members/patience.h"
 #include "hooks/statements/page_cache.h"
 #include "hooks/statements/temporary_files.h"
 #include "hooks/vfs/file_state.h"
@@ -180,6 +181,7 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 	struct raft *raft = &node->raft;
 	struct node_watch *watch = &node->watch;
 	watch_leadership(node);
+	patience_watch(node);
 	page_care_watch(node);
 	damage_policy_watch(node);
 	node_fault_watch(node);

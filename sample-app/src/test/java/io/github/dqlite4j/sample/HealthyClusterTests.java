@@ -27,7 +27,7 @@ class HealthyClusterTests {
 
 	/** On a busy machine, a node can be late for long enough that these are true. */
 	private static final String LATE_NODE = ".*(voters work|voters are left|has no leader|is waiting for its cluster|Add a third node"
-			+ "|without a complete handover|took over|the last commits|The health check of the dqlite cluster failed).*";
+			+ "|without a complete handover|took over|is short of CPU time|the last commits|The health check of the dqlite cluster failed).*";
 
 	@Test
 	void startsServesAndStopsWithoutAWarning(@TempDir Path directory) throws IOException {

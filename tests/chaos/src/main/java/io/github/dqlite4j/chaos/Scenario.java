@@ -65,7 +65,7 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 		return switch (topology) {
 			case PLAIN -> List.of(FaultKind.KILL, FaultKind.KILL_ALL, FaultKind.STOP, FaultKind.PAUSE,
 					FaultKind.TRANSFER, FaultKind.SLOW_QUERY, FaultKind.KILLED_READER, FaultKind.MEMBERSHIP,
-					FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
+					FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM, FaultKind.LITTLE_CPU);
 			case PROXIED ->
 				List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.ISOLATED_LEADER, FaultKind.SLEEPING_LEADER,
 						FaultKind.KILL, FaultKind.PAUSE, FaultKind.TRANSFER, FaultKind.LATE_REQUESTS);

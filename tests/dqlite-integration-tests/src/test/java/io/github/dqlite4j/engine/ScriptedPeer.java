@@ -70,6 +70,8 @@ final class ScriptedPeer implements AutoCloseable {
 
 	private volatile long commitIndex;
 
+	private volatile long lastPulse;
+
 	ScriptedPeer(long id, String node) throws IOException {
 		this.id = id;
 		this.node = NodeAddress.parse(node);
@@ -159,6 +161,13 @@ final class ScriptedPeer implements AutoCloseable {
 	 */
 	long commitIndex() {
 		return this.commitIndex;
+	}
+
+	/**
+	 * Return the index in the last pulse that was answered, which has its stamp.
+	 */
+	long lastPulse() {
+		return this.lastPulse;
 	}
 
 	void ignorePulses() {
@@ -259,6 +268,7 @@ final class ScriptedPeer implements AutoCloseable {
 			}
 			else if (type == APPEND && this.answersPulses) {
 				this.pulsesInARow.incrementAndGet();
+				this.lastPulse = message.previous();
 				reject(message, 0);
 			}
 		}

@@ -249,6 +249,25 @@ public final class JavaProcess implements AutoCloseable {
 		Awaiting.until("all threads of process " + pid() + " have stopped", () -> !isAlive() || isStopped());
 	}
 
+	/**
+	 * Let the process run only for a part of each 100 ms, as a limit of its CPU time
+	 * would. That lasts until {@link #resume()}, or until this process ends.
+	 * @param millis the part
+	 */
+	public void throttle(int millis) {
+		String script = """
+				while kill -STOP $1 && sleep $2e-3 && kill -CONT $1 && sleep $3e-3; do :; done &
+				cat; kill $!; wait; kill -CONT $1""";
+		try {
+			this.pause = new ProcessBuilder("sh", "-c", script, "sh", Long.toString(pid()),
+					Integer.toString(100 - millis), Integer.toString(millis))
+				.start();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
 	private boolean isStopped() throws IOException {
 		try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid() + "/task"))) {
 			for (Path thread : threads) {
@@ -261,7 +280,7 @@ public final class JavaProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Resume a paused process. Does nothing if it is not paused.
+	 * Resume a paused or throttled process. Does nothing if it is neither.
 	 */
 	public void resume() {
 		Process helper = this.pause;

@@ -261,7 +261,14 @@ public final class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Resume a paused process.
+	 * Let the process run only for so many of each 100 ms.
+	 */
+	public void throttle(int millis) {
+		this.process.throttle(millis);
+	}
+
+	/**
+	 * Resume a paused or throttled process.
 	 */
 	public void resume() {
 		this.process.resume();

@@ -71,6 +71,9 @@ public enum Anomaly {
 	/** A client had no service although all nodes were running. */
 	HANG,
 
+	/** A leader was replaced although it was only short of CPU time. */
+	NEEDLESS_ELECTION,
+
 	/** A node reported damage to files that no fault had damaged. */
 	FALSE_ALARM,
 

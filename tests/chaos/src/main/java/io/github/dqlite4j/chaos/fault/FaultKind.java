@@ -17,6 +17,12 @@ public enum FaultKind {
 	/** Pauses a node with SIGSTOP and resumes it. */
 	PAUSE("pause"),
 
+	/**
+	 * Leaves all nodes little CPU time while the clients are busy, and may kill the
+	 * leader.
+	 */
+	LITTLE_CPU("little CPU time"),
+
 	/** Transfers leadership several times in a row. */
 	TRANSFER("transfers"),
 

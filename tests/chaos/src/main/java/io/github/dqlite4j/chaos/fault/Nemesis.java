@@ -123,6 +123,7 @@ public final class Nemesis {
 			case KILL_ALL -> new KillFault(true);
 			case STOP -> new StopFault();
 			case PAUSE -> new PauseFault();
+			case LITTLE_CPU -> new LittleCpuFault(this.burst, this.mayEndNodes);
 			case TRANSFER -> new TransferFault();
 			case SLOW_QUERY -> new SlowQueryFault();
 			case KILLED_READER -> new KilledReaderFault();
