@@ -398,9 +398,8 @@ final class NodeStartup {
 					identity.address(), this.directory.path(),
 					(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
 			NodeService service = new NodeService(identity, node, new FileWatch(this.directory.path(), node),
-					new PageMender(identity.id(), own, node, transport), transport, agent,
-					membership, new Handover(identity, own, transport), indexes, statistics,
-					startArchiver(own, membership, node));
+					new PageMender(identity.id(), own, node, transport), transport, agent, membership,
+					new Handover(identity, own, transport), indexes, statistics, startArchiver(own, membership, node));
 			serves = true;
 			return service;
 		}

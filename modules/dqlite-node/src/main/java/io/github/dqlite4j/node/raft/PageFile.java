@@ -15,9 +15,8 @@ import java.util.Map;
 import io.github.dqlite4j.node.raft.internal.Slots;
 
 /**
- * Reads the databases in the file {@code pages}. A paged snapshot has
- * {@linkplain Slots references} to the chunks of each database's table, and a chunk has
- * those to 512 pages.
+ * Reads the databases in the file {@code pages}. A paged snapshot has {@linkplain Slots
+ * references} to the chunks of each database's table, and a chunk has those to 512 pages.
  */
 final class PageFile implements Closeable {
 
@@ -63,7 +62,8 @@ final class PageFile implements Closeable {
 	private BitSet damagedPlaces(String database, Check check) throws IOException {
 		long end = length();
 		BitSet places = new BitSet(0);
-		ByteBuffer chunk = check.isForEngine() ? read(check.chunk(), database, 0) : this.slots.readIfSound(check.chunk());
+		ByteBuffer chunk = check.isForEngine() ? read(check.chunk(), database, 0)
+				: this.slots.readIfSound(check.chunk());
 		if (chunk == null) {
 			places.set(0, CHUNK_PAGES);
 			return places;

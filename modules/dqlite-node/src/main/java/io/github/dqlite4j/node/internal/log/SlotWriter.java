@@ -13,8 +13,8 @@ import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.internal.Slots;
 
 /**
- * Writes a new {@linkplain Slots file of pages}. Each write returns the reference,
- * whose checksum guards the later read.
+ * Writes a new {@linkplain Slots file of pages}. Each write returns the reference, whose
+ * checksum guards the later read.
  */
 final class SlotWriter implements Closeable {
 
