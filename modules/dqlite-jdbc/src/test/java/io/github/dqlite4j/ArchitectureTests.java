@@ -65,7 +65,7 @@ class ArchitectureTests {
 			Map.entry("client.leader", "client.leader.internal protocol client.tls client.net client.internal"),
 			Map.entry("client", "client.leader.internal protocol client.tls client.net client.leader client.internal"),
 			Map.entry("client.internal", "protocol"),
-			Map.entry("client.backup", "protocol client.net client client.backup.internal"),
+			Map.entry("client.backup", "protocol client.net client client.internal client.backup.internal"),
 			Map.entry("client.backup.internal", "protocol client.internal"),
 			Map.entry("jdbc.internal.backup", "jdbc.internal.text"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader jdbc.internal.text"),

@@ -6,7 +6,6 @@ import java.time.Duration;
 
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.engine.ScriptedPeer.Position;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.RaftView;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +48,7 @@ class PatienceTests {
 	void followerWaitsForALeaderThatIsShortOfCpuTime() throws Exception {
 		follow(LATENCY);
 		Deadline least = Deadline.within(LEAST_WAIT);
-		this.cluster.a.append(2, new Position(STAMP | MARK | 1, 0), 0);
+		this.cluster.a.send(ScriptedPeer.APPEND, 2, STAMP | MARK | 1, 0, 0, 0);
 		Awaiting.until("the node gives its leader up", () -> state() != Raft.FOLLOWER);
 		assertThat(least.isOver()).as("it has waited longer").isTrue();
 	}
