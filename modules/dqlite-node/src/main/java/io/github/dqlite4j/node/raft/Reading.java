@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.raft;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +57,7 @@ enum Reading {
 		if (failure instanceof NoSuchFileException) {
 			return "The file " + file.getFileName() + " is missing.";
 		}
-		requireDamage(failure);
+		requireDamage(file, failure);
 		return "The file " + file.getFileName() + " is damaged: " + failure.getMessage() + ".";
 	}
 
@@ -64,10 +65,12 @@ enum Reading {
 	 * Throw a failure that says nothing about the content, such as a missing permission,
 	 * an interrupt, or an error of the disk that may pass.
 	 */
-	void requireDamage(IOException failure) throws IOException {
-		if (failure instanceof FileSystemException || failure instanceof ClosedChannelException
-				|| this != RECOVERY && !(failure instanceof FormatException)) {
+	void requireDamage(Path file, IOException failure) throws IOException {
+		if (failure instanceof FileSystemException || failure instanceof ClosedChannelException) {
 			throw failure;
+		}
+		if (this != RECOVERY && !(failure instanceof FormatException) && !Files.isDirectory(file)) {
+			throw new IOException("The file " + file + " can't be read: " + failure.getMessage() + ".", failure);
 		}
 	}
 

@@ -108,7 +108,7 @@ final class SegmentReader {
 		String name = file.getFileName().toString();
 		try (FileChannel channel = FileChannel.open(file)) {
 			SegmentReader reader = new SegmentReader(channel);
-			Rest rest = reader.readBatches(name, reading);
+			Rest rest = reader.readBatches(file, reading);
 			return reader.soFar(name, rest, reader.withoutLastWrite);
 		}
 		catch (NoSuchFileException ex) {
@@ -126,7 +126,8 @@ final class SegmentReader {
 		return (int) word(batch + PREAMBLE + WORD) >>> Byte.SIZE != SAME_WRITE;
 	}
 
-	private Rest readBatches(String name, Reading reading) throws IOException {
+	private Rest readBatches(Path file, Reading reading) throws IOException {
+		String name = file.getFileName().toString();
 		try {
 			if (this.size >= WORD && word(0) == FORMAT) {
 				this.position = WORD;
@@ -141,7 +142,7 @@ final class SegmentReader {
 			return readRest();
 		}
 		catch (IOException ex) {
-			reading.requireDamage(ex);
+			reading.requireDamage(file, ex);
 			return Rest.DAMAGED;
 		}
 	}
