@@ -145,11 +145,13 @@ public final class Cluster {
 		KnownCluster known = null;
 		LeaderFinder finder = null;
 		NodeAddress leader = null;
+		long leaderId = 0;
 		for (WeakReference<Cluster> reference : shared.values()) {
 			Cluster other = reference.get();
 			if (other != null && other.options.nodes().equals(options.nodes())) {
 				known = (known != null) ? known : other.known;
 				finder = (other.known == known && connectAlike(other.options, options)) ? other.finder : finder;
+				leaderId = (other.leader != null) ? other.leaderId : leaderId;
 				leader = (other.leader != null) ? other.leader : leader;
 			}
 		}
@@ -157,7 +159,7 @@ public final class Cluster {
 				(finder != null) ? finder : new LeaderFinder());
 		created.leader = leader;
 		if (finder == null && leader != null) {
-			created.finder.note(leader);
+			created.finder.note(leader, leaderId);
 		}
 		return created;
 	}
@@ -389,7 +391,7 @@ public final class Cluster {
 		try {
 			if (named.id() != this.leaderId) {
 				NodeAddress address = LeaderProbe.advertised(named);
-				this.finder.note(address);
+				this.finder.note(address, named.id());
 				found(address, named.id());
 			}
 		}

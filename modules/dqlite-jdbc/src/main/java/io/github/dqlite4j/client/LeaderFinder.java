@@ -36,9 +36,9 @@ final class LeaderFinder {
 	 * How long the last leader has to confirm its leadership before the other nodes are
 	 * asked as well. One that was slow last time gets more.
 	 */
-	private static final long SHORTEST_HEAD_START_MILLIS = 500;
+	private static final long HEAD_START_MILLIS = 500;
 
-	private static final long LONGEST_HEAD_START_MILLIS = 2000;
+	private static final long MOST_EXPECTED_MILLIS = 2000;
 
 	private final Semaphore turns = new Semaphore(MOST_CONNECTING, true);
 
@@ -50,7 +50,10 @@ final class LeaderFinder {
 
 	private volatile @Nullable NodeAddress leader;
 
-	private volatile long headStartMillis = SHORTEST_HEAD_START_MILLIS;
+	private volatile long leaderId;
+
+	/** Twice the time of the last connection to a known leader. */
+	private volatile long expectedMillis;
 
 	static InterruptedIOException interrupted() {
 		return new InterruptedIOException("the thread was interrupted while it searched for the leader");
@@ -59,8 +62,19 @@ final class LeaderFinder {
 	/**
 	 * Record a leader that was found in another way.
 	 */
-	void note(NodeAddress found) {
+	void note(NodeAddress found, long id) {
+		this.leaderId = id;
 		this.leader = found;
+	}
+
+	/**
+	 * A node can have several addresses, as behind a proxy. The last one stays unless it
+	 * was tried in vain.
+	 */
+	private void note(NodeConnection found, boolean hasTriedLast) {
+		if (hasTriedLast || found.identity().id() != this.leaderId) {
+			note(found.address(), found.identity().id());
+		}
 	}
 
 	/**
@@ -73,9 +87,7 @@ final class LeaderFinder {
 		long start = System.nanoTime();
 		boolean triesLast = trustsLast || this.running != null;
 		try {
-			// an interrupted thread can still reach a leader, as long as it need not wait
-			if (!(Thread.currentThread().isInterrupted() && this.turns.tryAcquire())
-					&& !this.turns.tryAcquire(deadline.remainingMillis(), TimeUnit.MILLISECONDS)) {
+			if (!takeTurn(deadline)) {
 				throw late(start);
 			}
 			try {
@@ -99,6 +111,17 @@ final class LeaderFinder {
 	}
 
 	/**
+	 * A thread leaves the queue while a handshake could still end in time. Otherwise each
+	 * would get its turn at the last moment, and waste it. An interrupted thread can take
+	 * a free turn.
+	 */
+	private boolean takeTurn(Deadline deadline) throws InterruptedException {
+		long millis = Math.max(deadline.remainingMillis() / 2, deadline.remainingMillis() - this.expectedMillis);
+		return !this.turns.hasQueuedThreads() && this.turns.tryAcquire()
+				|| this.turns.tryAcquire(millis, TimeUnit.MILLISECONDS);
+	}
+
+	/**
 	 * Return a connection, or {@code null} if there is another leader to try, or no time.
 	 */
 	private @Nullable NodeConnection attempt(LeaderProbe probe, boolean triesLast, Deadline deadline)
@@ -110,15 +133,14 @@ final class LeaderFinder {
 		long start = System.nanoTime();
 		LeaderSearch search = new LeaderSearch(probe);
 		try {
-			NodeConnection connection = (triesLast && last != null)
-					? search.askFirst(last, Duration.ofMillis(this.headStartMillis), deadline) : null;
-			connection = (connection != null) ? connection : searchInTurn(search, last, deadline);
+			Duration headStart = Duration.ofMillis(Math.max(HEAD_START_MILLIS, this.expectedMillis));
+			NodeConnection connection = (triesLast && last != null) ? search.askFirst(last, headStart, deadline) : null;
+			connection = (connection != null) ? connection : searchInTurn(search, last, triesLast, deadline);
 			if (connection != null && connection.address().equals(last)) {
-				this.headStartMillis = Math.max(SHORTEST_HEAD_START_MILLIS,
-						Math.min(2 * millisSince(start), LONGEST_HEAD_START_MILLIS));
+				this.expectedMillis = Math.min(2 * millisSince(start), MOST_EXPECTED_MILLIS);
 			}
-			else if (connection != null) {
-				note(connection.address());
+			if (connection != null) {
+				note(connection, triesLast);
 			}
 			return connection;
 		}
@@ -131,8 +153,8 @@ final class LeaderFinder {
 	 * Search, unless another thread finds another leader first, or the last one answers
 	 * after all.
 	 */
-	private @Nullable NodeConnection searchInTurn(LeaderSearch search, @Nullable NodeAddress last, Deadline deadline)
-			throws NoLeaderException, InterruptedException {
+	private @Nullable NodeConnection searchInTurn(LeaderSearch search, @Nullable NodeAddress last, boolean hasTriedLast,
+			Deadline deadline) throws NoLeaderException, InterruptedException {
 		do {
 			if (!Objects.equals(this.leader, last) && !deadline.isOver()) {
 				return null;
@@ -142,7 +164,7 @@ final class LeaderFinder {
 				return connection;
 			}
 			if (begin(search, last)) {
-				return run(search, deadline);
+				return run(search, hasTriedLast, deadline);
 			}
 			awaitSearch(deadline.earlier(Deadline.after(Duration.ofMillis(LOOK_MILLIS))));
 		}
@@ -162,10 +184,10 @@ final class LeaderFinder {
 		}
 	}
 
-	private NodeConnection run(LeaderSearch search, Deadline deadline) throws NoLeaderException {
+	private NodeConnection run(LeaderSearch search, boolean hasTriedLast, Deadline deadline) throws NoLeaderException {
 		try {
 			NodeConnection connection = search.run(deadline);
-			note(connection.address());
+			note(connection, hasTriedLast);
 			return connection;
 		}
 		finally {
