@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
@@ -103,14 +104,19 @@ class ChecksumTests {
 		Sql.execute(this.url, "DELETE FROM note");
 		int amount = Files.readString(backup, StandardCharsets.ISO_8859_1).lastIndexOf("owes 1000") + 6;
 		AtomicBoolean isDamaged = new AtomicBoolean();
+		ReentrantLock lock = new ReentrantLock();
 		// the tool compares the checksum before it connects
 		try (Relay<Relay.Link> relay = Relay.to(node.address().toString(), () -> new Relay.Link() {
 			@Override
 			public Socket accept(Socket client) throws IOException {
-				synchronized (isDamaged) {
+				lock.lock();
+				try {
 					if (!isDamaged.getAndSet(true)) {
 						FileDamage.flip(backup, amount);
 					}
+				}
+				finally {
+					lock.unlock();
 				}
 				return client;
 			}
