@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,7 +72,7 @@ public final class CheckedFile implements Closeable {
 	 * Create or empty a file that is mostly written and read from start to end.
 	 */
 	public static CheckedFile create(Path path) throws IOException {
-		openPrivate(path).close();
+		createOrEmpty(path);
 		return new CheckedFile(path, LARGE_BLOCK);
 	}
 
@@ -81,7 +80,7 @@ public final class CheckedFile implements Closeable {
 	 * Create or empty a file for pages or small records in any order.
 	 */
 	public static CheckedFile createForPages(Path path) throws IOException {
-		openPrivate(path).close();
+		createOrEmpty(path);
 		return new CheckedFile(path, SMALL_BLOCK);
 	}
 
@@ -124,17 +123,14 @@ public final class CheckedFile implements Closeable {
 		return file;
 	}
 
-	/**
-	 * Empty a plain file, or create it so that only its owner can read it.
-	 */
-	public static FileChannel openPrivate(Path path) throws IOException {
-		Set<OpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-				StandardOpenOption.TRUNCATE_EXISTING);
-		if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-			return FileChannel.open(path, options);
+	private static void createOrEmpty(Path path) throws IOException {
+		if (Files.exists(path)) {
+			Files.write(path, new byte[0]);
 		}
-		return FileChannel.open(path, options,
-				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+		else {
+			// on all systems, only its owner can read a temporary file
+			Files.move(Files.createTempFile(path.resolveSibling("."), "tmp-", ""), path);
+		}
 	}
 
 	/**

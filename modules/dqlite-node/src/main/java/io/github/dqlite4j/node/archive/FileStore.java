@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -23,7 +22,6 @@ import java.util.function.ObjLongConsumer;
 import java.util.zip.CheckedOutputStream;
 
 import io.github.dqlite4j.client.backup.internal.PacedOutput;
-import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.archive.internal.NameChecksum;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,8 +206,7 @@ final class FileStore implements ArchiveStore {
 	public void get(String name, Path file) throws IOException {
 		checkRoot();
 		Path object = this.root.resolve(name);
-		try (InputStream in = Files.newInputStream(object);
-				OutputStream out = Channels.newOutputStream(CheckedFile.openPrivate(file))) {
+		try (InputStream in = Files.newInputStream(object); OutputStream out = Files.newOutputStream(file)) {
 			in.transferTo(out);
 		}
 		catch (AccessDeniedException ex) {

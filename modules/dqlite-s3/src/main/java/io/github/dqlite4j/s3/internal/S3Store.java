@@ -11,13 +11,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
-import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.archive.internal.NameChecksum;
 import io.github.dqlite4j.s3.internal.UnfinishedUploads.Part;
@@ -263,7 +263,8 @@ final class S3Store implements ArchiveStore {
 
 	@Override
 	public void get(String name, Path file) throws IOException {
-		try (FileChannel out = CheckedFile.openPrivate(file)) {
+		try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+				StandardOpenOption.TRUNCATE_EXISTING)) {
 			patiently("read " + name + " from", () -> downloadRest(name, out), () -> file.toFile().length());
 		}
 		catch (NoSuchKeyException ex) {

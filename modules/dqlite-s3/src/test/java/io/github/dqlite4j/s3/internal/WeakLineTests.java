@@ -149,7 +149,7 @@ class WeakLineTests {
 	@Test
 	void restoreWaitsForTheServerAndGoesOnWhereItWas() throws IOException {
 		this.object = this.content;
-		Path target = this.file.resolveSibling("download");
+		Path target = Files.createTempFile(this.file.getParent(), "download", "");
 		fail("get", CUT, 1);
 		fail("get", 503, ATTEMPTS);
 		fail("list", 503, ATTEMPTS);

@@ -126,6 +126,8 @@ record HistoryStore(ArchiveStore store, String id) {
 	 */
 	CheckedFile get(Item item, Path file) throws IOException {
 		for (int attempt = 0; attempt < DOWNLOADS; attempt++) {
+			// a store would create a file that others can read
+			CheckedFile.create(file).close();
 			try {
 				this.store.get(item.name(this.id), file);
 			}

@@ -145,7 +145,7 @@ public final class Seed {
 	 * Write only the snapshot with which a founder of these databases starts.
 	 */
 	public static void writeSnapshot(Path file, Map<String, CheckedFile> databases) throws IOException {
-		try (OutputStream out = Channels.newOutputStream(CheckedFile.openPrivate(file))) {
+		try (OutputStream out = CheckedFile.create(file).output()) {
 			new Seed(out, SILENT).writeSnapshot(databases);
 		}
 	}

@@ -106,6 +106,11 @@ class RefusedBaseTests {
 				}
 			}
 		};
+		this.test.store.afterGet = (name, file) -> {
+			if (name.contains("/base/") || name.contains("/log/")) {
+				modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+			}
+		};
 		try (DqliteNode node = startWithDataFromBeforeTheArchive()) {
 			Sql.execute(TestArchive.url(node, "app"), "INSERT INTO t VALUES (1)");
 			Awaiting.until("a base and a log were damaged", () -> damaged.size() == 2);
