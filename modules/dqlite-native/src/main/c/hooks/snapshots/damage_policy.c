@@ -18,7 +18,7 @@ static bool is_alone(const struct raft *r)
 static const char *way_back(const struct raft *r)
 {
 	return is_alone(r) ? "restore the archive or a backup, or save the other rows with 'dqlite recover'"
-			   : "start the other members, which must run this release or a later one";
+			   : "start all members with this release or a later one, or if they run, restore or use 'dqlite recover'";
 }
 
 static void warn(struct dqlite_node *node, struct damage_spell *spell)
@@ -54,14 +54,24 @@ static bool needs_a_bad_page(const struct bad_pages *pages)
 	return false;
 }
 
-/* The others may lack the page too, and hand the leadership back. So each pause is as long as the spell was before it. */
+/*
+ * The others may lack the page too, and hand the leadership back. So a node only tries again if it has failed to hand over, or
+ * has new damage. Each pause is as long as the spell was before it.
+ */
 static void hand_over(struct dqlite_node *node, struct damage_spell *spell, uint64_t now)
 {
 	const uint64_t before = spell->handed_over_at - spell->began_at;
 	const uint64_t due_at = spell->handed_over_at == 0 ? spell->began_at + BEFORE_HANDOVER
 							   : spell->handed_over_at + (before > SHORTEST_PAUSE ? before : SHORTEST_PAUSE);
-	if (node->raft.state == RAFT_LEADER && now >= due_at && !node->config.fault.exists && needs_a_bad_page(&node->config.page_mending.pages)) {
+	const uint64_t pages = node->config.page_mending.pages.count + node->config.page_mending.fetched;
+	const bool has_reason = spell->handed_over_pages != pages || spell->handed_over_term == node->raft.current_term;
+	if (node->raft.state == RAFT_LEADER && now >= due_at && has_reason && !is_alone(&node->raft) && !node->config.fault.exists &&
+	    needs_a_bad_page(&node->config.page_mending.pages)) {
+		notices_add(&node->config.notices, NOTICE_WARNING, "The dqlite node at %s hands over, because it can't read all its pages.",
+			    node->config.address);
 		spell->handed_over_at = now;
+		spell->handed_over_term = node->raft.current_term;
+		spell->handed_over_pages = pages;
 		raft_transfer(&node->raft, &node->config.damage_policy.handover, 0, NULL);
 	}
 }

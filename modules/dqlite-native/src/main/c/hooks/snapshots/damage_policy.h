@@ -22,6 +22,8 @@ struct damage_spell {
 	uint64_t dropped_before;
 	bool is_logged;
 	uint64_t handed_over_at; /* or tried to; 0 if it has not */
+	raft_term handed_over_term;
+	uint64_t handed_over_pages; /* how many were bad then, or had been fetched */
 };
 
 struct damage_policy {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.client.Cluster;
@@ -175,6 +176,28 @@ class DamagedPageTests {
 		for (NodeProcess node : this.nodes.all) {
 			assertMends(node);
 		}
+	}
+
+	@Test
+	void pageThatNoMemberHasCostsEachOneHandover() throws Exception {
+		this.nodes.startVoters(3, 8);
+		this.nodes.all.forEach(NodeProcess::kill);
+		for (NodeProcess node : this.nodes.all) {
+			assertThat(Sheets.damage(node.directory(), 100)).isPositive();
+			node.restart();
+		}
+		// longer than the first two pauses between handovers
+		Deadline watched = Deadline.after(Duration.ofSeconds(30));
+		try (Connection connection = this.nodes.connect("app")) {
+			Awaiting.until("the damage has lasted", () -> {
+				assertDamaged(() -> Sheets.read(connection, "id = 100"));
+				return watched.isOver();
+			});
+		}
+		assertThat(this.nodes.all)
+			.map((node) -> node.log().lines().filter((line) -> line.contains("hands over, because")).count())
+			.contains(1L)
+			.allMatch((handovers) -> handovers <= 1);
 	}
 
 	/**
