@@ -3,6 +3,7 @@ package io.github.dqlite4j.engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.testing.Awaiting;
@@ -11,6 +12,7 @@ import io.github.dqlite4j.testing.Sheets;
 import io.github.dqlite4j.testing.SimulatedDisk;
 import io.github.dqlite4j.testing.SimulatedDisk.Trait;
 import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +152,32 @@ class DiskQuotaTests {
 			assertThat(Sheets.read(connection, "true")).hasSize(500);
 		}
 		assertThat(node.log()).doesNotContain("nearly full", "is short of memory");
+	}
+
+	@Test
+	@Tag("slow")
+	void archiveGetsItsBaseAtTheQuotaOfASmallDisk() throws Exception {
+		Path archive = Files.createDirectory(this.directory.resolve("archive"));
+		NodeProcess node = this.nodes.start(1, 0, "--memory", "1GB", "--disk-reserve", "32MB", "--archive",
+				"file:" + archive);
+		this.nodes.disk(node).resize(160);
+		Awaiting.until("the quota follows the disk", () -> this.nodes.usage().quota() < 40 << 20);
+		try (Connection connection = this.nodes.connect("app")) {
+			assertRefused("give all nodes more disk space", () -> Sheets.create(connection, 160));
+		}
+		node.stop();
+		TemporaryDirectory.remove(archive);
+		Files.createDirectory(archive);
+		node.restart();
+		try (Connection connection = this.nodes.connect("app")) {
+			Sql.execute(connection, "DELETE FROM sheet WHERE id = 1");
+		}
+		Awaiting.until("the archive has a base", () -> {
+			try (Stream<Path> files = Files.walk(archive)) {
+				return files.anyMatch((file) -> file.getParent().endsWith("base"));
+			}
+		});
+		assertThat(node.log()).doesNotContain("nearly full", "of free space to prepare an upload");
 	}
 
 	@Test

@@ -18,7 +18,7 @@ import io.github.dqlite4j.node.archive.ArchiveStore;
 public record ArchiveSettings(ArchiveStore store, Duration interval, Duration retention, long spoolLimit,
 		long diskReserve) {
 
-	private static final long LEAST_FREE = 64L << 20;
+	private static final long FREE_WITHOUT_RESERVE = 64L << 20;
 
 	private static final int MERGED_LOGS_PER_BASE = 24;
 
@@ -48,11 +48,11 @@ public record ArchiveSettings(ArchiveStore store, Duration interval, Duration re
 	}
 
 	/**
-	 * Return the free space that the archive leaves alone: what a node needs to run again
-	 * after its disk was full.
+	 * Return the free space that the archive leaves alone. With the file of the reserve,
+	 * it is what a node needs to run again after its disk was full.
 	 */
 	long leaveFree() {
-		return Math.max(LEAST_FREE, 2 * this.diskReserve);
+		return (this.diskReserve > 0) ? this.diskReserve : FREE_WITHOUT_RESERVE;
 	}
 
 }

@@ -340,10 +340,10 @@ final class BaseKeeper {
 		}
 		this.history.put(Item.of(Item.Kind.GAP, first, last, 0), text);
 		if (this.gaps.add(first)) {
-			logger.warn(
-					"The archive {} has a gap from entry {} to {}, whose moments can't be restored. It gets a new base"
-							+ " with all data. If the store was down or slow, a larger archive-spool avoids this.",
-					this.history.store(), first, last);
+			logger
+				.warn("The archive {} has a gap from entry {} to {}, whose moments can't be restored. It gets a new base"
+						+ " with all data. If the store was down or slow, a larger archive-spool or disk avoids this.",
+						this.history.store(), first, last);
 		}
 	}
 

@@ -337,7 +337,7 @@ public final class Spool {
 	public void requireRoomFor(long bytes) throws IOException {
 		if (!hasRoomFor(bytes)) {
 			throw new IOException("The disk of " + this.dataDirectory + " needs " + ((this.leaveFree + bytes) >> 20)
-					+ " MB of free space to prepare an upload");
+					+ " MB of free space to prepare an upload. Free some, or enlarge the disk");
 		}
 	}
 

@@ -67,8 +67,8 @@ public final class ArchiveCommand implements Callable<Integer> {
 			}
 			if (faults > 0) {
 				throw new CommandFailure("The archive " + store + " is damaged (faults: " + faults
-						+ "). If the cluster runs, delete the damaged objects: after its next commit, it replaces"
-						+ " those that the latest moment needs.");
+						+ "). If the cluster runs, delete any damaged objects: after its next commit, it replaces"
+						+ " the missing ones that the latest moment needs.");
 			}
 			if (rows.isEmpty()) {
 				throw new CommandFailure("There is nothing to restore in " + store
