@@ -163,6 +163,11 @@ final class DirectorySalvage {
 							+ ", or restore a backup. Nothing was changed.", ex);
 				}
 			}
+			for (Outcome outcome : outcomes.stream().filter(Outcome::isRebuilt).toList()) {
+				try (NodeSession session = new NodeSession(address, STATEMENT_TIMEOUT)) {
+					new Completion(session, outcome).nameBranch();
+				}
+			}
 		}
 		return true;
 	}

@@ -196,7 +196,8 @@ public final class RecoverCommand implements Callable<Integer> {
 		this.output.say("1. Start the node in " + survivor.directory() + ", at its address " + survivor.address()
 				+ " or at a new one, and check the data.");
 		if (others(recovery).isEmpty()) {
-			this.output.say("2. Check the disk. If a backup is more recent than this data, restore it.");
+			this.output.say("2. Check the disk. If a backup is more recent than this data, restore it."
+					+ " 'dqlite restore --missing-rows' puts lost rows back from an older one.");
 			return;
 		}
 		this.output

@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sheets;
+import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.testing.Servers;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,27 @@ class LostPageTests {
 				assertThat(Sheets.read(connection, "true")).hasSize(17919).doesNotContain("5000|0");
 			}
 			assertThat(warningsOf(server)).isEmpty();
+		}
+	}
+
+	@Test
+	void recoverNamesTheBranchAndSaysThatTheVersionsAreWrong(@TempDir Path directory) throws Exception {
+		try (NodeProcess server = Servers.start(directory.resolve("node"), "--memory", "32MB")) {
+			String url = "jdbc:dqlite://" + server.address() + "/app";
+			try (Connection connection = DriverManager.getConnection(url)) {
+				Sheets.create(connection, 20);
+			}
+			Sql.execute(url + "?versions=true", "CALL dolt_commit('-Am', 'all')", "CALL dolt_branch('spring')");
+			try (Connection connection = DriverManager.getConnection(url + "-later")) {
+				// both snapshots then have the branch
+				Sheets.create(connection, 30);
+			}
+			server.stop();
+			assertThat(Sheets.damage(server.directory(), 1000)).isPositive();
+			assertThat(Tool.run("recover", server.directory().toString(), "--dry-run").ok().out())
+				.contains("In the database app, the versions are no longer right",
+						"In the database .branch-1-app, the rows are those of the branch spring of app.")
+				.doesNotContain("app-later, the versions");
 		}
 	}
 

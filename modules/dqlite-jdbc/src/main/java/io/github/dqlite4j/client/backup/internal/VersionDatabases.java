@@ -1,5 +1,7 @@
 package io.github.dqlite4j.client.backup.internal;
 
+import java.util.regex.Pattern;
+
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.DatabaseName;
 
@@ -43,6 +45,16 @@ public record VersionDatabases(DatabaseName main) {
 	 * Returns the numbers of the databases of branches, including those of deleted ones.
 	 */
 	public static final String NUMBERS = "SELECT CAST(number AS TEXT) FROM branch ORDER BY number";
+
+	/**
+	 * Returns the name of the branch with a number, unless it was deleted.
+	 */
+	public static final String NAME = "SELECT name FROM branch WHERE number = ? AND name IS NOT NULL";
+
+	/**
+	 * The database of a branch: its number, and the database of the main branch.
+	 */
+	public static final Pattern BRANCH = Pattern.compile("\\.branch-(\\d+)-(.+)");
 
 	/**
 	 * Return the database that lists the branches and tags.

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.node.internal.salvage.Outcome.Loss;
 import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
@@ -83,7 +86,30 @@ public final class Completion {
 						+ table + ". PRAGMA foreign_key_check lists them.");
 			}
 		}
+		if (!this.outcome.tables().isEmpty()
+				&& !this.session.texts(VersionDatabases.HAS_VERSIONS, Parameters.NONE).isEmpty()) {
+			this.outcome.remark("the versions are no longer right: commits lack the lost rows, and a reset or merge can"
+					+ " give wrong rows. Restore the whole database, or delete the history of each table with"
+					+ " dolt_rm('--cached', ...). See docs/recovery.md.");
+		}
 		check();
+	}
+
+	/**
+	 * Say which branch a database holds, if it has lost rows. The session must have no
+	 * database yet, and all must be complete.
+	 */
+	public void nameBranch() throws IOException {
+		Matcher branch = VersionDatabases.BRANCH.matcher(this.outcome.database());
+		if (this.outcome.tables().isEmpty() || !branch.matches()) {
+			return;
+		}
+		this.session.open(new VersionDatabases(new DatabaseName(branch.group(2))).registry());
+		if (!this.session.texts(VersionDatabases.HAS_NUMBERS, Parameters.NONE).isEmpty()) {
+			for (String name : this.session.texts(VersionDatabases.NAME, Parameters.of(branch.group(1)))) {
+				this.outcome.remark("the rows are those of the branch " + name + " of " + branch.group(2) + ".");
+			}
+		}
 	}
 
 	private void completeSchema(Set<String> withEmptyIndexes) throws IOException {
