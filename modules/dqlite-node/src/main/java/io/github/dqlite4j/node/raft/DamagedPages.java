@@ -35,7 +35,7 @@ final class DamagedPages {
 	List<String> describe(String snapshot) {
 		List<String> sentences = new ArrayList<>();
 		this.counts.forEach((database,
-				count) -> sentences.add("In " + snapshot + ", the database " + database + " has "
+				count) -> sentences.add("In " + snapshot + ", " + subject(database) + " has "
 						+ ((count == 1) ? "a damaged page" : count + " damaged pages") + " in the file "
 						+ RaftDirectory.PAGES + ": "
 						+ this.named.getOrDefault(database, List.of())
@@ -44,6 +44,11 @@ final class DamagedPages {
 							.collect(Collectors.joining(", "))
 						+ ((count > MOST_NAMED) ? " and " + (count - MOST_NAMED) + " more." : ".")));
 		return sentences;
+	}
+
+	private static String subject(String name) {
+		return RaftDirectory.isDraft(name) ? "a large transaction of the database "
+				+ name.substring(0, name.length() - RaftDirectory.DRAFT.length()) : "the database " + name;
 	}
 
 }

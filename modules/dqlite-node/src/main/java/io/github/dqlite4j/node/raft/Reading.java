@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.raft;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,7 +68,7 @@ enum Reading {
 		if (failure instanceof FileSystemException || failure instanceof ClosedChannelException) {
 			throw failure;
 		}
-		if (this != RECOVERY && !(failure instanceof FormatException) && !Files.isDirectory(file)) {
+		if (this != RECOVERY && !(failure instanceof FormatException)) {
 			throw new IOException("The file " + file + " can't be read: " + failure.getMessage() + ".", failure);
 		}
 	}

@@ -157,6 +157,8 @@ class ClusterAlarmTests {
 			assertThat(health.getDetails().get("node")).asString().contains("could not store its term and vote");
 			missing.awaitFiring(application);
 			assertThat(log).contains(stopped.names("has stopped replicating"));
+			Files.delete(data.resolve("metadata1"));
+			Files.delete(data.resolve("metadata2"));
 			Files.delete(obstacle);
 			missing.awaitSilence(application);
 			Monitored.awaitHealth(application, Status.UP, "");
