@@ -166,6 +166,9 @@ class CorruptedTemporaryFileTests {
 		if (!outcome.rows().equals(right.rows().subList(0, rows))) {
 			return "The client got wrong rows.";
 		}
+		if (outcome.error() != null && outcome.error().getMessage().matches("VACUUM needs room.*has failed.*")) {
+			return "The client was told to make room.";
+		}
 		String expected = stateAfter(work, outcome.committed());
 		return found.equals(expected) ? null : "The database has " + found + "\n\tinstead of " + expected;
 	}

@@ -50,7 +50,7 @@ public class TlsException extends IOException {
 		Matcher alert = CERTIFICATE_ALERT.matcher(message);
 		if (alert.find()) {
 			return new TlsException("requires a certificate that it accepts (" + alert.group(1)
-					+ "): set sslCert and sslKey" + REQUIREMENTS, failure);
+					+ "): set sslCert and sslKey, or renew the certificate" + REQUIREMENTS, failure);
 		}
 		if (message.contains("Empty client certificate chain")) {
 			return new TlsException("sent no certificate: set its sslCert and sslKey", failure);

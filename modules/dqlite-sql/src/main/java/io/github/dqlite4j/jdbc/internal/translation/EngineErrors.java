@@ -113,7 +113,8 @@ public final class EngineErrors {
 		if (raised.lookingAt() && !(failure instanceof BatchUpdateException)) {
 			return new SQLDataException(raised.group(2), raised.group(1), failure.getErrorCode(), failure.getCause());
 		}
-		if (statement.words().indexOf("VACUUM") == 0 && SqlState.DISK_FULL.equals(failure.getSQLState())) {
+		if (statement.words().indexOf("VACUUM") == 0 && SqlState.DISK_FULL.equals(failure.getSQLState())
+				&& !message.contains("a temporary file in the data directory has failed")) {
 			return new SQLNonTransientException(
 					"VACUUM needs room for a copy of all rows. Delete more rows first, or give the nodes more room. "
 							+ "New rows reuse free space without VACUUM. The node says: " + message,
