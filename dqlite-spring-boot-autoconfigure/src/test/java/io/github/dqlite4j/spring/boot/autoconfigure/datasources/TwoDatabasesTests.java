@@ -56,7 +56,8 @@ class TwoDatabasesTests {
 				.hasSize(2);
 		}
 		assertThat(output.toString().split("Stopped dqlite node", 2)[0].split("Shutdown completed", -1)).hasSize(3);
-		assertThat(output).doesNotContain("WARN").doesNotContain("Exception");
+		assertThat(output.toString().replaceAll(".*is short of CPU time.*", "")).doesNotContain("WARN")
+			.doesNotContain("Exception");
 	}
 
 	@Test

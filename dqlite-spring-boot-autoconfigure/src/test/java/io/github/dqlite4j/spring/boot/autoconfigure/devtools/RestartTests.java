@@ -60,7 +60,8 @@ class RestartTests {
 		assertThat(starts).extracting((start) -> start.group("threads"))
 			.containsOnly("[HikariPool-N:housekeeper, dqlite-cluster-monitor, dqlite-node-N]");
 		assertThat(output.split("Stopped dqlite node", -1)).hasSize(STARTS + 1);
-		assertThat(output).doesNotContain(" WARN ", " ERROR ", "Unexpected", "Exception");
+		assertThat(output.replaceAll(".*is short of CPU time.*", "")).doesNotContain(" WARN ", " ERROR ", "Unexpected",
+				"Exception");
 	}
 
 	private static void awaitStart(int number, Path log, Process process) {
