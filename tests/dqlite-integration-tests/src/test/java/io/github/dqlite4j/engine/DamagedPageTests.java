@@ -9,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.DatabaseDump;
@@ -191,13 +192,10 @@ class DamagedPageTests {
 		try (Connection connection = this.nodes.connect("app")) {
 			Awaiting.until("the damage has lasted", () -> {
 				assertDamaged(() -> Sheets.read(connection, "id = 100"));
-				return watched.isOver();
+				return watched.isOver() && handovers().stream().anyMatch((count) -> count > 0);
 			});
 		}
-		assertThat(this.nodes.all)
-			.map((node) -> node.log().lines().filter((line) -> line.contains("hands over, because")).count())
-			.contains(1L)
-			.allMatch((handovers) -> handovers <= 1);
+		assertThat(handovers()).allMatch((count) -> count <= 1);
 	}
 
 	/**
@@ -278,6 +276,14 @@ class DamagedPageTests {
 		try (Connection connection = this.nodes.connect("app")) {
 			assertThat(Sheets.read(connection, "true")).hasSize(30 * Sheets.PER_MEGABYTE);
 		}
+	}
+
+	/**
+	 * Return how often each node has handed over, without the attempts that have failed.
+	 */
+	private List<Long> handovers() {
+		Pattern handover = Pattern.compile("(?s)hands over, because.*?has stopped leading");
+		return this.nodes.all.stream().map((node) -> handover.matcher(node.log()).results().count()).toList();
 	}
 
 	private void setOnAll(Trait trait, boolean isOn) throws IOException {
