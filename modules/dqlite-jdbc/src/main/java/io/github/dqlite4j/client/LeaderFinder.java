@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -55,6 +56,9 @@ final class LeaderFinder {
 	/** Twice the time of the last connection to a known leader. */
 	private volatile long expectedMillis;
 
+	/** What the searches since the last success have found out about the nodes. */
+	private final Map<String, String> findings = new ConcurrentHashMap<>();
+
 	static InterruptedIOException interrupted() {
 		return new InterruptedIOException("the thread was interrupted while it searched for the leader");
 	}
@@ -98,11 +102,15 @@ final class LeaderFinder {
 				if (connection == null) {
 					throw late(start);
 				}
+				this.findings.clear();
 				return connection;
 			}
 			finally {
 				this.turns.release();
 			}
+		}
+		catch (NoLeaderException ex) {
+			throw ex.isPermanent() ? ex : complete(ex, start);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -191,6 +199,7 @@ final class LeaderFinder {
 			return connection;
 		}
 		finally {
+			this.findings.putAll(search.reasons());
 			this.lock.lock();
 			try {
 				this.running = null;
@@ -224,6 +233,16 @@ final class LeaderFinder {
 		reasons.put("This client", (search != null) ? "another thread is still searching for the leader"
 				: "other threads are still connecting to the leader");
 		return new NoLeaderException(millisSince(start), reasons);
+	}
+
+	/**
+	 * A thread may have spent its time waiting for the search of another one.
+	 */
+	private NoLeaderException complete(NoLeaderException failure, long start) {
+		Map<String, String> all = new HashMap<>(this.findings);
+		all.remove("This client");
+		all.putAll(failure.reasons());
+		return new NoLeaderException(millisSince(start), all);
 	}
 
 	private static long millisSince(long nanoTime) {

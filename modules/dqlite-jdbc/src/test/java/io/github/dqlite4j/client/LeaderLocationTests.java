@@ -168,6 +168,16 @@ class LeaderLocationTests {
 	}
 
 	@Test
+	void searchWithoutTimeReportsWhatTheOneBeforeHasFound() throws IOException {
+		NodeAddress gone = unusedAddress();
+		Cluster cluster = cluster(Duration.ofSeconds(1), gone);
+		assertThatExceptionOfType(NoLeaderException.class).isThrownBy(() -> cluster.openSession(Deadline.NEVER));
+		assertThatExceptionOfType(NoLeaderException.class)
+			.isThrownBy(() -> cluster.openSession(Deadline.within(Duration.ZERO)))
+			.withMessageContaining(gone + ": ");
+	}
+
+	@Test
 	void redirectToAnUnreachableNodeIsReported() throws IOException {
 		NodeAddress gone = unusedAddress();
 		this.one.follow(gone.toString());
