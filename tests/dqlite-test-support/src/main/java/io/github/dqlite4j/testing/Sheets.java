@@ -61,11 +61,19 @@ public final class Sheets {
 	 * @return how many there are
 	 */
 	public static int damage(Path directory, int id) throws IOException {
+		return damage(directory, "sheet " + id + " in");
+	}
+
+	/**
+	 * Change a byte in each page of a data directory that has a text in lower case.
+	 * @return how many there are
+	 */
+	public static int damage(Path directory, String text) throws IOException {
 		int count = 0;
 		byte[] page = new byte[PAGE];
 		try (RandomAccessFile file = new RandomAccessFile(directory.resolve("pages").toFile(), "rw")) {
 			for (long at = 0; file.read(page) == PAGE; at += PAGE) {
-				int place = new String(page, StandardCharsets.ISO_8859_1).indexOf("sheet " + id + " in");
+				int place = new String(page, StandardCharsets.ISO_8859_1).indexOf(text);
 				if (place >= 0) {
 					file.seek(at + place);
 					file.write('S');

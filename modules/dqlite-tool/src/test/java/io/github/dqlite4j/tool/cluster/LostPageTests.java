@@ -50,7 +50,7 @@ class LostPageTests {
 	}
 
 	@Test
-	void recoverNamesTheBranchAndSaysThatTheVersionsAreWrong(@TempDir Path directory) throws Exception {
+	void recoverNamesTheBranchAndTheLostHistory(@TempDir Path directory) throws Exception {
 		try (NodeProcess server = Servers.start(directory.resolve("node"), "--memory", "32MB")) {
 			String url = "jdbc:dqlite://" + server.address() + "/app";
 			try (Connection connection = DriverManager.getConnection(url)) {
@@ -64,9 +64,9 @@ class LostPageTests {
 			server.stop();
 			assertThat(Sheets.damage(server.directory(), 1000)).isPositive();
 			assertThat(Tool.run("recover", server.directory().toString(), "--dry-run").ok().out())
-				.contains("In the database app, the versions are no longer right",
+				.contains("In the database app, the history of sheet is lost",
 						"In the database .branch-1-app, the rows are those of the branch spring of app.")
-				.doesNotContain("app-later, the versions");
+				.doesNotContain("app-later, the history");
 		}
 	}
 

@@ -86,12 +86,7 @@ public final class Completion {
 						+ table + ". PRAGMA foreign_key_check lists them.");
 			}
 		}
-		if (!this.outcome.tables().isEmpty()
-				&& !this.session.texts(VersionDatabases.HAS_VERSIONS, Parameters.NONE).isEmpty()) {
-			this.outcome.remark("the versions are no longer right: commits lack the lost rows, and a reset or merge can"
-					+ " give wrong rows. Restore the whole database, or delete the history of each table with"
-					+ " dolt_rm('--cached', ...). See docs/recovery.md.");
-		}
+		new LostHistory(this.session, this.outcome).discard();
 		check();
 	}
 

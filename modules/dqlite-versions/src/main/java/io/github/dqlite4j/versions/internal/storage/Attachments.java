@@ -100,6 +100,19 @@ record Attachments(Database database) {
 	}
 
 	/**
+	 * Drop the histories that neither a table nor a commit has.
+	 */
+	void dropUnused() throws SQLException {
+		List<String> unused = new ArrayList<>(new OwnTables(this.database).named("vc_d_*"));
+		unused.removeAll(this.database
+			.strings("SELECT 'vc_d_' || history FROM vc_schema UNION SELECT 'vc_d_' || history FROM vc_live"));
+		for (String table : unused) {
+			drop(Integer.parseInt(table.substring("vc_d_".length())));
+		}
+		recreateSummaries();
+	}
+
+	/**
 	 * Store all rows of a table, and drop its triggers.
 	 */
 	void detach(SchemaObject table) throws SQLException {

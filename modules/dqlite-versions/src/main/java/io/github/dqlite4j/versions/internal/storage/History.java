@@ -140,13 +140,18 @@ public final class History {
 	}
 
 	private static String rows(SchemaObject table, String cells, long point) throws SQLException {
-		if (table.history() == LOST) {
-			throw new SQLException(
-					"The history of table " + table.name() + " is lost: a client without "
-							+ "versions=true has dropped the table. Commit the current state to start a new history",
+		requireHistory(table);
+		return "SELECT " + cells + " FROM vc_s_" + table.history() + " s WHERE vc_gen = " + point;
+	}
+
+	private static void requireHistory(@Nullable SchemaObject table) throws SQLException {
+		if (table != null && table.history() == LOST) {
+			throw new SQLException("The history of table " + table.name() + " is lost: a client without "
+					+ "versions=true has dropped the table, or dqlite recover could not save all its rows. Commit the "
+					+ "current state to start a new history. To merge or reset the other tables across the loss, "
+					+ "first take this one out with dolt_rm('--cached', table)",
 					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
-		return "SELECT " + cells + " FROM vc_s_" + table.history() + " s WHERE vc_gen = " + point;
 	}
 
 	/**
@@ -171,7 +176,7 @@ public final class History {
 		}
 		Map<Integer, String> shared = new HashMap<>();
 		after.forEach((name, table) -> {
-			if (before.containsKey(name) && before.get(name).history() == table.history()) {
+			if (before.containsKey(name) && before.get(name).history() == table.history() && table.history() != LOST) {
 				shared.put(table.history(), name);
 			}
 		});
@@ -189,6 +194,8 @@ public final class History {
 
 	private RowChanges changes(String table, @Nullable SchemaObject before, @Nullable SchemaObject after, long from,
 			long to) throws SQLException {
+		requireHistory(before);
+		requireHistory(after);
 		List<String> first = new ArrayList<>(columns(table, from));
 		List<String> last = Objects.equals(before, after) ? first : columns(table, to);
 		TableShape key = key((after != null) ? after : Objects.requireNonNull(before));

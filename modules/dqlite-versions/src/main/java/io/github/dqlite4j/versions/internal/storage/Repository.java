@@ -194,15 +194,19 @@ public final class Repository {
 	}
 
 	/**
-	 * Discard the history of tables that were dropped by clients without this module. It
-	 * is incomplete, and the views that use these tables fail.
+	 * Discard the history of tables that were dropped by clients without this module, or
+	 * have lost rows with a damaged page. It is incomplete, and its views may fail.
 	 */
 	public void discardBrokenHistory() throws SQLException {
 		if (this.database
 			.exists("""
 					SELECT 1 FROM sqlite_schema WHERE name GLOB 'vc_w_*' AND instr(sql, ' FROM vc_d_') AND substr(name, 6) NOT IN
 					(SELECT substr(name, 4, length(name) - 5) FROM sqlite_schema WHERE name GLOB 'vc_*_d')""")) {
-			this.database.atomically(this.schema::detectChanges);
+			this.database.atomically(() -> {
+				this.schema.detectChanges();
+				new Attachments(this.database).dropUnused();
+				return true;
+			});
 		}
 	}
 
