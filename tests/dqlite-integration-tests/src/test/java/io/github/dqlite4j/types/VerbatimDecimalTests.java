@@ -66,6 +66,13 @@ class VerbatimDecimalTests {
 			"delete from t where amount < 10; select id from t",
 			"update t set amount = amount * 2 where amount >= 20 returning id, amount > 100; select sum(amount) from t",
 			"insert into t values (3, 5) on conflict do update set id = 7 where excluded.amount < amount; select id from t",
+			"select id, max(amount) from t", "select max(amount, 10), min(amount, id * 9) from t order by id",
+			"select id, count(*) over w from t window w as (order by amount range 11 preceding) order by id",
+			"select id, count(*) over (w range 11 preceding) from t window w as (order by amount) order by id",
+			"select id from t where (amount, '07') = (20, '7') or (amount, id) = (100, 2)",
+			"select id from t where amount in (20, null) or amount not in (9.5, null) or amount in ()",
+			"select id, amount is null, amount > null, amount < 'x' from t order by id",
+			"create view w (a, b) as select min(amount), max(amount) from t; select * from w where b > 99 and a < 10",
 			"create view w as select id from t where amount > 10; select * from w order by 1",
 			"create table big as select id from t where amount > 10; select * from big order by 1",
 			"create trigger big after insert on t when new.amount > 500 begin insert into log values (new.id); end; "
@@ -75,6 +82,10 @@ class VerbatimDecimalTests {
 	void givesTheAnswersOfANarrowColumn(String sql) throws SQLException {
 		for (String type : List.of("numeric(19,4)", "numeric")) {
 			try (Connection narrow = create(type, false); Connection wide = create(type, true)) {
+				if (type.equals("numeric")) {
+					Sql.execute(narrow, "create index amounts on t (amount)");
+					Sql.execute(wide, "create index amounts on t (amount)");
+				}
 				assertThat(results(wide, VERBATIM + sql)).as(type).isEqualTo(results(narrow, VERBATIM + sql));
 			}
 		}
@@ -158,9 +169,10 @@ class VerbatimDecimalTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "select max(amount) from t", "select id from t order by amount",
-			"select sum(amount) from t", "select round(amount) from t", "delete from t where amount < 10",
-			"select 1 from (select coalesce(amount, 0) y from t) where y > 1" })
+	@ValueSource(strings = { "select max(amount) + 1 from t", "select sum(amount) from t",
+			"select round(amount) from t", "delete from t where amount < id",
+			"select count(*) over (order by amount range 5 preceding) from t",
+			"create view w as select id from t group by id having max(amount) > 1" })
 	void warnsWhereItUsesOnly15Digits(String sql) throws SQLException {
 		assertThat(warningsOf(sql)).anyMatch(
 				(message) -> message.startsWith("t.amount: This verbatim statement") && message.contains("15 digits"));

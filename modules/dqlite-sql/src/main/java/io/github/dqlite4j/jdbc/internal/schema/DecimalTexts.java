@@ -89,6 +89,30 @@ public final class DecimalTexts {
 	}
 
 	/**
+	 * Return an argument of {@code min} or {@code max} behind its sort key, so that the
+	 * result still has the value: {@code '75022 20.00'}.
+	 */
+	public static String behindKey(String key, String text) {
+		return "ifnull((" + key + ") || ' ' || (" + text + "), NULL)";
+	}
+
+	/**
+	 * Return the {@link #exact} value of such a result.
+	 */
+	public static String withoutKey(String extreme) {
+		return exact("substr(ltrim((" + extreme + "), '0123456789abcdefghij~'), 2)");
+	}
+
+	/**
+	 * Return the {@link #exact} value of a column in the row with the least or greatest
+	 * sort key. SQLite takes a plain column from that row if a query has no other
+	 * extreme.
+	 */
+	public static String atKey(String extreme, String column) {
+		return "iif((" + extreme + ") IS NULL, NULL, " + exact(column) + ")";
+	}
+
+	/**
 	 * Return a sort key that is already calculated, with the literal that it stands for.
 	 */
 	public static String keyOfLiteral(String literal, String key) {

@@ -107,9 +107,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 */
 	public Translation translate(SqlStatement written, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
-		SqlStatement statement = VerbatimDecimals.concern(written)
-				? written.withSql(new VerbatimDecimals(this.catalog, true, Difference::appliesTo).rewrite(written))
-				: written;
+		SqlStatement statement = VerbatimDecimals.concern(written) ? withDecimals(written) : written;
 		if (isStored(statement)) {
 			DdlTranslator definitions = definitions();
 			return new Translation(statement.withSql(definitions.translate(statement)),
@@ -139,6 +137,13 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
 						statement.traits(), statement.lockTimeout()),
 				slots, types, context, translator.copy(), translator.keyLookups());
+	}
+
+	private SqlStatement withDecimals(SqlStatement verbatim) throws SQLException {
+		boolean stored = verbatim.kind() == StatementKind.DEFINITION && !verbatim.words().contains("TABLE");
+		Target.Use use = !stored ? this.target.use()
+				: verbatim.words().contains("VIEW") ? Target.Use.VIEW : Target.Use.TRIGGER;
+		return verbatim.withSql(new VerbatimDecimals(this.catalog, true, use, Difference::appliesTo).rewrite(verbatim));
 	}
 
 	/**

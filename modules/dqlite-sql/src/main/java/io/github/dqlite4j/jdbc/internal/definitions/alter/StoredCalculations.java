@@ -35,15 +35,17 @@ public final class StoredCalculations {
 			new Shape("CASE typeof(#) WHEN 'text' THEN substr(#, 1, 29) ELSE # END", "%s"));
 
 	private static final List<Shape> OF_WIDE_DECIMALS = Stream
-		.of(DecimalTexts.nearest("#"), DecimalTexts.number("#", "#"), DecimalTexts.ofNumber("#"),
-				DecimalTexts.scientific("#"), DecimalTexts.scaled("#", "#"), DecimalTexts.trimmed("#"),
-				DecimalTexts.key("#"), DecimalTexts.unlessRounded("#", "#", "#", "#"),
-				DecimalTexts.keyOfLiteral("#", "#"))
-		.map((stored) -> new Shape(stored, "%s"))
+		.concat(Stream.of(new Shape(DecimalTexts.behindKey("#", "#"), "%2$s")),
+				Stream
+					.of(DecimalTexts.nearest("#"), DecimalTexts.number("#", "#"), DecimalTexts.ofNumber("#"),
+							DecimalTexts.scientific("#"), DecimalTexts.scaled("#", "#"), DecimalTexts.trimmed("#"),
+							DecimalTexts.key("#"), DecimalTexts.unlessRounded("#", "#", "#", "#"),
+							DecimalTexts.keyOfLiteral("#", "#"), DecimalTexts.withoutKey("#"),
+							DecimalTexts.atKey("#", "#"), DecimalTexts.exact("#"))
+					.map((stored) -> new Shape(stored, "%s")))
 		.toList();
 
-	private static final List<Shape> MASKED = Stream
-		.concat(Stream.of(new Shape(DecimalTexts.exact("#"), "")), OF_WIDE_DECIMALS.stream())
+	private static final List<Shape> MASKED = OF_WIDE_DECIMALS.stream()
 		.map((shape) -> new Shape(shape.words, "iif(length(%s), NULL, NULL)"))
 		.toList();
 

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,24 +28,22 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * Turns the wide decimals of a verbatim statement into numbers where it compares, sorts
- * or calculates. Where it only copies or returns them, they keep all digits.
+ * Lets a verbatim statement take its wide decimals for numbers. It compares and sorts
+ * them in one of the {@link ValueForms}, and calculates with the nearest double. Where it
+ * only copies or returns them, they stay as they are.
  * <p>
- * {@code SELECT a FROM t WHERE a > 10} becomes
- * {@code SELECT a FROM t WHERE CAST(+(a) AS NUMERIC) > 10}.
+ * {@code SELECT a * 2 FROM t WHERE a > 10} becomes, in effect,
+ * {@code SELECT CAST(a AS NUMERIC) * 2 FROM t WHERE a > '10' COLLATE dqlite_decimal}.
  */
 final class NumericOperands {
 
-	private static final Set<String> EQUALITIES = Set.of("=", "<>", "IS", "IS NOT");
-
 	private static final Set<String> ORDERS = Set.of("<", "<=", ">", ">=");
-
-	private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%");
 
 	/**
 	 * The functions that make doubles of texts by themselves.
@@ -72,7 +69,18 @@ final class NumericOperands {
 
 	private final BiConsumer<Difference, String> warnings;
 
-	private final List<Map.Entry<Place, UnaryOperator<String>>> edits = new ArrayList<>();
+	/**
+	 * Whether the SQL can use the collation of decimals.
+	 */
+	private final boolean collates;
+
+	private final ValueForms forms;
+
+	private final Splice text;
+
+	private final List<Edit> edits = new ArrayList<>();
+
+	private boolean keys;
 
 	/**
 	 * The wide columns that the statement uses.
@@ -84,18 +92,32 @@ final class NumericOperands {
 	 */
 	private final Set<String> labels = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-	NumericOperands(Analysis analysis, String sql, boolean calculates, BiConsumer<Difference, String> warnings) {
+	NumericOperands(VerbatimDecimals rules, Analysis analysis, String sql) {
 		this.analysis = analysis;
 		this.sql = sql;
-		this.calculates = calculates;
-		this.warnings = warnings;
+		this.calculates = rules.calculates();
+		this.collates = rules.use() == Target.Use.STATEMENT;
+		this.warnings = rules.warnings();
+		this.forms = new ValueForms(analysis, rules.catalog(), rules.use() == Target.Use.TRIGGER, this::isText);
+		this.text = new Splice(new Place(sql, 0, sql.length()));
 		this.columns = wideColumns(analysis.expressions().stream());
+	}
+
+	/**
+	 * Return whether {@link #rewrite} has written a sort key.
+	 */
+	boolean hasKeys() {
+		return this.keys;
 	}
 
 	Splice rewrite() throws SQLException {
 		findLabels();
 		dropSharedLabels();
-		this.analysis.expressions().stream().filter(this::isOwn).forEach(this::operands);
+		for (Expression expression : this.analysis.expressions()) {
+			if (isOwn(expression)) {
+				operands(expression);
+			}
+		}
 		this.analysis.clauses(Query.Source.class).forEach(this::joined);
 		for (Query query : this.analysis.clauses(Query.class)) {
 			if (query.place().sql().equals(this.sql)) {
@@ -103,19 +125,23 @@ final class NumericOperands {
 			}
 		}
 		for (Statement.Change change : this.analysis.clauses(Statement.Change.class)) {
-			numbers(change.order());
+			sorted(change.order());
 			keepLabels(change.returning());
 		}
 		this.analysis.clauses(Statement.Insert.class).forEach((insert) -> keepLabels(insert.returning()));
 		for (Query.Select select : this.analysis.clauses(Query.Select.class)) {
 			keepLabels(select.items());
 		}
-		Splice text = new Splice(new Place(this.sql, 0, this.sql.length()));
-		this.edits.sort(Comparator.comparingInt((edit) -> edit.getKey().end() - edit.getKey().start()));
-		for (Map.Entry<Place, UnaryOperator<String>> edit : this.edits) {
-			text.wrap(edit.getKey(), edit.getValue());
+		if (!this.calculates && !this.edits.isEmpty()) {
+			// only the check of a stored definition, which runs without these edits
+			this.columns.forEach((column) -> this.warnings.accept(Difference.VERBATIM_DECIMAL, column));
 		}
-		return text;
+		this.edits.sort(Comparator.comparingInt(Edit::size));
+		for (Edit edit : this.edits) {
+			String source = this.text.text(edit.source());
+			this.text.wrap(edit.place(), (replaced) -> edit.change().apply(source));
+		}
+		return this.text;
 	}
 
 	/**
@@ -176,19 +202,19 @@ final class NumericOperands {
 		return expression.place().sql().equals(this.sql);
 	}
 
-	private void operands(Expression expression) {
+	private void operands(Expression expression) throws SQLException {
 		List<Expression> operands = Expression.operands(expression);
-		if (expression instanceof Expression.Binary binary && EQUALITIES.contains(binary.operator())
-				|| expression instanceof Expression.In in && in.query() == null) {
-			equal(operands);
+		if (expression instanceof Expression.Binary binary && binary.isComparison()) {
+			compare(operands, !ORDERS.contains(binary.operator()));
 		}
-		else if (expression instanceof Expression.Binary binary
-				&& (ORDERS.contains(binary.operator()) || this.calculates && ARITHMETIC.contains(binary.operator()))
-				|| expression instanceof Expression.Between) {
+		else if (expression instanceof Expression.Between) {
+			compare(operands, false);
+		}
+		else if (expression instanceof Expression.Binary binary && binary.isArithmetic() && this.calculates) {
 			numbers(operands);
 		}
-		else if (expression instanceof Expression.In in && in.query() != null) {
-			among(in.value(), in.query());
+		else if (expression instanceof Expression.In in) {
+			among(in);
 		}
 		else if (expression instanceof Expression.Case choice && choice.subject() != null) {
 			equal(operands.subList(0, 1 + choice.conditions().size()));
@@ -198,9 +224,57 @@ final class NumericOperands {
 		}
 	}
 
-	private void call(Expression.Call call) {
+	/**
+	 * Compare values, or rows column by column.
+	 */
+	private void compare(List<Expression> operands, boolean equality) throws SQLException {
+		List<List<Expression>> rows = operands.stream().map((operand) -> items(List.of(operand))).toList();
+		int width = rows.get(0).size();
+		boolean aligned = rows.stream().allMatch((row) -> row.size() == width);
+		if (aligned && width > 1) {
+			for (int i = 0; i < width; i++) {
+				int index = i;
+				compare(rows.stream().map((row) -> row.get(index)).toList(), equality);
+			}
+		}
+		else if (equality && (!aligned || !this.collates || areEqualAsStored(operands) || !byValue(operands))) {
+			equal(operands);
+		}
+		else if (!equality && (!aligned || !byValue(operands))) {
+			numbers(operands);
+		}
+	}
+
+	/**
+	 * Give operands a form in which they compare with all digits, if there is one.
+	 */
+	private boolean byValue(List<Expression> operands) throws SQLException {
+		if (!haveForms(operands)) {
+			return false;
+		}
+		boolean indexed = false;
+		for (Expression operand : operands) {
+			indexed |= this.forms.isIndexed(operand);
+		}
+		boolean byKey = !this.collates || indexed && operands.stream().allMatch(this.forms::hasKey);
+		operands.forEach((operand) -> byValue(operand, operand, byKey));
+		return true;
+	}
+
+	private boolean haveForms(List<Expression> operands) {
+		return operands.stream().anyMatch(this::isText) && operands.stream()
+			.allMatch((operand) -> this.forms.hasDigits(operand) && (this.collates || this.forms.hasKey(operand)));
+	}
+
+	private void byValue(Expression replaced, Expression operand, boolean byKey) {
+		this.keys |= byKey;
+		this.edits.add(new Edit(replaced.place(), operand.place(),
+				(text) -> byKey ? this.forms.key(operand, text) : this.forms.collated(operand, text)));
+	}
+
+	private void call(Expression.Call call) throws SQLException {
 		if (EXTREMES.contains(call.name())) {
-			numbers(call.arguments());
+			extreme(call);
 		}
 		else if (call.name().equals("NULLIF")) {
 			equal(call.arguments());
@@ -211,21 +285,92 @@ final class NumericOperands {
 		if (this.calculates && CALCULATIONS.contains(call.name())) {
 			call.arguments().stream().filter(this::isText).forEach((text) -> warn(Difference.VERBATIM_DIGITS, text));
 		}
-		numbers(call.order());
+		sorted(call.order());
 		if (call.window() != null) {
-			window(call.window());
+			window(call.window(), !call.window().rangeOffsets().isEmpty());
 		}
 	}
 
-	private void window(Expression.Window window) {
-		numbers(window.order());
+	/**
+	 * Let {@code min} and {@code max} give a number, or a text if no number has its
+	 * digits.
+	 */
+	private void extreme(Expression.Call call) throws SQLException {
+		List<Expression> arguments = call.arguments();
+		if (!haveForms(arguments)) {
+			numbers(arguments);
+		}
+		else if (isOnlyExtreme(call) && this.forms.isIndexed(arguments.get(0))) {
+			String column = arguments.get(0).place().text();
+			byValue(arguments.get(0), arguments.get(0), true);
+			edit(call, (key) -> DecimalTexts.atKey(key, column));
+		}
+		else if (this.collates) {
+			arguments.forEach((argument) -> byValue(argument, argument, false));
+			edit(call, DecimalTexts::exact);
+		}
+		else {
+			this.keys = true;
+			arguments.forEach((argument) -> edit(argument, (text) -> this.forms.behindKey(argument, text)));
+			edit(call, DecimalTexts::withoutKey);
+		}
+	}
+
+	/**
+	 * Return whether a query asks for nothing else, so that one look into an index may
+	 * answer it.
+	 */
+	private boolean isOnlyExtreme(Expression.Call call) {
+		return call.arguments().size() == 1 && call.window() == null && call.filter() == null
+				&& this.analysis.clauses(Query.class)
+					.stream()
+					.filter((query) -> query.order().isEmpty())
+					.flatMap((query) -> query.parts().stream())
+					.anyMatch((part) -> part instanceof Query.Select select && select.groups().isEmpty()
+							&& select.having() == null && extremes(select).equals(List.of(call)));
+	}
+
+	private static List<Expression> extremes(Query.Select select) {
+		return select.items()
+			.stream()
+			.flatMap((item) -> Stream.ofNullable(item.expression()))
+			.flatMap((item) -> item.walk().stream())
+			.filter((part) -> part instanceof Expression.Subquery || part instanceof Expression.Call call
+					&& (EXTREMES.contains(call.name()) || call.window() != null))
+			.toList();
+	}
+
+	/**
+	 * Sort and divide the rows of a window.
+	 * @param offsets whether a frame may add an offset to its order, as
+	 * {@code RANGE 5 PRECEDING} does
+	 */
+	private void window(Expression.Window window, boolean offsets) throws SQLException {
+		if (offsets) {
+			numbers(window.order());
+		}
+		else {
+			sorted(window.order());
+		}
 		window.partition().forEach(this::grouped);
 	}
 
-	private void clauses(Query query) {
+	private boolean anyFrameHasOffsets() {
+		return Stream
+			.concat(this.analysis.clauses(Query.Select.class).stream().flatMap((select) -> select.windows().stream()),
+					this.analysis.expressions()
+						.stream()
+						.flatMap((part) -> Stream
+							.ofNullable((part instanceof Expression.Call call) ? call.window() : null)))
+			.anyMatch((window) -> !window.rangeOffsets().isEmpty());
+	}
+
+	private void clauses(Query query) throws SQLException {
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select) {
-				select.windows().forEach(this::window);
+				for (Expression.Window window : select.windows()) {
+					window(window, anyFrameHasOffsets());
+				}
 				select.groups().forEach(this::grouped);
 				if (select.distinct() || query.comparesRows()) {
 					select.items()
@@ -234,7 +379,9 @@ final class NumericOperands {
 						.forEach(this::grouped);
 					(query.comparesRows() ? query.parts() : List.of(part)).forEach((other) -> compared(select, other));
 				}
-				query.order().forEach((term) -> sorted(term, select, query.parts().size() == 1));
+				for (Expression term : query.order()) {
+					sorted(term, select, query.parts().size() == 1);
+				}
 			}
 		}
 	}
@@ -276,11 +423,11 @@ final class NumericOperands {
 	}
 
 	/**
-	 * Sort by a number.
+	 * Sort by a term of a query, which may name a result column.
 	 * @param alone whether the query has no other part, so that it can sort by
 	 * expressions
 	 */
-	private void sorted(Expression term, Query.Select select, boolean alone) {
+	private void sorted(Expression term, Query.Select select, boolean alone) throws SQLException {
 		Expression meant = select.meant(term);
 		if (!alone) {
 			select.items()
@@ -291,15 +438,29 @@ final class NumericOperands {
 				.filter(this::isText)
 				.forEach(this::warn);
 		}
-		else if (meant instanceof Expression.Name && isText(meant)) {
-			edit(term, (text) -> DecimalTexts.nearest(meant.place().text()));
-			warn(Difference.VERBATIM_DIGITS, meant);
+		else if (meant == term && Query.position(term) >= 0
+				|| meant != term && this.analysis.of(meant).has(Facts.Trait.VOLATILE)) {
+			// a column of a star has no text to repeat, and a random one would differ
+			Stream.of(meant).filter(this::isText).forEach(this::warn);
 		}
-		else if (meant == term && Query.position(term) < 0) {
-			numbers(List.of(term));
+		else {
+			sorted(term, meant);
+		}
+	}
+
+	private void sorted(List<Expression> terms) throws SQLException {
+		for (Expression term : terms) {
+			sorted(term, term);
+		}
+	}
+
+	private void sorted(Expression term, Expression meant) throws SQLException {
+		if (haveForms(List.of(meant))) {
+			byValue(term, meant, !this.collates || this.forms.isIndexed(meant));
 		}
 		else if (isText(meant)) {
-			warn(meant);
+			this.edits.add(new Edit(term.place(), meant.place(), DecimalTexts::nearest));
+			warn(Difference.VERBATIM_DIGITS, meant);
 		}
 	}
 
@@ -308,12 +469,39 @@ final class NumericOperands {
 	 */
 	private void grouped(Expression term) {
 		SqlType type = this.analysis.of(term).type();
-		if (isText(term) && !WideDecimals.areSpelledAlike(type, type)) {
+		if (isText(term) && !isExtreme(term) && !WideDecimals.areSpelledAlike(type, type)) {
 			warn(term);
 		}
 	}
 
-	private void among(Expression value, Query query) {
+	private void among(Expression.In in) throws SQLException {
+		List<Expression> items = in.items();
+		if (in.query() != null) {
+			among(in.value(), in.query());
+		}
+		else if (!items.isEmpty() && isLookup(Expression.operands(in)) && items.stream().allMatch(this.forms::hasKey)) {
+			for (Expression item : items) {
+				BigDecimal literal = ValueForms.literal(item);
+				edit(item, (text) -> "(" + ((literal != null) ? exact(literal) : text) + ")");
+			}
+			Place list = in.place().part(items.get(0).place().start(), items.get(items.size() - 1).place().end());
+			byValue(in.value(), in.value(), true);
+			this.edits.add(new Edit(list, list, (rows) -> ValueForms.keysOf("VALUES " + rows)));
+		}
+		else {
+			compare(Expression.operands(in), true);
+		}
+	}
+
+	/**
+	 * Return whether the index of the first operand can be searched for the others.
+	 */
+	private boolean isLookup(List<Expression> operands) throws SQLException {
+		return this.collates && this.forms.isIndexed(operands.get(0)) && haveForms(operands)
+				&& !areEqualAsStored(operands);
+	}
+
+	private void among(Expression value, Query query) throws SQLException {
 		List<Expression> operands = new ArrayList<>(List.of(value));
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select && select.items().size() == 1
@@ -327,7 +515,13 @@ final class NumericOperands {
 				return;
 			}
 		}
-		equal(operands);
+		if (isLookup(operands) && operands.stream().allMatch((operand) -> ValueForms.literal(operand) == null)) {
+			byValue(value, value, true);
+			this.edits.add(new Edit(query.place(), query.place(), ValueForms::keysOf));
+		}
+		else {
+			equal(operands);
+		}
 	}
 
 	private void numbers(List<Expression> operands) {
@@ -340,52 +534,52 @@ final class NumericOperands {
 	}
 
 	/**
-	 * Compare for equality. The nearest numbers would not do: a key of 20 digits would
-	 * equal its neighbours. But {@code max} has given such a number.
+	 * Compare for equality, in a form that can also be a result. The nearest numbers
+	 * would not do: a key of 20 digits would equal its neighbours.
 	 */
 	private void equal(List<Expression> given) {
-		List<Expression> operands = items(given).stream()
-			.filter((operand) -> this.analysis.of(operand).type().kind() != SqlType.Kind.NULL)
-			.toList();
-		if (operands.size() < 2 || operands.stream().noneMatch(this::isText)) {
-			return;
-		}
-		if (operands.stream().anyMatch(this::mayBeAnExtreme)) {
-			numbers(operands);
-			return;
-		}
-		SqlType first = this.analysis.of(operands.get(0)).type();
-		if (operands.stream()
-			.map((operand) -> this.analysis.of(operand))
-			.allMatch((facts) -> facts.column() != null && facts.type().isWide()
-					&& WideDecimals.areSpelledAlike(first, facts.type()))) {
+		List<Expression> operands = withoutNulls(items(given));
+		if (operands.stream().noneMatch(this::isText) || areEqualAsStored(operands)) {
 			return;
 		}
 		for (Expression operand : operands) {
-			BigDecimal literal = Decimals
-				.parse((operand instanceof Expression.Literal text) ? text.value() : operand.place().text());
+			BigDecimal literal = ValueForms.literal(operand);
 			if (literal != null) {
 				edit(operand, (text) -> exact(literal));
 			}
-			else if (isText(operand) || maySpellANumber(operand)) {
+			else if ((isText(operand) || this.forms.maySpellANumber(operand)) && !isExtreme(operand)) {
 				edit(operand, DecimalTexts::exact);
 			}
 		}
 	}
 
-	/**
-	 * A column of numbers would convert such an operand, as in {@code a = trim(?)}.
-	 */
-	private boolean maySpellANumber(Expression operand) {
-		Facts facts = this.analysis.of(operand);
-		return operand.bare() instanceof Expression.Parameter || !facts.has(Facts.Trait.VOLATILE)
-				&& Set.of(SqlType.Kind.TEXT, SqlType.Kind.UNKNOWN).contains(facts.type().kind());
+	private List<Expression> withoutNulls(List<Expression> operands) {
+		return operands.stream()
+			.filter((operand) -> this.analysis.of(operand).type().kind() != SqlType.Kind.NULL)
+			.toList();
 	}
 
-	private boolean mayBeAnExtreme(Expression operand) {
-		return (isDerived(operand.bare()) ? this.analysis.expressions().stream() : operand.walk().stream())
-			.anyMatch((expression) -> expression instanceof Expression.Call call && EXTREMES.contains(call.name())
-					&& call.arguments().stream().anyMatch(this::isText));
+	private boolean areEqualAsStored(List<Expression> given) {
+		List<Facts> operands = withoutNulls(given).stream().map(this.analysis::of).toList();
+		return operands.size() < 2 || operands.stream()
+			.allMatch((facts) -> facts.column() != null && facts.type().isWide()
+					&& WideDecimals.areSpelledAlike(operands.get(0).type(), facts.type()));
+	}
+
+	/**
+	 * Return whether an expression is the result of {@link #extreme}, which has one
+	 * spelling for each value.
+	 */
+	private boolean isExtreme(Expression expression) {
+		if (expression.bare() instanceof Expression.Subquery subquery) {
+			return !subquery.exists() && subquery.query()
+				.parts()
+				.stream()
+				.allMatch((part) -> part instanceof Query.Select select
+						&& select.items().get(0).expression() instanceof Expression.Call call && isExtreme(call));
+		}
+		return expression.bare() instanceof Expression.Call call && EXTREMES.contains(call.name())
+				&& haveForms(call.arguments());
 	}
 
 	/**
@@ -419,7 +613,7 @@ final class NumericOperands {
 	private boolean isText(Expression given) {
 		Expression expression = given.bare();
 		if (expression instanceof Expression.Call call) {
-			return CHOICES.contains(call.name()) && call.arguments().stream().anyMatch(this::isText)
+			return isExtreme(call) || CHOICES.contains(call.name()) && call.arguments().stream().anyMatch(this::isText)
 					|| call.name().equals("NULLIF") && call.arguments().stream().limit(1).anyMatch(this::isText);
 		}
 		if (expression instanceof Expression.Case choice) {
@@ -437,7 +631,7 @@ final class NumericOperands {
 	}
 
 	private void edit(Expression expression, UnaryOperator<String> change) {
-		this.edits.add(Map.entry(expression.place(), change));
+		this.edits.add(new Edit(expression.place(), expression.place(), change));
 	}
 
 	/**
@@ -449,7 +643,7 @@ final class NumericOperands {
 			if (expression != null && item.name() == null && isOwn(expression)
 					&& !(expression instanceof Expression.Name)
 					&& this.edits.stream()
-						.map(Map.Entry::getKey)
+						.map(Edit::place)
 						.anyMatch((place) -> place.start() >= expression.place().start()
 								&& place.end() <= expression.place().end())) {
 				edit(expression, (text) -> text + " AS " + Quoting.name(expression.place().text()));
@@ -477,6 +671,21 @@ final class NumericOperands {
 			.flatMap((facts) -> Stream.ofNullable(facts.column()))
 			.map(Table.Column::fullName)
 			.toList();
+	}
+
+	/**
+	 * Replaces a place by a function of the SQL at its source, which is the same place or
+	 * the result column that it names.
+	 */
+	private record Edit(Place place, Place source, UnaryOperator<String> change) {
+
+		/**
+		 * Return a length by which the edits inside both places come first.
+		 */
+		int size() {
+			return Math.max(this.place.end() - this.place.start(), this.source.end() - this.source.start());
+		}
+
 	}
 
 }

@@ -25,6 +25,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
@@ -41,9 +43,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param catalog the tables
  * @param calculates whether calculations count, or only comparisons
+ * @param use where the SQL will run. Only a statement on the bundled engine has the
+ * collation of decimals
  * @param warnings receives each difference with its column
  */
-public record VerbatimDecimals(Catalog catalog, boolean calculates,
+public record VerbatimDecimals(Catalog catalog, boolean calculates, Target.Use use,
 		BiConsumer<Difference, String> warnings) implements Environment {
 
 	private static final Set<String> COMPARING = Set.of("SELECT", "WHERE", "SET", "RETURNING", "WHEN", "INDEX");
@@ -70,7 +74,8 @@ public record VerbatimDecimals(Catalog catalog, boolean calculates,
 		SqlStatement statement = SqlParser.parse(definition).get(0);
 		List<String> warned = new ArrayList<>();
 		List<String> named = new ArrayList<>();
-		String needed = new VerbatimDecimals(catalog, false, (difference, column) -> warned.add(column))
+		String needed = new VerbatimDecimals(catalog, false, Target.Use.TRIGGER,
+				(difference, column) -> warned.add(column))
 			.rewrite(statement, named);
 		return (warned.isEmpty() && needed.equals(statement.sql())) ? null
 				: Stream.concat(warned.stream(), named.stream()).findFirst().orElse("a column of a view");
@@ -143,7 +148,7 @@ public record VerbatimDecimals(Catalog catalog, boolean calculates,
 			if (trigger.when() != null) {
 				analysis.add(trigger.when(), row);
 			}
-			Splice text = new NumericOperands(analysis, sql, this.calculates, this.warnings).rewrite();
+			Splice text = new NumericOperands(this, analysis, sql).rewrite();
 			for (Place part : trigger.statements()) {
 				String rewritten = rewrite(part.text(), row);
 				if (rewritten == null) {
@@ -160,7 +165,14 @@ public record VerbatimDecimals(Catalog catalog, boolean calculates,
 			return null;
 		}
 		analysis.add(tree, outer);
-		return new NumericOperands(analysis, sql, this.calculates, this.warnings).rewrite().text();
+		NumericOperands operands = new NumericOperands(this, analysis, sql);
+		Splice text = operands.rewrite();
+		if (tree instanceof Statement.Derived view && view.view() && operands.hasKeys()) {
+			// the statements that read the view can't tell its types from sort keys
+			Place query = view.query().place();
+			text.wrap(query, (stored) -> WrittenView.of(query.text(), stored));
+		}
+		return text.text();
 	}
 
 	/**
