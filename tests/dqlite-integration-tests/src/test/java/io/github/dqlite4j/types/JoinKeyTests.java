@@ -54,6 +54,9 @@ class JoinKeyTests {
 			select a.id, b.id from a join b on {a.made is not distinct from b.made}
 			select a.id, b.id from a join b on {(a.made, a.paid) = (b.made, b.paid)}
 			select a.id, b.id from a left join b on {a.made = b.made} and b.paid and a.id > 1
+			select a.id, b.id from a left join b on {a.made = b.made} and b.day + 1 > '2024-03-02'
+			select a.id, b.id from a, b where {a.made = b.made} and not (a.day - 1 > '2024-03-01' or a.paid) and coalesce(b.day + 1, b.day) > '2024-03-02'
+			select a.id, b.id from a left join b on a.id < b.id and {b.day - 1 = a.day}
 			select a.id, b.id from a left join b on {a.made = b.made} where b.id is null
 			select a.id, b.id from a left join b on {a.made = b.made} where coalesce(b.paid, true)
 			select a.id, b.id from a join b on {a.made = b.made} and b.nick = 'Ab' and b.price = '1.5'

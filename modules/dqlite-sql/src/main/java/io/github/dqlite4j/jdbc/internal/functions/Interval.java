@@ -30,10 +30,18 @@ public record Interval(String months, String days, String microseconds, @Nullabl
 
 	private static final String NONE = "0";
 
+	private static final Pattern TYPE = Pattern.compile("interval(\\s++day\\s++to\\s++second)?",
+			Pattern.CASE_INSENSITIVE);
+
 	private static final Pattern CONSTANT = Pattern.compile("-?\\d{1,18}");
 
 	private static final Pattern PART = Pattern.compile(
 			"\\s*+(?:([-+]?)(\\d{1,9}):(\\d\\d?)(?::(\\d\\d?(?:\\.\\d{1,9})?))?|([-+]?\\s?\\d{1,15}(?:\\.\\d{1,9})?)\\s*+([a-z]++)),?\\s*+");
+
+	/**
+	 * The number before a time of day, as in {@code 1 02:03:04}.
+	 */
+	private static final Pattern DAYS = Pattern.compile("^[-+]?\\d++(?=\\s++[-+]?\\d++:)");
 
 	private static final Pattern SELECTED = Pattern
 		.compile("(-?\\d{1,18}) mons (-?\\d{1,18}) days (-?\\d{1,18}) microseconds");
@@ -49,12 +57,19 @@ public record Interval(String months, String days, String microseconds, @Nullabl
 	}
 
 	/**
+	 * Return whether a type is {@code interval}, or has fields that cut nothing off.
+	 */
+	public static boolean isType(String declared) {
+		return TYPE.matcher(declared).matches();
+	}
+
+	/**
 	 * Read a text such as {@code 1 year 2 days 03:00}, {@code 5 minutes ago} or
 	 * {@code P1D}.
 	 * @return the interval, or {@code null} for any other text
 	 */
 	public static @Nullable Interval parse(String given) {
-		String text = given.strip().toLowerCase(Locale.ROOT);
+		String text = DAYS.matcher(given.strip().toLowerCase(Locale.ROOT)).replaceFirst("$0 days");
 		if (text.equals(NONE)) {
 			return new Interval(NONE, NONE, NONE);
 		}

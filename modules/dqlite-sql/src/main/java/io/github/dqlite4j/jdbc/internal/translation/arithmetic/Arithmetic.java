@@ -93,8 +93,10 @@ public final class Arithmetic {
 	 * Return a calculated time that the node refuses if it has no year of four digits.
 	 */
 	public static String inRange(Context context, String time, List<Value> operands) {
-		return context.checksOnNode() ? orFailure(context, time, operands, SqlState.DATETIME_FIELD_OVERFLOW,
-				"The calculated time is out of range. Keep it in the years 0000 to 9999") : time;
+		return (context.checksOnNode() && context.ranges().apply())
+				? orFailure(context, time, operands, SqlState.DATETIME_FIELD_OVERFLOW,
+						"The calculated time is out of range. Keep it in the years 0000 to 9999")
+				: time;
 	}
 
 	private static boolean isWhole(Value value) {

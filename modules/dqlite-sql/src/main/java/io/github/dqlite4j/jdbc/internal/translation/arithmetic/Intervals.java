@@ -215,7 +215,8 @@ public final class Intervals {
 		Value time = ClockSql.precise(context, given);
 		Value quick = TimeFunctions.add(context, time, interval);
 		Value sum = (quick != null) ? quick : addInParts(context, time, interval);
-		if (!context.backend().checksValues() || !interval.isConstant() || time.column() == null) {
+		if (!context.backend().checksValues() || !interval.isConstant() || time.column() == null
+				|| !context.ranges().apply()) {
 			return sum;
 		}
 		return sum.derived("iif(" + time.sql() + " IS NULL, NULL, "

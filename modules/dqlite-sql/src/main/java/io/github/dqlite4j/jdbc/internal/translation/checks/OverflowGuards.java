@@ -84,7 +84,8 @@ public final class OverflowGuards {
 		double bound = calculated ? ofCalculation(expression) : ofOperand(expression, value);
 		this.bounds.put(expression, Math.min(bound, BIGINT));
 		boolean checked = calculated && bound >= BIGINT && !isHarmless(expression)
-				&& !this.unchecked.contains(expression) && !this.context.indexes().calculates(expression, value.sql());
+				&& !this.unchecked.contains(expression) && !this.context.indexes().calculates(expression, value.sql())
+				&& this.context.ranges().apply();
 		return checked ? value.withSql("dqlite_bigint(" + value.sql() + ")") : value;
 	}
 

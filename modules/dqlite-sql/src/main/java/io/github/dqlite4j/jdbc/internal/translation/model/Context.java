@@ -49,6 +49,8 @@ public final class Context {
 
 	private final Findings findings = new Findings();
 
+	private final RangeChecks ranges = new RangeChecks();
+
 	private final KnownIndexes indexes = new KnownIndexes();
 
 	private final List<String> sources = new ArrayList<>();
@@ -109,6 +111,10 @@ public final class Context {
 
 	public Findings findings() {
 		return this.findings;
+	}
+
+	public RangeChecks ranges() {
+		return this.ranges;
 	}
 
 	public KnownIndexes indexes() {

@@ -46,6 +46,11 @@ public final class Scope {
 	 */
 	private final Map<Object, Map<Integer, UnaryOperator<String>>> localTimes;
 
+	/**
+	 * What a join makes of the SQL of those of its tests that can fail.
+	 */
+	private Map<Expression, ? extends UnaryOperator<String>> deferred = Map.of();
+
 	private List<Value> results = List.of();
 
 	private boolean withKeys;
@@ -85,6 +90,18 @@ public final class Scope {
 
 	public Scope ofView(String name) {
 		return new Scope(Namespace.empty(), this, name);
+	}
+
+	public void defer(Map<Expression, ? extends UnaryOperator<String>> tests) {
+		this.deferred = tests;
+	}
+
+	/**
+	 * Return the value of an expression, which differs if a join has deferred it.
+	 */
+	public Value orDeferred(Expression expression, Value value) {
+		UnaryOperator<String> change = this.deferred.isEmpty() ? null : this.deferred.get(expression);
+		return (change != null) ? value.derived(change.apply(value.sql())) : value;
 	}
 
 	public Namespace names() {

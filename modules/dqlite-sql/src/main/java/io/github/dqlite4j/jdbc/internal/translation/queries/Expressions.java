@@ -171,7 +171,7 @@ public final class Expressions {
 				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.PADDED_COLLATION));
 		Value own = inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
-		return this.guards.apply(expression, this.indexed.withKey(expression, own));
+		return this.scope.orDeferred(expression, this.guards.apply(expression, this.indexed.withKey(expression, own)));
 	}
 
 	public Context context() {
@@ -285,7 +285,7 @@ public final class Expressions {
 	 * Translate a cast that is written with {@code ::}.
 	 */
 	private Value exactCast(Expression operand, String type) throws SQLException {
-		if (type.equalsIgnoreCase("interval")) {
+		if (Interval.isType(type)) {
 			return this.context.findings().note(Feature.DIALECT_SYNTAX, interval(operand));
 		}
 		Value given = orArray(operand);
@@ -304,7 +304,7 @@ public final class Expressions {
 
 	private Value cast(Expression.Cast cast) throws SQLException {
 		String declared = cast.type().text();
-		if (declared.equalsIgnoreCase("interval")) {
+		if (Interval.isType(declared)) {
 			return this.context.findings().note(Feature.DIALECT_SYNTAX, interval(cast.operand()));
 		}
 		if (JsonPaths.isCast(cast.operand(), declared)) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -56,6 +57,8 @@ public final class JoinKeys {
 
 	private final JoinSearches searches;
 
+	private final DeferredTests deferred;
+
 	private final Map<Integer, KeyedCopy> copies = new TreeMap<>();
 
 	/**
@@ -76,6 +79,7 @@ public final class JoinKeys {
 		this.graph = graph;
 		this.shapes = new SourceShapes(context);
 		this.searches = new JoinSearches(context, scope, graph, this.shapes);
+		this.deferred = new DeferredTests(context, scope, graph, this.shapes, this.searches);
 	}
 
 	/**
@@ -96,8 +100,9 @@ public final class JoinKeys {
 			}
 		}
 		for (KeyedCopy copy : keys.copies.values()) {
-			copy.put(text);
+			copy.put(text, keys.deferred);
 		}
+		keys.deferred.put(text, where);
 		for (Map.Entry<Expression, String> tests : keys.added.entrySet()) {
 			Place place = tests.getKey().place();
 			if (tests.getKey() == where) {
@@ -118,9 +123,7 @@ public final class JoinKeys {
 	}
 
 	private void add(Condition condition, Equality equality) throws SQLException {
-		Splice forms = (condition.test() instanceof Expression.Binary test)
-				? new Predicates(this.context, this.scope, new Expressions(this.context, this.scope)).equalForms(test)
-				: null;
+		Splice forms = forms(condition);
 		Side left = side(equality.one(), forms);
 		Side right = side(equality.other(), forms);
 		if (!(left.isWorthKey() || right.isWorthKey()) || !areOfOneType(left.value(), right.value()) || isCollated(left)
@@ -137,7 +140,43 @@ public final class JoinKeys {
 		}
 	}
 
-	private void add(Condition condition, Side keyed, Side other) {
+	private @Nullable Splice forms(Condition condition) throws SQLException {
+		return (condition.test() instanceof Expression.Binary test)
+				? new Predicates(this.context, this.scope, new Expressions(this.context, this.scope)).equalForms(test)
+				: null;
+	}
+
+	/**
+	 * Return a side for all rows of its table. A result beyond the range equals no stored
+	 * value, so it need not be refused.
+	 */
+	private Side unchecked(Condition condition, Side side) throws SQLException {
+		Expression node = side.operand().node();
+		return (node == null || node.walk().stream().noneMatch(SourceShapes::calculates) || passesResultOn(side)) ? side
+				: this.context.ranges().omitIn(() -> side(side.operand(), forms(condition))).result();
+	}
+
+	/**
+	 * Return whether a side goes on with a calculated time, which may bring it back into
+	 * the range, as {@code (day + 1) - 1} does.
+	 */
+	private boolean passesResultOn(Side side) {
+		return Stream.ofNullable(side.operand().node())
+			.flatMap((node) -> node.walk().stream())
+			.filter((part) -> part.castType() == null && !(part instanceof Expression.Group))
+			.flatMap((part) -> Expression.operands(part).stream())
+			.flatMap((operand) -> operand.walk().stream())
+			.anyMatch(this.shapes::movesTime);
+	}
+
+	private void add(Condition condition, Side copied, Side seeking) throws SQLException {
+		Side keyed = unchecked(condition, copied);
+		Side other = unchecked(condition, seeking);
+		String match = other.key() + " " + condition.operator() + " " + keyed.key();
+		this.deferred.add(keyed.table(), condition, match);
+		if (other.table() != JoinGraph.OUTSIDE) {
+			this.deferred.add(other.table(), condition, match);
+		}
 		KeyedCopy copy = this.copies.computeIfAbsent(keyed.table(), this::newCopy);
 		this.seekers.putIfAbsent(keyed.table(), other.operand().tables());
 		Expression filter = condition.filter();
@@ -205,7 +244,7 @@ public final class JoinKeys {
 	private boolean mayCopy(Condition condition, Side side, Side other) throws SQLException {
 		int table = side.table();
 		if (!mayLookUp(condition, side, other) || this.shapes.of(this.graph.source(table)).contains(Shape.OPAQUE)
-				|| mayFail(side) || hasFailingFilter(table)
+				|| mayFail(side) || hasFailingFilter(table) || mayLeaveRange(side, other)
 				|| mayFail(other) && this.graph.conditionsOn(table).size() > 1 || !newCopy(table).isPossible()) {
 			return false;
 		}
@@ -223,6 +262,17 @@ public final class JoinKeys {
 			.stream()
 			.filter((each) -> this.graph.filters(each, table))
 			.anyMatch((each) -> this.shapes.mayFail(Objects.requireNonNull(each.test())));
+	}
+
+	/**
+	 * Return whether the copy would add to times that the join leaves out: in a column of
+	 * a view beside the key, or in a key that keeps its check.
+	 */
+	private boolean mayLeaveRange(Side side, Side other) throws SQLException {
+		long joins = this.graph.conditionsOn(side.table()).stream().filter((each) -> each.tables().size() > 1).count();
+		return side.value().column() != null
+				&& this.shapes.of(this.graph.source(side.table())).contains(Shape.MOVES_TIME)
+				|| joins > 1 && (passesResultOn(side) || passesResultOn(other));
 	}
 
 	private boolean mayFail(Side side) {

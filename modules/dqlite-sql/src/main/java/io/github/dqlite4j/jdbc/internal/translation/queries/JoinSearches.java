@@ -128,7 +128,7 @@ final class JoinSearches {
 		return operands;
 	}
 
-	private boolean searches(Condition condition, int table) throws SQLException {
+	boolean searches(Condition condition, int table) throws SQLException {
 		for (Operand operand : compared(condition, table)) {
 			if (isIndexed(operand)) {
 				return true;

@@ -142,12 +142,13 @@ final class KeyedCopy {
 		return name;
 	}
 
-	void put(Splice text) throws SQLException {
+	void put(Splice text, DeferredTests deferred) throws SQLException {
 		StringJoiner where = new StringJoiner(" AND ", " WHERE ", "").setEmptyValue("");
 		for (Condition condition : this.graph.conditions()) {
 			Expression test = condition.test();
-			if (test != null && this.graph.filters(condition, this.table)) {
-				where.add("(" + new Expressions(this.context, this.scope).filter(test) + ")");
+			String early = (test != null && this.graph.filters(condition, this.table)) ? deferred.early(test) : null;
+			if (early != null) {
+				where.add("(" + early + ")");
 			}
 		}
 		Place place = this.source.place();

@@ -103,6 +103,9 @@ final class SourceShapes {
 		if (items(select).anyMatch(this::mayFail)) {
 			shape.add(Shape.OPAQUE);
 		}
+		if (items(select).flatMap((item) -> item.walk().stream()).anyMatch(this::movesTime)) {
+			shape.add(Shape.MOVES_TIME);
+		}
 	}
 
 	private boolean isSimple(Query.Part part) {
@@ -181,7 +184,7 @@ final class SourceShapes {
 				|| expression.walk().stream().anyMatch(this::mayFailItself);
 	}
 
-	private boolean mayFailItself(Expression part) {
+	boolean mayFailItself(Expression part) {
 		if (part instanceof Expression.Binary binary) {
 			return binary.operator().startsWith("->") && kind(binary.left()) != Kind.JSON
 					|| Set.of("/", "%").contains(binary.operator()) && !(binary.right() instanceof Expression.Literal);
@@ -191,6 +194,23 @@ final class SourceShapes {
 		return converts && part.walk()
 			.stream()
 			.anyMatch((each) -> this.analysis.binding(each) instanceof Binding.Column && !kind(each).isTemporal());
+	}
+
+	/**
+	 * Return whether an expression is an operation whose result can be out of range.
+	 */
+	static boolean calculates(Expression part) {
+		return part.isArithmetic()
+				|| part instanceof Expression.Call call && Set.of("DATE_ADD", "DATE_SUB").contains(call.name());
+	}
+
+	/**
+	 * Return whether an expression adds to the time in a column, which may be the last
+	 * day that there is.
+	 */
+	boolean movesTime(Expression part) {
+		return calculates(part) && kind(part).isTemporal()
+				&& part.walk().stream().anyMatch((each) -> this.analysis.binding(each) instanceof Binding.Column);
 	}
 
 	private Kind kind(Expression expression) {
@@ -207,6 +227,9 @@ final class SourceShapes {
 
 		/** It is merged, and the engine then has expressions in place of some columns. */
 		CALCULATES,
+
+		/** It is merged, and a column fails for a time near the end of the range. */
+		MOVES_TIME,
 
 		/** It is merged, except as the right side of an outer join. */
 		JOIN,
