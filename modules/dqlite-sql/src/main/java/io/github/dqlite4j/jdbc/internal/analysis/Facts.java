@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.internal.analysis;
 
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.functions.Operand;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -120,8 +122,16 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	 * already.
 	 */
 	Facts fromOutside() {
-		return new Facts(Operand.of(type()), this.column, this.collation,
-				has(Trait.JSON_TEXT) ? Set.of(Trait.JSON_TEXT) : Set.of(), this.byCodePoint, this.doubleText);
+		return new Facts(Operand.of(type()), this.column, this.collation, lastingTraits(), this.byCodePoint,
+				this.doubleText);
+	}
+
+	/**
+	 * Return the traits that are about the value, and not about how it is calculated.
+	 */
+	private Set<Trait> lastingTraits() {
+		return this.traits.isEmpty() ? this.traits
+				: Stream.of(Trait.JSON_TEXT, Trait.SERIES).filter(this::has).collect(Collectors.toSet());
 	}
 
 	/**
@@ -160,6 +170,12 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 		 * PostgreSQL.
 		 */
 		JSON_TEXT,
+
+		/**
+		 * An instant of a {@link ZonedSeries}. Its text is in the zone of the JVM: in
+		 * UTC, midnight in Berlin would show as the day before.
+		 */
+		SERIES,
 
 		/**
 		 * The alias of a result column, also in a subquery.

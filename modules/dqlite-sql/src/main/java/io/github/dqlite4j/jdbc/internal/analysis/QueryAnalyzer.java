@@ -330,6 +330,9 @@ final class QueryAnalyzer {
 				List<Facts> column = parts.stream().map((part) -> part.at(index)).toList();
 				this.analysis.types().common("A column of UNION or VALUES", column);
 				facts = NodeTypes.common(column).collated(facts.collation()).with(DoubleText.ofAny(column));
+				if (column.stream().anyMatch((each) -> each.has(Facts.Trait.SERIES))) {
+					facts = facts.with(Facts.Trait.SERIES);
+				}
 			}
 			boolean byCodePoint = parts.stream().anyMatch((part) -> part.at(index).byCodePoint());
 			fields.add(new RowType.Field(field.name(), facts.byCodePointIf(byCodePoint).fromOutside(), field.label()));

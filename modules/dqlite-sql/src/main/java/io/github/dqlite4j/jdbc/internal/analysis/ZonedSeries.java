@@ -53,7 +53,8 @@ public final class ZonedSeries {
 			return row;
 		}
 		this.starts.put(query, series.start());
-		return new RowType(List.of(new RowType.Field("", Facts.of(SqlType.of(Kind.INSTANT)))), true, null);
+		return new RowType(List.of(new RowType.Field("", Facts.of(SqlType.of(Kind.INSTANT)).with(Facts.Trait.SERIES))),
+				true, null);
 	}
 
 	/**

@@ -6,6 +6,9 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -30,6 +33,9 @@ public record TimeValue(Object value) {
 	public static final int TIME_LENGTH = 18;
 
 	public static final int TIMESTAMP_LENGTH = 29;
+
+	private static final DateTimeFormatter OFFSET = new DateTimeFormatterBuilder().appendOffset("+HH:mm:ss", "+00")
+		.toFormatter(Locale.ROOT);
 
 	private static final Pattern WITH_OFFSET = Pattern.compile(":[\\d.]++ ?[-+](?=[0:]*+[1-9])[\\d:]++$");
 
@@ -72,6 +78,20 @@ public record TimeValue(Object value) {
 			last--;
 		}
 		return text.substring(0, (last == point) ? point : last + 1) + text.substring(end);
+	}
+
+	/**
+	 * Return a stored instant as PostgreSQL writes it, such as
+	 * {@code 2026-03-28 00:00:00+01}, and any other text as it is.
+	 */
+	public static String inLocalZone(String text) {
+		try {
+			ZonedDateTime time = TemporalText.parse(text).offsetDateTime().atZoneSameInstant(ZoneId.systemDefault());
+			return withoutZeros(TemporalText.of(time.toLocalDateTime())) + OFFSET.format(time);
+		}
+		catch (DateTimeException ex) {
+			return text;
+		}
 	}
 
 	private Kind kind() {

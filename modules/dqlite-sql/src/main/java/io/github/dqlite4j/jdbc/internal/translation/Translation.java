@@ -116,7 +116,7 @@ public final class Translation {
 			SqlType type = (column != null) ? column.type() : SqlType.UNKNOWN;
 			boolean time = type.kind().isTemporal();
 			boolean typed = time || List.of(Kind.DECIMAL, Kind.BOOLEAN, Kind.UUID, Kind.ARRAY).contains(type.kind());
-			return new ResultColumn(typed ? type : null, time, false, false, null);
+			return new ResultColumn(typed ? type : null, time, false, false, false, null);
 		}).toList();
 		return new Translation(query, List.of(), null, results, true);
 	}
@@ -187,6 +187,9 @@ public final class Translation {
 	public String shown(int column, String text) {
 		if (column < this.results.size() && this.results.get(column).interval()) {
 			return Interval.shown(text);
+		}
+		if (column < this.results.size() && this.results.get(column).local()) {
+			return TimeValue.inLocalZone(text);
 		}
 		return (column < this.results.size() && this.results.get(column).time()) ? TimeValue.withoutZeros(text) : text;
 	}

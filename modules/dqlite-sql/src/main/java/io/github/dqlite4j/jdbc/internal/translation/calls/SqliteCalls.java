@@ -147,7 +147,8 @@ public final class SqliteCalls {
 				sql.add(cutsStoredText(name) ? Texts.stored(this.context, argument)
 						: Texts.text(this.context, argument));
 			}
-			else if (argument.kind().isTemporal() && writesValues(name)) {
+			else if (argument.kind().isTemporal() && writesValues(name)
+					|| name.equals("INSTR") && Texts.isOfSeries(argument)) {
 				sql.add(Texts.text(this.context, argument));
 			}
 			else {

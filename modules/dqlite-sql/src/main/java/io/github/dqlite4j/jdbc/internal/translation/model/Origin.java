@@ -5,8 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.DoubleText;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
@@ -34,8 +37,13 @@ public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition
 
 	private static final int MOST_REPEATED = 2;
 
-	public Origin with(DoubleText text) {
-		return new Origin(this.node, this.traits, this.additions, text);
+	/**
+	 * Return the origin of a result column, with what its query knows of it. That is more
+	 * for a star or a UNION.
+	 */
+	public Origin inResult(Facts column) {
+		Set<Trait> all = Stream.concat(this.traits.stream(), column.traits().stream()).collect(Collectors.toSet());
+		return new Origin(this.node, all, this.additions, column.doubleText());
 	}
 
 	public boolean has(Trait trait) {

@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type its type, if the engine can't tell it
  * @param time whether it is a date or time
+ * @param local whether it is an instant whose text is in the zone of the JVM
  * @param interval whether it is an interval
  * @param json whether it is JSON in a strict statement
  * @param label what PostgreSQL calls it, if that is not the engine's name
  */
-public record ResultColumn(@Nullable SqlType type, boolean time, boolean interval, boolean json,
+public record ResultColumn(@Nullable SqlType type, boolean time, boolean local, boolean interval, boolean json,
 		@Nullable String label) {
 
 }

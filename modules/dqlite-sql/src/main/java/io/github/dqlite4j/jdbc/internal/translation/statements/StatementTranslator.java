@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -125,7 +127,7 @@ public final class StatementTranslator {
 			sequences.surround(rows.written(query.place().start(), select.items().get(0).place().start()),
 					rows.written(select.items().get(select.items().size() - 1).place().end(), query.place().end()));
 		}
-		return types(rows.firstValues(), rows.relation());
+		return types(rows.firstValues(), rows.relation(), this.context.analysis().of(query).row());
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
@@ -157,7 +159,7 @@ public final class StatementTranslator {
 		return value.is(Kind.DECIMAL) && (!value.soft() || this.context.isStrict());
 	}
 
-	private List<ResultColumn> types(List<Value> values, Relation relation) throws SQLException {
+	private List<ResultColumn> types(List<Value> values, Relation relation, RowType row) throws SQLException {
 		EarlierCtes parts = this.context.earlierParts();
 		if (parts != null) {
 			parts.returns(relation);
@@ -175,7 +177,8 @@ public final class StatementTranslator {
 					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value)
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
-			types.add(new ResultColumn(type, value.kind().isTemporal(), value.interval() != null,
+			boolean local = value.is(Kind.INSTANT) && row.at(types.size()).has(Facts.Trait.SERIES);
+			types.add(new ResultColumn(type, value.kind().isTemporal(), local, value.interval() != null,
 					exact && value.is(Kind.JSON), strict ? relation.columns().get(types.size()).label() : null));
 		}
 		return types;
@@ -269,7 +272,7 @@ public final class StatementTranslator {
 		SelectList results = new SelectList(new Expressions(this.context, scope), scope, items, true);
 		changes.inReturning(items, mark);
 		results.write(this.text, this::deliver);
-		return types(results.values(), results.relation());
+		return types(results.values(), results.relation(), RowType.of(null));
 	}
 
 }

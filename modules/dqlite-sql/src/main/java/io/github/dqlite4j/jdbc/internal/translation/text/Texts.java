@@ -45,7 +45,8 @@ public final class Texts {
 	 * Return a value as PostgreSQL writes it. A time loses the zeros at its end.
 	 */
 	public static String text(Context context, Value value) throws SQLException {
-		if (!value.kind().isTemporal() || value.is(Kind.DATE) || !value.is(Form.STORED) || context.isDefinition()) {
+		if (!value.kind().isTemporal() || value.is(Kind.DATE) || !value.is(Form.STORED) || context.isDefinition()
+				|| isOfSeries(value)) {
 			return stored(context, value);
 		}
 		return ("CASE WHEN %1$s GLOB '*:??.???[0-9]????[0-9]' THEN rtrim(rtrim(%1$s, '0'), '.') WHEN %1$s GLOB '*:??.?????????Z' "
@@ -71,7 +72,18 @@ public final class Texts {
 		return CopiedValues.ifValid(value, written(context, value));
 	}
 
+	/**
+	 * Return whether a value is an instant of a series, which is always written in the
+	 * zone of the JVM.
+	 */
+	public static boolean isOfSeries(Value value) {
+		return value.is(Kind.INSTANT) && value.origin().has(Trait.SERIES);
+	}
+
 	private static String written(Context context, Value value) throws SQLException {
+		if (isOfSeries(value)) {
+			return TimeSql.text(context, value);
+		}
 		if (value.is(Form.JSON_PART) && !context.isStrict() && value.inner() != null) {
 			return value.inner().sql();
 		}

@@ -92,7 +92,7 @@ public final class Assignments {
 	 */
 	String sql(Table.@Nullable Column column, Value value, Query query, int index) throws SQLException {
 		return sql(column, (index < 0) ? value
-				: value.from(value.origin().with(this.context.analysis().of(query).row().at(index).doubleText())));
+				: value.from(value.origin().inResult(this.context.analysis().of(query).row().at(index))));
 	}
 
 	String sql(Table.@Nullable Column column, Value given) throws SQLException {
