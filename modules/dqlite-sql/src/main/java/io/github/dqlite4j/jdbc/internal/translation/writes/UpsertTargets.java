@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the key and the condition of an upsert as the table's unique indexes have them,
@@ -34,24 +35,49 @@ public final class UpsertTargets {
 				&& upsert.key().stream().allMatch((term) -> term instanceof Expression.Name)) {
 			putNullsAsEqual(text, upsert.key(), table);
 		}
-		List<Expression> calculated = Stream
-			.concat(upsert.key().stream().filter((term) -> !(term instanceof Expression.Name)),
-					Stream.ofNullable(upsert.condition()))
-			.toList();
-		for (Expression part : calculated) {
-			if (isInUniqueIndex(part, table)) {
-				continue;
+		for (Expression term : upsert.key()) {
+			if (!(term instanceof Expression.Name) && !isInUniqueIndex(term, table)) {
+				putIfIndexed(text, term, stored(term, table, false), table);
 			}
-			try {
-				String sql = new StoredSql(Catalog.NONE, true).ofIndex(part, table, true, part == upsert.condition());
-				Expression stored = StatementParser.expression(sql);
-				if (stored != null && isInUniqueIndex(stored, table)) {
-					text.put(part, sql);
-				}
+		}
+		Expression condition = upsert.condition();
+		if (condition != null) {
+			putCondition(text, upsert.key(), condition, table);
+		}
+	}
+
+	private static void putCondition(Splice text, List<Expression> key, Expression condition, Table table) {
+		if (isInUniqueIndex(condition, table)) {
+			return;
+		}
+		Expression stored = stored(condition, table, true);
+		if (!putIfIndexed(text, condition, stored, table)) {
+			Expression implied = new IndexPredicates(table).implied(key,
+					Stream.concat(Stream.of(condition), Stream.ofNullable(stored)).toList());
+			if (implied != null) {
+				text.put(condition, implied.place().text());
 			}
-			catch (SQLException ex) {
-				// no index has a translation of it, so the engine judges it as written
-			}
+		}
+	}
+
+	private static boolean putIfIndexed(Splice text, Expression part, @Nullable Expression stored, Table table) {
+		if (stored == null || !isInUniqueIndex(stored, table)) {
+			return false;
+		}
+		text.put(part, stored.place().text());
+		return true;
+	}
+
+	/**
+	 * Return a term or a condition as an index would store it, or {@code null} if none
+	 * can. The engine then judges it as it is written.
+	 */
+	private static @Nullable Expression stored(Expression part, Table table, boolean condition) {
+		try {
+			return StatementParser.expression(new StoredSql(Catalog.NONE, true).ofIndex(part, table, true, condition));
+		}
+		catch (SQLException ex) {
+			return null;
 		}
 	}
 
