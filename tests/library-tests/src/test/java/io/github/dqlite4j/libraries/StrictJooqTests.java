@@ -1,6 +1,7 @@
 package io.github.dqlite4j.libraries;
 
 import java.time.Duration;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import org.jooq.Record;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
+import org.jooq.types.DayToSecond;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,16 @@ class StrictJooqTests {
 		assertThat(this.dsl.select(AT, localDateTimeAdd(AT, 1, DatePart.MONTH)).from(BOOK).fetchSingle().intoList())
 			.containsExactly(TIME, TIME.plusMonths(1));
 		assertThat(this.dsl.fetchValue(multiset(select(AT).from(BOOK))).getValues(AT)).containsExactly(TIME);
+	}
+
+	@Test
+	void anIntervalIsAddedAndSubtracted() {
+		DayToSecond interval = new DayToSecond(1, 2, 3, 4, 5000);
+		Duration duration = Duration.parse("P1DT2H3M4.000005S");
+		assertThat(this.dsl.select(AT.add(interval), AT.sub(interval), AT.add(DSL.inline(interval)))
+			.from(BOOK)
+			.fetchSingle()
+			.intoList()).containsExactly(TIME.plus(duration), TIME.minus(duration), TIME.plus(duration));
 	}
 
 	@Test

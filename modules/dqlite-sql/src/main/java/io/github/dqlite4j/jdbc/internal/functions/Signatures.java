@@ -56,7 +56,7 @@ public final class Signatures {
 	 * Resolve a cast to a type as it is written, such as {@code numeric(12, 2)}.
 	 */
 	public static Resolution cast(Operand operand, String declared) {
-		return cast(operand, declared.equalsIgnoreCase("interval") ? SqlType.of(Kind.INTERVAL)
+		return cast(operand, Interval.isType(declared) ? SqlType.of(Kind.INTERVAL)
 				: ArrayType.isWritten(declared) ? SqlType.of(Kind.ARRAY) : SqlType.declared(declared));
 	}
 

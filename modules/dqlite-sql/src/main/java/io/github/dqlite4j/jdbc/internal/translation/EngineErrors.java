@@ -55,6 +55,9 @@ public final class EngineErrors {
 					CALL unnest\\b => put it into FROM
 					no such function: (\\w*to_ts|ts_) => search words in a table of FTS5: CREATE VIRTUAL TABLE name USING fts5(column)
 					no such function: (array_|\\w+_to_array|cardinality) => use unnest and array_agg, or another function for arrays of docs/definitions.md
+					no such function: enum_(range|first|last)\\b => read the labels: SELECT enumlabel FROM pg_enum JOIN pg_type t ON t.oid = enumtypid WHERE typname = 'name' ORDER BY enumsortorder
+					no such function: date_bin\\b => count whole steps from the origin: origin + floor(extract(epoch FROM time - origin) / 900) * interval '900 seconds'
+					no such function: make_timestamp\\b => write make_date(year, month, day) + hour * interval '1 hour' + minute * interval '1 minute' + second * interval '1 second'
 					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
 					no such function: row\\b => write (a, b) in a comparison, and json_object('a', a) for a value
 					no such function: (covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
@@ -69,6 +72,7 @@ public final class EngineErrors {
 					no such table: (pg_|information_schema\\.) => ask DatabaseMetaData, sqlite_schema or pragma_table_info('name') about the schema
 					no such table: (main\\.)?only\\b => no table inherits from another: remove ONLY
 					no such column: unknown\\b => write IS NULL for IS UNKNOWN
+					no such column: (\\w+\\.)?xmax\\b => rows have no system columns but the ctid of a table. To tell whether an upsert has inserted a row, count its updates in a column with DEFAULT 0: DO UPDATE SET updates = t.updates + 1 RETURNING updates = 0
 					no such column: (\\w+\\.)?(tableoid|ctid|[xc]m(in|ax))\\b => rows have no system columns but the ctid of a table: use the key, or a column for the version
 					no such column: current_(schema|catalog)\\b => ask Connection.getSchema or Connection.getCatalog
 					no such column: U \\( => write the characters of U&'…' themselves, or use E'…'
@@ -176,9 +180,12 @@ public final class EngineErrors {
 		Matcher function = FUNCTION.matcher(message);
 		String arity = function.lookingAt() ? DialectCalls.arity(function.group(1).toUpperCase(Locale.ROOT)) : null;
 		if (arity != null) {
+			String remedy = function.group(1).equalsIgnoreCase("date_trunc")
+					? "for a zone, write date_trunc('day', time AT TIME ZONE 'Asia/Manila') AT TIME ZONE 'Asia/Manila'"
+					: "see docs/functions.md";
 			return statement.has(SqlStatement.Trait.VERBATIM)
 					? "a verbatim statement lacks this function: remove that comment"
-					: "this function is only known with " + arity + " argument(s): see docs/functions.md";
+					: "this function is only known with " + arity + " argument(s): " + remedy;
 		}
 		if (message.startsWith("subqueries prohibited")) {
 			return subqueryIn(statement) + " can't be stored there: calculate it in a trigger or in the application";

@@ -37,7 +37,7 @@ public final class Casts {
 	private static final Pattern OF_NUMBERS = Pattern.compile("(?i)(UN)?SIGNED.*|(DOUBLE|BIT|DECFLOAT|NONE|ANY)\\b.*");
 
 	private static final Pattern WITH_OWN_OPERATORS = Pattern.compile(
-			"(?i)(TSVECTOR|TSQUERY|(INT[48]|NUM|TS|TSTZ|DATE)RANGE|GEOMETRY|GEOGRAPHY|POINT|VECTOR|HSTORE|MONEY|INTERVAL)\\b.*");
+			"(?i)(TSVECTOR|TSQUERY|(INT[48]|NUM|TS|TSTZ|DATE)RANGE|GEOMETRY|GEOGRAPHY|POINT|VECTOR|HSTORE|MONEY)\\b.*");
 
 	private static final Pattern WRITTEN_TYPES = Pattern.compile(
 			"(?i)(INTERVAL|INET|CIDR|MACADDR|MONEY|TIMETZ|VARBIT)\\b|TIME\\b.*WITH\\s|BIT\\s*+(VARYING|\\((?!1\\)))");
@@ -133,6 +133,10 @@ public final class Casts {
 	 */
 	public static Value unchanged(Context context, Value value, String declared) throws SQLException {
 
+		if (new SqlTokens(declared).isAt("INTERVAL")) {
+			throw Unsupported.of("A cast to " + declared + ", which cuts off a part of the interval,",
+					"Cast a text such as '1 year 2 months' to interval");
+		}
 		if (WITH_OWN_OPERATORS.matcher(declared).matches()) {
 			throw Unsupported.of("The type " + declared,
 					"Keep such values as TEXT or JSON, and calculate in the application");

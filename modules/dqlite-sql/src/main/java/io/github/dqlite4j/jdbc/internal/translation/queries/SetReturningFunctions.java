@@ -220,6 +220,12 @@ final class SetReturningFunctions {
 	private List<Value> columns(String alias) throws SQLException {
 		String row = Quoting.identifier(alias);
 		if (this.function.equals("unnest")) {
+			if (this.argument.origin().node() instanceof Expression.Call call
+					&& Signatures.function(call.name()) == null && !this.argument.is(Kind.ARRAY)
+					&& !this.context.isDefinition()) {
+				// the engine will name the function that it lacks
+				return List.of(Value.untyped(row + ".atom"));
+			}
 			return List.of(ArrayValues.element(ArrayValues.type(this.argument), row + ".atom"));
 		}
 		Value key = Value.of(row + ".key", Kind.TEXT);
