@@ -116,6 +116,9 @@ class VerbatimKeyTests {
 			assertThat(Sql.rows(connection,
 					VERBATIM + "select n, max(id) m from t group by n having m > " + DIGITS + "1 order by 2 desc"))
 				.containsExactly("3|" + DIGITS + "3", "2|" + DIGITS + "2");
+			assertThat(Sql.rows(connection,
+					VERBATIM + "select n from t where (id, 0) > (select id, 0 from t where n = 2)"))
+				.containsExactly("3");
 		}
 	}
 

@@ -240,6 +240,10 @@ final class NumericOperands {
 		else if (equality && (!aligned || !this.collates || areEqualAsStored(operands) || !byValue(operands))) {
 			equal(operands);
 		}
+		else if (!equality && !aligned && this.collates) {
+			// beside the row of a query, the collation of one side is enough
+			items(operands).stream().filter(this::isText).forEach((item) -> byValue(item, item, false));
+		}
 		else if (!equality && (!aligned || !byValue(operands))) {
 			numbers(operands);
 		}
@@ -297,7 +301,7 @@ final class NumericOperands {
 	 */
 	private void extreme(Expression.Call call) throws SQLException {
 		List<Expression> arguments = call.arguments();
-		if (!haveForms(arguments)) {
+		if (!isExtreme(call)) {
 			numbers(arguments);
 		}
 		else if (isOnlyExtreme(call) && this.forms.isIndexed(arguments.get(0))) {
@@ -579,7 +583,18 @@ final class NumericOperands {
 						&& select.items().get(0).expression() instanceof Expression.Call call && isExtreme(call));
 		}
 		return expression.bare() instanceof Expression.Call call && EXTREMES.contains(call.name())
-				&& haveForms(call.arguments());
+				&& call.arguments().stream().noneMatch(this::mayHaveExtreme) && haveForms(call.arguments());
+	}
+
+	/**
+	 * The SQL of an extreme repeats its arguments, and would grow too long if they had
+	 * another one.
+	 */
+	private boolean mayHaveExtreme(Expression argument) {
+		return argument.walk()
+			.stream()
+			.anyMatch((part) -> part instanceof Expression.Call call && EXTREMES.contains(call.name())
+					|| part instanceof Expression.Subquery && !this.collates);
 	}
 
 	/**
