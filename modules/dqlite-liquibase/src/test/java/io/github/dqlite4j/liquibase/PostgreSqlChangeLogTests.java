@@ -37,6 +37,7 @@ class PostgreSqlChangeLogTests {
 					datetime(3)                            | 2024-03-01 10:00:00.1236             | 2024-03-01 10:00:00.124
 					uuid                                   | A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11
 					jsonb                                  | {"a": 1, "b": 2}                     | {"b":2,"a":1}
+					json                                   | 19.90                                | 19.9
 					""")
 	void aColumnKeepsItsType(String type, String stored, String equal) throws Exception {
 		this.database.apply("- createTable: {tableName: t, columns: [column: {name: c, type: '" + type + "'}]}");

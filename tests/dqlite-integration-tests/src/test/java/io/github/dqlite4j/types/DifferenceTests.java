@@ -104,8 +104,9 @@ class DifferenceTests {
 					true  | update item set doc = to_jsonb(array[1, 2])                           |
 					true  | create table t (a json_text); insert into t select doc from item      | item.doc: A JSON document
 					true  | create table t (a json_text); update t set a = '1.0410958904109588'   |
-					true  | create table t (n numeric, a jsonb); update t set a = to_jsonb(n)     | t.a: A JSON document
-					true  | create table t (n numeric(9), a jsonb); update t set a = to_jsonb(n)  |
+					true  | create table t (n numeric, a jsonb); update t set a = to_jsonb(n)     |
+					true  | update item set doc = to_jsonb(total)                                 | item.doc: A JSON document
+					true  | update item set doc = to_jsonb(price)                                 |
 					true  | update item set doc = to_jsonb(name)                                  |
 					true  | insert into item (id, doc) select 1, jsonb_agg(name) from land        |
 					true  | create table t (a json_text); update t set a = a -> 'a'               |

@@ -10,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ public final class CatalogColumns {
 						when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
 						when %6$s then '_' || lower(substr(iif(open, substr(type, 1, open - 1), type), %7$d))
 					when instr(type, '%9$s') then 'numeric'
+					when type in ('%10$s', '%8$s%10$s') then 'json' when type in ('%11$s', '%8$s%11$s') then 'jsonb'
 					when type glob '%8$s*' then substr(iif(open, rtrim(substr(type, 1, open - 1)), type), length('%8$s') + 1)
 					when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
 					iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
@@ -59,7 +61,7 @@ public final class CatalogColumns {
 			"""
 		.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK, CatalogType.BIGINT.jdbcType(),
 				CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY, ArrayType.PREFIX.length() + 1, SqlType.COPIED,
-				WideDecimals.TYPE);
+				WideDecimals.TYPE, JsonColumns.JSON, JsonColumns.JSONB);
 
 	private static final String WIDE = "instr(typed.type, '" + WideDecimals.TYPE + "')";
 

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -154,7 +155,7 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 
 	private String declaredType() {
 		if (this.specialType != null) {
-			return this.specialType;
+			return JsonColumns.keepingText(this.specialType);
 		}
 		return switch (this.type) {
 			case Types.BOOLEAN, Types.BIT -> "BOOLEAN";

@@ -75,6 +75,7 @@ class PostgreSqlRestoreTests {
 			assertThat(Sql.rows(target,
 					"select tags, prices, grid from post where 'a,b' = any (tags) and times = '{2026-01-02 02:00Z}' and doc @> '{\"a\":2}'"))
 				.containsExactly("{\"a,b\",NULL}|{1.50}|[[1],[2]]");
+			assertThat(Sql.rows(target, "update post set doc = '19.90' returning doc")).containsExactly("19.90");
 			assertThat(Sql.rows(target, "insert into post (code) values (1) returning tags")).containsExactly("{x}");
 			Sql.execute(target,
 					"do $$ begin if not exists (select from pg_constraint where conname = 'post_code_key') then raise 'lost'; end if; end $$");

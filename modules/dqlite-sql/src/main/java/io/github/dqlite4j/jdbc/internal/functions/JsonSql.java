@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.functions;
 
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 
 /**
@@ -123,6 +124,18 @@ public final class JsonSql {
 						+ "WHERE NOT EXISTS (SELECT 1 FROM json_each(dqlite_right) AS sought WHERE "
 						+ isNamed("sought.atom") + ")) || substr(dqlite_left, -1), " + failure + ")")
 				+ ")";
+	}
+
+	/**
+	 * Like {@link #without}, for one key and with no subquery. That can't find the items
+	 * of an array, so one is refused if it has the text anywhere, or an escape.
+	 * @param key a key that needs no escapes
+	 */
+	public static String withoutKey(String document, String key, String ofScalar, String ofArray) {
+		String quoted = Quoting.literal('"' + key + '"');
+		return ("json_remove(%1$s, CASE ifnull(json_type(%1$s), 'object') WHEN 'object' THEN %2$s "
+				+ "WHEN 'array' THEN iif(instr(replace(%1$s, char(92), %3$s), %3$s), %5$s, %2$s) ELSE %4$s END)")
+			.formatted(document, Quoting.literal("$.\"" + key + '"'), quoted, ofScalar, ofArray);
 	}
 
 	/**

@@ -34,9 +34,9 @@ public final class Signatures {
 			return cast(operands.get(0), type);
 		}
 		SqlFunction function = function(name);
-		// without a path such as '{a}', it is SQLite's function of this name
-		boolean other = name.equals("JSONB_SET")
-				&& (operands.size() < 2 || !String.valueOf(operands.get(1).literal()).startsWith("{"));
+		// without a path such as '{a}' or an array, it is SQLite's function of this name
+		boolean other = name.equals("JSONB_SET") && (operands.size() < 2
+				|| operands.get(1).kind() != Kind.ARRAY && !String.valueOf(operands.get(1).literal()).startsWith("{"));
 		return (function != null && !other) ? function.resolve(operands) : UNKNOWN;
 	}
 

@@ -181,9 +181,9 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 			Number number = Decimals.number(Decimals.of(text));
 			if (!number.toString().equals(text.strip())) {
 				Number stored = (number instanceof Long) ? number : Double.valueOf(text);
-				throw SqlErrors.data(
-						"The JSON number " + SqlErrors.shorten(text) + " would be stored as " + stored + " in "
-								+ this.name + ". Declare the column as JSON_TEXT, or put the number into an object",
+				throw SqlErrors.data("The JSON number " + SqlErrors.shorten(text) + " would be stored as " + stored
+						+ " in " + this.name
+						+ ". Run ALTER COLUMN … TYPE jsonb with strict, declare the column as JSON_TEXT, or put the number into an object",
 						SqlState.INVALID_PARAMETER_VALUE);
 			}
 		}

@@ -140,6 +140,11 @@ final class DialectQueryParser {
 		int start = this.cursor.start();
 		boolean lateral = this.cursor.skip("LATERAL");
 		String function = this.cursor.operator();
+		if (this.cursor.readsDialects() && this.cursor.is(1, '(') && function.matches("JSONB?_TO_RECORDSET")) {
+			throw Unsupported.of(function.toLowerCase(Locale.ROOT),
+					"Write (SELECT (value ->> 'a')::int AS a, value ->> 'b' AS b FROM jsonb_array_elements(document)) AS x, "
+							+ "behind LATERAL if the document is in an earlier table");
+		}
 		if (!this.cursor.readsDialects() || !this.cursor.is(1, '(') || !DialectClause.Members.isFunction(function)
 				|| !lateral && isAtOtherForm(function, expressions)) {
 			this.cursor.returnTo(before);

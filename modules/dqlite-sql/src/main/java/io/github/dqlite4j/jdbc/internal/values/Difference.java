@@ -42,8 +42,8 @@ public enum Difference {
 					+ "Round it first, as in round(x::numeric, 2)"),
 
 	JSON_NUMBER(
-			"A JSON document that is only a number is held as a double, so its last digits can change, also in comparisons. Objects and arrays are not affected. "
-					+ "If you store such numbers, declare the column as JSON_TEXT. Read those that it has with getString before that change, and write them again after it"),
+			"A JSON document that is only a number is held as a double if its column was created without strict or by an earlier release. Its last digits can then change, also in comparisons. Objects and arrays are not affected. "
+					+ "If you store such numbers there, run ALTER COLUMN … TYPE jsonb with strict. Read those that it has with getString before that change, and write them again after it"),
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 

@@ -78,6 +78,7 @@ class PostgreSqlExportTests {
 			json: json_build_object(s, r)
 			jsonb: jsonb_build_array(s, null, r)
 			jsonb: to_jsonb(s)
+			jsonb: to_jsonb(round(r::numeric, 20))
 			jsonb: to_jsonb((r * 99)::int)
 			mood: (enum_range(null::mood))[1 + (r > 0)::int]
 			xml: xmlelement(name a, md5(s))

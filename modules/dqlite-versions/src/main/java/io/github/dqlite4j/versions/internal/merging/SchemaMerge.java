@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -41,8 +44,8 @@ final class SchemaMerge {
 		Set<SchemaObject> merged = new LinkedHashSet<>();
 		for (List<String> name : names) {
 			SchemaObject base = before.get(name);
-			SchemaObject own = present.get(name);
-			SchemaObject their = theirs.get(name);
+			SchemaObject own = withJsonOf(theirs.get(name), present.get(name), base);
+			SchemaObject their = withJsonOf(own, theirs.get(name), base);
 			if (areEqual(their, base) || areEqual(their, own)) {
 				add(merged, own);
 			}
@@ -60,6 +63,37 @@ final class SchemaMerge {
 			}
 		}
 		return merged;
+	}
+
+	/**
+	 * One script gives two branches different forms of a JSON column if it has run before
+	 * an upgrade on one, and after it on the other. The form that keeps its text wins.
+	 * @return the table with that form wherever the other side has it and the base has no
+	 * JSON
+	 */
+	private static @Nullable SchemaObject withJsonOf(@Nullable SchemaObject other, @Nullable SchemaObject table,
+			@Nullable SchemaObject base) {
+		if (table == null || other == null || !table.isTable() || areEqual(table, other)) {
+			return table;
+		}
+		Map<String, StoredType> others = StoredType.of(TableDefinition.parse(other.sql()));
+		if (base != null) {
+			StoredType.of(TableDefinition.parse(base.sql())).forEach((column, type) -> {
+				if (SqlType.declared(type.declared()).kind() == SqlType.Kind.JSON) {
+					others.remove(column);
+				}
+			});
+		}
+		StringBuilder sql = new StringBuilder(table.sql());
+		for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
+			String text = JsonColumns.keepingText(column.declaredType());
+			StoredType their = others.get(column.name());
+			if (their != null && their.declared().equals(text) && JsonColumns.writtenName(text) != null) {
+				int shift = sql.length() - table.sql().length();
+				sql.replace(column.type().place().start() + shift, column.type().place().end() + shift, text);
+			}
+		}
+		return table.sql().contentEquals(sql) ? table : table.withSql(sql.toString());
 	}
 
 	/**

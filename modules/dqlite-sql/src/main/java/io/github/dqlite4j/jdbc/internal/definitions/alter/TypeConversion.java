@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.definitions.alter;
 
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
@@ -24,8 +25,8 @@ public final class TypeConversion {
 	 */
 	public static String plainType(ColumnDraft column) {
 		TypeName type = TypeName.parse(column.type());
-		return type.name().startsWith(EnumColumn.TYPE) ? "TEXT"
-				: type.name().contains("SERIAL") ? "BIGINT" : WideDecimals.notWidened(column.type());
+		return type.name().startsWith(EnumColumn.TYPE) ? "TEXT" : type.name().contains("SERIAL") ? "BIGINT"
+				: JsonColumns.asStored(WideDecimals.notWidened(column.type()));
 	}
 
 	/**

@@ -9,6 +9,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.alter.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -132,7 +133,8 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 	}
 
 	/**
-	 * Return whether another change differs only in spaces, quotes and the case of words.
+	 * Return whether another change differs only in spaces, quotes, the case of words,
+	 * and the stored form of JSON.
 	 */
 	public boolean isLike(ColumnChange other) {
 		if (this.kind != other.kind || !this.column.equalsIgnoreCase(other.column)) {
@@ -141,7 +143,8 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		if (this.kind == Kind.RENAME || this.kind == Kind.RENAME_TABLE || this.kind == Kind.RELABEL) {
 			return this.from.equals(other.from) && this.to.equals(other.to);
 		}
-		return areAlike(this.from, other.from) && areAlike(this.to, other.to)
+		return areAlike(this.from, other.from)
+				&& areAlike(JsonColumns.keepingText(this.to), JsonColumns.keepingText(other.to))
 				&& ((this.value == null || other.value == null) ? Objects.equals(this.value, other.value)
 						: areAlike(this.value, other.value));
 	}

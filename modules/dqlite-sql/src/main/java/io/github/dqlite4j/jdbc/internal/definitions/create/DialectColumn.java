@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -134,6 +135,10 @@ final class DialectColumn {
 			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
 		}
 		String plain = plainType();
+		String json = JsonColumns.keepingText(plain);
+		if (!json.equals(plain) && this.table.surroundings().isStrict()) {
+			return json;
+		}
 		boolean widens = WideDecimals.isNarrow(plain) && this.column.identity() == null
 				&& this.table.surroundings().widensDecimals();
 		return widens ? WideDecimals.widened(plain) : plain;

@@ -6,6 +6,7 @@ import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,9 @@ record CatalogColumnType(String name, String internal, @Nullable Integer length,
 		if (array != null) {
 			return named("ARRAY", "_" + array.element().name().toLowerCase(Locale.ROOT));
 		}
-		String word = SqlType.withoutCopied(TypeName.parse(declared).name())
+		String word = SqlType
+			.withoutCopied(
+					TypeName.parse(Objects.requireNonNullElse(JsonColumns.writtenName(declared), declared)).name())
 			.toLowerCase(Locale.ROOT)
 			.replaceFirst("_(text|blob)$", "");
 		if (ofEnum != null || word.equals("citext")) {

@@ -84,6 +84,13 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder, boole
 		return runsOnWrites() && this.strictness == Strictness.STRICT;
 	}
 
+	/**
+	 * Return whether this is a CHECK or a generated column, which can have no subquery.
+	 */
+	public boolean isInTable() {
+		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE;
+	}
+
 	public boolean isStrictTrigger() {
 		return this.use == Use.TRIGGER && isStrict();
 	}

@@ -46,7 +46,7 @@ public final class ArrayCalls {
 	 * The functions whose own rules take arrays.
 	 */
 	private static final Pattern TAKE_ARRAYS = Pattern
-		.compile("NUM_(NON)?NULLS|TO_JSONB?|JSONB?_(BUILD_.*|AGG)|JSONB_EXISTS_.*");
+		.compile("JSONB_SET|NUM_(NON)?NULLS|TO_JSONB?|JSONB?_(BUILD_.*|AGG)|JSONB_EXISTS_.*");
 
 	private final Context context;
 

@@ -470,12 +470,21 @@ public final class DialectCalls {
 	 * SQLite has a function of this name for its own paths.
 	 */
 	private @Nullable Value jsonSet() throws SQLException {
-		String path = this.arguments.get(1).text();
-		if (path == null || !path.startsWith("{")) {
+		Value steps = this.arguments.get(1);
+		String path = String.valueOf(steps.text());
+		if (!steps.is(Kind.ARRAY) && !path.startsWith("{")) {
 			return null;
 		}
-		return JsonOperators.set(sql(0), Quoting.literal(path), sql(2),
-				has(3) ? Casts.exactCast(this.context, this.arguments.get(3), "boolean").sql() : null);
+		if (this.arguments.get(0).is(Kind.ARRAY) || this.arguments.get(2).is(Kind.ARRAY)) {
+			throw Unsupported.of("An array as a document of jsonb_set", "Convert it with to_jsonb");
+		}
+		Value creates = has(3)
+				? Casts.exactCast(this.context, this.arguments.get(3), "boolean").from(this.arguments.get(3).origin())
+				: null;
+		return steps.is(Kind.ARRAY)
+				? JsonPaths.set(this.context, this.arguments.get(0).withSql(sql(0)),
+						JsonOperators.keys(this.context, steps), this.arguments.get(2).withSql(sql(2)), creates)
+				: JsonOperators.set(sql(0), Quoting.literal(path), sql(2), (creates != null) ? creates.sql() : null);
 	}
 
 	private Value decode() throws SQLException {

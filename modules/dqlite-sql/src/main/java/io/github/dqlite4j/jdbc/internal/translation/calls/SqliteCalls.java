@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.json.BareNumbers;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
@@ -169,10 +170,15 @@ public final class SqliteCalls {
 	}
 
 	/**
-	 * Return the argument of a function of SQLite, which must not take a wide decimal for
-	 * a text: {@code json_array(a)} becomes {@code json_array(json(a))}.
+	 * Return the argument of a function of SQLite, which must not take a wide decimal or
+	 * a JSON number for a text: {@code json_array(a)} becomes
+	 * {@code json_array(json(a))}.
 	 */
 	private String forFunction(String function, Value value) throws SQLException {
+		if (BareNumbers.areTexts(this.context, value) && function
+			.matches((value == first()) ? "JSON_(ARRAY|GROUP_ARRAY|QUOTE)|MIN|MAX" : "JSON_.*|MIN|MAX")) {
+			return BareNumbers.exact(this.context, value);
+		}
 		if (!value.isWide()) {
 			return DecimalSql.loose(this.context, value);
 		}

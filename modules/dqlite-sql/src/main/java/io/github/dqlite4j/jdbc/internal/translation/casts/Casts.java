@@ -192,6 +192,9 @@ public final class Casts {
 	 * The engine cuts the fraction off, and takes any text for a number.
 	 */
 	private static String whole(Context context, Value value, SqlType type) throws SQLException {
+		if (Coercions.isJsonText(context, value)) {
+			return Coercions.stored(context, value, type, CAST);
+		}
 		String sql = value.is(Kind.DECIMAL) ? DecimalSql.round(context, value, "0", 0, "nearest").sql() : value.sql();
 		boolean given = value.column() != null || value.known() != null || value.is(Kind.DECIMAL);
 		if (given && value.is(Kind.DOUBLE)) {

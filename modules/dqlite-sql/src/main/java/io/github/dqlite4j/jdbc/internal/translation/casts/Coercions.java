@@ -96,8 +96,8 @@ public final class Coercions {
 						? CopiedValues.ifNumber(value, number) : number;
 			}
 			case INTEGER -> checked(context,
-					value.is(Kind.DECIMAL) ? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql()
-							: value.sql(),
+					(value.is(Kind.DECIMAL) || isJsonText(context, value) && !type.copied())
+							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
 					"integer", mayHaveOverflowed(value, type) ? Conversions.EXACT : type.size(), refusing);
 			case TEXT -> (type.size() > 0) ? checked(context, Texts.stored(context, value), "text", type.size(), name)
 					: Texts.stored(context, value);
@@ -114,6 +114,14 @@ public final class Coercions {
 			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
 		};
+	}
+
+	/**
+	 * Return whether a value may be the text of a JSON number. Unlike the text
+	 * {@code '1.5'}, that number can be rounded to an integer.
+	 */
+	static boolean isJsonText(Context context, Value value) {
+		return value.is(Kind.JSON) && (value.column() == null || value.type().keepsText()) && context.checksOnNode();
 	}
 
 	/**

@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Coercions;
+import io.github.dqlite4j.jdbc.internal.translation.json.BareNumbers;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
@@ -64,6 +65,7 @@ public final class Comparisons {
 			return labels.positions(operands);
 		}
 		List<String> documents = orders ? null : JsonOperators.forms(context, operands);
+		documents = (documents != null) ? documents : BareNumbers.forms(context, operands, orders);
 		if (documents != null) {
 			return documents;
 		}
@@ -226,6 +228,9 @@ public final class Comparisons {
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {
 			return labels.position(value.sql());
+		}
+		if (BareNumbers.areTexts(context, value)) {
+			return BareNumbers.nearest(value);
 		}
 		if (StoredDecimals.apply(context, value)) {
 			context.findings().note(Feature.WIDE_DECIMAL);

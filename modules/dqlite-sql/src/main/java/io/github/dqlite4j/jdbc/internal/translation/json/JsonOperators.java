@@ -78,7 +78,7 @@ public final class JsonOperators {
 		return (value.is(Kind.JSON) && context.isStrictStatement())
 				? value.derived(CopiedValues.ifValid(value,
 						JsonSql.canonical(RepeatedOperands.inSubquery(value), context.backend().hasExactDecimals())))
-				: value;
+				: BareNumbers.areTexts(context, value) ? value.derived(BareNumbers.exact(context, value)) : value;
 	}
 
 	/**
@@ -109,12 +109,31 @@ public final class JsonOperators {
 		if (right.is(Kind.INTEGER) && context.isStrict()) {
 			return Value.of(JsonSql.withoutItem(operand(left), operand(right), failure), Kind.JSON);
 		}
+		if (context.target().isInTable() && (right.is(Kind.TEXT) || right.is(Kind.ARRAY))) {
+			return withoutKey(context, left, right, failure);
+		}
 		if (right.is(Kind.TEXT) || right.is(Kind.NULL)) {
 			return Value.of(JsonSql.without(operand(left),
 					"nullif(json_array((" + operand(right) + ") || ''), '[null]')", failure), Kind.JSON);
 		}
 		return right.is(Kind.ARRAY) ? Value.of(JsonSql.without(operand(left), keys(context, right), failure), Kind.JSON)
 				: null;
+	}
+
+	/**
+	 * Translate {@code -} where there can be no subquery.
+	 */
+	private static Value withoutKey(Context context, Value document, Value key, String ofScalar) throws SQLException {
+		String text = key.text();
+		if (text == null || !text.matches("[^\"\\\\\\p{Cntrl}]++")) {
+			throw Unsupported.of(
+					"In a CHECK or a generated column, the operator - with anything but a plain literal key",
+					"Write document - 'a' - 'b', or calculate it in a trigger");
+		}
+		String ofArray = context.backend()
+			.failure(SqlState.NOT_SUPPORTED,
+					"In a CHECK or a generated column, the operator - can not remove a text from an array. Use a trigger");
+		return Value.of(JsonSql.withoutKey(document.sql(), text, ofScalar, ofArray), Kind.JSON);
 	}
 
 	/**
@@ -133,7 +152,10 @@ public final class JsonOperators {
 		return RepeatedOperands.inSubquery(value);
 	}
 
-	private static String keys(Context context, Value array) throws SQLException {
+	/**
+	 * Return an array as the JSON of its texts, for a subquery.
+	 */
+	public static String keys(Context context, Value array) throws SQLException {
 		return RepeatedOperands.inSubquery(array.withSql(ArrayValues.converted(context, array, TEXTS, "the keys")));
 	}
 
@@ -197,8 +219,11 @@ public final class JsonOperators {
 	 * Return {@code =} or {@code <>} of documents, or {@code null} for any other test.
 	 */
 	public static @Nullable String compare(Context context, Value left, String operator, Value right) {
-		if (!context.isStrictStatement() || !operator.equals("=") && !operator.equals("<>")
-				|| !areDocuments(List.of(left, right)) || CopiedValues.occurIn(List.of(left, right))) {
+		if (!context.isStrictStatement()) {
+			return (operator.equals("=") && !context.isDefinition()) ? BareNumbers.search(context, left, right) : null;
+		}
+		if (!operator.equals("=") && !operator.equals("<>") || !areDocuments(List.of(left, right))
+				|| CopiedValues.occurIn(List.of(left, right))) {
 			return null;
 		}
 		return (operator.equals("=") ? "(" : "(NOT ")

@@ -13,12 +13,15 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The functions that take a {@code jsonpath} of keys, positions and {@code [*]}.
+ * The functions that take a {@code jsonpath} of keys, positions and {@code [*]}, or an
+ * array of steps.
  * <p>
  * SQLite's paths look the same, but PostgreSQL's are lax: {@code $.a} also looks into
  * each item of an array, and {@code $[0]} of any other value is that value. So the driver
@@ -49,6 +52,24 @@ public final class JsonPaths {
 	 */
 	private static final String KEYS = "$.keyvalue().key";
 
+	/**
+	 * Follows the steps of {@code jsonb_set} to a path of SQLite, which is NULL if there
+	 * is nothing to change. A step is a key in an object, and a position in an array.
+	 */
+	private static final String SET = """
+			(WITH RECURSIVE dqlite_path(dqlite_step, dqlite_place) AS (SELECT 0, '$' UNION ALL \
+			SELECT dqlite_step + 1, dqlite_place || CASE WHEN NEXT ISNULL THEN %3$s \
+			WHEN KIND = 'object' THEN '.' || json_quote(NEXT) WHEN KIND IS NOT 'array' THEN NULL \
+			WHEN NEXT <> CAST(NEXT AS INTEGER) || '' THEN %4$s WHEN NEXT + 0 >= 0 THEN '[' || min(NEXT + 0, LENGTH) || ']' \
+			WHEN NEXT + LENGTH >= 0 THEN '[#' || NEXT || ']' WHEN dqlite_step + 1 = json_array_length(dqlite_right) AND %2$s THEN %5$s END \
+			FROM dqlite_path WHERE dqlite_step < json_array_length(dqlite_right) AND dqlite_place NOTNULL) \
+			SELECT CASE WHEN (%1$s) ISNULL OR %2$s ISNULL THEN NULL WHEN dqlite_left NOT GLOB '[[{]*' THEN %6$s \
+			WHEN dqlite_place <> '$' AND (%2$s OR KIND NOTNULL) THEN json_set(dqlite_left, dqlite_place, json(%1$s)) \
+			ELSE dqlite_left END FROM dqlite_path ORDER BY dqlite_step DESC LIMIT 1)"""
+		.replace("NEXT", "(dqlite_right ->> dqlite_step)")
+		.replace("KIND", "json_type(dqlite_left, dqlite_place)")
+		.replace("LENGTH", "json_array_length(dqlite_left, dqlite_place)");
+
 	private JsonPaths() {
 	}
 
@@ -74,6 +95,29 @@ public final class JsonPaths {
 		String result = tests ? "count(*) > 0" : name.endsWith("first") ? "part" : "json_group_array(json(part))";
 		return Value.of(JsonSql.test(RepeatedOperands.inSubquery(document), context.derive(path, JsonPaths::steps),
 				MATCHES.formatted(result)), tests ? Kind.BOOLEAN : Kind.JSON);
+	}
+
+	/**
+	 * Translate {@code jsonb_set} with a path that is an array.
+	 * @param steps the JSON of its texts
+	 * @param creates whether to add what is missing, or {@code null} for always
+	 */
+	public static Value set(Context context, Value document, String steps, Value value, @Nullable Value creates)
+			throws SQLException {
+		Backend backend = context.backend();
+		String query = SET.formatted(RepeatedOperands.inSubquery(value),
+				(creates != null) ? "(" + RepeatedOperands.inSubquery(creates) + ")" : "1",
+				backend.failure(SqlState.INVALID_PARAMETER_VALUE,
+						"A step in the path of jsonb_set is NULL. Give a key or a position"),
+				backend.failure(SqlState.INVALID_TEXT_REPRESENTATION,
+						"The path of jsonb_set has a key where the document has an array. Give a position such as 0 or -1"),
+				backend.failure(SqlState.NOT_SUPPORTED,
+						"jsonb_set adds no item before the start of an array. Write jsonb_build_array(item) || array"),
+				backend.failure(SqlState.INVALID_PARAMETER_VALUE,
+						"jsonb_set got JSON that is no object or array. Ask jsonb_typeof first"));
+		return Value.of(
+				"json(" + JsonSql.test("json(" + RepeatedOperands.inSubquery(document) + ")", steps, query) + ")",
+				Kind.JSON);
 	}
 
 	private static Object steps(Object given) throws SQLException {

@@ -83,8 +83,9 @@ public final class RepeatedOperands {
 			.distinct()
 			.toList();
 		own.clear();
-		if (!needsAllOperands(expression) || this.context.isStored() || this.context.indexes().has(expression)
-				|| value.inner() != null || mayBeJson(value) || !fitsInSubquery(value.origin())) {
+		if (!needsAllOperands(expression) || this.context.isStored() || this.context.target().isInTable()
+				|| this.context.indexes().has(expression) || value.inner() != null || mayBeJson(value)
+				|| !fitsInSubquery(value.origin())) {
 			return value;
 		}
 		String sql = value.sql();

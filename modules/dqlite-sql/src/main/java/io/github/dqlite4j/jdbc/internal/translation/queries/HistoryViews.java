@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
@@ -124,6 +125,10 @@ final class HistoryViews {
 				|| now.kind() == then.kind() && now.scale() >= then.scale()
 						&& Objects.equals(now.array(), then.array())) {
 			return present;
+		}
+		// it has no type either for a column that has changed between numbers and texts
+		if (then.kind() == Kind.UNKNOWN && JsonColumns.writtenName(present.declared()) != null) {
+			return StoredType.of(SqlType.COPIED + SqlType.withoutCopied(present.declared()));
 		}
 		boolean numbers = Set.of(Kind.INTEGER, Kind.DECIMAL).containsAll(List.of(now.kind(), then.kind()));
 		return StoredType

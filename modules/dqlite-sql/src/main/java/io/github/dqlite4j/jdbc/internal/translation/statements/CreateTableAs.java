@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
@@ -123,6 +124,11 @@ public record CreateTableAs(String schema, String name, String definition, int q
 		}
 		if (cast != null && value.kind().isTemporal() && SqlType.declared(cast).size() >= 0 && context.isStrict()) {
 			return StoredType.of(calculated(context, value) + "(" + SqlType.declared(cast).size() + ")");
+		}
+		String declared = (cast != null) ? cast : (column != null) ? column.declaredType() : "";
+		String json = JsonColumns.keepingText(SqlType.withoutCopied(declared));
+		if (JsonColumns.writtenName(json) != null && context.isStrict()) {
+			return StoredType.of(json);
 		}
 		if (column == null || cast != null) {
 			return StoredType.of(calculated(context, value));
