@@ -1,6 +1,9 @@
 package io.github.dqlite4j.client;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -24,6 +27,16 @@ record Introduction(@Nullable String applicationName, String localAddress, boole
 	private static final int LONGEST_NAME = 64;
 
 	/**
+	 * The bytes that a node keeps of a client's name.
+	 */
+	private static final int CLIENT_BYTES = 127;
+
+	/**
+	 * Leaves room for an address of IPv6.
+	 */
+	private static final int HOST_BYTES = 56;
+
+	/**
 	 * A change of the wait by fewer milliseconds is not worth a round trip.
 	 */
 	private static final long LOCK_WAIT_PRECISION = 100;
@@ -37,7 +50,7 @@ record Introduction(@Nullable String applicationName, String localAddress, boole
 	}
 
 	private static String process() {
-		String host = printable(hostName());
+		String host = shortened(printable(hostName()), HOST_BYTES);
 		return "process " + ProcessHandle.current().pid() + (host.isEmpty() ? "" : " on " + host);
 	}
 
@@ -61,6 +74,12 @@ record Introduction(@Nullable String applicationName, String localAddress, boole
 		return text.substring(0, text.offsetByCodePoints(0, length));
 	}
 
+	private static String shortened(String name, int bytes) {
+		CharBuffer text = CharBuffer.wrap(name);
+		StandardCharsets.UTF_8.newEncoder().encode(text, ByteBuffer.allocate(Math.max(bytes, 0)), true);
+		return text.flip().toString();
+	}
+
 	Introduction with(@Nullable String name, boolean idles) {
 		return (Objects.equals(name, this.applicationName) && idles == this.mayIdle) ? this
 				: new Introduction(name, this.localAddress, idles, this.lockWaitMillis);
@@ -72,11 +91,14 @@ record Introduction(@Nullable String applicationName, String localAddress, boole
 	}
 
 	/**
-	 * Return the name by which an operator finds the client.
+	 * Return the name by which an operator finds the client. It must end with the whole
+	 * address, by which the driver finds it behind a proxy.
 	 */
 	String client() {
-		String name = printable(this.applicationName);
-		return (name.isEmpty() ? "" : name + ", ") + PROCESS + ", " + this.localAddress;
+		String place = PROCESS + ", " + this.localAddress;
+		String name = shortened(printable(this.applicationName),
+				CLIENT_BYTES - (", " + place).getBytes(StandardCharsets.UTF_8).length);
+		return name.isEmpty() ? place : name + ", " + place;
 	}
 
 	Request request() {

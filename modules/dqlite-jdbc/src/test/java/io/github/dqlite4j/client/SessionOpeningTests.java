@@ -1,6 +1,7 @@
 package io.github.dqlite4j.client;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -72,9 +73,19 @@ class SessionOpeningTests {
 		ConnectionOptions options = TestClusters.options(this.server.address())
 			.applicationName("a\nb\u0000\ud800" + "x".repeat(100))
 			.build();
-		assertThat(Introduction.of(options, "127.0.0.1:7").client())
-			.startsWith("a?b??" + "x".repeat(59) + ", process " + ProcessHandle.current().pid())
+		assertThat(Introduction.of(options, "127.0.0.1:7").client()).startsWith("a?b??x")
+			.doesNotContain("x".repeat(60))
+			.contains("x, process " + ProcessHandle.current().pid())
 			.endsWith(", 127.0.0.1:7");
+	}
+
+	@Test
+	void longNameLeavesRoomForTheAddress() {
+		ConnectionOptions options = TestClusters.options(this.server.address()).applicationName("€".repeat(64)).build();
+		String address = "[2001:db8:aaaa:bbbb:cccc:dddd:eeee:ffff]:65535";
+		String client = Introduction.of(options, address).client();
+		assertThat(client).endsWith(Introduction.PROCESS + ", " + address);
+		assertThat(client.getBytes(StandardCharsets.UTF_8)).hasSizeBetween(122, 127);
 	}
 
 	@Test

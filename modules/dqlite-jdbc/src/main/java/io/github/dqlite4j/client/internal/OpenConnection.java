@@ -56,7 +56,7 @@ public record OpenConnection(String node, long id, String client, String address
 
 	/**
 	 * Return whether this is the connection from a local address. A proxy changes the
-	 * address, and the node cuts a long name short.
+	 * address, but not the name.
 	 */
 	public boolean comesFrom(String localAddress) {
 		return this.client.endsWith(", " + localAddress) || this.address.equals(localAddress);
