@@ -286,6 +286,21 @@ class UndoneMigrationTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { RESET, REVERT })
+	void branchOnlyWarnsOfATableWithoutVersions(String undo) throws SQLException {
+		migrate(this.main, "CREATE TABLE ses (id INT); INSERT INTO dolt_ignore VALUES ('ses', 1); " + CENTS);
+		run(this.main, "CALL dolt_branch('old')");
+		Connection branch = node.connect("?branch=old&strict=true");
+		assertThat(TestNode.loggedBy(() -> run(branch, undo)))
+			.anySatisfy((warning) -> assertThat(warning).contains("V2.sql", "ses, which has no versions"));
+		assertThat(query(branch, "SELECT price FROM t WHERE id = 1")).containsExactly("1");
+		if (undo.equals(REVERT)) {
+			assertThatThrownBy(() -> run(this.main, "CALL dolt_merge('old')"))
+				.hasMessageContaining("ses, which has no versions");
+		}
+	}
+
 	/**
 	 * The next run would change nothing now, but it may convert a row that comes later.
 	 */

@@ -144,7 +144,8 @@ public record BranchChanges(Branches branches, String branch) {
 
 	private void requireRepeatable(LastingChanges lasting, Repository repository, String start) throws SQLException {
 		try (States states = new States(this.branches, repository)) {
-			lasting.requireRepeatable(new RolledBackRehearsal(repository, this.branch, states, start), start);
+			lasting.requireRepeatable(this.branch, new RolledBackRehearsal(repository, this.branch, states, start),
+					start);
 		}
 	}
 

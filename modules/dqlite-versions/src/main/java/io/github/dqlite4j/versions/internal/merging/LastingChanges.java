@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
@@ -89,14 +90,17 @@ public final class LastingChanges {
 
 	/**
 	 * Refuse to undo the scripts if their next run would fail, or change such a table.
-	 * That is only known for the present rows, so otherwise there is a warning.
+	 * That is only known for the present rows, so otherwise there is a warning. Other
+	 * branches than the main one only get that: such tables began empty there, and are
+	 * never merged.
 	 * @param start the commit from which they would run, if its state can be read
 	 */
-	public void requireRepeatable(@Nullable Rehearsal rehearsal, @Nullable String start) throws SQLException {
+	public void requireRepeatable(String branch, @Nullable Rehearsal rehearsal, @Nullable String start)
+			throws SQLException {
 		if (this.direct.isEmpty() && this.indirect.isEmpty()) {
 			return;
 		}
-		MigrationRule.refuse(changedAgain(rehearsal, start),
+		MigrationRule.refuse(branch.equals(Versions.MAIN) ? changedAgain(rehearsal, start) : List.of(),
 				"%s would be undone, but not for %s, which has no versions, so its next run may change that table a second time",
 				MigrationRule.NEW_SCRIPT + "; or delete it and use --force, with dolt_revert or dolt_reset('--hard')");
 		for (Hit hit : all().toList()) {

@@ -99,7 +99,7 @@ record MissedChanges(Database database, MigrationRule.Request request, Migration
 	void requireRepeatableScripts() throws SQLException {
 		List<MigrationRecord> undone = MigrationRecord.undoneAmong(ownEntries());
 		if (!undone.isEmpty()) {
-			new LastingChanges(this.database, undone).requireRepeatable(this.request.rehearsal(),
+			new LastingChanges(this.database, undone).requireRepeatable(this.request.branch(), this.request.rehearsal(),
 					this.timeline.parent(undone.get(0).commit()));
 		}
 	}
