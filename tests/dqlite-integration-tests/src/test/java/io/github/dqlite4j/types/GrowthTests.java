@@ -15,11 +15,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.development.StepCounter;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,6 +153,21 @@ class GrowthTests {
 			few join (select batch, max(made) m from b group by batch) t on t.batch = few.batch and t.m = few.made where few.batch = 1
 			select b.id from few join b on few.made::time = b.made::time order by b.id limit 3""";
 
+	/**
+	 * A few jobs are {@code new}, the only open state. The older ones are those that
+	 * grow.
+	 */
+	private static final String SKEWED_LOOKUPS = """
+			job where state = 'new' and made between '2000-01-01' and '2026-01-01'
+			job where state = 'unseen' and made between '2000-01-01' and '2026-01-01'
+			job where state in ('new', 'unseen') and made > '2000-01-01'
+			job where state = 'done0' and made between '2025-12-30' and '2026-01-01'
+			job where state = 'done0' and batch = 7
+			job join status s on s.code = state where s.open = true
+			job where state in (select code from status where open = true)
+			select * from job where state = 'new' order by made desc limit 20
+			select * from job join status s on s.code = state order by job.id desc limit 20""";
+
 	@RegisterExtension
 	static final Nodes nodes = new Nodes();
 
@@ -189,6 +206,59 @@ class GrowthTests {
 				}
 			}
 			assertThat(String.join("\n", faults)).as("seed %s", SEED).isEmpty();
+		}
+	}
+
+	@Test
+	void lookupsInSkewedDataDoNotGrowWithTheLeadersStatistics() throws SQLException {
+		List<String> small = skewedDatabase(12_000);
+		List<String> large = skewedDatabase(120_000);
+		try (StepCounter few = new StepCounter(withStatistics(small));
+				StepCounter many = new StepCounter(withStatistics(large))) {
+			for (String sql : statements("", SKEWED_LOOKUPS)) {
+				// neither reads its whole table
+				long limit = Math.min(3 * few.count(sql, true, Long.MAX_VALUE), 24_000);
+				assertThat(many.count(sql, true, limit)).as("%s with seed %s", sql, SEED).isLessThanOrEqualTo(limit);
+			}
+		}
+	}
+
+	private static List<String> skewedDatabase(int rows) {
+		Random random = new Random(SEED);
+		return List.of("create table status (code text primary key, open boolean)",
+				"insert into status values ('new', 1), ('done0', 0), ('done1', 0), ('done2', 0), ('done3', 0)",
+				"create table job (id integer primary key, state text, made timestamp, batch int)",
+				"""
+						insert into job with recursive n (i) as (select 1 union all select i + 1 from n limit %s)
+						select i, iif(i <= %s, 'new', 'done' || (i %% %s)),
+						datetime('2026-01-01', -i || ' hours') || '.000000000', i / 5 from n""".formatted(rows,
+						1 + random.nextInt(20), 1 + random.nextInt(4)),
+				"create index by_state on job (state" + (random.nextBoolean() ? ")" : " desc, id)"),
+				"create index by_made on job (made)", "create index by_batch on job (batch)");
+	}
+
+	/**
+	 * Run statements on a node, and add those that copy the statistics of its leader.
+	 */
+	private static List<String> withStatistics(List<String> statements) throws SQLException {
+		try (Connection connection = DriverManager
+			.getConnection("jdbc:dqlite://" + nodes.single().address() + "/" + UUID.randomUUID())) {
+			connection.setAutoCommit(false);
+			for (String statement : statements) {
+				Sql.execute(connection, "/* verbatim */ " + statement);
+			}
+			connection.setAutoCommit(true);
+			Awaiting.until("the leader has measured",
+					() -> Sql.number(connection, "select count(*) from sqlite_schema where name = 'sqlite_stat1'") > 0);
+			List<String> copy = new ArrayList<>(statements);
+			copy.add("analyze sqlite_schema");
+			copy.addAll(Sql.rows(connection,
+					"""
+							/* verbatim */ select format('insert into sqlite_stat1 values (%Q, %Q, %Q)', tbl, idx, stat) from sqlite_stat1
+							union all select format('insert into sqlite_stat4 values (%Q, %Q, %Q, %Q, %Q, %s)', tbl, idx, neq, nlt, ndlt,
+							quote(sample)) from sqlite_stat4"""));
+			copy.add("analyze sqlite_schema");
+			return copy;
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.node.transport.NodeSession;
@@ -20,7 +21,7 @@ import io.github.dqlite4j.protocol.Response;
 final class DatabaseStatistics {
 
 	/**
-	 * A large table is left alone for this many times as long as its measurement took.
+	 * A table is left alone for this many times as long as its measurement took.
 	 */
 	private static final int REST_FACTOR = 500;
 
@@ -41,7 +42,7 @@ final class DatabaseStatistics {
 
 	private final LongSupplier nanoClock;
 
-	private Map<String, Measured> tables = Map.of();
+	private final Map<String, Measured> tables = new HashMap<>();
 
 	private long updatedAtIndex = -1;
 
@@ -79,18 +80,17 @@ final class DatabaseStatistics {
 	}
 
 	private void measure(NodeSession session, long logIndex) throws IOException {
-		Map<String, Measured> existing = new HashMap<>();
-		for (List<String> row : session.rows(TABLES, Parameters.NONE)) {
+		List<List<String>> existing = session.rows(TABLES, Parameters.NONE);
+		this.tables.keySet().retainAll(existing.stream().map((row) -> row.get(0)).collect(Collectors.toSet()));
+		for (List<String> row : existing) {
 			Measured table = this.tables.get(row.get(0));
 			if (table == null || !table.definitions.equals(row.get(1)) || isDue(table, logIndex)) {
 				long start = this.nanoClock.getAsLong();
 				TableStatistics statistics = new TableMeasurement(session, row.get(0)).run();
-				long rest = statistics.isLarge() ? (this.nanoClock.getAsLong() - start) * REST_FACTOR : 0;
-				table = new Measured(statistics, row.get(1), logIndex, start + rest);
+				long rest = (this.nanoClock.getAsLong() - start) * REST_FACTOR;
+				this.tables.put(row.get(0), new Measured(statistics, row.get(1), logIndex, start + rest));
 			}
-			existing.put(row.get(0), table);
 		}
-		this.tables = existing;
 	}
 
 	/**

@@ -11,7 +11,7 @@ import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.protocol.Parameters;
 
 /**
- * The content of {@code sqlite_stat1}.
+ * The content of {@code sqlite_stat1} and {@code sqlite_stat4}.
  *
  * @param schemaVersion the version of the schema when it was read
  * @param tables the statistics by the names of their tables
@@ -20,18 +20,32 @@ record StoredStatistics(int schemaVersion, Map<String, TableStatistics> tables) 
 
 	private static final String VERSION = "SELECT CAST(schema_version AS TEXT) FROM pragma_schema_version";
 
-	private static final String EXISTS = "SELECT name FROM sqlite_schema WHERE name = 'sqlite_stat1'";
+	private static final String EXISTS = "SELECT name FROM sqlite_schema WHERE name = ?";
 
 	private static final String ROWS = "SELECT format('%s', tbl), format('%s', idx), format('%s', stat) FROM sqlite_stat1";
+
+	private static final String SAMPLES = """
+			SELECT format('%s', tbl), format('%s', idx), hex(sample), format('%d', neq) FROM sqlite_stat4""";
 
 	static StoredStatistics read(NodeSession session) throws IOException {
 		int version = Integer.parseInt(session.texts(VERSION, Parameters.NONE).get(0));
 		Map<String, TableStatistics> tables = new HashMap<>();
-		if (!session.texts(EXISTS, Parameters.NONE).isEmpty()) {
+		if (!session.texts(EXISTS, Parameters.of("sqlite_stat1")).isEmpty()) {
 			for (List<String> row : session.rows(ROWS, Parameters.NONE)) {
-				tables.computeIfAbsent(row.get(0), (table) -> new TableStatistics(new HashMap<>()))
+				tables.computeIfAbsent(row.get(0), (table) -> new TableStatistics(new HashMap<>(), new HashMap<>()))
 					.byIndex()
 					.put(row.get(1), row.get(2));
+			}
+		}
+		if (!session.texts(EXISTS, Parameters.of("sqlite_stat4")).isEmpty()) {
+			for (List<String> row : session.rows(SAMPLES, Parameters.NONE)) {
+				TableStatistics table = tables.get(row.get(0));
+				if (table != null) {
+					table.common()
+						.computeIfAbsent(row.get(1), (index) -> new CommonValues(new HashMap<>()))
+						.rows()
+						.put(row.get(2), Long.parseLong(row.get(3)));
+				}
 			}
 		}
 		return new StoredStatistics(version, tables);
@@ -47,12 +61,14 @@ record StoredStatistics(int schemaVersion, Map<String, TableStatistics> tables) 
 	 * no translated statement is refused.
 	 */
 	List<String> replacing(Map<String, TableStatistics> changes) {
-		// this only creates sqlite_stat1
+		// this only creates the two tables
 		List<String> statements = new ArrayList<>(List.of("ANALYZE sqlite_schema"));
 		statements.add(changes.keySet()
 			.stream()
 			.map(StoredStatistics::literal)
 			.collect(Collectors.joining(", ", "DELETE FROM sqlite_stat1 WHERE tbl IN (", ")")));
+		// also those that an earlier release has left behind
+		statements.add("DELETE FROM sqlite_stat4 WHERE tbl NOT IN (SELECT tbl FROM sqlite_stat1)");
 		List<String> rows = new ArrayList<>();
 		changes.forEach((table, statistics) -> statistics.byIndex()
 			.forEach((index, stat) -> rows.add("(%s, %s, '%s')".formatted(literal(table),
@@ -60,11 +76,18 @@ record StoredStatistics(int schemaVersion, Map<String, TableStatistics> tables) 
 		if (!rows.isEmpty()) {
 			statements.add("INSERT INTO sqlite_stat1 VALUES " + String.join(", ", rows));
 		}
+		List<String> samples = new ArrayList<>();
+		changes.forEach((table, statistics) -> statistics.common()
+			.forEach((index, values) -> values.cells()
+				.forEach((cells) -> samples.add("(%s, %s, %s)".formatted(literal(table), literal(index), cells)))));
+		if (!samples.isEmpty()) {
+			statements.add("INSERT INTO sqlite_stat4 VALUES " + String.join(", ", samples));
+		}
 		statements.add("PRAGMA schema_version = " + (this.schemaVersion + Parameters.SCHEMA_MARKS));
 		return statements;
 	}
 
-	private static String literal(String text) {
+	static String literal(String text) {
 		return "'" + text.replace("'", "''") + "'";
 	}
 

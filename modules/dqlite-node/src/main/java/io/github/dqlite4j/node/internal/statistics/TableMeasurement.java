@@ -46,22 +46,27 @@ record TableMeasurement(NodeSession session, String table) {
 	private static final String INDEXES = "SELECT name, CAST(\"unique\" AS TEXT) FROM pragma_index_list(?) WHERE NOT partial";
 
 	/**
-	 * Selects the SQL and the kind of each term of an index.
+	 * Selects the SQL, the kind and the direction of each term of an index.
 	 */
 	private static final String TERMS = """
 			SELECT format('"%w" COLLATE "%w"', name, coll), CASE WHEN name IS NULL THEN 'expression'
 			WHEN name LIKE '%!_id' ESCAPE '!' OR name IN (SELECT "from" FROM pragma_foreign_key_list(?))
-			THEN 'reference' ELSE 'column' END FROM pragma_index_xinfo(?) WHERE key ORDER BY seqno""";
+			THEN 'reference' ELSE 'column' END, iif("desc", 'DESC', 'ASC') FROM pragma_index_xinfo(?) WHERE key ORDER BY seqno""";
 
 	private static final String ROWS_PER_VALUE = """
 			SELECT ifnull(sum(n) / count(*), %s) FROM (
 			SELECT count(*) AS n FROM %s INDEXED BY %s WHERE %s IS NOT NULL GROUP BY %s LIMIT %s)""";
+
+	private static final String COMMON_VALUES = """
+			SELECT %s, CAST(min(n, %s) AS TEXT) FROM (SELECT %s AS value, count(*) AS n FROM %s INDEXED BY %s
+			GROUP BY 1 HAVING count(*) > %s) WHERE %s ORDER BY value %s""";
 
 	private static final String NULLS = "SELECT count(*) FROM (SELECT 1 FROM %s INDEXED BY %s WHERE %s IS NULL LIMIT %s)";
 
 	TableStatistics run() throws IOException {
 		long rows = Math.max(LEAST_ROWS, number("SELECT count(*) FROM " + quote(this.table)));
 		Map<String, String> byIndex = new HashMap<>();
+		Map<String, CommonValues> common = new HashMap<>();
 		byIndex.put(TableStatistics.TABLE, TableStatistics.stat(List.of(rows)));
 		// the queries of versions are written for SQLite's assumptions about indexes
 		if (rows >= TableStatistics.LARGE && !this.table.startsWith("vc_")) {
@@ -70,9 +75,40 @@ record TableMeasurement(NodeSession session, String table) {
 				measured.put(index, figures(index, rows));
 			}
 			allowForNulls(measured, rows);
+			long ofKeys = rows / LEAST_ROWS * CHILDREN_FACTOR;
+			for (Map.Entry<Index, List<Long>> index : measured.entrySet()) {
+				long figure = index.getValue().get(1);
+				if (figure > ofKeys) {
+					common.put(index.getKey().name(), commonValues(index.getKey(), ofKeys, rows / LEAST_VALUES));
+					lower(index.getValue(), ofKeys);
+				}
+			}
 			measured.forEach((index, figures) -> byIndex.put(index.name(), TableStatistics.stat(figures)));
 		}
-		return new TableStatistics(byIndex);
+		return new TableStatistics(byIndex, common);
+	}
+
+	/**
+	 * A column with few values often has a rare one, which is the one that is looked up.
+	 * So it gets the highest figure of a key, and its common values are listed.
+	 */
+	private CommonValues commonValues(Index index, long least, long most) throws IOException {
+		List<String> term = index.terms().get(0);
+		String query = COMMON_VALUES.formatted(CommonValues.TYPE_AND_BYTES, most, term.get(0), quote(this.table),
+				quote(index.name()), least, CommonValues.IS_LISTED, term.get(2));
+		return CommonValues.of(this.session.rows(query, Parameters.NONE), (int) number(
+				"SELECT count(*) FROM pragma_index_xinfo(" + StoredStatistics.literal(index.name()) + ")"));
+	}
+
+	/**
+	 * SQLite multiplies the rows of a common value by the ratios of the later figures, so
+	 * these keep their ratios.
+	 */
+	private static void lower(List<Long> figures, long first) {
+		long measured = figures.get(1);
+		for (int i = 1; i < figures.size(); i++) {
+			figures.set(i, Math.max(1, figures.get(i) * first / measured));
+		}
 	}
 
 	private List<Index> indexes() throws IOException {

@@ -7,18 +7,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The rows that {@code sqlite_stat1} has, or should have, for a table.
+ * The rows that {@code sqlite_stat1} and {@code sqlite_stat4} have, or should have, for a
+ * table.
  *
  * @param byIndex the column {@code stat} by the name of the index, or by {@link #TABLE}
+ * @param common the samples by the name of the index
  */
-record TableStatistics(Map<String, String> byIndex) {
+record TableStatistics(Map<String, String> byIndex, Map<String, CommonValues> common) {
 
 	/**
 	 * Stands for the NULL in the row that only has the size of the table.
 	 */
 	static final String TABLE = "";
 
-	static final TableStatistics NONE = new TableStatistics(Map.of());
+	static final TableStatistics NONE = new TableStatistics(Map.of(), Map.of());
 
 	/**
 	 * The rows from which on a table is worth statistics.
@@ -53,8 +55,16 @@ record TableStatistics(Map<String, String> byIndex) {
 		if (!stored.equals(NONE) && !stored.isAutomatic()) {
 			return isLarge() && rows() / USER_TOLERANCE >= stored.rows();
 		}
-		return !this.byIndex.keySet().equals(stored.byIndex.keySet())
-				|| this.byIndex.keySet().stream().anyMatch((index) -> differ(figures(index), stored.figures(index)));
+		return !this.byIndex.keySet().equals(stored.byIndex.keySet()) || this.byIndex.keySet()
+			.stream()
+			.anyMatch((index) -> differ(figures(index), stored.figures(index))
+					|| differ(estimates(index, stored), stored.estimates(index, this)));
+	}
+
+	private long[] estimates(String index, TableStatistics other) {
+		long[] figures = figures(index);
+		return this.common.getOrDefault(index, CommonValues.NONE)
+			.estimates(other.common.getOrDefault(index, CommonValues.NONE), (figures.length > 1) ? figures[1] : 0);
 	}
 
 	/**

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.transport.NodeSession;
@@ -138,6 +140,98 @@ class StatisticsTests {
 				(line) -> assertThat(plan("select * from " + line.split(" => ")[0])).contains(line.split(" => ")[1]));
 	}
 
+	@ParameterizedTest
+	@Tag("slow")
+	@CsvSource(quoteCharacter = '"', textBlock = """
+			text, 'done', 'new', (state)
+			text, 'done', 'new', "(state desc, n)"
+			varchar(300), '%s', 'it''s', (state)
+			int, -5, 70000, (state)
+			boolean, true, false, (state)
+			uuid, '00000000-0000-0000-0000-000000000001', '00000000-0000-0000-0000-000000000002', (state)
+			""")
+	void rareAndCommonValuesEachGetTheirPlan(String type, String literal, String rare, String index) throws Exception {
+		String common = literal.formatted("é".repeat(200));
+		createJobs(type, common, rare, index);
+		String year = " and made between '2025-01-01' and '2026-01-01'";
+		assertThat(plan("select * from job where state = " + rare + year)).contains("by_state");
+		assertThat(plan("select * from job where state = " + common + year)).contains("by_time");
+		assertThat(plan("select * from job join status s on s.code = state where s.open = true")).contains("by_state");
+		assertThat(plan("select * from job where state in (select code from status where open = true)"))
+			.contains("by_state");
+		assertThat(plan("select * from job join status s on s.code = state order by job.id desc limit 20"))
+			.doesNotContain("ORDER BY");
+		assertUpdateWritesNothing();
+	}
+
+	@Test
+	void preparedStatementFollowsItsValueAndTheTable() throws Exception {
+		createJobs("text", "'done'", "'new'", "(state)");
+		// the first row tells the index: the oldest job has the highest ID
+		try (PreparedStatement query = this.connection
+			.prepareStatement("select id from job where state = ? and made between '2025-01-01' and '2026-01-01'")) {
+			for (int i = 0; i < 3; i++) {
+				assertThat(first(query, "new")).isEqualTo(1);
+				assertThat(first(query, "done")).isEqualTo(100_000);
+			}
+			execute("update job set state = case when id between 50001 and 50010 then 'done' else 'new' end");
+			update();
+			assertThat(first(query, "new")).isEqualTo(100_000);
+			assertThat(first(query, "done")).isEqualTo(50_001);
+		}
+	}
+
+	@Test
+	void commonValuesChangeNoOtherEstimate() throws Exception {
+		createJobs("int", "0", "9", "(state, made)");
+		execute("drop index by_time");
+		assertThat(plan("select * from job where state > 5")).contains("by_state");
+		assertThat(plan("select * from job where state = 0 and made > '2025-12-30'")).contains("made>");
+		assertThat(Sql.number(this.connection,
+				"/* verbatim */ select count(*) from job where state = iif(1, 9, abs(-9223372036854775808))"))
+			.isEqualTo(10);
+	}
+
+	@Test
+	void eachTableRestsByItsCost() throws Exception {
+		AtomicLong clock = new AtomicLong();
+		// each look at the clock takes a second, and so does each measurement
+		DatabaseStatistics timed = new DatabaseStatistics(this.database, () -> clock.addAndGet(1_000_000_000));
+		insert(1, 9000);
+		try (NodeSession session = leaderSession()) {
+			timed.update(session, 1);
+		}
+		insert(9001, 10_000);
+		try (NodeSession session = leaderSession()) {
+			timed.update(session, 2);
+		}
+		assertThat(plan(MONTH)).contains("by_status");
+		clock.addAndGet(Duration.ofMinutes(10).toNanos());
+		try (NodeSession session = leaderSession()) {
+			timed.update(session, 2);
+		}
+		assertThat(plan(MONTH)).contains("by_made");
+	}
+
+	private void createJobs(String type, String common, String rare, String index) throws Exception {
+		execute("create table status (code " + type + " primary key, open boolean); insert into status values (" + rare
+				+ ", true), (" + common + ", false); create table job (id integer primary key, state " + type
+				+ ", made timestamp, n int); insert into job select i, cast(case when i <= 10 then " + rare + " else "
+				+ common + " end as " + type + "), timestamp '2026-01-01' - i * interval '5 minutes', i % 2"
+				+ " from generate_series(1, 100000) i; create index by_state on job " + index
+				+ "; create index by_time on job (made)");
+		update();
+	}
+
+	private static long first(PreparedStatement query, String value) throws SQLException {
+		query.setString(1, value);
+		query.setMaxRows(1);
+		try (ResultSet rows = query.executeQuery()) {
+			assertThat(rows.next()).isTrue();
+			return rows.getLong(1);
+		}
+	}
+
 	@Test
 	void columnThatIsMostlyNullDoesNotDrawAJoinAwayFromItsKey() throws Exception {
 		insert(1, 30_000);
@@ -170,8 +264,12 @@ class StatisticsTests {
 		execute("update sale set \"it's\" = id % 100; alter table sale alter mail type varchar(50)");
 		execute("alter table sale rename to \"sale's\"; create virtual table words using fts5(word)");
 		update();
-		assertThat(stat("by_new")).startsWith("10000 100 1 ");
-		assertThat(Sql.rows(this.connection, "select tbl from sqlite_stat1")).contains("sale's").doesNotContain("sale");
+		assertThat(stat("by_new")).startsWith("10000 30 1 ");
+		assertThat(Sql.rows(this.connection, "select distinct tbl, neq from sqlite_stat4 where idx = 'by_new'"))
+			.containsExactly("sale's|100");
+		assertThat(Sql.rows(this.connection, "select tbl from sqlite_stat1 union select tbl from sqlite_stat4"))
+			.contains("sale's")
+			.doesNotContain("sale");
 	}
 
 	@Test
@@ -202,6 +300,8 @@ class StatisticsTests {
 		insert(1101, 10_000);
 		update();
 		assertThat(stat("by_status")).isEqualTo("1100 1100");
+		assertThat(plan("select * from sale where status = 'new' and made > '2025-12-01'")).as("without samples")
+			.contains("by_made");
 		insert(10_001, 11_000);
 		update();
 		assertThat(stat("by_status")).startsWith("11000 ");
@@ -350,7 +450,7 @@ class StatisticsTests {
 	private String plan(String query) throws SQLException {
 		return Sql.rows(this.connection, "explain " + query)
 			.stream()
-			.filter((step) -> !step.contains("COVERING INDEX by_made"))
+			.filter((step) -> !step.matches(".*COVERING INDEX by_(made|time).*"))
 			.toList()
 			.toString();
 	}
