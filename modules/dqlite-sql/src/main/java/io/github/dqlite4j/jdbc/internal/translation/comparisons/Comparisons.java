@@ -108,6 +108,9 @@ public final class Comparisons {
 			else if (context.failsClosed() && !orders && !value.is(Form.JSON_PART)) {
 				forms.add(CaseFolding.among(context, value, operands));
 			}
+			else if (withText && Texts.isOfSeries(value)) {
+				forms.add(Texts.text(context, value));
+			}
 			else if (value.is(Form.JSON_PART)) {
 				forms.add(withText ? Texts.text(context, value) : Texts.jsonValue(context, value));
 			}
