@@ -3,6 +3,7 @@ package io.github.dqlite4j.oracle;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -48,6 +49,11 @@ class RegexAndDigestTests {
 					md5(replace(s, ',', '') || 'c') => 900150983cd24fb0d6963f7d28e17f72
 					regexp_replace('$1$', '\\$', '') => 1$
 					regexp_replace('aa', 'a{1,}?', 'b', 'g') => bb
+					regexp_replace('shop 123456 x', '\\m\\d{4,}\\M', '', 'g') => `shop  x`
+					regexp_replace('a b é_1', '\\y.\\y', '<\\&>', 'g') => <a>< ><b>< >é_1
+					regexp_match('cat scat', '[[:<:]](\\w+)[[:>:]]\\s*\\m(s)\\Y') => {cat,s}
+					regexp_split_to_array('rock and sand and sea', '\\s*\\yand\\y\\s*') => {rock,sand,sea}
+					s ~ '\\Aa\\M.*\\mb\\Z' and s !~ 'a\\Y' and s similar to '%\\yb' and regexp_like(s, '\\mB', 'i') => true
 					md5(nullif(s, s)) => null
 					left(encode(sha256((replace(s, ',', '') || 'c')::bytea), 'hex'), 16) => ba7816bf8f01cfea
 					sha256(convert_to(s, 'UTF8')) = sha256('\\x612c62') => true
@@ -64,6 +70,13 @@ class RegexAndDigestTests {
 	@CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
 			select regexp_match('a', '(a)\\1') => back references
 			select regexp_match('a', 'a(?=b)') => lookarounds
+			select regexp_replace('a', '\\y', '|', 'g') => at least one character
+			select regexp_match('a', '(\\ma|b)') => outside of alternatives
+			select 'a' ~ '\\y^a' => Write ^ before
+			select 'a' ~ '\\y\\m\\ya' => repeat another
+			select ('a' || chr(64976)) ~ '\\ma' => noncharacters
+			select regexp_replace('a', '\\ma', chr(64977)) => noncharacters
+			create table refused (s text check (s ~ '\\ma')) => In this place
 			select regexp_match('a', '(a)*') => write (?:…)*
 			select regexp_match('a', '(a') => syntax
 			select regexp_match('a', '[z-a]') => syntax
@@ -128,6 +141,46 @@ class RegexAndDigestTests {
 			differences.addAll(differences("select id from subject where s ~ '" + literal + "' order by id"));
 		}
 		assertThat(differences).isEmpty();
+	}
+
+	@Test
+	void randomPatternsWithWordBoundariesAgreeOrAreRefused() throws SQLException {
+		for (Connection connection : databases.all()) {
+			Sql.execute(connection, "create table phrase (id int, s text)");
+		}
+		for (int i = 0; i < 24; i++) {
+			String phrase = text(i / 6) + oneOf("", " ", ", ") + text(i / 4) + oneOf("", " ") + text(i / 8);
+			assertThat(differences("insert into phrase values (?, ?) returning s", i, phrase)).isEmpty();
+		}
+		List<String> differences = new ArrayList<>();
+		int rounds = Integer.getInteger("rounds", 500);
+		int refused = 0;
+		for (int i = 0; i < rounds && differences.size() < 10; i++) {
+			String call = oneOf("(s ~ #)::text", "(s !~* #)::text", "substring(s from #)", "regexp_match(s, #)",
+					"regexp_split_to_array(s, #)", "regexp_replace(s, #, '<\\1|\\2|\\&>', 'g')",
+					"regexp_replace(s, #, '<\\&>', 'g')");
+			String pattern = "'" + oneOf("", boundary()) + "' || ? || '" + boundary() + oneOf("", pattern(1, true))
+					+ oneOf("", boundary()) + "'";
+			try {
+				differences
+					.addAll(differences("select " + call.replace("#", "(" + pattern + ")") + " from phrase order by id",
+							oneOf("", ".", "\\w") + pattern(1, true)));
+			}
+			catch (SQLFeatureNotSupportedException ex) {
+				assertThat(ex.getMessage()).contains("This use of word boundaries");
+				refused++;
+			}
+		}
+		assertThat(differences).isEmpty();
+		assertThat(refused).isLessThan(rounds * 2 / 3);
+	}
+
+	@Test
+	void wordBoundaryInAParameterIsRefused() {
+		for (Connection connection : databases.ours()) {
+			assertThatThrownBy(() -> column(connection, "select 'a' ~ ?", "\\ma"))
+				.hasMessageContaining("Write it into the statement");
+		}
 	}
 
 	@Test
@@ -206,6 +259,10 @@ class RegexAndDigestTests {
 			pattern.append(times).append(oneOf("", "", "", "", "", "", "|"));
 		}
 		return pattern + oneOf("", "", "", "", "", "$");
+	}
+
+	private String boundary() {
+		return oneOf("\\m", "\\M", "\\y", "\\y", "\\Y");
 	}
 
 	private String text(int length) {

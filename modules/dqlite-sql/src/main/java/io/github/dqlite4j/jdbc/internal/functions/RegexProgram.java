@@ -8,7 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher.Op;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles a regular expression for the node's {@link RegexMatcher}.
@@ -35,11 +39,21 @@ public final class RegexProgram {
 
 	private final Map<Characters, List<int[]>> classes = new LinkedHashMap<>();
 
+	private final WordMarks words;
+
+	private final BoundaryCheck boundaries = new BoundaryCheck();
+
+	/**
+	 * How many alternatives and repetitions of varying length are being written.
+	 */
+	private int choices;
+
 	private int groups;
 
 	private int copies;
 
-	private RegexProgram(RegexReader reader, boolean captures) {
+	private RegexProgram(RegexReader reader, boolean captures, WordMarks words) {
+		this.words = words;
 		this.reader = reader;
 		this.captures = captures;
 	}
@@ -50,14 +64,31 @@ public final class RegexProgram {
 	 * @throws SQLException if the pattern is not valid or not supported (0A500)
 	 */
 	public static byte[] compile(String pattern, boolean ignoresCase, boolean captures) throws SQLException {
-		return new RegexProgram(new RegexReader(pattern, ignoresCase, true), captures).compile();
+		return compile(pattern, ignoresCase, captures, WordMarks.NONE, true);
 	}
 
-	private byte[] compile() throws SQLException {
+	/**
+	 * Compile a pattern for a text that may have marks.
+	 * @param returnsText whether it matters where the matches are
+	 */
+	public static byte[] compile(String pattern, boolean ignoresCase, boolean captures, WordMarks words,
+			boolean returnsText) throws SQLException {
+		if (WordMarks.of(pattern).compareTo(words) > 0) {
+			throw Unsupported.of("A word boundary in the parameter " + Quoting.literal(SqlErrors.shorten(pattern)),
+					"Write it into the statement, as in '\\m' || ? || '\\M'");
+		}
+		return new RegexProgram(new RegexReader(pattern, ignoresCase, true), captures, words).compile(pattern,
+				returnsText);
+	}
+
+	private byte[] compile(String pattern, boolean returnsText) throws SQLException {
 		Node whole = alternatives();
 		this.reader.require(this.reader.isAtEnd() && this.groups <= RegexMatcher.MOST_GROUPS);
 		int[] header = add(whole.preference.op(), 0);
 		whole.write(true);
+		if (this.words != WordMarks.NONE) {
+			this.boundaries.check(pattern, this.code, returnsText, this.groups > 0);
+		}
 		header[1] = this.code.size();
 		header[2] = this.groups;
 		for (Map.Entry<Characters, List<int[]>> entry : this.classes.entrySet()) {
@@ -91,6 +122,23 @@ public final class RegexProgram {
 		return instruction;
 	}
 
+	/**
+	 * Return the instructions that take a character of a class.
+	 */
+	private List<int[]> uses(Characters characters) {
+		return this.classes.computeIfAbsent(characters, (key) -> new ArrayList<>());
+	}
+
+	private void skipMarks() throws SQLException {
+		if (this.words != WordMarks.NONE) {
+			int loop = this.code.size();
+			int[] fork = add(Op.FORK, 0);
+			uses(WordMarks.ALL).add(add(Op.CLASS, 0));
+			add(Op.JUMP, loop);
+			fork[1] = this.code.size();
+		}
+	}
+
 	private Node alternatives() throws SQLException {
 		Node first = branch();
 		return this.reader.skip("|") ? either(first, alternatives(), Preference.LONGEST) : first;
@@ -113,9 +161,9 @@ public final class RegexProgram {
 	}
 
 	private Node piece() throws SQLException {
-		Op anchor = this.reader.skip("^") ? Op.START : this.reader.skip("$") ? Op.END : null;
-		if (anchor != null) {
-			return new Node(Preference.NONE, false, false, (marks) -> add(anchor, 0));
+		Writer constraint = constraint();
+		if (constraint != null) {
+			return new Node(Preference.NONE, false, false, constraint);
 		}
 		Node atom = atom();
 		RegexReader.Repetition times = this.reader.repetition();
@@ -138,10 +186,39 @@ public final class RegexProgram {
 				: either(atom, EMPTY, preference);
 	}
 
+	/**
+	 * Read what matches between characters, if that follows.
+	 */
+	private @Nullable Writer constraint() {
+		if (this.reader.skip("^") || this.reader.skip("\\A")) {
+			return (marks) -> add(Op.START, 0);
+		}
+		if (this.reader.skip("$") || this.reader.skip("\\Z")) {
+			return (marks) -> {
+				skipMarks();
+				add(Op.END, 0);
+			};
+		}
+		for (Map.Entry<String, Characters> boundary : WordMarks.BY_SPELLING.entrySet()) {
+			if (this.reader.skip(boundary.getKey())) {
+				return (marks) -> {
+					this.boundaries.add(this.code.size(), this.choices > 0);
+					uses(boundary.getValue()).add(add(Op.CLASS, 0));
+				};
+			}
+		}
+		return null;
+	}
+
 	private Node atom() throws SQLException {
 		if (!this.reader.skip("(")) {
-			List<int[]> uses = this.classes.computeIfAbsent(this.reader.characters(), (key) -> new ArrayList<>());
-			return new Node(Preference.NONE, false, false, (marks) -> uses.add(add(Op.CLASS, 0)));
+			Characters written = this.reader.characters();
+			List<int[]> uses = uses(
+					(this.words != WordMarks.NONE) ? written.others().or(WordMarks.ALL).others() : written);
+			return new Node(Preference.NONE, false, false, (marks) -> {
+				skipMarks();
+				uses.add(add(Op.CLASS, 0));
+			});
 		}
 		int number = (!this.reader.skip("?:") && this.captures) ? ++this.groups : 0;
 		Node inner = alternatives();
@@ -171,11 +248,13 @@ public final class RegexProgram {
 	private Node either(Node left, Node right, Preference preference) {
 		return left.with(right, preference, (marks) -> {
 			int[] fork = add(marks ? Op.EITHER : Op.FORK, 0);
+			this.choices++;
 			left.write(marks);
 			int[] jump = add(Op.JUMP, 0);
 			fork[1] = this.code.size();
 			right.write(marks);
 			jump[1] = this.code.size();
+			this.choices--;
 		});
 	}
 
@@ -183,6 +262,8 @@ public final class RegexProgram {
 		return new Node(preference, atom.differsFrom(preference), false, (marks) -> {
 			List<int[]> exits = new ArrayList<>();
 			int last = 0;
+			int outer = this.choices;
+			this.choices += (least < most) ? 1 : 0;
 			for (int i = 0; i < ((most == RegexReader.UNLIMITED) ? least + 1 : most); i++) {
 				// copies of an empty group take time too
 				this.reader.require(++this.copies <= RegexMatcher.MOST_INSTRUCTIONS);
@@ -196,6 +277,7 @@ public final class RegexProgram {
 				add(Op.JUMP, last);
 			}
 			exits.forEach((exit) -> exit[1] = this.code.size());
+			this.choices = outer;
 		});
 	}
 

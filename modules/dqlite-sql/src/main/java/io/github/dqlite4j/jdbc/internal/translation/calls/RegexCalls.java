@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.RegexProgram;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
+import io.github.dqlite4j.jdbc.internal.functions.WordMarks;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
@@ -48,7 +50,7 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 			return withWarning(plain.sql());
 		}
 		return unlessIndexed(ifSupported(plain), () -> {
-			String test = "dqlite_regexp_like(" + text + ", " + program(flags, false) + ")";
+			String test = "dqlite_regexp_like(" + marked(text) + ", " + program(flags, false, false) + ")";
 			String prefix = this.arguments.get(0).origin().has(Trait.VOLATILE) ? null : ifSupported(
 					() -> RegexSql.prefixCondition(text, syntax().apply(literal(1)), flags.contains("i")));
 			return (prefix != null && !prefix.isEmpty()) ? "(" + prefix + " AND " + test + ")" : test;
@@ -98,8 +100,8 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 		String flags = flags(3, "gi");
 		String replacement = this.arguments.get(2).text();
 		boolean captures = replacement == null || replacement.matches("(?s).*\\\\[1-9].*");
-		return "dqlite_regexp_replace(" + text(0) + ", " + program(flags, captures) + ", " + text(2) + ", "
-				+ (flags.contains("g") ? 1 : 0) + ")";
+		return marks().remove("dqlite_regexp_replace(" + marked(text(0)) + ", " + program(flags, captures, true) + ", "
+				+ withoutOwnMarks(text(2)) + ", " + (flags.contains("g") ? 1 : 0) + ")");
 	}
 
 	/**
@@ -131,7 +133,8 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 	}
 
 	private Value array(String function, boolean captures) throws SQLException {
-		return Value.of(function + "(" + text(0) + ", " + program(flags(2, "i"), captures) + ")",
+		return Value.of(
+				marks().remove(function + "(" + marked(text(0)) + ", " + program(flags(2, "i"), captures, true) + ")"),
 				new ArrayType(ElementType.TEXT, "").sqlType(), Value.Form.STORED);
 	}
 
@@ -161,7 +164,25 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 		return this.context.backend().hasTextFunctions() && !this.context.isDefinition();
 	}
 
-	private String program(String flags, boolean captures) throws SQLException {
+	/**
+	 * The SQL can't depend on the value of a parameter, so only the literals count.
+	 */
+	private WordMarks marks() {
+		KnownText pattern = hasMatcher() ? KnownText.of(this.context, this.arguments.get(1)) : null;
+		return (pattern != null) ? WordMarks.of(pattern.start() + " " + pattern.end()) : WordMarks.NONE;
+	}
+
+	private String marked(String text) throws SQLException {
+		return marks().add(withoutOwnMarks(text), this.context.slots()::constant);
+	}
+
+	private String withoutOwnMarks(String text) {
+		return (marks() == WordMarks.NONE) ? text : WordMarks.requireNone(text, this.context.backend()
+			.failure(SqlState.INVALID_REGULAR_EXPRESSION,
+					"A pattern with word boundaries takes no text with the noncharacters U+FDD0 to U+FDD2: remove them with translate"));
+	}
+
+	private String program(String flags, boolean captures, boolean returnsText) throws SQLException {
 		if (!hasMatcher()) {
 			throw Unsupported.of(name() + " in a definition or on this engine",
 					"Use split_part, or position with substring");
@@ -176,13 +197,15 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 		}
 		boolean ignoresCase = flags.contains("i");
 		UnaryOperator<String> syntax = syntax();
+		WordMarks marks = marks();
 		if (pattern.parameter() == 0) {
 			// the ranges of \w alone would add kilobytes to the text of the statement
 			return this.context.slots()
-				.constant(RegexProgram.compile(syntax.apply(pattern.start()), ignoresCase, captures));
+				.constant(
+						RegexProgram.compile(syntax.apply(pattern.start()), ignoresCase, captures, marks, returnsText));
 		}
 		Slot.Conversion compiler = (given) -> RegexProgram.compile(syntax.apply(pattern.with(given)), ignoresCase,
-				captures);
+				captures, marks, returnsText);
 		return this.context.slots().add(new Slot(pattern.parameter(), compiler, null));
 	}
 
