@@ -5,6 +5,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.definitions.alter.AlterTable;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.Renaming;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.create.CreateTable;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
@@ -110,6 +111,9 @@ public final class SchemaRules {
 		}
 		if (tree instanceof Definition.CreateExtension extension) {
 			return Extensions.planCreate(extension.name());
+		}
+		if (tree instanceof Definition.CreateCollation collation) {
+			return Collations.planCreate(collation);
 		}
 		if (tree instanceof Definition.Do block) {
 			return DoBlock.plan(block);

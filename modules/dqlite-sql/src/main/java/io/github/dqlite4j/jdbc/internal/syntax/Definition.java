@@ -168,6 +168,12 @@ public sealed interface Definition extends Statement {
 	}
 
 	/**
+	 * CREATE COLLATION. Under a deterministic one, only identical texts are equal.
+	 */
+	record CreateCollation(String name, boolean deterministic) implements Definition {
+	}
+
+	/**
 	 * A SET of one or several settings.
 	 */
 	record Settings(List<Setting> settings) implements Definition {

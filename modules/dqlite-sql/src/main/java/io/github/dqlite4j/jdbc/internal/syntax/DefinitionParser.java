@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,6 +139,7 @@ final class DefinitionParser {
 			case "TRIGGER" -> new TriggerParser(this.cursor).trigger(head(object));
 			case "TYPE", "DOMAIN" -> type(head(object));
 			case "FUNCTION" -> function(head(object));
+			case "COLLATION" -> collation(head(object));
 			case "EXTENSION" -> {
 				String name = head(object).name().text();
 				this.cursor.rest();
@@ -169,6 +171,18 @@ final class DefinitionParser {
 		boolean conditional = this.cursor.skip("IF", "NOT", "EXISTS");
 		return new Definition.Head(this.cursor.identifier("CREATE " + object), replaces, conditional, temporary,
 				new ArrayList<>(ignored.isEmpty() ? List.of() : List.of(ignored)));
+	}
+
+	private Statement collation(Definition.Head head) throws SQLException {
+		List<Place> options = this.cursor.takeItems();
+		Cursor.require(!options.isEmpty()
+				|| this.cursor.skip("FROM") && !this.cursor.identifier(Role.OTHER).parts().isEmpty());
+		this.cursor.expectEnd("CREATE COLLATION");
+		boolean deterministic = options.stream()
+			.map((option) -> SqlTokens.all(option.text()))
+			.filter((words) -> words.size() > 1 && words.get(0).name().equalsIgnoreCase("deterministic"))
+			.allMatch((words) -> words.get(words.size() - 1).name().matches("(?i)true|on|1"));
+		return new Definition.CreateCollation(head.name().text(), deterministic);
 	}
 
 	private Statement table() throws SQLException {

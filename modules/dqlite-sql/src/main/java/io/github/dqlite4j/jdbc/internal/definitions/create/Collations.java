@@ -1,11 +1,15 @@
 package io.github.dqlite4j.jdbc.internal.definitions.create;
 
+import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import org.slf4j.Logger;
@@ -32,6 +36,28 @@ public final class Collations {
 	private static final Set<String> warned = ConcurrentHashMap.newKeySet();
 
 	private Collations() {
+	}
+
+	/**
+	 * Return the steps of CREATE COLLATION, which has no effect. Each use of the name is
+	 * then refused, or warned of like that of any language. So the collation must only
+	 * sort, and its name must not already stand for an order here.
+	 */
+	public static SchemaChange planCreate(Definition.CreateCollation collation) throws SQLException {
+		String name = collation.name().toUpperCase(Locale.ROOT);
+		if (!collation.deterministic()) {
+			throw Refusals.unsupported("The nondeterministic collation " + collation.name(),
+					"remove it, and declare the columns as CITEXT, or compare lower(column)");
+		}
+		if (NATIVE.contains(name) || name.endsWith("_CI") || BY_CODE_POINT.matcher(name).matches()) {
+			throw Refusals.unsupported("A new collation with the name " + collation.name(),
+					"that name has a meaning in SQLite or MySQL: choose another one");
+		}
+		if (warned.add("CREATE " + name)) {
+			logger.warn("CREATE COLLATION {} has no effect: texts are sorted by code point, so Z comes before a. "
+					+ "With unicodeOrder=true, all are in one alphabetical order", collation.name());
+		}
+		return SchemaChange.NOTHING;
 	}
 
 	/**
