@@ -42,6 +42,27 @@ class ScriptTests {
 	}
 
 	@Test
+	void runsBlocksWithVariables(TestDatabase database) throws SQLException {
+		database.script("V1__blocks.sql", """
+				create table t (id int primary key);
+				insert into t values (1), (2);
+				do $$
+				declare
+					r record;
+					c int;
+				begin
+					select count(*) into c from t;
+					for r in select id from t loop
+						insert into t values (r.id + c);
+					end loop;
+				end $$;
+				delete from t where id = 1;
+				""");
+		database.flyway().migrate();
+		assertThat(database.query("select id from t order by id")).containsExactly("2", "3", "4");
+	}
+
+	@Test
 	void createsTriggers(TestDatabase database) throws SQLException {
 		database.script("V1__triggers.sql", """
 				create table item(id integer primary key, price integer, kind text);

@@ -55,6 +55,17 @@ class PostgreSqlChangeLogTests {
 	}
 
 	@Test
+	void aBlockHasVariables() throws Exception {
+		this.database.execute("create table t (id int primary key)", "insert into t values (1), (2)");
+		this.database
+			.apply("""
+					- sql: {splitStatements: false, sql: 'do $$ declare r record; c int; begin select count(*) into c from t;
+					    for r in select id from t loop insert into t values (r.id + c); end loop; end $$'}
+					""");
+		assertThat(this.database.query("select id from t order by id")).containsExactly("1", "2", "3", "4");
+	}
+
+	@Test
 	void valuesComeFromSequences() throws Exception {
 		this.database
 			.apply("""

@@ -50,7 +50,7 @@ class DefinitionScriptTests {
 	}
 
 	static Stream<Named<List<String>>> guards() throws IOException {
-		return scripts().filter((script) -> script.getName().matches("definitions/(guards|scripts).*"));
+		return scripts().filter((script) -> script.getName().matches("definitions/(guards|scripts|variables).*"));
 	}
 
 	@ParameterizedTest

@@ -57,6 +57,20 @@ class CheckCommandTests {
 	}
 
 	@Test
+	void runsBlocksWithVariables() throws IOException {
+		script("V1__a.sql",
+				"""
+						create table t (id int);
+						insert into t values (1);
+						create collation if not exists norsk (provider = icu, locale = 'nb');
+						do $$ begin create extension if not exists vector; exception when others then raise notice 'none'; end $$;
+						do $$ declare r record; begin for r in select id from t loop insert into t values (r.id + 1); end loop; end $$;
+						do $$ declare c int; begin select count(*) into c from t; if c <> 1 then raise exception 'found %', c; end if; end $$;
+						""");
+		assertThat(problems()).singleElement().asString().startsWith("6: do").contains("found 2");
+	}
+
+	@Test
 	void beginsWithTheNewestBaseline() throws IOException {
 		script("V1__a.sql", "create table t (a int);");
 		script("B1__old.sql", "create table t (a int);");

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.dispatch;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,15 +13,19 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.Selection;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -170,10 +175,42 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
-	public void executeForApplication(SqlStatement statement) throws SQLException {
+	public long executeForApplication(SqlStatement statement) throws SQLException {
 		StatementGuard.check(statement);
-		this.runner.dispatch(statement, new Call(Call.Origin.BATCH, Call.NO_ARGUMENTS, GeneratedKeys.none(),
-				this.deadline, this.call.hook(), this.call.cursors()));
+		return this.runner
+			.dispatch(statement,
+					new Call(Call.Origin.BATCH, Call.NO_ARGUMENTS, GeneratedKeys.none(), this.deadline,
+							this.call.hook(), this.call.cursors()))
+			.updateCount();
+	}
+
+	/**
+	 * A migration then counts as having queried all rows of the tables.
+	 */
+	@Override
+	public void beforeCounting(SqlStatement write) throws SQLException {
+		for (NameUse name : this.call.isObserved() ? SchemaNames.in(write) : List.<NameUse>of()) {
+			if (name.isTable()) {
+				SqlStatement query = SchemaNames.parse("SELECT * FROM " + Quoting.identifier(name.name())).get(0);
+				this.call.observe(query, List.<@Nullable Object[]>of(Call.NO_ARGUMENTS), () -> true);
+			}
+		}
+	}
+
+	@Override
+	public Selection select(SqlStatement query, int limit) throws SQLException {
+		return query(query, (translated, rows) -> {
+			Cursors cursors = Objects.requireNonNull(this.call.cursors());
+			try (ResultSet results = cursors.openAside(translated.translation(), rows)) {
+				return SelectionReader.read(results, translated.translation(), limit,
+						this.runner.options().maxBufferedResult());
+			}
+		});
+	}
+
+	@Override
+	public Set<String> columnNames(SqlStatement statement) throws SQLException {
+		return this.runner.translations().columnNames(statement, this.deadline);
 	}
 
 	@Override
@@ -186,16 +223,17 @@ final class SchemaStatements implements SchemaSession {
 
 	@Override
 	public List<List<String>> query(String sql) throws SQLException {
-		// a query of nothing but a sequence would not be translated
-		SqlStatement parsed = SchemaNames.parse(sql).get(0);
-		SqlStatement query = (parsed.kind() == StatementKind.SEQUENCE_QUERY) ? SchemaNames.parse(sql + ", 1").get(0)
-				: parsed;
+		return query(SchemaNames.parse(sql).get(0), (translated, rows) -> read(this.executor, rows));
+	}
+
+	private <T> T query(SqlStatement written, RowReader<T> reader) throws SQLException {
+		SqlStatement query = WritingWith.asQuery(written);
 		StatementGuard.check(query);
 		Call step = Call.ofStep(Call.Origin.STEP, this.deadline);
 		return (this.inBlock ? this.call : step).observe(query, List.<@Nullable Object[]>of(step.arguments()),
 				() -> this.runner.translations()
 					.run(query, step.arguments(), false, this.deadline,
-							(translated) -> read(this.executor, this.runner.rows(translated, step))));
+							(translated) -> reader.read(translated, this.runner.rows(translated, step))));
 	}
 
 	@Override
@@ -315,6 +353,13 @@ final class SchemaStatements implements SchemaSession {
 	@Override
 	public boolean hasFunctions() {
 		return this.runner.sessions().hasFunctions();
+	}
+
+	@FunctionalInterface
+	private interface RowReader<T> {
+
+		T read(Translated translated, RowStream rows) throws SQLException;
+
 	}
 
 }

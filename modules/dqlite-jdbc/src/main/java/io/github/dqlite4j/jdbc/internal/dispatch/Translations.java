@@ -173,6 +173,14 @@ final class Translations {
 	}
 
 	/**
+	 * Return the names in a statement that mean a column. The caller has the write lock.
+	 */
+	Set<String> columnNames(SqlStatement statement, Deadline deadline) throws SQLException {
+		checkSchema(deadline);
+		return translator(catalog(deadline)).columnNames(this.schemas.withCatalog(statement, deadline));
+	}
+
+	/**
 	 * Forget the translations, because a setting has changed.
 	 */
 	void forget() {

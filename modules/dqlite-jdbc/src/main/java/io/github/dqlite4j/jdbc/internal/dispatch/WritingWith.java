@@ -128,7 +128,7 @@ final class WritingWith {
 	/**
 	 * A query of nothing but a sequence would not be translated.
 	 */
-	private static SqlStatement asQuery(SqlStatement statement) {
+	static SqlStatement asQuery(SqlStatement statement) {
 		return (statement.kind() != StatementKind.SEQUENCE_QUERY) ? statement : new SqlStatement(statement.sql(),
 				StatementKind.QUERY, statement.words(), null, statement.parameterCount(), statement.traits());
 	}

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -82,8 +83,28 @@ public interface SchemaSession {
 	/**
 	 * Run a statement that the application has written inside another one. Its hook sees
 	 * it.
+	 * @return the number of rows that it has changed
 	 */
-	void executeForApplication(SqlStatement statement) throws SQLException;
+	long executeForApplication(SqlStatement statement) throws SQLException;
+
+	/**
+	 * Tell the hook that later statements may depend on the number of rows that a write
+	 * is about to change.
+	 */
+	void beforeCounting(SqlStatement write) throws SQLException;
+
+	/**
+	 * Run a query that the application has written inside another statement.
+	 * @param limit the most rows to read
+	 * @throws SQLException if it fails, or its rows exceed {@code maxBufferedResult}
+	 */
+	Selection select(SqlStatement query, int limit) throws SQLException;
+
+	/**
+	 * Return the names in a query or write that mean a column, such as {@code n} and
+	 * {@code t.id}, in lower case.
+	 */
+	Set<String> columnNames(SqlStatement statement) throws SQLException;
 
 	/**
 	 * Tell the hook that the rows of a table get new values, although the statement may

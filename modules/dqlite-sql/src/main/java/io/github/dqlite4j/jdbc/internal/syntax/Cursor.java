@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -67,6 +68,8 @@ final class Cursor {
 	private final List<String> tables = new ArrayList<>();
 
 	private final NavigableMap<Integer, NameUse> uses = new TreeMap<>();
+
+	private @Nullable Map<Integer, Reference> references;
 
 	private int stop = -1;
 
@@ -450,6 +453,24 @@ final class Cursor {
 			first -= 2;
 		}
 		this.uses.put(first, new NameUse(this.tokens.subList(first, this.position), role));
+	}
+
+	/**
+	 * Return a map that gets the references from now on, by their start.
+	 */
+	Map<Integer, Reference> collectReferences() {
+		this.references = new TreeMap<>();
+		return this.references;
+	}
+
+	/**
+	 * Note an expression if it is a {@link Reference}.
+	 */
+	Expression reference(Expression expression, boolean labels) {
+		if (this.references != null && expression instanceof Expression.Name name && !name.isWord("DEFAULT")) {
+			this.references.put(name.place().start(), new Reference(name.place(), labels));
+		}
+		return expression;
 	}
 
 	/**

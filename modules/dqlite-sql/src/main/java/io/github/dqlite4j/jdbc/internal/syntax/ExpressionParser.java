@@ -382,7 +382,7 @@ final class ExpressionParser {
 			Expression call = call(this.cursor.previous().start(), name.toUpperCase(Locale.ROOT));
 			return this.cursor.foreign(new DialectExpression.Qualified(this.cursor.since(start), call));
 		}
-		return new Expression.Name(this.cursor.since(start), qualifier, name);
+		return this.cursor.reference(new Expression.Name(this.cursor.since(start), qualifier, name), false);
 	}
 
 	Expression literal() {

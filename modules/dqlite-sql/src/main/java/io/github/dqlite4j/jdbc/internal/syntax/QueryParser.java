@@ -228,7 +228,7 @@ final class QueryParser {
 			}
 			String name = (expression != null) ? this.cursor.alias() : table;
 			if (labels && expression != null && name == null) {
-				this.foreign.label(expression);
+				this.foreign.label(this.cursor.reference(expression, true));
 			}
 			items.add(new Query.Item(this.cursor.since(start), expression, name));
 		}

@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a DO block or a trigger function in PL/pgSQL, as far as it has no variables
- * and no loops.
+ * The body of a DO block or a trigger function in PL/pgSQL, as far as the driver has its
+ * statements.
  *
  * @param steps the statements between BEGIN and END
  * @param end the text from that END, or from the first code that was not understood
@@ -32,6 +32,12 @@ public record Routine(List<Step> steps, Place end, boolean understood) {
 			if (all.get(i) instanceof Choice choice) {
 				choice.branches.forEach((branch) -> all.addAll(branch.steps));
 				all.addAll(Objects.requireNonNullElse(choice.otherwise, List.of()));
+			}
+			else if (all.get(i) instanceof Scope scope) {
+				all.addAll(scope.steps);
+			}
+			else if (all.get(i) instanceof Loop loop) {
+				all.addAll(loop.steps);
 			}
 			else if (all.get(i) instanceof Guarded block) {
 				all.addAll(block.steps);
@@ -67,6 +73,50 @@ public record Routine(List<Step> steps, Place end, boolean understood) {
 	}
 
 	/**
+	 * A block with DECLARE.
+	 */
+	public record Scope(Place rest, List<Declaration> declarations, List<Step> steps) implements Step {
+	}
+
+	/**
+	 * The declaration of a variable.
+	 *
+	 * @param name its {@linkplain Reference#folded name}
+	 * @param type its type, or the column before {@code %TYPE}
+	 * @param ofColumn whether it says {@code %TYPE}
+	 * @param constant whether it says CONSTANT
+	 * @param required whether it says NOT NULL
+	 * @param value its first value, if it has one
+	 */
+	public record Declaration(String name, String type, boolean ofColumn, boolean constant, boolean required,
+			@Nullable Place value) {
+	}
+
+	/**
+	 * {@code variable := value}.
+	 */
+	public record SetVariable(Place rest, String variable, Place value) implements Step {
+	}
+
+	/**
+	 * SELECT INTO, whose query no longer has that clause.
+	 */
+	public record SelectInto(Place rest, String query, List<String> targets, boolean strict) implements Step {
+	}
+
+	/**
+	 * {@code FOR targets IN query LOOP}.
+	 */
+	public record Loop(Place rest, List<String> targets, String query, List<Step> steps) implements Step {
+	}
+
+	/**
+	 * EXIT or CONTINUE, with the condition behind its WHEN if it has one.
+	 */
+	public record Jump(Place rest, boolean exits, @Nullable Place condition) implements Step {
+	}
+
+	/**
 	 * An IF with its ELSIFs, and the statements of its ELSE if it has one.
 	 */
 	public record Choice(Place rest, List<Branch> branches, @Nullable List<Step> otherwise) implements Step {
@@ -80,9 +130,9 @@ public record Routine(List<Step> steps, Place end, boolean understood) {
 	}
 
 	/**
-	 * A statement of SQL, also one behind EXECUTE.
+	 * A statement of SQL. One behind EXECUTE is quoted, and sees no variables.
 	 */
-	public record Sql(Place rest, String text) implements Step {
+	public record Sql(Place rest, String text, boolean quoted) implements Step {
 	}
 
 	/**

@@ -26,6 +26,8 @@ final class RoutineParser {
 
 	private final ExpressionParser expressions;
 
+	private int openLoops;
+
 	RoutineParser(Cursor cursor) {
 		this.cursor = cursor;
 		this.expressions = new QueryParser(cursor).expressions();
@@ -54,7 +56,7 @@ final class RoutineParser {
 
 	private List<Routine.Step> block(int depth) {
 		Place rest = rest();
-		this.cursor.skip("DECLARE");
+		List<Routine.Declaration> declarations = declarations();
 		this.cursor.expect("BEGIN");
 		List<Routine.Step> steps = steps(depth);
 		List<Routine.Handler> handlers = new ArrayList<>();
@@ -72,7 +74,62 @@ final class RoutineParser {
 			while (!this.cursor.is(0, "END"));
 		}
 		this.cursor.expect("END");
-		return handlers.isEmpty() ? steps : List.of(new Routine.Guarded(rest, steps, handlers));
+		List<Routine.Step> body = handlers.isEmpty() ? steps : List.of(new Routine.Guarded(rest, steps, handlers));
+		return declarations.isEmpty() ? body : List.of(new Routine.Scope(rest, declarations, body));
+	}
+
+	private List<Routine.Declaration> declarations() {
+		List<Routine.Declaration> declarations = new ArrayList<>();
+		boolean declares = this.cursor.is(0, "DECLARE");
+		while (declares && !this.cursor.is(0, "BEGIN")) {
+			if (!this.cursor.skip("DECLARE")) {
+				declarations.add(declaration());
+				this.cursor.expect(';');
+			}
+		}
+		return declarations;
+	}
+
+	private Routine.Declaration declaration() {
+		String name = variable();
+		boolean constant = this.cursor.skip("CONSTANT");
+		Cursor.Mark start = this.cursor.mark();
+		Identifier column = this.cursor.identifier();
+		boolean ofColumn = column.isQualified() && this.cursor.skip('%') && this.cursor.skip("TYPE");
+		if (!ofColumn) {
+			this.cursor.returnTo(start);
+		}
+		Place type = ofColumn ? column.place() : new TypeParser(this.cursor).ofCast().place();
+		boolean required = this.cursor.skip("NOT", "NULL");
+		Place value = (this.cursor.skip("DEFAULT") || skipAssignment()) ? upToSemicolon() : null;
+		return new Routine.Declaration(name, type.text(), ofColumn, constant, required, value);
+	}
+
+	private String variable() {
+		Cursor.require(this.cursor.isAtName() && !this.cursor.is(0, SqlToken.Type.LITERAL));
+		return Reference.folded(this.cursor.take());
+	}
+
+	private List<String> targets() {
+		List<String> targets = new ArrayList<>();
+		do {
+			targets.add(variable());
+		}
+		while (this.cursor.skip(','));
+		Cursor.require(!this.cursor.is(0, '.'));
+		return targets;
+	}
+
+	private boolean isAssignment(int ahead) {
+		return this.cursor.is(this.cursor.is(ahead, ':') ? ahead + 1 : ahead, '=');
+	}
+
+	private boolean skipAssignment() {
+		if (!isAssignment(0)) {
+			return false;
+		}
+		this.cursor.skip(':');
+		return this.cursor.skip('=');
 	}
 
 	private String condition() {
@@ -84,7 +141,7 @@ final class RoutineParser {
 		Cursor.require(depth <= MAX_DEPTH);
 		List<Routine.Step> steps = new ArrayList<>();
 		while (!this.cursor.isAny(Set.of("END", "ELSE", "ELSIF", "ELSEIF", "EXCEPTION", "WHEN"))) {
-			if (this.cursor.is(0, "BEGIN")) {
+			if (this.cursor.is(0, "BEGIN") || this.cursor.is(0, "DECLARE")) {
 				steps.addAll(block(depth + 1));
 			}
 			else if (!this.cursor.skip("NULL")) {
@@ -96,6 +153,21 @@ final class RoutineParser {
 	}
 
 	private Routine.Step step(Place rest, int depth) {
+		if (isAssignment(1)) {
+			String variable = variable();
+			skipAssignment();
+			return new Routine.SetVariable(rest, variable, upToSemicolon());
+		}
+		if (this.cursor.skip("FOR")) {
+			return loop(rest, depth + 1);
+		}
+		if (this.openLoops > 0 && this.cursor.isAny(Set.of("EXIT", "CONTINUE"))) {
+			return new Routine.Jump(rest, this.cursor.take().is("EXIT"),
+					this.cursor.skip("WHEN") ? upToSemicolon() : null);
+		}
+		if (isAtSelectInto()) {
+			return selectInto(rest);
+		}
 		if (this.cursor.skip("RETURN")) {
 			String value = upToSemicolon().text().toUpperCase(Locale.ROOT).replaceAll("\\s", "");
 			return new Routine.Return(rest, value.equals("COALESCE(NEW,OLD)") ? "COALESCE" : value);
@@ -108,19 +180,69 @@ final class RoutineParser {
 		}
 		if (this.cursor.skip("EXECUTE")) {
 			if (this.cursor.is(0, SqlToken.Type.LITERAL) && this.cursor.is(1, ';')) {
-				return new Routine.Sql(rest, this.cursor.name());
+				return new Routine.Sql(rest, this.cursor.name(), true);
 			}
 			upToSemicolon();
 			return new Routine.Dynamic(rest);
 		}
 		if (this.cursor.isAny(VERBS)) {
-			return new Routine.Sql(rest, upToSemicolon().text());
+			return new Routine.Sql(rest, upToSemicolon().text(), false);
 		}
 		return this.cursor.is(0, "IF") ? choice(rest, depth + 1) : assignment(rest);
 	}
 
+	/**
+	 * A write behind WITH has an INTO of its own.
+	 */
+	private boolean isAtSelectInto() {
+		int into = lengthBefore("INTO");
+		return this.cursor.isAtQuery(0) && this.cursor.is(into, "INTO")
+				&& Stream.of("INSERT", "MERGE", "REPLACE", "IGNORE")
+					.noneMatch((verb) -> this.cursor.is(into - 1, verb));
+	}
+
+	private Routine.Step selectInto(Place rest) {
+		Place before = take(lengthBefore("INTO"));
+		this.cursor.expect("INTO");
+		boolean strict = this.cursor.skip("STRICT");
+		List<String> targets = targets();
+		return new Routine.SelectInto(rest, before.text() + " " + upToSemicolon().text(), targets, strict);
+	}
+
+	private Routine.Step loop(Place rest, int depth) {
+		List<String> targets = targets();
+		this.cursor.expect("IN");
+		int length = lengthBefore("LOOP");
+		boolean enclosed = this.cursor.length(0) == length && length > 2 && this.cursor.skip('(');
+		Cursor.require(this.cursor.isAtQuery(0));
+		Place query = take(enclosed ? length - 2 : length);
+		Cursor.require(!enclosed || this.cursor.skip(')'));
+		this.cursor.expect("LOOP");
+		this.openLoops++;
+		List<Routine.Step> steps = steps(depth);
+		this.openLoops--;
+		this.cursor.expect("END", "LOOP");
+		return new Routine.Loop(rest, targets, query.text(), steps);
+	}
+
+	/**
+	 * Return the number of tokens before a word outside of parentheses, or before the end
+	 * of the statement.
+	 */
+	private int lengthBefore(String word) {
+		int length = 0;
+		while (length < this.cursor.remaining() && !this.cursor.is(length, word) && !this.cursor.is(length, ';')) {
+			length += this.cursor.length(length);
+		}
+		return length;
+	}
+
 	private Place upToSemicolon() {
-		int outer = this.cursor.limit(this.cursor.lengthBefore(';'));
+		return take(this.cursor.lengthBefore(';'));
+	}
+
+	private Place take(int length) {
+		int outer = this.cursor.limit(length);
 		Place text = this.cursor.rest();
 		this.cursor.restore(outer);
 		return text;
@@ -183,11 +305,7 @@ final class RoutineParser {
 		List<Routine.Branch> branches = new ArrayList<>();
 		while (this.cursor.skipAny(Set.of("IF", "ELSIF", "ELSEIF"))) {
 			Place from = rest();
-			int length = 0;
-			while (length < this.cursor.remaining() && !this.cursor.is(length, "THEN")) {
-				length += this.cursor.length(length);
-			}
-			Expression condition = this.expressions.ofLength(length);
+			Expression condition = this.expressions.ofLength(lengthBefore("THEN"));
 			this.cursor.expect("THEN");
 			branches.add(new Routine.Branch(from, condition, steps(depth)));
 		}
@@ -197,11 +315,9 @@ final class RoutineParser {
 	}
 
 	private Routine.Step assignment(Place rest) {
-		Cursor.require(this.cursor.is(0, "NEW") && this.cursor.is(1, '.')
-				&& this.cursor.is(this.cursor.is(3, ':') ? 4 : 3, '='));
+		Cursor.require(this.cursor.is(0, "NEW") && this.cursor.is(1, '.') && isAssignment(3));
 		String column = this.cursor.identifier().text();
-		this.cursor.skip(':');
-		this.cursor.expect('=');
+		skipAssignment();
 		return new Routine.Assignment(rest, column, this.expressions.ofLength(this.cursor.lengthBefore(';')));
 	}
 

@@ -103,7 +103,7 @@ public final class StatementParser {
 		}
 	}
 
-	private Statement whole() throws SQLException {
+	Statement whole() throws SQLException {
 		try {
 			Statement statement = statement();
 			Cursor.require(statement instanceof Statement.Command || this.cursor.isAtEnd());

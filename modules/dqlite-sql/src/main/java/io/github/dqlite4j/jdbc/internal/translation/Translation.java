@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
+import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -116,7 +117,7 @@ public final class Translation {
 			SqlType type = (column != null) ? column.type() : SqlType.UNKNOWN;
 			boolean time = type.kind().isTemporal();
 			boolean typed = time || List.of(Kind.DECIMAL, Kind.BOOLEAN, Kind.UUID, Kind.ARRAY).contains(type.kind());
-			return new ResultColumn(typed ? type : null, time, false, false, false, null);
+			return new ResultColumn(typed ? type : null, time, false, false, false, null, ResultType.UNKNOWN);
 		}).toList();
 		return new Translation(query, List.of(), null, results, true);
 	}
@@ -154,6 +155,14 @@ public final class Translation {
 	 */
 	public @Nullable SqlType resultType(int column) {
 		return (column < this.results.size()) ? this.results.get(column).type() : null;
+	}
+
+	/**
+	 * Return what the values of a result column are.
+	 * @param column the index, from 0
+	 */
+	public ResultType values(int column) {
+		return (column < this.results.size()) ? this.results.get(column).values() : ResultType.UNKNOWN;
 	}
 
 	/**

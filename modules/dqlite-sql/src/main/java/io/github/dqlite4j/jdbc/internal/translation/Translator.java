@@ -4,7 +4,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.ColumnNames;
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
@@ -157,6 +161,17 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 			throws SQLException {
 		DdlTranslator definitions = definitions();
 		return new Translation(written.withSql(definitions.table(part, others, true)), List.of(), definitions.doubt());
+	}
+
+	/**
+	 * Return the names in a statement that mean a column, such as {@code n} and
+	 * {@code t.id}, in lower case.
+	 */
+	public Set<String> columnNames(SqlStatement statement) throws SQLException {
+		Analysis analysis = StatementEnvironment.newContext(this.catalog, this.target, Arguments.none()).analysis();
+		Parsed<Statement> parsed = DialectRewriter.statement(statement.sql(), this.catalog);
+		analysis.add(parsed.tree(), Namespace.empty());
+		return ColumnNames.of(analysis, parsed.sql());
 	}
 
 	private DdlTranslator definitions() {

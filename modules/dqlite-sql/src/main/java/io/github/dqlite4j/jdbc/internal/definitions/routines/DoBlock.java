@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.definitions.routines;
 
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,14 +24,15 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Routine;
 import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a DO block that only guards its statements. As in PostgreSQL, a statement is not
- * looked at until it is reached.
+ * Runs a DO block. As in PostgreSQL, a statement is not looked at until it is reached.
  * <p>
  * {@code IF NOT EXISTS (…) THEN INSERT …; END IF} becomes
  * {@code SELECT CASE WHEN (NOT EXISTS (…)) THEN 1 ELSE 0 END}, and then the INSERT if
@@ -49,10 +51,22 @@ public final class DoBlock {
 
 	private @Nullable SQLException caught;
 
-	private boolean returned;
+	private final Variables variables;
 
-	private DoBlock(SchemaSession session) {
+	private final Evaluator evaluator;
+
+	/**
+	 * Whether the block may ask how many rows a write has changed.
+	 */
+	private final boolean usesFound;
+
+	private Flow flow = Flow.NEXT;
+
+	private DoBlock(SchemaSession session, boolean usesFound) {
 		this.session = session;
+		this.variables = new Variables(session);
+		this.evaluator = new Evaluator(session, this.variables);
+		this.usesFound = usesFound;
 	}
 
 	public static SchemaChange plan(Definition.Do block) throws SQLException {
@@ -60,22 +74,61 @@ public final class DoBlock {
 		if (!routine.understood()) {
 			throw refused(routine.end());
 		}
-		return (session) -> new DoBlock(session).run(routine.steps());
+		boolean usesFound = SqlTokens.all(block.body())
+			.stream()
+			.anyMatch((token) -> token.name().equalsIgnoreCase("found"));
+		return (session) -> new DoBlock(session, usesFound).run(routine.steps());
+	}
+
+	/**
+	 * Return the names of the objects in the writes and definitions of a block, whether
+	 * or not it reaches them. There are none for another statement.
+	 */
+	public static List<String> objectsOf(String sql) throws SQLException {
+		List<String> names = new ArrayList<>();
+		SqlStatement outer = SqlParser.parse(sql).get(0);
+		if (outer.words().indexOf("DO") == 0
+				&& StatementParser.read(outer.sql()).tree() instanceof Definition.Do block) {
+			for (Routine.Step step : Routine.walk(Routine.parse(block.body()).steps())) {
+				if (step instanceof Routine.Sql inner) {
+					SchemaNames.parse(inner.text())
+						.forEach((statement) -> SchemaNames.in(statement).forEach((use) -> names.add(use.name())));
+				}
+			}
+		}
+		return names;
 	}
 
 	private static SQLException refused(Place code) {
 		return Refusals.unsupported("A DO block with the code " + Place.shown(code.text()),
-				"a block can have IF, EXCEPTION and RAISE around its statements, but no variables, loops or calculated SQL: write the statements one by one");
+				"a block can have variables, SELECT INTO, IF, loops over a query, EXCEPTION and RAISE, but no other loops, "
+						+ "RETURNING or calculated SQL: write the statements one by one");
 	}
 
 	private void run(List<Routine.Step> steps) throws SQLException {
-		for (int i = 0; i < steps.size() && !this.returned; i++) {
+		for (int i = 0; i < steps.size() && this.flow == Flow.NEXT; i++) {
 			Routine.Step step = steps.get(i);
 			if (step instanceof Routine.Sql sql) {
 				execute(sql);
 			}
 			else if (step instanceof Routine.Perform perform) {
-				this.session.query("SELECT " + perform.selection().text());
+				String query = this.variables.substitute("SELECT " + perform.selection().text());
+				this.variables.setFound(!this.session.query(query).isEmpty());
+			}
+			else if (step instanceof Routine.Scope scope) {
+				enter(scope);
+			}
+			else if (step instanceof Routine.SetVariable assignment) {
+				this.evaluator.assign(assignment.variable(), assignment.value().text());
+			}
+			else if (step instanceof Routine.SelectInto select) {
+				select(select);
+			}
+			else if (step instanceof Routine.Loop loop) {
+				loop(loop);
+			}
+			else if (step instanceof Routine.Jump jump) {
+				jump(jump);
 			}
 			else if (step instanceof Routine.Choice choice) {
 				run(choose(choice));
@@ -87,7 +140,7 @@ public final class DoBlock {
 				raise(raise);
 			}
 			else if (step instanceof Routine.Return end && end.value().isEmpty()) {
-				this.returned = true;
+				this.flow = Flow.RETURN;
 			}
 			else {
 				throw refused(step.rest());
@@ -95,14 +148,70 @@ public final class DoBlock {
 		}
 	}
 
+	private void enter(Routine.Scope scope) throws SQLException {
+		this.variables.enter();
+		try {
+			for (Routine.Declaration declaration : scope.declarations()) {
+				this.evaluator.declare(declaration);
+			}
+			run(scope.steps());
+		}
+		finally {
+			this.variables.leave();
+		}
+	}
+
+	private void select(Routine.SelectInto select) throws SQLException {
+		Evaluator.Rows rows = this.evaluator.select(select.query(), select.strict() ? 2 : 1);
+		this.variables.setFound(rows.size() > 0);
+		if (select.strict() && rows.size() != 1) {
+			boolean none = rows.size() == 0;
+			throw catchable(
+					"The query " + Place.shown(select.query()) + " returned " + (none ? "no rows" : "more than one row")
+							+ ", but INTO STRICT needs exactly one",
+					ErrorConditions.state(none ? "no_data_found" : "too_many_rows"));
+		}
+		this.evaluator.assign(select.targets(), rows, 0);
+	}
+
+	private void loop(Routine.Loop loop) throws SQLException {
+		Evaluator.Rows rows = this.evaluator.select(loop.query(), Integer.MAX_VALUE);
+		if (rows.size() == 0) {
+			this.evaluator.assign(loop.targets(), rows, 0);
+		}
+		for (int i = 0; i < rows.size() && this.flow == Flow.NEXT; i++) {
+			this.evaluator.assign(loop.targets(), rows, i);
+			run(loop.steps());
+			this.flow = (this.flow == Flow.CONTINUE) ? Flow.NEXT : this.flow;
+		}
+		this.flow = (this.flow == Flow.EXIT) ? Flow.NEXT : this.flow;
+		this.variables.setFound(rows.size() > 0);
+	}
+
+	private void jump(Routine.Jump jump) throws SQLException {
+		Place condition = jump.condition();
+		if (condition == null || this.evaluator.holds(condition.text())) {
+			this.flow = jump.exits() ? Flow.EXIT : Flow.CONTINUE;
+		}
+	}
+
 	private void execute(Routine.Sql sql) throws SQLException {
-		for (SqlStatement statement : SchemaNames.parse(sql.text())) {
+		for (SqlStatement statement : SchemaNames
+			.parse(sql.quoted() ? sql.text() : this.variables.substitute(sql.text()))) {
 			if (statement.kind().returnsRows() || !statement.fitsInTransaction() || statement.parameterCount() > 0
 					|| statement.words().indexOf("CALL") == 0) {
 				throw refused(sql.rest());
 			}
+			boolean setsFound = this.usesFound && !sql.quoted()
+					&& (statement.kind().countsRows() || statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH));
+			if (setsFound) {
+				this.session.beforeCounting(statement);
+			}
 			try {
-				this.session.executeForApplication(statement);
+				long count = this.session.executeForApplication(statement);
+				if (setsFound) {
+					this.variables.setFound(count > 0);
+				}
 			}
 			catch (SQLException ex) {
 				String state = ErrorConditions.of(ex, statement);
@@ -134,8 +243,9 @@ public final class DoBlock {
 			String condition = branch.condition().place().text();
 			Set<String> unknown = new TreeSet<>();
 			Set<String> answers = new HashSet<>();
-			for (String query : CatalogViews.readings("SELECT CASE WHEN (" + condition + ") THEN 1 ELSE 0 END",
-					this.session, unknown)) {
+			for (String query : CatalogViews.readings(
+					this.variables.substitute("SELECT CASE WHEN (" + condition + ") THEN 1 ELSE 0 END"), this.session,
+					unknown)) {
 				answers.add(ask(query, condition));
 			}
 			if (answers.size() > 1) {
@@ -187,12 +297,21 @@ public final class DoBlock {
 		}
 		catch (SQLException ex) {
 			SQLException outer = this.caught;
+			List<Routine.Step> handler = handler(block, ex);
 			this.caught = ex;
+			this.variables.enter();
 			try {
-				run(handler(block, ex));
+				this.variables.add("sqlstate", new Variable.Implicit(new TypedValue("text", this.states.get(ex))));
+				this.variables.add("sqlerrm", new Variable.Implicit(new TypedValue("text", ex.getMessage())));
+				run(handler);
 			}
 			finally {
+				this.variables.leave();
 				this.caught = outer;
+			}
+			if (ex != outer) {
+				// a loop may catch an error for each row
+				this.states.remove(ex);
 			}
 		}
 	}
@@ -215,13 +334,10 @@ public final class DoBlock {
 		}
 		StringBuilder message = new StringBuilder(raise.texts().get(0));
 		for (int i = 0; i < raise.values().size(); i++) {
-			message.append(text(raise.values().get(i).place().text())).append(raise.texts().get(i + 1));
+			message.append(this.evaluator.shown(raise.values().get(i).place().text())).append(raise.texts().get(i + 1));
 		}
 		if (raise.fails()) {
-			String state = ErrorConditions.state(raise.condition());
-			SQLException failure = SqlErrors.raised(message.toString(), state);
-			this.states.put(failure, state);
-			throw failure;
+			throw catchable(message.toString(), ErrorConditions.state(raise.condition()));
 		}
 		switch (raise.level()) {
 			case "WARNING" -> logger.warn("{}", message);
@@ -230,11 +346,19 @@ public final class DoBlock {
 		}
 	}
 
-	private @Nullable String text(String value) throws SQLException {
-		if (this.caught != null && value.matches("(?i)SQLERRM|SQLSTATE")) {
-			return value.equalsIgnoreCase("SQLERRM") ? this.caught.getMessage() : this.states.get(this.caught);
-		}
-		return ask("SELECT coalesce((" + value + ")::text, '<NULL>')", value);
+	private SQLException catchable(String message, String state) {
+		SQLException failure = SqlErrors.raised(message, state);
+		this.states.put(failure, state);
+		return failure;
+	}
+
+	/**
+	 * What follows the last statement.
+	 */
+	private enum Flow {
+
+		NEXT, CONTINUE, EXIT, RETURN
+
 	}
 
 }

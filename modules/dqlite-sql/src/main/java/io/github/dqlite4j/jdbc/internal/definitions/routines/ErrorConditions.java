@@ -12,6 +12,9 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
+import io.github.dqlite4j.jdbc.internal.definitions.types.Extensions;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -23,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class ErrorConditions {
 
 	private static final Map<String, String> STATES = pairs("""
-			raise_exception=P0001, no_data_found=P0002, duplicate_object=42710, duplicate_table=42P07,
+			raise_exception=P0001, no_data_found=P0002, too_many_rows=P0003,
+			duplicate_object=42710, duplicate_table=42P07,
 			duplicate_column=42701, duplicate_schema=42P06, duplicate_function=42723, duplicate_database=42P04,
 			undefined_object=42704, undefined_table=42P01, undefined_column=42703, undefined_function=42883,
 			undefined_file=58P01, invalid_schema_name=3F000, invalid_table_definition=42P16, wrong_object_type=42809,
@@ -71,7 +75,12 @@ final class ErrorConditions {
 	 * Return the SQLState with which PostgreSQL would fail too. There is none for what
 	 * only fails here, so that no handler hides it.
 	 */
-	static @Nullable String of(SQLException failure, SqlStatement statement) {
+	static @Nullable String of(SQLException failure, SqlStatement statement) throws SQLException {
+		if (statement.words().contains("EXTENSION")
+				&& StatementParser.read(statement.sql()).tree() instanceof Definition.CreateExtension extension
+				&& Extensions.isOfThirdParty(extension.name())) {
+			return state("feature_not_supported");
+		}
 		String message = String.valueOf(failure.getMessage());
 		String state = String.valueOf(failure.getSQLState());
 		for (Map.Entry<String, String> known : MESSAGES.entrySet()) {

@@ -191,6 +191,19 @@ public final class EnumTypes {
 		}
 	}
 
+	/**
+	 * Return the name of an enum that has just these labels, if there is one.
+	 */
+	public @Nullable String withLabels(List<String> labels) throws SQLException {
+		for (String definition : this.types.all()) {
+			if (StatementParser.read(definition).tree() instanceof Definition.CreateType type
+					&& labels.equals(type.labels())) {
+				return type.head().name().text();
+			}
+		}
+		return null;
+	}
+
 	public void drop(Definition.Drop drop) throws SQLException {
 		for (String name : drop.texts()) {
 			if (!drop.conditional()) {

@@ -31,6 +31,15 @@ public final class Extensions {
 			"pg_trgm", "btree_gin", "btree_gist", "unaccent", "fuzzystrmatch", "tablefunc", "pg_stat_statements",
 			"pg_uuidv7", "adminpack", "intarray", "pgstattuple", "pg_buffercache", "pg_prewarm");
 
+	/**
+	 * The other extensions that come with PostgreSQL, so that a script can count on them.
+	 */
+	private static final Set<String> BUNDLED = Set.of("amcheck", "autoinc", "bloom", "cube", "dblink", "dict_int",
+			"dict_xsyn", "earthdistance", "file_fdw", "hstore", "insert_username", "intagg", "isn", "lo", "ltree",
+			"old_snapshot", "pageinspect", "pg_freespacemap", "pg_logicalinspect", "pg_surgery", "pg_visibility",
+			"pg_walinspect", "pgrowlocks", "postgres_fdw", "refint", "seg", "sslinfo", "tcn", "tsm_system_rows",
+			"tsm_system_time", "xml2");
+
 	private static final String KIND = "extension";
 
 	private static final String CREATE = "CREATE EXTENSION ";
@@ -45,6 +54,15 @@ public final class Extensions {
 					"there are no extensions: remove the statement, and store the values of its types as TEXT or JSON");
 		}
 		return (session) -> new StoredDefinitions(session, KIND).put(name, CREATE + Quoting.name(name));
+	}
+
+	/**
+	 * Return whether an extension is missing both here and in a PostgreSQL to which
+	 * nobody has added it.
+	 */
+	public static boolean isOfThirdParty(String written) {
+		String name = written.toLowerCase(Locale.ROOT);
+		return !AVAILABLE.contains(name) && !BUNDLED.contains(name);
 	}
 
 	public static void drop(Definition.Drop drop, SchemaSession session) throws SQLException {

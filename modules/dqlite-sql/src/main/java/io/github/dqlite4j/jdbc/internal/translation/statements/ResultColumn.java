@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation.statements;
 
+import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param interval whether it is an interval
  * @param json whether it is JSON in a strict statement
  * @param label what PostgreSQL calls it, if that is not the engine's name
+ * @param values what its values are, however they are read
  */
 public record ResultColumn(@Nullable SqlType type, boolean time, boolean local, boolean interval, boolean json,
-		@Nullable String label) {
+		@Nullable String label, ResultType values) {
 
 }

@@ -8,6 +8,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
+import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -23,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
@@ -178,10 +180,20 @@ public final class StatementTranslator {
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
 			boolean local = value.is(Kind.INSTANT) && row.at(types.size()).has(Facts.Trait.SERIES);
+			String label = relation.columns().get(types.size()).label();
 			types.add(new ResultColumn(type, value.kind().isTemporal(), local, value.interval() != null,
-					exact && value.is(Kind.JSON), strict ? relation.columns().get(types.size()).label() : null));
+					exact && value.is(Kind.JSON), strict ? label : null, resultType(value, label)));
 		}
 		return types;
+	}
+
+	private static ResultType resultType(Value value, @Nullable String label) throws SQLException {
+		SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType()
+				: (value.interval() != null) ? SqlType.of(Kind.INTERVAL) : value.type();
+		Table.Column column = value.column();
+		EnumOrder order = EnumOrder.forSorting(value);
+		return new ResultType(type, (column != null) ? column.declaredType() : "",
+				(order != null) ? order.labels() : List.of(), label);
 	}
 
 	private List<ResultColumn> insert(Statement.Insert insert) throws SQLException {
