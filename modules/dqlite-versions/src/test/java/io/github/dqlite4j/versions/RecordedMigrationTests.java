@@ -101,6 +101,13 @@ class RecordedMigrationTests {
 					ALTER TABLE orders ADD g INT GENERATED ALWAYS AS (qty * 2) STORED; UPDATE orders SET state = 'BIG' WHERE g > 3 ! UPDATE orders SET qty = 5 ! orders
 					UPDATE orders SET id = id + 100 WHERE state = 'NEW' ! DELETE FROM orders WHERE id = 1 ! orders
 					DO $$ BEGIN IF EXISTS (SELECT 1 FROM admins) THEN CENTS; END IF; END $$ ! DEMOTE ! person
+					DO $$ BEGIN IF NOT EXISTS (SELECT 1 FROM admins) THEN CENTS; END IF; END $$ ! DEMOTE ! person
+					DO $$ DECLARE c int; BEGIN SELECT count(*) INTO c FROM person; UPDATE orders SET qty = c; END $$ ! HIRE ! person
+					DO $$ DECLARE c int := (SELECT count(*) FROM person); BEGIN UPDATE orders SET qty = c; END $$ ! HIRE ! person
+					DO $$ DECLARE r record; BEGIN FOR r IN SELECT id, qty FROM orders LOOP UPDATE orders SET qty = r.qty + 1 WHERE id = r.id; END LOOP; END $$ ! SELL ! orders
+					DO $$ DECLARE r record; BEGIN FOR r IN SELECT id FROM orders WHERE qty = 9 LOOP UPDATE person SET fax = 'x' WHERE id = r.id; END LOOP; END $$ ! UPDATE orders SET qty = 9 ! orders
+					DO $$ BEGIN DELETE FROM person WHERE id = 3; IF NOT FOUND THEN CENTS; END IF; END $$ ! DELETE FROM person WHERE id = 3 ! person
+					DO $$ BEGIN UPDATE person SET fax = fax WHERE id > 3; IF NOT FOUND THEN CENTS; END IF; END $$ ! HIRE ! person
 					CREATE TABLE bin (id INT); WITH d AS (DELETE FROM orders WHERE qty = 1 RETURNING id) INSERT INTO bin SELECT id FROM d ! SELL ! orders
 					INSERT INTO person (id, role) VALUES (2, 'admin') ON CONFLICT (id) DO UPDATE SET role = excluded.role ! DEMOTE ! person
 					UPDATE person p SET fax = o.state FROM (SELECT id, state FROM orders) o WHERE p.id = o.id ! SELL ! orders
@@ -182,6 +189,8 @@ class RecordedMigrationTests {
 					UPDATE orders SET state = 'X' WHERE id = 1; DELETE FROM orders WHERE state = 'X' AND qty > 5 ! UPDATE orders SET qty = 4
 					ALTER TABLE person DROP fax; UPDATE orders SET qty = (SELECT max(id) FROM person WHERE id < 3 OR role = 'x') + (SELECT count(DISTINCT role) FROM person) ! HIRE
 					DO $$ BEGIN IF EXISTS (SELECT 1 FROM person) THEN CENTS; END IF; END $$ ! HIRE
+					DO $$ DECLARE c int; BEGIN SELECT count(*) INTO c FROM person; IF c > 9 THEN DELETE FROM orders WHERE person IN (SELECT id FROM admins); END IF; END $$ ! HIRE
+					DO $$ DECLARE r record; BEGIN FOR r IN SELECT id FROM person LOOP UPDATE orders SET qty = r.id + 5 WHERE person = r.id; END LOOP; END $$ ! HIRE
 					""")
 	void scriptThatWouldGiveTheSameRowsIsMergedBothWays(String script, String write) throws SQLException {
 		migrate(this.branch, script);

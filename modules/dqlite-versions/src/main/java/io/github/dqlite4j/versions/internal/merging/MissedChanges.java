@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.routines.DoBlock;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
@@ -184,6 +185,10 @@ record MissedChanges(Database database, MigrationRule.Request request, Migration
 		}
 		Set<String> tables = MigrationRecord.writtenBy(MigrationRecord.steps(scripts));
 		MigrationRecord.steps(scripts).forEach((step) -> tables.add(step.table()));
+		for (String statement : statements) {
+			// with the changes, a block may reach statements that its record lacks
+			tables.addAll(DoBlock.objectsOf(statement));
+		}
 		tables.removeIf(ignored::contains);
 		Set<String> repeated = new TableDigests(tables, ignored).repeatedBy(rehearsal, statements, before, after,
 				this.writing.head());
