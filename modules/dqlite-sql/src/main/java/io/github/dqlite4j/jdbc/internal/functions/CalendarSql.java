@@ -2,12 +2,7 @@ package io.github.dqlite4j.jdbc.internal.functions;
 
 import java.time.DayOfWeek;
 import java.time.Month;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +15,10 @@ public final class CalendarSql {
 
 	private static final String MIDNIGHT = " 00:00:00.000000000";
 
-	private static final Pattern FORMAT = Pattern.compile("(?<fill>FM|fm)?(?:(?<time>(?i:HH24|MI|SS(?!S)|MS|US))"
-			+ "|(?<date>(?i:YYYY|YY|MM|DD(?!D)|Q)|IYYY|iyyy|IW|iw)|(?<name>MON(?:TH)?|[Mm]on(?:th)?|DA?Y|[Dd]a?y))"
-			+ "|\"[^\"\\\\]*+\"|[^\\p{Alpha}\"\\\\]");
-
 	private CalendarSql() {
 	}
 
-	private static String part(String time, int start, int length) {
+	static String part(String time, int start, int length) {
 		return "substr(" + time + ", " + start + ", " + length + ")";
 	}
 
@@ -159,52 +150,8 @@ public final class CalendarSql {
 		};
 	}
 
-	private static String number(String text) {
+	static String number(String text) {
 		return "CAST(" + text + " AS INTEGER)";
-	}
-
-	/**
-	 * Format a time as {@code to_char} does, or return {@code null} if the format has an
-	 * unknown field.
-	 * @param hasDate whether it is more than a time of day
-	 */
-	public static @Nullable String formatted(String time, String format, boolean hasDate) {
-		List<String> parts = new ArrayList<>(List.of(part(time, 1, 0)));
-		Matcher matcher = FORMAT.matcher(format);
-		for (int at = 0; at < format.length(); at = matcher.end()) {
-			if (!matcher.region(at, format.length()).lookingAt()) {
-				return null;
-			}
-			String name = matcher.group("name");
-			String date = matcher.group("date");
-			if (!hasDate && (name != null || date != null)) {
-				return null;
-			}
-			String number = (date != null) ? date : matcher.group("time");
-			boolean padded = matcher.group("fill") == null;
-			parts.add((name != null) ? name(time, name, padded)
-					: (number != null) ? digits(time, number.toUpperCase(Locale.ROOT), padded)
-							: Quoting.literal(matcher.group().replace("\"", "")));
-		}
-		return "(" + String.join(" || ", parts) + ")";
-	}
-
-	private static String digits(String time, String pattern, boolean padded) {
-		String digits = switch (pattern) {
-			case "YYYY" -> part(time, 1, 4);
-			case "YY" -> part(time, 3, 2);
-			case "IYYY" -> "printf('%04d', " + field(time, "isoyear") + ")";
-			case "IW" -> "printf('%02d', " + field(time, "week") + ")";
-			case "Q" -> Objects.requireNonNull(field(time, "quarter"));
-			case "MM" -> part(time, 6, 2);
-			case "DD" -> part(time, 9, 2);
-			case "HH24" -> part(time, 12, 2);
-			case "MI" -> part(time, 15, 2);
-			case "SS" -> part(time, 18, 2);
-			case "MS" -> part(time, 21, 3);
-			default -> part(time, 21, 6);
-		};
-		return (padded || pattern.equals("MS") || pattern.equals("US")) ? digits : number(digits);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.functions.CalendarPattern;
 import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
@@ -235,14 +236,22 @@ public final class TimeCalls {
 	public Value format() throws SQLException {
 		String format = literal(1, "format");
 		Value time = this.arguments.get(0);
-		String sql = time.kind().isTemporal()
-				? CalendarSql.formatted(CalendarTimes.wall(this.context, time), format, !time.is(Kind.TIME)) : null;
+		String sql = time.kind().isTemporal() ? pattern(time).format(format) : null;
 		if (sql == null) {
 			throw Unsupported.of("to_char of this value with the format " + Quoting.literal(format),
-					"Use YYYY, YY, IYYY, Q, MM, Month, Mon, IW, DD, Day, Dy, HH24, MI, SS, MS and US with a timestamp, "
-							+ "or format the value in the application");
+					"Use a timestamp and the fields that docs/functions.md lists, such as YYYY, MM, Mon, DD, HH24, MI, SS "
+							+ "and OF. Put other letters in double quotes, or format the value in the application");
 		}
 		return result(sql);
+	}
+
+	/**
+	 * A date begins at local midnight, and a time without a zone has the offset 0.
+	 */
+	private CalendarPattern pattern(Value time) {
+		String wall = CalendarTimes.wall(this.context, time);
+		return new CalendarPattern(wall, time.is(Kind.TIME) ? null
+				: () -> time.is(Kind.TIMESTAMP) ? wall : CalendarTimes.utc(this.context, time));
 	}
 
 	/**
