@@ -118,7 +118,7 @@ abstract class TextTemporalDialect extends SqliteCapabilities {
 	@Override
 	public String timestampaddPattern(TemporalUnit unit, TemporalType temporalType,
 			@Nullable IntervalType intervalType) {
-		return TemporalArithmetic.add(unit, temporalType);
+		return TemporalArithmetic.add(unit, temporalType, false);
 	}
 
 	@Override

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests for collections in array columns, in a time zone other than UTC.
@@ -94,6 +95,26 @@ class ArrayTests {
 		Shop shop = factory.fromSession((session) -> session.find(Shop.class, 1L));
 		assertThat(shop.opens).containsExactly(DayOfWeek.FRIDAY, DayOfWeek.MONDAY);
 		assertThat(database.query("select closes from Shop")).containsExactly("{MONDAY}");
+	}
+
+	@Test
+	void operationsOfHqlAreRefusedWithARemedy(TestDatabase database) {
+		SessionFactory factory = database.create(Post.class);
+		factory.inTransaction((session) -> session.persist(new Post()));
+		factory.inSession((session) -> {
+			for (String condition : List.of("'x' in words", "words contains 'x'", "words includes words",
+					"words intersects words", "words[1] = 'x'", "words[1:1] = words", "words = ['x']")) {
+				assertThatException()
+					.isThrownBy(() -> session.createSelectionQuery("from Post where " + condition, Post.class))
+					.withMessageContainingAll("operations on arrays", ":tag = any (tags)", "jsonb_exists(tags, :tag)");
+			}
+			assertThat(session
+				.createNativeQuery("select id from Post where :tag = any (tags) and jsonb_exists(words, :word)",
+						Long.class)
+				.setParameter("tag", "a,b")
+				.setParameter("word", "x")
+				.list()).containsExactly(1L);
+		});
 	}
 
 	private static void assertRoundTrip(SessionFactory factory) {

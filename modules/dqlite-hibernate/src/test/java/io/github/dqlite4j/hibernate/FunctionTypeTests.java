@@ -176,6 +176,16 @@ class FunctionTypeTests {
 	}
 
 	@Test
+	void functionsOfHqlLeaveTheClassesOfOtherResultsAlone(TestDatabase database) {
+		create(database, false).inSession((session) -> {
+			for (String other : List.of("year(created)", "trunc(seen, day)", "format(due as 'd?')", "created + 1 month",
+					"every(active)", "any(active)", "listagg(distinct name, ',')", "rand()")) {
+				assertThat((Object[]) select(session, "date(created), " + other)).as(other).startsWith("2026-03-04");
+			}
+		});
+	}
+
+	@Test
 	void aTypeThatTheQueryNamesCounts(TestDatabase database) {
 		create(database, true).inSession((session) -> {
 			assertThat(select(session, "function('strpos' as Long, name, 'd')")).isEqualTo(3L);

@@ -14,6 +14,11 @@ public final class CastPatterns {
 			+ "when lower(trim(?1)) in ('false','fals','fal','fa','f','no','n','off','of','0') then 0 "
 			+ "else nullif(cast(?1 as boolean),0) end";
 
+	// without an offset, the driver only applies the zone to a text that is not
+	// calculated
+	private static final String MISTAKEN_FOR_UTC = "length(?1)>=10 and ltrim(substr(?1,11),' T0123456789:.')='' "
+			+ "and cast(?1 as timestamp with time zone)=" + TemporalSql.utc("?1");
+
 	private CastPatterns() {
 	}
 
@@ -62,7 +67,7 @@ public final class CastPatterns {
 			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> TemporalSql.toLocal("?1");
 			case DATE -> TemporalSql.timestamp(TemporalSql.date("?1") + "||'" + TemporalSql.MIDNIGHT + "'");
 			case TIME -> TemporalSql.timestamp("date('now','localtime')||' '||?1");
-			default -> TemporalSql.timestamp("rtrim(" + TemporalSql.timestamp("?1") + ",'Z')");
+			default -> TemporalSql.withoutZ(TemporalSql.timestamp("?1"));
 		};
 	}
 
@@ -70,6 +75,8 @@ public final class CastPatterns {
 		return switch (from) {
 			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "?1";
 			case TIMESTAMP, DATE, TIME -> TemporalSql.toInstant(toTimestamp(from));
+			case STRING -> "case when " + MISTAKEN_FOR_UTC + " then " + TemporalSql.toInstant("?1") + " else "
+					+ toInstant(CastType.OTHER) + " end";
 			default -> TemporalSql.withZ("cast(?1 as timestamp with time zone)");
 		};
 	}

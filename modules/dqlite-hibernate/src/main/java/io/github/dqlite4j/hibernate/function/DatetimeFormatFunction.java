@@ -4,7 +4,6 @@ import java.util.List;
 
 import org.hibernate.dialect.function.FormatFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
-import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
@@ -21,7 +20,7 @@ final class DatetimeFormatFunction extends FormatFunction {
 	DatetimeFormatFunction(TypeConfiguration typeConfiguration) {
 		// Hibernate removes quoted parts from the
 		// pattern, and offsets with their own column
-		super("strftime", false, false, typeConfiguration);
+		super("to_char", false, false, typeConfiguration);
 	}
 
 	@Override
@@ -29,11 +28,12 @@ final class DatetimeFormatFunction extends FormatFunction {
 			ReturnableType<?> returnType, SqlAstTranslator<?> walker) {
 		Expression datetime = (Expression) sqlAstArguments.get(0);
 		String pattern = pattern(sqlAstArguments.get(1));
-		String timestamp = TemporalKind.isTime(datetime) ? TemporalSql.onSomeDay("?1") : "?1";
-		DatetimePattern converter = TemporalKind.needsZone(datetime)
-				? new DatetimePattern(TemporalSql.toLocal("?1"), TemporalSql.offset("?1"))
-				: new DatetimePattern(timestamp, "0");
-		new PatternRenderer(converter.toSql(pattern)).render(sqlAppender, List.of(datetime), walker);
+		if (TemporalKind.isTime(datetime) && pattern.matches("(?s).*[GyYMwWDdEe].*")) {
+			throw new IllegalArgumentException("The format '" + pattern
+					+ "' has a field of a date, which a time of day lacks. Write m for minutes and H for hours");
+		}
+		DriverCalls.render(DatetimePattern.toSql(TemporalKind.typed(datetime, "?1"), pattern), sqlAppender,
+				List.of(datetime), walker);
 	}
 
 	private static String pattern(SqlAstNode argument) {

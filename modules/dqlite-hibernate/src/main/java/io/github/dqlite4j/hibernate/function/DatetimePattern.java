@@ -4,119 +4,148 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.hibernate.query.common.TemporalUnit;
 
 /**
- * Converts the pattern of HQL's {@code format(… as '…')}, which uses the letters of
- * {@link java.time.format.DateTimeFormatter}, to SQL for {@linkplain TemporalSql ISO
- * text}. Names of days and months are English.
+ * Converts the pattern of HQL's {@code format(… as '…')} to calls of {@code to_char}. It
+ * has letters of {@link java.time.format.DateTimeFormatter}. Hibernate has checked it,
+ * and removed its quoted parts.
+ * <p>
+ * {@code 'd.MM.yyyy'} becomes {@code to_char(…,'FMDD.MM.YYYY')}. What {@code to_char} has
+ * no field for stands between two such calls.
  */
 final class DatetimePattern {
 
-	private static final List<String> MONTHS = List.of("January", "February", "March", "April", "May", "June", "July",
-			"August", "September", "October", "November", "December");
-
-	private static final List<String> DAYS = List.of("Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday",
-			"Saturday");
-
 	private static final int ABBREVIATION = 3;
 
-	private static final int FULL_NAME = 4;
+	private static final int MICROSECONDS = 6;
 
-	private final String timestamp;
+	/** Keeps {@code DD} and {@code DDD} from being read as {@code DDD} and {@code DD}. */
+	private static final String NOTHING = "\"\"";
 
-	private final String offset;
+	private final String value;
 
-	/**
-	 * Create a converter for a temporal value.
-	 * @param timestamp the SQL for the value as a timestamp
-	 * @param offset the SQL for its offset in seconds
-	 */
-	DatetimePattern(String timestamp, String offset) {
-		this.timestamp = timestamp;
-		this.offset = offset;
+	private final String pattern;
+
+	private final List<String> parts = new ArrayList<>();
+
+	private final StringBuilder fields = new StringBuilder();
+
+	private DatetimePattern(String value, String pattern) {
+		this.value = value;
+		this.pattern = pattern;
 	}
 
 	/**
 	 * Convert a pattern.
-	 * @param pattern the pattern
+	 * @param value the SQL of a date, timestamp or instant
 	 * @return the SQL for the formatted text
 	 * @throws IllegalArgumentException if the pattern contains an unsupported letter
 	 */
-	String toSql(String pattern) {
-		List<String> parts = new ArrayList<>();
+	static String toSql(String value, String pattern) {
+		return new DatetimePattern(value, pattern).convert();
+	}
+
+	private String convert() {
 		int position = 0;
-		while (position < pattern.length()) {
-			char letter = pattern.charAt(position);
+		while (position < this.pattern.length()) {
+			char letter = this.pattern.charAt(position);
 			int end = position + 1;
 			if (Character.isLetter(letter)) {
-				while (end < pattern.length() && pattern.charAt(end) == letter) {
+				while (end < this.pattern.length() && this.pattern.charAt(end) == letter) {
 					end++;
 				}
-				parts.add(field(letter, end - position, pattern));
+				convert(letter, end - position);
+			}
+			else if (letter == '?') {
+				// Hibernate would take it for an argument
+				part("chr(" + (int) letter + ")");
 			}
 			else {
-				parts.add(quoted(String.valueOf(letter)));
+				this.fields.append(letter);
 			}
 			position = end;
 		}
-		return parts.isEmpty() ? "''" : "(" + String.join("||", parts) + ")";
+		endCall();
+		return "(" + String.join("||", this.parts) + ")";
 	}
 
-	private static String quoted(String text) {
-		return Quoting.literal(text);
+	private void convert(char letter, int count) {
+		switch (letter) {
+			case 'G' -> field("AD");
+			case 'y' -> number((count == 2) ? "YY" : "YYYY", (count == 2) ? 2 : 4, count);
+			case 'Y' -> number((count == 2) ? "IY" : "IYYY", (count == 2) ? 2 : 4, count);
+			case 'M' -> field((count == 1) ? "FMMM" : (count == 2) ? "MM" : name("Mon", "Month", count));
+			case 'w' -> number("IW", 2, count);
+			case 'W' -> field("W");
+			case 'D' -> number("DDD", 3, count);
+			case 'd' -> number("DD", 2, count);
+			case 'E' -> field(name("Dy", "Day", count));
+			case 'e' -> field("ID");
+			case 'a' -> field("AM");
+			case 'H' -> number("HH24", 2, count);
+			case 'h' -> number("HH12", 2, count);
+			case 'm' -> number("MI", 2, count);
+			case 's' -> number("SS", 2, count);
+			case 'S' -> fraction(count);
+			case 'Z' -> part(offset(2));
+			case 'x' -> part(offset(count));
+			default -> throw new IllegalArgumentException("The format '" + this.pattern + "' contains the letter "
+					+ letter + ", which dqlite does not support. For a zone, write its offset with x");
+		}
 	}
 
-	private String field(char letter, int count, String pattern) {
-		return switch (letter) {
-			case 'y', 'u' -> (count == 2) ? "substr(" + this.timestamp + ",3,2)" : number("%Y", count);
-			case 'M', 'L' -> (count < ABBREVIATION) ? number("%m", count) : name("%m", MONTHS, 1, count);
-			case 'd' -> number("%d", count);
-			case 'D' -> number("%j", count);
-			case 'H' -> number("%H", count);
-			case 'h' -> padded("((" + value("%H") + "+11)%12+1)", count);
-			case 'm' -> number("%M", count);
-			case 's' -> number("%S", count);
-			case 'S' -> "substr(substr(" + this.timestamp + ",21)||'000000000',1," + count + ")";
-			case 'n' -> TemporalSql.nanos(this.timestamp);
-			case 'a' -> "case when " + value("%H") + "<12 then 'AM' else 'PM' end";
-			case 'E' -> name("%w", DAYS, 0, count);
-			case 'e' -> "(" + value("%w") + "+1)";
-			case 'w' -> padded(TemporalExtraction.pattern(TemporalUnit.WEEK, this.timestamp), count);
-			case 'Q', 'q' -> "((" + value("%m") + "+2)/3)";
-			case 'x' -> offset(count);
-			case 'X' -> "case " + this.offset + " when 0 then 'Z' else " + offset(count) + " end";
-			default -> throw new IllegalArgumentException(
-					"The format '" + pattern + "' contains the letter " + letter + ", which dqlite does not support");
-		};
+	private static String name(String abbreviation, String full, int count) {
+		return (count <= ABBREVIATION) ? abbreviation : "FM" + full;
+	}
+
+	/**
+	 * Add a number with at least as many digits as it has letters.
+	 */
+	private void number(String field, int width, int count) {
+		if (count == 1 || count == width) {
+			field((count == 1) ? "FM" + field : field);
+		}
+		else {
+			part(toChar("cast(" + toChar(this.value, field) + " as integer)", "FM999" + "0".repeat(count)));
+		}
+	}
+
+	private void fraction(int count) {
+		if (count <= MICROSECONDS) {
+			field("FF" + count);
+		}
+		else {
+			part("substr(substr(" + TemporalSql.timestamp(this.value) + ",21,9)||'000000000',1," + count + ")");
+		}
 	}
 
 	private String offset(int count) {
-		return TemporalSql.offsetText(this.offset, (count < ABBREVIATION) ? "" : ":", count > 1);
+		return (count == 1) ? "replace(" + toChar(this.value, "OF") + ",':','')"
+				: toChar(this.value, (count == 2) ? "TZHTZM" : "TZH:TZM");
 	}
 
-	private String value(String format) {
-		return "cast(strftime('" + format + "'," + TemporalSql.wholeSeconds(this.timestamp) + ") as integer)";
+	private void field(String field) {
+		boolean follows = !this.fields.isEmpty() && Character.isLetter(this.fields.charAt(this.fields.length() - 1));
+		this.fields.append(follows ? NOTHING : "").append(field);
 	}
 
-	private String number(String format, int count) {
-		return padded(value(format), count);
+	private void part(String sql) {
+		endCall();
+		this.parts.add(sql);
 	}
 
-	private static String padded(String value, int count) {
-		return (count == 1) ? "cast(" + value + " as text)" : "printf('%0" + count + "d'," + value + ")";
-	}
-
-	private String name(String format, List<String> names, int first, int count) {
-		StringBuilder sql = new StringBuilder("case ").append(value(format));
-		for (int index = 0; index < names.size(); index++) {
-			String name = names.get(index);
-			sql.append(" when ")
-				.append(index + first)
-				.append(" then ")
-				.append(quoted((count < FULL_NAME) ? name.substring(0, ABBREVIATION) : name));
+	/**
+	 * The first call is written even without fields, so that NULL gives NULL.
+	 */
+	private void endCall() {
+		if (this.parts.isEmpty() || !this.fields.isEmpty()) {
+			this.parts.add(toChar(this.value, this.fields.isEmpty() ? NOTHING : this.fields.toString()));
+			this.fields.setLength(0);
 		}
-		return sql.append(" end").toString();
+	}
+
+	private static String toChar(String value, String fields) {
+		return "to_char(" + value + "," + Quoting.literal(fields) + ")";
 	}
 
 }

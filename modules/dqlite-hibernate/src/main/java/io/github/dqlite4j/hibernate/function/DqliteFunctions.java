@@ -2,12 +2,12 @@ package io.github.dqlite4j.hibernate.function;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 import io.github.dqlite4j.hibernate.internal.VarianceFunction;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.Dialect;
-import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.dialect.function.InverseDistributionFunction;
 import org.hibernate.query.sqm.function.NamedSqmFunctionDescriptor;
@@ -49,6 +49,7 @@ public final class DqliteFunctions {
 		functions.registerTemporal();
 		functions.registerAggregates();
 		functions.registerTable();
+		UnsupportedArrayFunction.register(functions.registry);
 	}
 
 	private void registerNumeric() {
@@ -70,8 +71,8 @@ public final class DqliteFunctions {
 			.setArgumentTypeResolver(StandardFunctionArgumentTypeResolvers.ARGUMENT_OR_IMPLIED_RESULT_TYPE)
 			.register();
 		this.factory.leastGreatest();
-		// SQLite's random() is a 64-bit integer
-		this.registry.patternDescriptorBuilder("rand", "(0.5-random()/18446744073709551616.0)")
+		// without strict, random() is a 64-bit integer unless it is a factor
+		this.registry.patternDescriptorBuilder("rand", "(random()*1e0)")
 			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.DOUBLE))
 			.setExactArgumentCount(0)
 			.setArgumentListSignature("()")
@@ -98,7 +99,7 @@ public final class DqliteFunctions {
 		this.factory.trim2();
 		this.factory.soundex();
 		// other connections keep SQLite's capitals
-		this.factory.hex(isStrict() ? "encode(?1,'hex')" : "hex(?1)");
+		this.factory.hex(isStrict() ? "encode(?1,'hex')" : "case when ?1 is not null then hex(?1) end");
 		this.factory.md5("unhex(md5(?1))");
 		this.factory.sha("sha256(convert_to(?1,'UTF8'))");
 		this.registry.namedDescriptorBuilder("chr")
@@ -151,11 +152,8 @@ public final class DqliteFunctions {
 		});
 	}
 
-	/**
-	 * Only a strict connection sorts NULL last.
-	 */
 	private boolean isStrict() {
-		return this.dialect.getNullOrdering() == NullOrdering.GREATEST;
+		return DriverCalls.isStrict(this.dialect);
 	}
 
 	private void registerTemporal() {
@@ -176,6 +174,13 @@ public final class DqliteFunctions {
 				.setReturnTypeResolver(new SumResultType(sum.getReturnTypeResolver()))
 				.register();
 		}
+		Map.of("every", "bool_and", "any", "bool_or")
+			.forEach((name, function) -> this.registry
+				.namedAggregateDescriptorBuilder(name, DriverCalls.name(function, this.dialect))
+				.setExactArgumentCount(1)
+				.setParameterTypes(FunctionParameterType.BOOLEAN)
+				.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.BOOLEAN))
+				.register());
 		this.factory.windowFunctions();
 		this.factory.hypotheticalOrderedSetAggregates();
 		this.registry.register("percentile_cont",

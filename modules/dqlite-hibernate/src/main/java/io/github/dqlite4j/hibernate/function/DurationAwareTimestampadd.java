@@ -9,7 +9,6 @@ import org.hibernate.metamodel.model.domain.ReturnableType;
 import org.hibernate.query.common.TemporalUnit;
 import org.hibernate.query.spi.QueryEngine;
 import org.hibernate.query.sqm.function.SelfRenderingSqmFunction;
-import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
@@ -48,19 +47,19 @@ final class DurationAwareTimestampadd extends TimestampaddFunction {
 		TemporalUnit unit = (type instanceof DurationJdbcType) ? TemporalUnit.NANOSECOND
 				: ((DurationUnit) arguments.get(0)).getUnit();
 		Expression to = (Expression) arguments.get(2);
-		new PatternRenderer(pattern(unit, to, walker)).render(sqlAppender, arguments, walker);
+		DriverCalls.render(pattern(unit, type.isInteger(), to, walker), sqlAppender, arguments, walker);
 	}
 
-	private static String pattern(TemporalUnit unit, Expression to, SqlAstTranslator<?> walker) {
+	private static String pattern(TemporalUnit unit, boolean whole, Expression to, SqlAstTranslator<?> walker) {
 		if (TemporalKind.isInstant(to)) {
-			return TemporalArithmetic.addToInstant(unit, "?3");
+			return TemporalArithmetic.addToInstant(unit, "?3", whole);
 		}
 		if (to instanceof FunctionExpression && !TemporalKind.isDate(to) && !TemporalKind.isTime(to)
 				&& walker instanceof MomentComparison comparison && comparison.isComparingMoments()) {
 			// it may be the current time, which is an instant here
-			return TemporalArithmetic.addToInstant(unit, TemporalSql.toInstant("?3"));
+			return TemporalArithmetic.addToInstant(unit, TemporalSql.toInstant("?3"), whole);
 		}
-		return TemporalArithmetic.add(unit, TypeConfiguration.getSqlTemporalType(to.getExpressionType()));
+		return TemporalArithmetic.add(unit, TypeConfiguration.getSqlTemporalType(to.getExpressionType()), whole);
 	}
 
 }

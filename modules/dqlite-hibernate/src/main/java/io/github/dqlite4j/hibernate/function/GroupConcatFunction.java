@@ -10,15 +10,15 @@ import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
 import org.hibernate.sql.ast.tree.expression.Distinct;
-import org.hibernate.sql.ast.tree.expression.Literal;
 import org.hibernate.sql.ast.tree.predicate.Predicate;
 import org.hibernate.sql.ast.tree.select.SortSpecification;
 import org.hibernate.type.spi.TypeConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code listagg}, implemented by {@code group_concat}. SQLite supports {@code order by}
- * in it since 3.44, and with {@code distinct} only a comma as separator.
+ * {@code listagg}, implemented by {@code group_concat}, because SQLite before 3.44 has
+ * neither the name {@code string_agg} nor {@code order by} in it. With {@code distinct},
+ * the driver translates {@code string_agg}.
  */
 final class GroupConcatFunction extends ListaggFunction {
 
@@ -31,18 +31,12 @@ final class GroupConcatFunction extends ListaggFunction {
 			@Nullable List<SortSpecification> withinGroup, ReturnableType<?> returnType,
 			SqlAstTranslator<?> translator) {
 		SqlAstNode value = sqlAstArguments.get(0);
-		SqlAstNode separator = sqlAstArguments.get(1);
-		sqlAppender.appendSql("group_concat(");
-		if (value instanceof Distinct distinct) {
-			requireComma(separator);
-			sqlAppender.appendSql("distinct ");
-			distinct.getExpression().accept(translator);
-		}
-		else {
-			value.accept(translator);
-			sqlAppender.appendSql(',');
-			separator.accept(translator);
-		}
+		Dialect dialect = translator.getSessionFactory().getJdbcServices().getDialect();
+		sqlAppender.appendSql((value instanceof Distinct) ? DriverCalls.name("string_agg", dialect) : "group_concat");
+		sqlAppender.appendSql('(');
+		value.accept(translator);
+		sqlAppender.appendSql(',');
+		sqlAstArguments.get(1).accept(translator);
 		if (withinGroup != null && !withinGroup.isEmpty()) {
 			appendOrder(sqlAppender, withinGroup, translator);
 		}
@@ -53,12 +47,6 @@ final class GroupConcatFunction extends ListaggFunction {
 			filter.accept(translator);
 			sqlAppender.appendSql(')');
 			translator.getCurrentClauseStack().pop();
-		}
-	}
-
-	private static void requireComma(SqlAstNode separator) {
-		if (!(separator instanceof Literal literal) || !",".equals(literal.getLiteralValue())) {
-			throw new UnsupportedOperationException("listagg(distinct …) on dqlite only supports ',' as separator");
 		}
 	}
 

@@ -1,12 +1,14 @@
 package io.github.dqlite4j.hibernate.function;
 
+import java.util.Locale;
+
 import jakarta.persistence.TemporalType;
 import org.hibernate.query.common.TemporalUnit;
 
 /**
- * {@code timestampadd} and {@code timestampdiff} as SQL patterns over
- * {@linkplain TemporalSql ISO text}: without loss of precision, with the last day of the
- * month kept within its month, and with differences in complete units.
+ * {@code timestampadd} and {@code timestampdiff} as SQL patterns. The driver adds minutes
+ * and larger units. Seconds and differences are calculated on {@linkplain TemporalSql ISO
+ * text}, because its intervals end at microseconds, and HQL has nanoseconds.
  */
 // Hibernate's SPI still uses jakarta.persistence.TemporalType
 @SuppressWarnings("deprecation")
@@ -21,11 +23,14 @@ public final class TemporalArithmetic {
 	 * Return the pattern that adds an amount to a temporal value.
 	 * @param unit the unit of the amount
 	 * @param type the type of the temporal value
+	 * @param whole whether the amount is known to be an integer
 	 * @return a pattern with the amount as {@code ?2} and the temporal value as
 	 * {@code ?3}
 	 */
-	public static String add(TemporalUnit unit, TemporalType type) {
-		String sum = addToTimestamp(unit, TemporalSql.asTimestamp("?3", type));
+	public static String add(TemporalUnit unit, TemporalType type, boolean whole) {
+		String to = TemporalSql.asTimestamp("?3", type);
+		String sum = hasNanos(unit) ? addNanos(nanos(unit), to)
+				: TemporalSql.inZoneOf(addUnits(unit, whole, TemporalSql.withoutZ(to)), to);
 		return switch (type) {
 			case DATE -> "date(" + TemporalSql.date(sum) + ")";
 			case TIME -> "substr(" + sum + ",12)";
@@ -37,47 +42,43 @@ public final class TemporalArithmetic {
 	 * Return the pattern that adds an amount to an instant. Days and months are those of
 	 * the JVM's time zone, so a day may have 23 hours.
 	 */
-	static String addToInstant(TemporalUnit unit, String instant) {
-		return switch (unit) {
-			case YEAR, QUARTER, MONTH, WEEK, DAY ->
-				TemporalSql.toInstant(addToTimestamp(unit, TemporalSql.toLocal(instant)));
-			default -> TemporalSql.withZ(addToTimestamp(unit, TemporalSql.utc(instant)));
-		};
+	static String addToInstant(TemporalUnit unit, String instant, boolean whole) {
+		// other engines can't complete a short spelling that ends with Z
+		String to = TemporalSql.utc("rtrim(" + instant + ",'Z')");
+		return TemporalSql.withZ(hasNanos(unit) ? addNanos(nanos(unit), to) : addUnits(unit, whole, to));
 	}
 
-	private static String addToTimestamp(TemporalUnit unit, String to) {
+	private static String addUnits(TemporalUnit unit, boolean whole, String to) {
 		return switch (unit) {
-			case YEAR -> addMonths("((?2)*12)", to);
-			case QUARTER -> addMonths("((?2)*3)", to);
-			case MONTH -> addMonths("(?2)", to);
-			case WEEK -> addDays("((?2)*7)", to);
-			case DAY -> addDays("(?2)", to);
-			case HOUR -> addSeconds("(?2)*3600", to);
-			case MINUTE -> addSeconds("(?2)*60", to);
-			case SECOND -> addNanos("(cast(?2 as bigint)*" + NANOS_PER_SECOND + "+cast(round((?2-cast(?2 as bigint))*"
-					+ NANOS_PER_SECOND + ") as bigint))", to);
-			case NANOSECOND, NATIVE -> addNanos("cast(?2 as bigint)", to);
+			case YEAR -> addMonths("((?2)*12)", whole, to);
+			case QUARTER -> addMonths("((?2)*3)", whole, to);
+			case MONTH -> addMonths("(?2)", whole, to);
+			case WEEK -> timestampadd("day", "((?2)*7)", to);
+			case DAY, HOUR, MINUTE -> timestampadd(unit.name().toLowerCase(Locale.ROOT), "(?2)", to);
 			default -> throw new UnsupportedOperationException("dqlite can't add " + unit + " to a date or time");
 		};
 	}
 
 	/**
-	 * SQLite adds one month to 31 January and returns 3 March, but the result must be the
-	 * last day of February.
+	 * The driver only adds whole months. As in PostgreSQL, the rest counts with 30 days.
 	 */
-	private static String addMonths(String months, String to) {
-		String date = TemporalSql.date(to);
-		return "(min(date(" + date + "," + months + "||' months'),date(" + date + ",'start of month',(" + months
-				+ "+1)||' months','-1 days'))||" + TemporalSql.spaceAndTime(to) + ")";
+	private static String addMonths(String months, boolean whole, String to) {
+		String count = whole ? months : "trunc(" + months + ")";
+		String sum = timestampadd("month", "cast(" + count + " as bigint)", to);
+		return whole ? sum : timestampadd("day", "((" + months + "-" + count + ")*30)", sum);
 	}
 
-	private static String addDays(String days, String to) {
-		return "(date(" + TemporalSql.date(to) + "," + days + "||' days')||" + TemporalSql.spaceAndTime(to) + ")";
+	private static String timestampadd(String unit, String amount, String to) {
+		return "timestampadd('" + unit + "'," + amount + "," + to + ")";
 	}
 
-	private static String addSeconds(String seconds, String to) {
-		return "(datetime(" + TemporalSql.wholeSeconds(to) + ",cast(" + seconds + " as bigint)||' seconds')||"
-				+ TemporalSql.pointAndFraction(to) + ")";
+	private static boolean hasNanos(TemporalUnit unit) {
+		return unit == TemporalUnit.SECOND || unit == TemporalUnit.NANOSECOND || unit == TemporalUnit.NATIVE;
+	}
+
+	private static String nanos(TemporalUnit unit) {
+		return (unit != TemporalUnit.SECOND) ? "cast(?2 as bigint)" : "(cast(?2 as bigint)*" + NANOS_PER_SECOND
+				+ "+cast(round((?2-cast(?2 as bigint))*" + NANOS_PER_SECOND + ") as bigint))";
 	}
 
 	private static String addNanos(String nanos, String to) {

@@ -77,14 +77,32 @@ final class TemporalKind {
 	}
 
 	/**
-	 * Return whether the fields of a value are those in the JVM's time zone. They are not
-	 * if Hibernate has added the offset from a column of its own.
+	 * Return a value with a type for the driver, which can't see the mapping: a literal
+	 * is a text, and an instant may be stored in a column that is declared as
+	 * {@code timestamp}. A time of day becomes a timestamp.
 	 */
-	static boolean needsZone(Expression expression) {
-		boolean shifted = expression instanceof FunctionExpression function
-				&& function.getFunctionName().equals("timestampadd")
+	static String typed(Expression value, String sql) {
+		if (isInstant(value)) {
+			return isShifted(value) ? TemporalSql.withoutZ(sql) : TemporalSql.utc(sql);
+		}
+		if (isTime(value)) {
+			return TemporalSql.timestamp(TemporalSql.onSomeDay("cast(" + sql + " as time)"));
+		}
+		if (isDate(value)) {
+			return "cast(" + sql + " as date)";
+		}
+		// of a call without a type, only the driver knows whether it is a time of day
+		return List.of(SqlTypes.TIMESTAMP, SqlTypes.LOCAL_DATE_TIME).contains(typeCode(value))
+				? TemporalSql.timestamp(sql) : "timestampadd('second',0," + sql + ")";
+	}
+
+	/**
+	 * Return whether Hibernate has added the offset from a column of its own to an
+	 * instant. Its fields are then not those in the JVM's time zone.
+	 */
+	private static boolean isShifted(Expression expression) {
+		return expression instanceof FunctionExpression function && function.getFunctionName().equals("timestampadd")
 				&& function.getArguments().get(1) instanceof Expression amount && isOffset(amount);
-		return isInstant(expression) && !shifted;
 	}
 
 	private static boolean isOffset(Expression expression) {

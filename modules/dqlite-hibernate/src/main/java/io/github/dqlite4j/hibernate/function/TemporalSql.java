@@ -65,7 +65,7 @@ public final class TemporalSql {
 	 * @return SQL for a timestamp in the JVM's time zone
 	 */
 	public static String toLocal(String instant) {
-		return timestamp("rtrim(" + timestamp(utc(instant)) + ",'Z')");
+		return withoutZ(timestamp(utc(instant)));
 	}
 
 	/**
@@ -77,26 +77,15 @@ public final class TemporalSql {
 		return withZ("cast(" + timestamp(local) + " as timestamp with time zone)");
 	}
 
+	/**
+	 * Return the date and time that are written in a text, even if it is an instant.
+	 */
+	static String withoutZ(String time) {
+		return timestamp("rtrim(" + time + ",'Z')");
+	}
+
 	static String withZ(String utc) {
 		return "(rtrim(" + utc + ",'Z')||'Z')";
-	}
-
-	/**
-	 * Return the seconds by which the JVM's time zone is ahead of UTC at an instant.
-	 */
-	static String offset(String instant) {
-		return "(" + epochSecond(toLocal(instant)) + "-" + epochSecond(utc(instant)) + ")";
-	}
-
-	/**
-	 * Return the sign and the hours of an offset, such as {@code +01}, and its minutes.
-	 * @param separator what stands before the minutes
-	 * @param always whether to write the minutes if they are zero
-	 */
-	static String offsetText(String seconds, String separator, boolean always) {
-		String minutes = "printf('" + separator + "%02d',abs(" + seconds + ")/60%60)";
-		return "(case when " + seconds + "<0 then '-' else '+' end||printf('%02d',abs(" + seconds + ")/3600)||"
-				+ (always ? minutes : "replace(" + minutes + ",'" + separator + "00','')") + ")";
 	}
 
 	/**
@@ -109,30 +98,12 @@ public final class TemporalSql {
 	}
 
 	/**
-	 * Return the part after the date.
-	 * @param sql a timestamp
-	 * @return SQL for the time of day with a leading space
-	 */
-	public static String spaceAndTime(String sql) {
-		return "substr(" + sql + ",11)";
-	}
-
-	/**
 	 * Return a timestamp without its fraction.
 	 * @param sql a timestamp or date
 	 * @return SQL for {@code yyyy-MM-dd HH:mm:ss}
 	 */
 	public static String wholeSeconds(String sql) {
 		return "substr(" + sql + ",1,19)";
-	}
-
-	/**
-	 * Return the fraction of a timestamp.
-	 * @param sql a timestamp
-	 * @return SQL for the decimal point and the digits after it
-	 */
-	public static String pointAndFraction(String sql) {
-		return "substr(" + sql + ",20)";
 	}
 
 	/**
@@ -145,6 +116,14 @@ public final class TemporalSql {
 	}
 
 	/**
+	 * Return what the driver has calculated from a timestamp, with the {@code Z} of that
+	 * one. Earlier releases have stored generated local times as instants.
+	 */
+	static String inZoneOf(String result, String timestamp) {
+		return "(rtrim(" + result + ",'Z')||" + zone(timestamp) + ")";
+	}
+
+	/**
 	 * Return the nanoseconds of a timestamp's second.
 	 * @param sql a timestamp or date
 	 * @return SQL for an integer
@@ -154,12 +133,12 @@ public final class TemporalSql {
 	}
 
 	/**
-	 * Convert a time of day to a timestamp with a fixed date, for calculations.
+	 * Convert a time of day to a timestamp on the first day of 1970, for calculations.
 	 * @param sql a time
 	 * @return SQL for a timestamp
 	 */
 	public static String onSomeDay(String sql) {
-		return "('2000-01-01 '||trim(" + sql + "))";
+		return "('1970-01-01 '||trim(" + sql + "))";
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.hibernate.function;
 
 import java.util.List;
+import java.util.Locale;
 
 import org.hibernate.dialect.function.TruncFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
@@ -11,7 +12,6 @@ import org.hibernate.query.sqm.function.SelfRenderingSqmFunction;
 import org.hibernate.query.sqm.produce.function.ArgumentTypesValidator;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
 import org.hibernate.query.sqm.produce.function.StandardArgumentsValidators;
-import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.query.sqm.tree.expression.SqmExtractUnit;
 import org.hibernate.sql.ast.SqlAstTranslator;
@@ -57,47 +57,23 @@ final class TruncateFunction extends TruncFunction {
 		public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> sqlAstArguments,
 				ReturnableType<?> returnType, SqlAstTranslator<?> walker) {
 			Expression datetime = (Expression) sqlAstArguments.get(0);
-			new PatternRenderer(pattern(TemporalKind.widest(datetime))).render(sqlAppender, List.of(datetime), walker);
+			DriverCalls.render(pattern(TemporalKind.widest(datetime)), sqlAppender, List.of(datetime), walker);
 		}
 
 		private String pattern(Expression datetime) {
 			if (TemporalKind.isTime(datetime)) {
-				return "substr(" + timestamp(TemporalSql.onSomeDay("cast(?1 as time)")) + ",12)";
+				return "substr(" + truncated(TemporalKind.typed(datetime, "?1")) + ",12)";
 			}
 			if (TemporalKind.isInstant(datetime)) {
-				return instant(TemporalSql.utc("?1"), TemporalSql.toLocal("?1"));
+				return TemporalSql.withZ(truncated(TemporalSql.utc("?1")));
 			}
-			String complete = TemporalSql.timestamp("?1");
-			return TemporalKind.isDate(datetime) ? "date(" + TemporalSql.date(timestamp("?1")) + ")"
-					: TemporalSql.timestamp(timestamp(complete) + "||" + TemporalSql.zone(complete));
+			String timestamp = TemporalSql.timestamp("?1");
+			return TemporalKind.isDate(datetime) ? "cast(" + truncated(timestamp) + " as date)"
+					: TemporalSql.timestamp(TemporalSql.inZoneOf(truncated(timestamp), timestamp));
 		}
 
-		/**
-		 * An hour that the clocks repeat keeps its offset, which need not be whole hours.
-		 */
-		private String instant(String utc, String local) {
-			return switch (this.unit) {
-				case SECOND, MINUTE -> TemporalSql.withZ(timestamp(utc));
-				case HOUR -> "(datetime(substr(" + utc + ",1,16),'-'||substr(" + local + ",15,2)||' minutes')||'"
-						+ TemporalSql.NO_FRACTION + "Z')";
-				default -> TemporalSql.toInstant(timestamp(local));
-			};
-		}
-
-		private String timestamp(String sql) {
-			return switch (this.unit) {
-				case YEAR -> "(substr(" + sql + ",1,4)||'-01-01" + TemporalSql.MIDNIGHT + "')";
-				case QUARTER -> "(substr(" + sql + ",1,5)||printf('%02d',(substr(" + sql + ",6,2)-1)/3*3+1)||'-01"
-						+ TemporalSql.MIDNIGHT + "')";
-				case MONTH -> "(substr(" + sql + ",1,7)||'-01" + TemporalSql.MIDNIGHT + "')";
-				case WEEK ->
-					"(date(" + TemporalSql.date(sql) + ",'-6 days','weekday 1')||'" + TemporalSql.MIDNIGHT + "')";
-				case DAY -> "(" + TemporalSql.date(sql) + "||'" + TemporalSql.MIDNIGHT + "')";
-				case HOUR -> "(substr(" + sql + ",1,13)||':00:00" + TemporalSql.NO_FRACTION + "')";
-				case MINUTE -> "(substr(" + sql + ",1,16)||':00" + TemporalSql.NO_FRACTION + "')";
-				case SECOND -> "(" + TemporalSql.wholeSeconds(sql) + "||'" + TemporalSql.NO_FRACTION + "')";
-				default -> throw new UnsupportedOperationException("Cannot truncate a date or time to " + this.unit);
-			};
+		private String truncated(String sql) {
+			return "date_trunc('" + this.unit.name().toLowerCase(Locale.ROOT) + "'," + sql + ")";
 		}
 
 	}

@@ -5,8 +5,6 @@ import java.util.List;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.function.ExtractFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
-import org.hibernate.query.common.TemporalUnit;
-import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
@@ -28,22 +26,8 @@ final class ZoneAwareExtract extends ExtractFunction {
 	@Override
 	public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> arguments, ReturnableType<?> returnType,
 			SqlAstTranslator<?> walker) {
-		if (TemporalKind.needsZone((Expression) arguments.get(1))) {
-			new PatternRenderer(pattern(((ExtractUnit) arguments.get(0)).getUnit())).render(sqlAppender, arguments,
-					walker);
-		}
-		else {
-			super.render(sqlAppender, arguments, returnType, walker);
-		}
-	}
-
-	private static String pattern(TemporalUnit unit) {
-		return switch (unit) {
-			case EPOCH -> TemporalSql.epochSecond(TemporalSql.utc("?2"));
-			case TIMEZONE_HOUR -> "(" + TemporalSql.offset("?2") + "/3600)";
-			case TIMEZONE_MINUTE -> "(" + TemporalSql.offset("?2") + "/60%60)";
-			default -> TemporalExtraction.pattern(unit, TemporalSql.toLocal("?2"));
-		};
+		DriverCalls.render(TemporalExtraction.pattern(((ExtractUnit) arguments.get(0)).getUnit(),
+				TemporalKind.typed((Expression) arguments.get(1), "?2")), sqlAppender, arguments, walker);
 	}
 
 }

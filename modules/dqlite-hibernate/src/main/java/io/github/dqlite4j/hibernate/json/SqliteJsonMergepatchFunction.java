@@ -22,7 +22,10 @@ final class SqliteJsonMergepatchFunction extends AbstractJsonMergepatchFunction 
 	public void render(SqlAppender sql, List<? extends SqlAstNode> arguments, ReturnableType<?> type,
 			SqlAstTranslator<?> walker) {
 		sql.appendSql("json_patch(".repeat(arguments.size() - 1));
+		// as on PostgreSQL, NULL is an empty document
+		sql.appendSql("coalesce(");
 		arguments.get(0).accept(walker);
+		sql.appendSql(",'{}')");
 		for (SqlAstNode patch : arguments.subList(1, arguments.size())) {
 			sql.appendSql(',');
 			patch.accept(walker);

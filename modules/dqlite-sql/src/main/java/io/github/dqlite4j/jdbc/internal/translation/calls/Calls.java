@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ public record Calls(Context context, Scope scope) {
 					foreign.sql()));
 		}
 		if (foreign != null) {
-			return this.context.findings().note(Feature.DIALECT_SYNTAX, foreign);
+			return isGenerated(call) ? foreign : this.context.findings().note(Feature.DIALECT_SYNTAX, foreign);
 		}
 		Value ofIntervals = calls.ofIntervals();
 		if (ofIntervals != null) {
@@ -79,6 +80,10 @@ public record Calls(Context context, Scope scope) {
 		}
 		Value value = new SqliteCalls(this.context, call, arguments, text, result).translate();
 		return this.context.isStrict() ? fraction(this.context, call, value) : value;
+	}
+
+	private static boolean isGenerated(Expression.Call call) {
+		return call.place().sql().startsWith(GeneratedSql.CALL_MARK, call.place().start() + call.name().length());
 	}
 
 	/**
