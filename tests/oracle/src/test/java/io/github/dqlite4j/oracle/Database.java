@@ -32,11 +32,14 @@ final class Database implements AutoCloseable {
 	 */
 	SessionFactory hibernate(boolean strict) {
 		return this.factories.computeIfAbsent(url(strict) + " " + ZoneId.systemDefault(),
-				(key) -> new Configuration().addAnnotatedClasses(Item.Written.class, Item.Generated.class)
-					.setProperty("jakarta.persistence.jdbc.url", url(strict))
-					.setProperty("hibernate.allow_update_outside_transaction", true)
-					.setProperty("hibernate.query.plan_cache_max_size", 64)
+				(key) -> configuration(strict).addAnnotatedClasses(Item.Written.class, Item.Generated.class)
 					.buildSessionFactory());
+	}
+
+	Configuration configuration(boolean strict) {
+		return new Configuration().setProperty("jakarta.persistence.jdbc.url", url(strict))
+			.setProperty("hibernate.allow_update_outside_transaction", true)
+			.setProperty("hibernate.query.plan_cache_max_size", 64);
 	}
 
 	boolean isPostgreSql() {
