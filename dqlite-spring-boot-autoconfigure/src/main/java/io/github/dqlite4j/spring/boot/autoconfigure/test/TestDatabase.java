@@ -35,24 +35,37 @@ final class TestDatabase implements BeanDefinitionRegistryPostProcessor, Disposa
 
 	private static final Logger logger = LoggerFactory.getLogger(TestDatabase.class);
 
-	private static final List<String> SOURCES_OF_A_TEST = List.of("Inlined Test Properties", "Dynamic Test Properties");
+	private static final List<String> SOURCES_OF_A_TEST = List.of("Inlined Test Properties", "Dynamic Test Properties",
+			"commandLineArgs");
 
 	private final ConfigurableEnvironment environment;
 
-	private final Path directory = Path.of(System.getProperty("java.io.tmpdir"), "dqlite-test-" + UUID.randomUUID());
+	private final Path directory = newDirectory();
 
 	TestDatabase(ConfigurableEnvironment environment) {
 		this.environment = environment;
 	}
 
+	static Path newDirectory() {
+		return Path.of(System.getProperty("java.io.tmpdir"), "dqlite-test-" + UUID.randomUUID());
+	}
+
 	@Override
 	public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+		use(this.directory, registry);
+	}
+
+	boolean lacksDirectory(BeanDefinitionRegistry registry) {
+		return registry.containsBeanDefinition("dqliteEmbeddedNode")
+				&& !this.environment.containsProperty(NODE + ".data-dir");
+	}
+
+	void use(Path temporary, BeanDefinitionRegistry registry) {
 		Stream.of(NODE + ".archive", NODE + ".restore").forEach(this::ignoreUnlessSetByTest);
-		if (registry.containsBeanDefinition("dqliteEmbeddedNode")
-				&& !this.environment.containsProperty(NODE + ".data-dir")) {
+		if (lacksDirectory(registry)) {
 			this.environment.getPropertySources()
 				.addFirst(new MapPropertySource("dqliteTestDatabase",
-						Map.of(NODE + ".data-dir", this.directory.toString(), NODE + ".disk-reserve", "0")));
+						Map.of(NODE + ".data-dir", temporary.toString(), NODE + ".disk-reserve", "0")));
 			new ContainerImageMetadata(null).addTo(registry.getBeanDefinition("dqliteConnectionDetails"));
 		}
 	}
@@ -64,8 +77,10 @@ final class TestDatabase implements BeanDefinitionRegistryPostProcessor, Disposa
 		MutablePropertySources sources = this.environment.getPropertySources();
 		if (!Binder.get(this.environment).bind(name, String.class).orElse("").isBlank() && sources.stream()
 			.noneMatch((source) -> SOURCES_OF_A_TEST.contains(source.getName()) && source.containsProperty(name))) {
-			logger.warn("{} is ignored in this test, because it may be meant for production. To use it, set it in the"
-					+ " properties of the test's annotation, or with @DynamicPropertySource.", name);
+			logger.warn(
+					"{} is ignored in this test, because it may be meant for production. To use it, set it in the"
+							+ " properties of the test's annotation, with @DynamicPropertySource, or as an argument.",
+					name);
 			sources.addFirst(new MapPropertySource("ignored " + name, Map.of(name, "")));
 		}
 	}
