@@ -2,6 +2,7 @@ package io.github.dqlite4j.client;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
@@ -39,6 +40,10 @@ final class LockHolders {
 			.map((open) -> withThread("connection " + open.id() + " (" + open.client() + ", from " + open.address()
 					+ ") for " + open.lockAge().toMillis() + " ms, whose last statement is: " + open.statement()))
 			.orElse(null);
+	}
+
+	static Optional<Duration> lockAge(List<OpenConnection> listed, String database) {
+		return among(listed, database).findFirst().map(OpenConnection::lockAge);
 	}
 
 	static boolean isIdleInThisProcess(List<OpenConnection> listed, String database, Duration time) {

@@ -2,13 +2,15 @@ package io.github.dqlite4j.client;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.internal.BlockedWriters;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.internal.ResponseWait;
 import io.github.dqlite4j.client.leader.LeaderSearch;
@@ -22,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds out which requests wait for the write lock on the node, for how long, and for
  * whom. The node says nothing until the wait is over, so its list of connections is read
- * while a request has no response. The result goes to the log of slow statements, and to
- * the request's {@link ResponseWait}.
+ * while a request has no response. The result goes to the log of slow statements, to the
+ * request's {@link ResponseWait}, and to {@link BlockedWriters}.
  */
 final class LockWatch {
 
@@ -32,7 +34,7 @@ final class LockWatch {
 	/**
 	 * When to ask first, and how often. The log of slow statements needs shorter times.
 	 */
-	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+	private static final long INTERVAL_NANOS = BlockedWriters.INTERVAL.toNanos();
 
 	private final Cluster cluster;
 
@@ -95,27 +97,33 @@ final class LockWatch {
 			logger.debug("Node {} does not tell who waits for the write lock: {}", node, ex.getMessage());
 		}
 		finally {
-			answered(node, listed, askedAt);
+			answered(node, listed, askedAt).ifPresent(BlockedWriters::report);
 		}
 	}
 
-	private void answered(NodeAddress node, @Nullable List<OpenConnection> listed, long askedAt) {
+	/**
+	 * Return for how long the holder has had the lock, if a request waits for it.
+	 */
+	private Optional<Duration> answered(NodeAddress node, @Nullable List<OpenConnection> listed, long askedAt) {
 		this.lock.lock();
 		try {
 			this.asking = false;
 			this.askAgainAt = askedAt + ((listed != null) ? this.pauseNanos : INTERVAL_NANOS);
+			List<Duration> lockAges = new ArrayList<>();
 			this.waits.forEach((connection, wait) -> {
 				if (listed != null && !wait.over && askedAt - wait.since >= 0 && connection.address().equals(node)) {
-					count(connection, wait, listed, askedAt);
+					count(connection, wait, listed, askedAt).ifPresent(lockAges::add);
 				}
 			});
+			return lockAges.stream().max(Duration::compareTo);
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	private static void count(NodeConnection connection, Wait wait, List<OpenConnection> listed, long askedAt) {
+	private static Optional<Duration> count(NodeConnection connection, Wait wait, List<OpenConnection> listed,
+			long askedAt) {
 		String address = connection.localAddress();
 		OpenConnection own = listed.stream()
 			.filter((open) -> open.waitsForLock() && open.comesFrom(address))
@@ -127,7 +135,9 @@ final class LockWatch {
 			wait.nanos += nanos;
 			wait.countedUntil = askedAt;
 			wait.response.waitedForLock(nanos, LockHolders.describe(listed, own.database()));
+			return LockHolders.lockAge(listed, own.database());
 		}
+		return Optional.empty();
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.client;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
+import io.github.dqlite4j.client.internal.BlockedWriters;
+import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.net.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -185,7 +188,10 @@ public final class WriteQueue {
 					throw new TimeoutException(writersAhead());
 				}
 				else {
-					waiter.wakeUp.await(Math.min(remaining, patience), TimeUnit.MILLISECONDS);
+					long pause = Math.min(Math.min(remaining, patience), BlockedWriters.INTERVAL.toMillis());
+					if (!waiter.wakeUp.await(pause, TimeUnit.MILLISECONDS) && this.waiters.peek() == waiter) {
+						reportHolder();
+					}
 				}
 			}
 		}
@@ -199,6 +205,17 @@ public final class WriteQueue {
 			throw new CancellationException("the wait in the write queue was cancelled");
 		}
 		return waiter.outcome;
+	}
+
+	/**
+	 * Where the node lists no connections, the age of the permit stands for that of the
+	 * lock.
+	 */
+	private void reportHolder() {
+		if (!this.overtaking) {
+			Duration age = Duration.ofMillis(Objects.requireNonNull(this.holder).ageMillis());
+			LeaderSearch.inBackground(() -> BlockedWriters.report(age));
+		}
 	}
 
 	private Permit grant(Thread thread) {

@@ -1,22 +1,29 @@
 package io.github.dqlite4j.reactive;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.r2dbc.DqliteR2dbcAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
 import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.pool.PoolMetrics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -86,6 +93,37 @@ class BusyPoolTests {
 			Mono<Void> request = within(pool, Propagation.REQUIRED, meet.then(work));
 			Flux.range(0, 6).flatMap((i) -> request).blockLast(Duration.ofMinutes(4));
 			assertThat(Sql.number(this.url, "select count(*) from note")).isEqualTo(afterCommit ? 6 * depth : 6);
+		});
+	}
+
+	/**
+	 * The reads queue for the pool behind 25 writers, which all wait for the lock.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void readsGoOnWhileWritersAreBlocked(boolean inTransactions) throws SQLException {
+		Sql.execute(this.url, "create table note (text text)");
+		runner("r2dbc:").run((context) -> {
+			ConnectionPool pool = context.getBean(ConnectionPool.class);
+			Mono<Void> write = inTransactions ? within(pool, Propagation.REQUIRED, insert(pool, "blocked"))
+					: insert(pool, "blocked");
+			Mono<Void> query = DatabaseClient.create(pool).sql("select * from note").then();
+			Mono<Void> read = inTransactions ? within(pool, Propagation.REQUIRED, query) : query;
+			CompletableFuture<Void> writes;
+			try (Connection holder = DriverManager.getConnection(this.url)) {
+				holder.setClientInfo(DqliteConnection.MAY_IDLE, "true");
+				holder.setAutoCommit(false);
+				Sql.execute(holder, "insert into note values ('holder')");
+				writes = Flux.range(0, 25).flatMap((i) -> write).then().toFuture();
+				read.repeat(40).blockLast(Duration.ofMinutes(2));
+				assertThat(writes).isNotDone();
+				holder.commit();
+			}
+			writes.get(2, TimeUnit.MINUTES);
+			assertThat(Sql.number(this.url, "select count(*) from note")).isEqualTo(26);
+			PoolMetrics metrics = pool.getMetrics().orElseThrow();
+			Awaiting.until("the pool has all connections back",
+					() -> metrics.acquiredSize() == 0 && metrics.pendingAcquireSize() == 0);
 		});
 	}
 

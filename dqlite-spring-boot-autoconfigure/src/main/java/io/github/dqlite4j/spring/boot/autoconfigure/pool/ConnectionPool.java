@@ -79,6 +79,14 @@ public interface ConnectionPool {
 		}
 
 		/**
+		 * Return how many connections are in use.
+		 * @return the number, which is 0 if it is not known
+		 */
+		default int active() {
+			return 0;
+		}
+
+		/**
 		 * Create a pool with the same settings, but without meters or MBeans. Unless it
 		 * has init SQL, it only connects on demand.
 		 * @return the new pool, which the caller closes

@@ -79,6 +79,11 @@ record DbcpConnectionPool(BasicDataSource pool) implements ConnectionPool.Bounde
 	}
 
 	@Override
+	public int active() {
+		return this.pool.getNumActive();
+	}
+
+	@Override
 	public int maxSize() {
 		return (this.pool.getMaxTotal() >= 0) ? this.pool.getMaxTotal() : Integer.MAX_VALUE;
 	}

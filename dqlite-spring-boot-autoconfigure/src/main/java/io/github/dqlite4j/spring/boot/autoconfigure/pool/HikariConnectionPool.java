@@ -98,6 +98,12 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bou
 	}
 
 	@Override
+	public int active() {
+		HikariPoolMXBean connections = this.pool.getHikariPoolMXBean();
+		return (connections != null) ? connections.getActiveConnections() : 0;
+	}
+
+	@Override
 	public int maxSize() {
 		return this.pool.getMaximumPoolSize();
 	}

@@ -78,6 +78,12 @@ record TomcatConnectionPool(DataSource pool) implements ConnectionPool.Bounded {
 	}
 
 	@Override
+	public int active() {
+		// an unused pool would open its initial connections
+		return (this.pool.getPoolSize() > 0) ? this.pool.getActive() : 0;
+	}
+
+	@Override
 	public int maxSize() {
 		return (this.pool.getMaxActive() > 0) ? this.pool.getMaxActive() : PoolProperties.DEFAULT_MAX_ACTIVE;
 	}

@@ -2,7 +2,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.r2dbc;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +48,7 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 
 	private final ConfigurableListableBeanFactory beans;
 
-	private final Map<Object, Collection<ConnectionPool>> spares = new ConcurrentHashMap<>();
+	private final Map<Object, ReactiveLender> spares = new ConcurrentHashMap<>();
 
 	ReactiveSparePool(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
@@ -71,8 +70,9 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 		for (Part part : Part.values()) {
 			copies.put(part, emptyCopy(pool, properties.getPool(), loans.size(part)));
 		}
-		this.spares.put(bean, copies.values());
-		Mono<Connection> routed = Mono.deferContextual(new ReactiveLender(pool, copies, loans, holders)::borrow);
+		ReactiveLender lender = new ReactiveLender(pool, copies, loans, holders);
+		this.spares.put(bean, lender);
+		Mono<Connection> routed = Mono.deferContextual(lender::borrow);
 		ProxyFactory proxy = new ProxyFactory(pool);
 		proxy.setProxyTargetClass(true);
 		proxy.addAdvice(
@@ -140,9 +140,9 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 
 	@Override
 	public void postProcessBeforeDestruction(Object bean, String name) {
-		Collection<ConnectionPool> copies = this.spares.remove(bean);
-		if (copies != null) {
-			copies.forEach(ConnectionPool::dispose);
+		ReactiveLender lender = this.spares.remove(bean);
+		if (lender != null) {
+			lender.close();
 		}
 	}
 

@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * alone. When it ends, it frees two shared connections and the reserve for the next.
  * <p>
  * All of them may be waiting for the write lock, so its holder has a part of its own.
+ * <p>
+ * While one holder keeps the writers waiting, the overflow makes up for the connections
+ * that they occupy, in the pool or in the shared part. It is only chosen if it has room,
+ * so nobody waits for its users.
  */
 public final class SpareLoans {
 
@@ -55,18 +59,42 @@ public final class SpareLoans {
 	 * Return the maximum size of a part.
 	 */
 	public int size(Part part) {
-		return (part == Part.SHARED) ? (int) Math.min(2L * this.poolSize, Integer.MAX_VALUE)
-				: Math.max(this.poolSize, LEAST_DEPTH);
+		return switch (part) {
+			case SHARED -> (int) Math.min(2L * this.poolSize, Integer.MAX_VALUE);
+			case OVERFLOW -> (int) Math.min(3L * this.poolSize, Integer.MAX_VALUE);
+			case RESERVE, WRITER -> Math.max(this.poolSize, LEAST_DEPTH);
+		};
 	}
 
 	/**
-	 * Choose a part, and count the borrower as its user from now on.
+	 * Choose a part for a borrower that holds a connection or the write lock, and count
+	 * it as its user from now on.
 	 */
-	public Loan begin(Object borrower, boolean holdsWriteLock) {
+	public Loan begin(Object borrower, boolean holdsWriteLock, boolean writersAreBlocked) {
 		this.lock.lock();
 		try {
 			this.loans.removeIf(Loan::isOver);
-			Loan loan = new Loan(borrower, choose(borrower, holdsWriteLock));
+			Loan loan = new Loan(borrower, choose(borrower, holdsWriteLock, writersAreBlocked));
+			this.loans.add(loan);
+			return loan;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Count a borrower as a user of the overflow.
+	 * @return the loan, or {@code null} if the overflow is full
+	 */
+	@Nullable Loan beginOverflow(Object borrower) {
+		this.lock.lock();
+		try {
+			this.loans.removeIf(Loan::isOver);
+			if (isFull(Part.OVERFLOW)) {
+				return null;
+			}
+			Loan loan = new Loan(borrower, Part.OVERFLOW);
 			this.loans.add(loan);
 			return loan;
 		}
@@ -80,17 +108,23 @@ public final class SpareLoans {
 	 * And it enters the reserve only with a shared connection, because its return is what
 	 * wakes those that wait.
 	 */
-	private Part choose(Object borrower, boolean holdsWriteLock) {
+	private Part choose(Object borrower, boolean holdsWriteLock, boolean writersAreBlocked) {
 		if (holdsWriteLock || uses(borrower, Part.WRITER)) {
 			return Part.WRITER;
 		}
-		boolean entersReserve = count(Part.SHARED) >= size(Part.SHARED) && count(Part.RESERVE) == 0
-				&& uses(borrower, Part.SHARED);
+		if (writersAreBlocked && isFull(Part.SHARED) && !isFull(Part.OVERFLOW)) {
+			return Part.OVERFLOW;
+		}
+		boolean entersReserve = isFull(Part.SHARED) && count(Part.RESERVE) == 0 && uses(borrower, Part.SHARED);
 		return (entersReserve || uses(borrower, Part.RESERVE)) ? Part.RESERVE : Part.SHARED;
 	}
 
 	private boolean uses(Object borrower, Part part) {
 		return this.loans.stream().anyMatch((loan) -> loan.part == part && loan.borrower == borrower);
+	}
+
+	private boolean isFull(Part part) {
+		return count(part) >= size(part);
 	}
 
 	private long count(Part part) {
@@ -131,7 +165,10 @@ public final class SpareLoans {
 		RESERVE("-spare-reserve", "for deeper transactions"),
 
 		/** For the holder of the write lock. */
-		WRITER("-spare-writer", "for the holder of the write lock");
+		WRITER("-spare-writer", "for the holder of the write lock"),
+
+		/** For all, in place of the connections whose writers are blocked. */
+		OVERFLOW("-spare-overflow", "for the time when writers are blocked");
 
 		private final String suffix;
 

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.PoolQueue.Place;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Loan;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Part;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -31,11 +32,14 @@ import org.springframework.aop.support.AopUtils;
  * <p>
  * Take a pool of ten. While the cluster elects a leader, ten threads each get a
  * connection. If each then needs another for {@code REQUIRES_NEW}, they are in a
- * deadlock. Threads that wait for their first connection never get into the copies, so
+ * deadlock. Threads that wait for their first connection never get into their copies, so
  * these have room.
  * <p>
  * A copy is used even if the pool has an idle connection, because another thread could
  * take that one first.
+ * <p>
+ * A thread without a connection only gets into the overflow, if {@link PoolQueue} sends
+ * it there.
  */
 final class SparePool implements MethodInterceptor {
 
@@ -46,6 +50,8 @@ final class SparePool implements MethodInterceptor {
 	private final HeldConnections held;
 
 	private final SpareLoans loans;
+
+	private final PoolQueue queue;
 
 	private final Lock lock = new ReentrantLock();
 
@@ -64,6 +70,7 @@ final class SparePool implements MethodInterceptor {
 		this.pool = pool;
 		this.held = held;
 		this.loans = new SpareLoans(name, pool.maxSize());
+		this.queue = new PoolQueue(this.loans, pool.maxSize(), pool::active);
 	}
 
 	@Override
@@ -84,7 +91,9 @@ final class SparePool implements MethodInterceptor {
 
 	private Connection borrow(MethodInvocation call) throws Throwable {
 		boolean holdsWriteLock = DqliteDataSource.currentThreadHoldsWriteLock();
-		Connection connection = (this.held.any() || holdsWriteLock) ? borrowSpare(call, holdsWriteLock)
+		Connection connection = (this.held.any() || holdsWriteLock)
+				? borrowSpare(call,
+						this.loans.begin(Thread.currentThread(), holdsWriteLock, this.queue.writersAreBlocked()))
 				: borrowFirst(call);
 		this.held.add(connection);
 		if (!this.prepared && !holdsWriteLock) {
@@ -94,16 +103,75 @@ final class SparePool implements MethodInterceptor {
 	}
 
 	private Connection borrowFirst(MethodInvocation call) throws Throwable {
+		Thread thread = Thread.currentThread();
+		Place place = this.queue.enter(thread, () -> interrupt(thread));
+		Connection connection = place.asksPool() ? awaitPool(call, place) : null;
+		if (connection != null) {
+			return connection;
+		}
 		try {
-			return (Connection) Objects.requireNonNull(call.proceed());
+			return borrowSpare(call, Objects.requireNonNull(place.leave()));
+		}
+		catch (SQLException ex) {
+			if (thread.isInterrupted() || ex.getCause() instanceof InterruptedException) {
+				throw ex;
+			}
+			// the leader may be at its limit of connections
+			logger.debug("The overflow of a pool could not connect", ex);
+			return borrowFromPool(call);
+		}
+	}
+
+	/**
+	 * No pool has another way to end the wait of a borrower.
+	 */
+	private static boolean interrupt(Thread thread) {
+		if (thread.isInterrupted()) {
+			return false;
+		}
+		thread.interrupt();
+		return true;
+	}
+
+	/**
+	 * Return a connection of the pool, or {@code null} if the thread was sent to the
+	 * overflow meanwhile.
+	 */
+	private @Nullable Connection awaitPool(MethodInvocation call, Place place) throws Throwable {
+		boolean diverted = false;
+		try {
+			return borrowFromPool(call);
+		}
+		catch (SQLException ex) {
+			diverted = place.leave() != null;
+			if (!diverted) {
+				throw ex;
+			}
+			return null;
+		}
+		finally {
+			Loan overflow = place.leave();
+			if (overflow != null) {
+				// the interrupt was ours
+				Thread.interrupted();
+				if (!diverted) {
+					overflow.stopWaiting();
+				}
+			}
+		}
+	}
+
+	private Connection borrowFromPool(MethodInvocation call) throws Throwable {
+		try {
+			// a call can proceed only once
+			return (Connection) Objects.requireNonNull(((ProxyMethodInvocation) call).invocableClone().proceed());
 		}
 		finally {
 			this.pool.shareState(((ProxyMethodInvocation) call).getProxy());
 		}
 	}
 
-	private Connection borrowSpare(MethodInvocation call, boolean holdsWriteLock) throws Throwable {
-		Loan loan = this.loans.begin(Thread.currentThread(), holdsWriteLock);
+	private Connection borrowSpare(MethodInvocation call, Loan loan) throws Throwable {
 		try {
 			Connection connection = (Connection) Objects.requireNonNull(invokeOnCopy(loan.part(), call));
 			loan.lent(() -> HeldConnections.isReturned(connection));
@@ -170,6 +238,7 @@ final class SparePool implements MethodInterceptor {
 	}
 
 	void close() {
+		this.queue.close();
 		this.lock.lock();
 		try {
 			this.closed = true;

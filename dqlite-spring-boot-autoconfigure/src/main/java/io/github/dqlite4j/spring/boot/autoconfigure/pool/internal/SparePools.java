@@ -53,6 +53,7 @@ public final class SparePools implements DestructionAwareBeanPostProcessor, Prio
 			return proxy;
 		}
 		catch (AopConfigException ex) {
+			spare.close();
 			warn(beanName, "Spring can't make a proxy of it (" + ex.getMostSpecificCause() + ")");
 			return bean;
 		}
