@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import org.flywaydb.core.internal.database.base.Connection;
+import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.database.base.Table;
 import org.flywaydb.core.internal.exception.FlywaySqlException;
 
@@ -37,6 +38,16 @@ public class DqliteConnection extends Connection<DqliteDatabase> {
 	@Override
 	protected String getCurrentSchemaNameOrSearchPath() {
 		return DqliteSchema.MAIN;
+	}
+
+	/**
+	 * Flyway calls this before each migration and callback, also outside a transaction.
+	 */
+	@Override
+	@SuppressWarnings("rawtypes")
+	public void changeCurrentSchemaTo(Schema schema) {
+		this.lock.require();
+		super.changeCurrentSchemaTo(schema);
 	}
 
 	/**

@@ -57,6 +57,7 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 			throw new FlywaySqlException("Unable to close an unused connection", ex);
 		}
 		DqliteConnection main = getMainConnection();
+		main.lock().require();
 		return new DqliteConnection(this, SharedConnection.forCallbacks(main.getJdbcConnection()), main.lock());
 	}
 

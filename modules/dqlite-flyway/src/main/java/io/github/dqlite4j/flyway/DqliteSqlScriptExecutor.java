@@ -32,7 +32,11 @@ final class DqliteSqlScriptExecutor extends DefaultSqlScriptExecutor {
 
 	@Override
 	public List<Results> execute(SqlScript sqlScript, Configuration configuration) {
-		return isOutsideTransaction() ? executeOutsideTransaction(sqlScript, configuration)
+		if (isOutsideTransaction()) {
+			return executeOutsideTransaction(sqlScript, configuration);
+		}
+		MigrationConnection transactions = SharedConnection.transactionsOf(this.jdbcTemplate.getConnection());
+		return (transactions != null) ? transactions.runScript(sqlScript, () -> super.execute(sqlScript, configuration))
 				: super.execute(sqlScript, configuration);
 	}
 

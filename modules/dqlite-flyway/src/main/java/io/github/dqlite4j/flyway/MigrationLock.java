@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A migration that can't run in a transaction has to leave it. During this time, a
  * {@linkplain MigrationLease row in the history} keeps other instances out.
+ * <p>
+ * Flyway asks for the lock before it knows whether anything is pending. So a step is
+ * first tried without it. If it finds work, it ends before that begins, and runs again
+ * with the lock, which reads the history again.
  */
 final class MigrationLock {
 
@@ -31,6 +35,12 @@ final class MigrationLock {
 	private final Connection connection;
 
 	private final MigrationConnection transactions;
+
+	/**
+	 * Whether a step has needed the lock. Later ones are not tried without it, which
+	 * would double Flyway's work for each script.
+	 */
+	private boolean hasFoundWork;
 
 	/**
 	 * Who had the lease at the last attempt.
@@ -60,6 +70,15 @@ final class MigrationLock {
 			MigrationLease lease = new MigrationLease(this.connection, this.database, history);
 			this.transactions.beginStep();
 			try {
+				if (!this.hasFoundWork && history.exists()) {
+					try {
+						return this.transactions.tryWithoutLock(callable);
+					}
+					catch (MigrationConnection.LockNeededException ex) {
+						LOG.debug("Taking the lock of the schema history table " + history);
+					}
+				}
+				this.hasFoundWork = true;
 				acquire(history, lease);
 				return executeLocked(callable, lease);
 			}
@@ -80,6 +99,13 @@ final class MigrationLock {
 			// a callable can throw any checked exception, which Flyway does not expect
 			throw new FlywayException(ex);
 		}
+	}
+
+	/**
+	 * Record that a migration or a callback follows.
+	 */
+	void require() {
+		this.transactions.requireLock();
 	}
 
 	private void acquire(DqliteTable history, MigrationLease lease) throws SQLException {

@@ -60,6 +60,19 @@ final class SharedConnection implements InvocationHandler {
 						: null;
 	}
 
+	/**
+	 * Return what intercepts the transactions of a connection in either role, or
+	 * {@code null} if it is not one of ours.
+	 */
+	static @Nullable MigrationConnection transactionsOf(Connection connection) {
+		if (Proxy.isProxyClass(connection.getClass())
+				&& Proxy.getInvocationHandler(connection) instanceof SharedConnection shared) {
+			return (shared.interceptor instanceof MigrationConnection transactions) ? transactions
+					: transactionsOf(shared.target);
+		}
+		return null;
+	}
+
 	private static Connection proxy(Connection target, Interceptor interceptor) {
 		return (Connection) Proxy.newProxyInstance(SharedConnection.class.getClassLoader(),
 				new Class<?>[] { Connection.class }, new SharedConnection(target, interceptor));

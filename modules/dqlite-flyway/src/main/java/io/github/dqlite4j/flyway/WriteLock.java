@@ -12,8 +12,7 @@ import org.flywaydb.core.api.logging.LogFactory;
 /**
  * The write lock of the database, acquired before the first statement of a transaction.
  * The driver's busy timeout may be too short for a long migration of another instance, so
- * this class waits as long as Flyway is configured to wait for locks. This applies to all
- * of Flyway's transactions, including validation.
+ * this class waits as long as Flyway is configured to wait for locks.
  */
 final class WriteLock {
 

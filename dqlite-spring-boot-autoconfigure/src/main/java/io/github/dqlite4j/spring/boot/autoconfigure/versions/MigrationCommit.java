@@ -69,17 +69,24 @@ final class MigrationCommit implements Callback {
 	}
 
 	private static void commit(Event event, Connection connection, String history) throws SQLException {
+		BranchVersions versions = connection.unwrap(BranchVersions.class);
+		if (!isDue(event, versions)) {
+			return;
+		}
 		// Flyway's connection waits for the write lock before a statement, as
 		// long as for a migration. The unwrapped one would give up much sooner.
 		connection.createStatement().close();
-		BranchVersions versions = connection.unwrap(BranchVersions.class);
-		if (event == Event.AFTER_MIGRATE_APPLIED || versions.resolve("HEAD").parents().isEmpty()) {
+		if (isDue(event, versions)) {
 			String last = lastMigration(connection, history);
 			if (last != null || event != Event.BEFORE_MIGRATE) {
 				versions.commitMigrations(FLYWAY, "Migrations" + ((last != null) ? " up to " + last : ""));
 			}
 		}
 		connection.commit();
+	}
+
+	private static boolean isDue(Event event, BranchVersions versions) throws SQLException {
+		return event == Event.AFTER_MIGRATE_APPLIED || versions.resolve("HEAD").parents().isEmpty();
 	}
 
 	private static @Nullable String lastMigration(Connection connection, String history) throws SQLException {
