@@ -21,7 +21,7 @@ import org.springframework.jdbc.support.MetaDataAccessException;
  * Creates the tables of Spring Session and Spring AI from their scripts for PostgreSQL.
  * Boot would choose those for SQLite, which declare times as {@code INTEGER}. With
  * {@code strict} that type holds neither milliseconds nor a timestamp, so no row could be
- * saved.
+ * saved. A library's script is left out once it has been {@link AppliedScripts applied}.
  */
 @AutoConfiguration
 public final class DqliteLibraryScriptsAutoConfiguration {
@@ -52,8 +52,10 @@ public final class DqliteLibraryScriptsAutoConfiguration {
 						&& fields.getPropertyValue("dataSource") instanceof DataSource dataSource) {
 					List<String> scripts = settings.getSchemaLocations();
 					if (scripts != null && settings.getMode() == DatabaseInitializationMode.ALWAYS) {
-						settings.setSchemaLocations(
-								scripts.stream().map((script) -> choose(script, dataSource, name)).toList());
+						settings.setSchemaLocations(scripts.stream()
+							.map((script) -> choose(script, dataSource, name))
+							.filter((script) -> !AppliedScripts.isApplied(script, dataSource))
+							.toList());
 					}
 				}
 			}
