@@ -190,6 +190,10 @@ public final class SqlState {
 
 	public static final String RAISE_EXCEPTION = "P0001";
 
+	public static final String NO_DATA_FOUND = "P0002";
+
+	public static final String TOO_MANY_ROWS = "P0003";
+
 	public static final String INTERNAL_ERROR = "XX000";
 
 	public static final String DATA_CORRUPTED = "XX001";

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
@@ -169,7 +170,7 @@ public final class DoBlock {
 			throw catchable(
 					"The query " + Place.shown(select.query()) + " returned " + (none ? "no rows" : "more than one row")
 							+ ", but INTO STRICT needs exactly one",
-					ErrorConditions.state(none ? "no_data_found" : "too_many_rows"));
+					none ? SqlState.NO_DATA_FOUND : SqlState.TOO_MANY_ROWS);
 		}
 		this.evaluator.assign(select.targets(), rows, 0);
 	}
