@@ -115,9 +115,9 @@ class MigratingGuideTests {
 	@Test
 	void scriptsOfTheReferenceRun(TestDatabase database) throws SQLException {
 		List<String> scripts = SCRIPT.matcher(page("definitions.md")).results().map((match) -> match.group(1)).toList();
-		database
-			.script("V1__reference.sql",
-					"CREATE TABLE orders (id BIGINT); INSERT INTO orders VALUES (5000);\n" + String.join("", scripts))
+		database.script("V1__reference.sql",
+				"CREATE TABLE orders (id BIGINT); INSERT INTO orders VALUES (5000); CREATE TABLE setting (value JSON);\n"
+						+ String.join("", scripts))
 			.flyway()
 			.migrate();
 		assertThat(database.query("SELECT nextval('order_seq')")).containsExactly("5001");
