@@ -210,6 +210,7 @@ class RecordedMigrationTests {
 					UPDATE person SET fax = 'a' WHERE id IN (SELECT id FROM admins) ! DEMOTE ! UPDATE person SET role = 'admin' WHERE id = 3 ! SELECT 1
 					CREATE TEMP TABLE x AS SELECT id, name FROM person; UPDATE orders SET state = (SELECT name FROM x WHERE x.id = person); DROP TABLE x ! HIRE ! SELL ! SELECT 1
 					CREATE TABLE log (role TEXT); INSERT INTO log SELECT role FROM person ! DEMOTE ! UPDATE person SET name = 'Al' ! SELECT 1
+					DO $$ DECLARE r record; BEGIN FOR r IN SELECT id, name FROM person LOOP UPDATE orders SET state = r.name WHERE person = r.id; END LOOP; END $$ ! UPDATE person SET name = 'Anna' WHERE id = 1 ! UPDATE person SET name = 'Bobby' WHERE id = 2 ! SELECT 1
 					ROLES ! HIRE ! DEMOTE ! UPDATE person_role SET role = 'guest' WHERE person = 4
 					""")
 	void scriptOfBothSidesIsRehearsedWithTheEditsOfBoth(String script, String before, String onMain, String after)
@@ -223,6 +224,17 @@ class RecordedMigrationTests {
 		assertThat(content(this.main)).isEqualTo(inARow(before, onMain, script, after));
 		run(this.branch, "CALL dolt_merge('main~1')");
 		assertThat(content(this.branch)).isEqualTo(content(this.main));
+	}
+
+	@Test
+	void blockOfBothSidesIsRefusedIfEachHasMissedARowOfTheOther() throws SQLException {
+		String script = "DO $$ DECLARE c int; BEGIN SELECT count(*) INTO c FROM person; UPDATE orders SET qty = c; END $$";
+		run(this.branch, sql("HIRE"));
+		migrate(this.branch, script);
+		run(this.main, sql("SELL"));
+		migrate(this.main, script);
+		assertThatThrownBy(() -> run(this.main, "CALL dolt_merge('f')"))
+			.hasMessageContaining("both sides have run V2.sql");
 	}
 
 	@Test
