@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
@@ -17,6 +18,9 @@ import org.sqlite.core.Codes;
  * client's connection; only {@link #interrupt()} can be called by other threads.
  */
 final class Session implements AutoCloseable {
+
+	/** About how many instructions all sessions have run, for tests of their growth. */
+	static final LongAdder stepsRun = new LongAdder();
 
 	/** The instructions of SQLite between two looks at the client. */
 	private static final int STEPS = 1000;
@@ -57,6 +61,7 @@ final class Session implements AutoCloseable {
 
 			@Override
 			protected int progress() {
+				stepsRun.add(STEPS);
 				if (Session.this.running && client.mustStop()) {
 					interrupt();
 				}

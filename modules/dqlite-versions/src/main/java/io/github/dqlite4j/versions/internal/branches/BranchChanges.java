@@ -41,8 +41,10 @@ import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.RewrittenRows;
 import io.github.dqlite4j.versions.internal.storage.Scratch;
 import io.github.dqlite4j.versions.internal.storage.ScratchException;
 import io.github.dqlite4j.versions.internal.storage.Staging;
@@ -134,10 +136,11 @@ public record BranchChanges(Branches branches, String branch) {
 		rewrite((repository) -> {
 			LastingChanges lasting = new LastingChanges(repository.database(),
 					forced ? List.of() : scriptsAfter(repository, hash));
+			RewrittenRows rewritten = RewrittenRows.beforeDiscarding(repository, History.ALL_TABLES);
 			new MergeState(repository.database()).clear();
 			moveTo(repository, hash);
 			requireRepeatable(lasting, repository, hash);
-			finishRewrite(repository);
+			finishRewrite(repository, rewritten, Set.of());
 			return true;
 		});
 	}
@@ -190,6 +193,7 @@ public record BranchChanges(Branches branches, String branch) {
 		rewrite((repository) -> {
 			repository.alterations().discardOutdated();
 			List<MigrationRecord> scripts = new ArrayList<>(repository.alterations().uncommittedMigrations());
+			RewrittenRows rewritten = beforeRestoring(repository, tables);
 			for (String table : tables) {
 				repository.restore(table);
 			}
@@ -198,9 +202,13 @@ public record BranchChanges(Branches branches, String branch) {
 			repository.alterations().uncommittedMigrations().forEach((kept) -> scripts.removeIf(kept::isRunOf));
 			requireRepeatable(new LastingChanges(repository.database(), scripts), repository,
 					repository.log().head().hash());
-			finishRewrite(repository);
+			finishRewrite(repository, rewritten, Set.of());
 			return true;
 		});
+	}
+
+	private static RewrittenRows beforeRestoring(Repository repository, Collection<String> tables) throws SQLException {
+		return RewrittenRows.beforeDiscarding(repository, (table) -> tables.stream().anyMatch(table::equalsIgnoreCase));
 	}
 
 	/**
@@ -287,6 +295,7 @@ public record BranchChanges(Branches branches, String branch) {
 			boolean withOthers) throws SQLException {
 		Difference difference;
 		Merge.Outcome outcome;
+		RewrittenRows rewritten = new RewrittenRows(repository);
 		try (States states = new States(this.branches, repository)) {
 			Incoming incoming = new Incoming(states, step.from(), step.to());
 			difference = incoming.difference();
@@ -306,7 +315,7 @@ public record BranchChanges(Branches branches, String branch) {
 			throw new MergeConflictException(ex.conflicts().size() + " row(s) have other values now than the "
 					+ operation.noun() + " of " + step.merge().source() + " expects", remedy, ex.conflicts());
 		}
-		requireConstraints(repository);
+		requireConstraints(repository, rewritten, Set.of());
 		repository.add(step.draft().noting(Merges.describe(outcome.discarded())));
 		if (step.merge().operation() == Operation.CHERRY_PICK) {
 			try (States states = new States(this.branches, repository)) {
@@ -361,8 +370,9 @@ public record BranchChanges(Branches branches, String branch) {
 		MergeState state = new MergeState(ours.database());
 		state.begin(merge);
 		return withSource(ours, merge, (prepared) -> {
+			RewrittenRows rewritten = new RewrittenRows(ours);
 			MergeResult result = prepared.run(merge.source(), this.branch, merge.options(), draft);
-			requireConstraints(ours);
+			requireConstraints(ours, rewritten, prepared.uncommitted());
 			if (!merge.options().commits() && result.kind() == MergeResult.Kind.MERGED) {
 				state.keepApplied(new PendingMerge(Operation.MERGE, merge.source(), prepared.commit(), merge.options(),
 						fingerprint(ours, prepared.uncommitted())), prepared.uncommitted());
@@ -429,8 +439,9 @@ public record BranchChanges(Branches branches, String branch) {
 			});
 			try {
 				String before = ours.log().head().hash();
+				RewrittenRows rewritten = new RewrittenRows(ours);
 				MergeResult result = prepared.run(merge.source(), this.branch, options, draft);
-				requireConstraints(ours);
+				requireConstraints(ours, rewritten, prepared.uncommitted());
 				String from = (result.kind() == MergeResult.Kind.MERGED) ? result.head().parents().get(0) : before;
 				return new MergePreview(result.kind(), difference(ours, from, result.head().hash()).changes(),
 						List.copyOf(conflicts), List.of(), List.of(), result.discarded());
@@ -462,13 +473,14 @@ public record BranchChanges(Branches branches, String branch) {
 									+ "uncommitted changes with dolt_reset('--hard')",
 							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 				}
+				RewrittenRows rewritten = beforeRestoring(ours, tables);
 				for (String table : tables) {
 					ours.restore(table);
 				}
 				if (!tables.isEmpty()) {
 					ours.dropNew(tables);
 				}
-				finishRewrite(ours);
+				finishRewrite(ours, rewritten, Set.of());
 			}
 			state.clear();
 			return true;
@@ -484,17 +496,21 @@ public record BranchChanges(Branches branches, String branch) {
 		return working.digest(tables);
 	}
 
-	private void requireConstraints(Repository result) throws SQLException {
-		finishRewrite(result);
-		new CaseInsensitiveKeys(this.branches, this.branch).require(result);
+	private void requireConstraints(Repository result, RewrittenRows rewritten, Set<String> uncommitted)
+			throws SQLException {
+		finishRewrite(result, rewritten, uncommitted);
+		new CaseInsensitiveKeys(this.branches, this.branch).require(result, rewritten);
 	}
 
 	/**
 	 * Check the foreign keys, and tell the caches of applications, since no eviction
 	 * names the changed rows.
+	 * @param uncommitted the tables in which the change has left rows uncommitted
 	 */
-	private void finishRewrite(Repository result) throws SQLException {
-		new ForeignKeys(this.branches, this.branch).require(result);
+	private void finishRewrite(Repository result, RewrittenRows rewritten, Set<String> uncommitted)
+			throws SQLException {
+		rewritten.finish(uncommitted);
+		new ForeignKeys(this.branches, this.branch).require(result, rewritten);
 		if (this.branch.equals(Versions.MAIN)
 				&& result.database().exists("SELECT 1 FROM sqlite_schema WHERE name = ?", EventTable.NAME)) {
 			result.database()
