@@ -78,6 +78,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	@Override
 	public void awaitingResponse(NodeConnection connection, long since, long now) {
 		this.cluster.lockWatch().awaitingResponse(connection, since, now);
+		this.progress.reportLongWrite(connection, now);
 		if (now - since < SILENCE_NANOS) {
 			return;
 		}

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeConnection;
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * node says nothing until it is done, so it is asked on another connection. If it is
  * working on the request, the timeout starts again. A node that is frozen, cut off or
  * unable to commit confirms nothing, and its requests time out.
+ * <p>
+ * The same answer tells the {@link LongWriteLog} whether a statement holds the write
+ * lock.
  */
 final class ProgressWatch {
 
@@ -54,6 +59,37 @@ final class ProgressWatch {
 		}
 	}
 
+	/**
+	 * Tell the log of a connection for how long it has held the write lock, if its
+	 * statement takes long. This does not wait for the node.
+	 */
+	void reportLongWrite(NodeConnection connection, long now) {
+		LongWriteLog log = connection.longWrites();
+		LongWriteLog.Write write = (log != null && connection.isBundledEngine()) ? log.due(now) : null;
+		if (write != null) {
+			LeaderSearch.inBackground(() -> write.holds(lockAge(connection)));
+		}
+	}
+
+	private Duration lockAge(NodeConnection connection) {
+		try {
+			return askNode(connection).connections()
+				.stream()
+				.filter((open) -> open.holdsWriteLock() && open.comesFrom(connection.localAddress()))
+				.map(OpenConnection::lockAge)
+				.findFirst()
+				.orElse(Duration.ZERO);
+		}
+		catch (IOException ex) {
+			logger.debug("Node {} does not tell who holds the write lock: {}", connection.address(), ex.getMessage());
+			return Duration.ZERO;
+		}
+	}
+
+	private LeaderReport askNode(NodeConnection connection) throws IOException {
+		return this.report.ask(connection.address(), Deadline.after(this.cluster.options().connectTimeout()));
+	}
+
 	private void ask(NodeConnection connection, Deadline deadline) {
 		Deadline pause = Deadline.within(PAUSE);
 		try {
@@ -71,8 +107,7 @@ final class ProgressWatch {
 
 	private boolean isWorking(NodeConnection connection) {
 		try {
-			return this.report.ask(connection.address(), Deadline.after(this.cluster.options().connectTimeout()))
-				.isWorking((open) -> open.comesFrom(connection.localAddress()), Duration.ZERO);
+			return askNode(connection).isWorking((open) -> open.comesFrom(connection.localAddress()), Duration.ZERO);
 		}
 		catch (IOException ex) {
 			logger.debug("Node {} does not tell what it works on: {}", connection.address(), ex.getMessage());

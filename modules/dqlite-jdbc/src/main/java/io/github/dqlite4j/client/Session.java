@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.internal.Resolution;
 import io.github.dqlite4j.client.internal.SessionIdentity;
 import io.github.dqlite4j.client.internal.Tenure;
@@ -420,6 +421,13 @@ public final class Session implements Closeable {
 	 */
 	public NodeConnection.Committing committing() {
 		return this.connection.committing(false);
+	}
+
+	/**
+	 * Let a log learn for how long this session holds the write lock.
+	 */
+	public void reportTo(LongWriteLog longWrites) {
+		this.connection.setLongWrites(longWrites);
 	}
 
 	NodeConnection connection() {

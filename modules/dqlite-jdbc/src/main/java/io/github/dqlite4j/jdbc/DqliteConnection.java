@@ -28,6 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
@@ -196,6 +197,11 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		if (this.hooked != null) {
 			this.hooked.migrating(this.runner, migrating);
 		}
+	}
+
+	@Override
+	public void watch(Consumer<SqlStatement> listener) {
+		this.runner.watch(listener);
 	}
 
 	@Override

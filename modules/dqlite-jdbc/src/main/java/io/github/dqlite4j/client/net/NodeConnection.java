@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.internal.ResponseWait;
 import javax.net.ssl.SSLSocket;
 
@@ -85,6 +86,8 @@ public final class NodeConnection implements Closeable {
 	private volatile ResponseWait wait = new ResponseWait(Deadline.NEVER::postpone);
 
 	private volatile @Nullable Observer observer;
+
+	private volatile @Nullable LongWriteLog longWrites;
 
 	private volatile @Nullable String giveUpReason;
 
@@ -454,6 +457,17 @@ public final class NodeConnection implements Closeable {
 	 */
 	public void observeBy(Observer observer) {
 		this.observer = observer;
+	}
+
+	/**
+	 * Set the log that knows which statement the exchanges are for.
+	 */
+	public void setLongWrites(LongWriteLog longWrites) {
+		this.longWrites = longWrites;
+	}
+
+	public @Nullable LongWriteLog longWrites() {
+		return this.longWrites;
 	}
 
 	/**

@@ -14,6 +14,7 @@ import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
 
 /**
  * The schema of a connection without its rows, on another node. What runs there neither
@@ -92,7 +93,11 @@ final class EmptyCopy implements AutoCloseable {
 	 */
 	List<String> run(SqlStatement statement) throws SQLException {
 		List<String> sent = new ArrayList<>();
-		this.runner.watch(sent::add);
+		this.runner.watch((step) -> {
+			if (step.kind() != StatementKind.QUERY && step.kind() != StatementKind.CATALOG_QUERY) {
+				sent.add(step.sql());
+			}
+		});
 		this.runner.dispatch(statement,
 				Call.ofStep(Call.Origin.STEP, Deadline.NEVER).with(new Object[statement.parameterCount()]));
 		return sent;

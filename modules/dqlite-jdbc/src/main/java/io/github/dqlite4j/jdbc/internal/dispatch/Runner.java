@@ -58,7 +58,7 @@ public final class Runner {
 
 	private boolean textRolledBack;
 
-	private @Nullable Consumer<String> listener;
+	private @Nullable Consumer<SqlStatement> listener;
 
 	/**
 	 * Create a runner, which has no session yet.
@@ -74,7 +74,7 @@ public final class Runner {
 		this.translations = new Translations(this.executor, this.sessions, this.schemas, () -> this.shared);
 		this.sequences = new SequenceStatements(this.executor, this::options,
 				(statement, steps, deadline) -> SchemaStatements.run(this, statement, steps, deadline));
-		this.slow = new SlowStatements(this.sessions, this.translations::knownTable);
+		this.slow = new SlowStatements(this.sessions, this.executor.transaction(), this.translations::knownTable);
 	}
 
 	/**
@@ -225,8 +225,9 @@ public final class Runner {
 
 	private void runEach(List<SqlStatement> text, Call call, List<Result> results) throws SQLException {
 		try {
-			if (text.size() > 1 && text.get(0).kind() == StatementKind.DEFINITION
-					&& this.errors.run(all(text), call.hook() != null, () -> defineTogether(text, call))) {
+			SqlStatement all = (text.size() > 1 && text.get(0).kind() == StatementKind.DEFINITION) ? all(text) : null;
+			if (all != null && this.errors.run(all, call.hook() != null,
+					() -> this.slow.withLock(all, () -> defineTogether(text, call)))) {
 				text.forEach((statement) -> results.add(Result.NO_CHANGES));
 				return;
 			}
@@ -392,6 +393,7 @@ public final class Runner {
 	RowStream rows(Translated translated, Call call) throws SQLException {
 		Parameters parameters = this.sequences.values().bind(translated, call.arguments(), call.deadline());
 		this.sequences.values().inserted(translated.translation().generation(), null);
+		sending(translated.statement());
 		try {
 			return this.executor.query(translated.statement(), parameters, call.deadline());
 		}
@@ -514,13 +516,13 @@ public final class Runner {
 	/**
 	 * Tell a listener each statement that is sent from now on, as a text or as a step.
 	 */
-	void watch(Consumer<String> listener) {
+	public void watch(Consumer<SqlStatement> listener) {
 		this.listener = listener;
 	}
 
 	void sending(SqlStatement statement) {
 		if (this.listener != null) {
-			this.listener.accept(statement.sql());
+			this.listener.accept(statement);
 		}
 	}
 

@@ -304,6 +304,7 @@ final class SchemaStatements implements SchemaSession {
 
 	@Override
 	public List<List<String>> rows(String query, Object... parameters) throws SQLException {
+		this.runner.sending(SqlStatement.ofCatalog(query, parameters.length));
 		return rows(this.executor, this.deadline, query, parameters);
 	}
 

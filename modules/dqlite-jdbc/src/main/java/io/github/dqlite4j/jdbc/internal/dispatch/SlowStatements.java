@@ -11,11 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.protocol.Parameters;
@@ -26,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Logs the statements of one connection that take longer than the
  * {@code slowQueryThreshold}. The time of a query includes the waits for its rows, but
- * not what the application does between them.
+ * not what the application does between them. Those that have the write lock are also
+ * named to the {@link LongWriteLog}, which needs no option.
  */
 final class SlowStatements {
 
@@ -37,6 +40,8 @@ final class SlowStatements {
 	private static final Pattern LINE_BREAKS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
 	private final SessionHolder sessions;
+
+	private final Transaction transaction;
 
 	private final Function<String, @Nullable Table> tables;
 
@@ -52,18 +57,39 @@ final class SlowStatements {
 
 	private int innerDepth;
 
-	SlowStatements(SessionHolder sessions, Function<String, @Nullable Table> tables) {
+	SlowStatements(SessionHolder sessions, Transaction transaction, Function<String, @Nullable Table> tables) {
+		this.transaction = transaction;
 		this.tables = tables;
 		this.sessions = sessions;
 		this.thresholdNanos = sessions.cluster().options().slowQueryThreshold().toNanos();
 	}
 
 	/**
-	 * Add timing to a statement or batch, if slow ones are logged. The statements that a
-	 * hook runs for it count as a part of it.
+	 * Add timing to a statement or batch, if slow ones are logged or it has the write
+	 * lock. The statements that a hook runs for it count as a part of it.
 	 */
 	<T> Action<T> timed(SqlStatement statement, int executions, Action<T> action) {
-		return (this.thresholdNanos == 0) ? action : () -> time(statement, executions, action);
+		Action<T> timed = (this.thresholdNanos == 0) ? action : () -> time(statement, executions, action);
+		return (statement.needsWriteLock() || this.transaction.hasPermit()) ? () -> withLock(statement, timed) : timed;
+	}
+
+	/**
+	 * Run a statement that has or takes the write lock.
+	 */
+	<T> T withLock(SqlStatement statement, Action<T> action) throws SQLException {
+		LongWriteLog.Write write = this.sessions.longWrites()
+			.begin(() -> line(SqlTokens.withoutValues(statement.sql())));
+		boolean succeeded = false;
+		try {
+			T result = action.run();
+			succeeded = true;
+			return result;
+		}
+		finally {
+			if (write != null) {
+				write.end(succeeded);
+			}
+		}
 	}
 
 	private <T> T time(SqlStatement statement, int executions, Action<T> action) throws SQLException {

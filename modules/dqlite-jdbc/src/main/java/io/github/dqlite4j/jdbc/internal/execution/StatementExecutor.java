@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -557,6 +558,8 @@ public final class StatementExecutor {
 			throw SqlExceptions.restart("an earlier error has ended it",
 					(cause != null) ? cause : new SQLException("unknown"));
 		}
+		LongWriteLog.Write write = this.sessions.longWrites().begin(() -> "COMMIT");
+		boolean committed = false;
 		try {
 			if (this.transaction.isAside()) {
 				resume(deadline);
@@ -565,12 +568,16 @@ public final class StatementExecutor {
 				this.retry.run(true, deadline,
 						new CommitResolver(this.sessions, this.retry.fatalStatements()).commit(deadline));
 			}
+			committed = true;
 			this.transaction.ends().committed();
 		}
 		catch (SQLException ex) {
 			throw this.explainCommit.apply(ex);
 		}
 		finally {
+			if (write != null) {
+				write.end(committed);
+			}
 			rollback(deadline);
 		}
 	}

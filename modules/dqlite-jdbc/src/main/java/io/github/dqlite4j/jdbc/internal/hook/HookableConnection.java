@@ -2,8 +2,10 @@ package io.github.dqlite4j.jdbc.internal.hook;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
 
 /**
  * A connection of the driver, as a {@link StatementHook} needs it.
@@ -42,6 +44,12 @@ public interface HookableConnection extends Connection {
 	 * rollback.
 	 */
 	void migrating(boolean migrating);
+
+	/**
+	 * Tell a listener what is sent for each statement from now on: its translation, or
+	 * its steps and their queries. The listener must not use the connection.
+	 */
+	void watch(Consumer<SqlStatement> listener);
 
 	/**
 	 * Return what the leader tells about the other clients of the database.

@@ -9,6 +9,7 @@ import java.util.Objects;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
@@ -51,6 +52,8 @@ public final class SessionHolder {
 
 	private final Timeouts timeouts;
 
+	private final LongWriteLog longWrites;
+
 	private long lockWaitNanos;
 
 	private final RowCounters counters = new RowCounters();
@@ -83,6 +86,7 @@ public final class SessionHolder {
 		this.cluster = cluster;
 		this.gaps = IdentityGaps.of(cluster);
 		this.timeouts = new Timeouts(cluster.options());
+		this.longWrites = new LongWriteLog(cluster.options().busyTimeout());
 		this.applicationName = cluster.options().applicationName();
 	}
 
@@ -149,6 +153,10 @@ public final class SessionHolder {
 		return this.timeouts;
 	}
 
+	public LongWriteLog longWrites() {
+		return this.longWrites;
+	}
+
 	public ThreadUse threadUse() {
 		return this.threadUse;
 	}
@@ -204,6 +212,7 @@ public final class SessionHolder {
 		}
 		try {
 			Session opened = checked(open(deadline));
+			opened.reportTo(this.longWrites);
 			opened.prepareOnNextUse(this.statements);
 			this.closedByCancel = false;
 			this.session = opened;
