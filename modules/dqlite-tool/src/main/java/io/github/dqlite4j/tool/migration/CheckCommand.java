@@ -52,6 +52,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "check",
 		description = { "Check SQL scripts that were written for another database, or the data of an existing one.",
 				"Runs scripts in a new, empty database, and lists what fails with the reason and the replacement."
+						+ " Notes name the statements that stop other writers for longer as a table grows."
 						+ " SQL in the code of the application is not checked.",
 				"Of a database, lists the rows that strict=true would refuse, and values that queries may miss."
 						+ " Nothing is changed." })
@@ -208,6 +209,8 @@ public final class CheckCommand implements Callable<Integer> {
 				check.run(script.toString(), read(script), this.mysql);
 			}
 			problems = check.finish();
+			// programs take each row of the JSON for a problem
+			check.notes().forEach(this.output.isJson() ? this.output.err()::println : this.output::say);
 		}
 		return report(problems, (problem) -> problem.get("line") + ": " + problem.get("sql"),
 				"Scripts: " + scripts.size());

@@ -70,6 +70,10 @@ final class ScriptCheck {
 	 */
 	private final Map<String, @Nullable Place> missingParents = new LinkedHashMap<>();
 
+	private final BlockingWork blocking;
+
+	private final List<String> notes = new ArrayList<>();
+
 	private boolean hasSchema;
 
 	/**
@@ -80,6 +84,7 @@ final class ScriptCheck {
 	 */
 	ScriptCheck(Connection connection, @Nullable String schema) throws SQLException {
 		this.connection = connection;
+		this.blocking = new BlockingWork(connection);
 		useSchema(schema);
 		if (schema != null) {
 			connection.unwrap(CatalogConnection.class).setSearchPath(List.of(schema, Schemas.PUBLIC));
@@ -105,7 +110,16 @@ final class ScriptCheck {
 		return this.problems;
 	}
 
+	/**
+	 * Return the statements that stop other writers for long, each with its place and
+	 * reason.
+	 */
+	List<String> notes() {
+		return this.notes;
+	}
+
 	void run(String name, String script, boolean mysql) throws SQLException, IOException {
+		this.blocking.beginScript();
 		int first = this.problems.size();
 		StatementSplitter splitter = new StatementSplitter(new StringReader(script), mysql);
 		for (Part part = splitter.next(); part != null; part = splitter.next()) {
@@ -144,7 +158,13 @@ final class ScriptCheck {
 		}
 		List<String> words = statement.words();
 		boolean creates = words.indexOf("CREATE") == 0;
+		this.blocking.beginStatement();
 		SQLException failure = attempt(sql, true);
+		String work = (failure == null) ? this.blocking.of(statement) : "";
+		if (!work.isEmpty()) {
+			this.notes.add(place.script() + ":" + place.line() + ": " + place.shown()
+					+ "\n    Note: other writers wait while this " + work);
+		}
 		useSchema(CreateSchema.nameIn(sql));
 		if (creates && words.contains("TABLE")) {
 			checkTable(place, failure);
@@ -288,11 +308,10 @@ final class ScriptCheck {
 	}
 
 	private void report(Place place, String problem) {
-		String line = place.sql().replaceAll("\\s+", " ");
 		Map<String, Object> row = new LinkedHashMap<>();
 		row.put("script", place.script());
 		row.put("line", place.line());
-		row.put("sql", (line.length() > SHOWN) ? line.substring(0, SHOWN) + "…" : line);
+		row.put("sql", place.shown());
 		row.put("problem", problem);
 		this.problems.add(row);
 	}
@@ -301,6 +320,11 @@ final class ScriptCheck {
 	 * A statement or a part of one, and where it begins.
 	 */
 	private record Place(String script, long line, String sql) {
+
+		String shown() {
+			String text = this.sql.replaceAll("\\s+", " ");
+			return (text.length() > SHOWN) ? text.substring(0, SHOWN) + "…" : text;
+		}
 
 		Place of(TableDefinition.Item item) {
 			long lines = this.sql.substring(0, item.place().start()).chars().filter((c) -> c == '\n').count();

@@ -1,0 +1,31 @@
+package io.github.dqlite4j.tool.migration;
+
+/**
+ * What a statement does to a table, for a time that grows with its rows. The heavier
+ * kinds come first.
+ */
+enum Work {
+
+	REBUILDS("rebuilds %s"),
+
+	REWRITES("writes all rows of %s"),
+
+	SORTS("sorts all rows of %s"),
+
+	EMPTIES("frees all pages of %s"),
+
+	SCANS("goes through all rows of %s"),
+
+	SEARCHES("goes through the matching rows of %s");
+
+	private final String description;
+
+	Work(String description) {
+		this.description = description;
+	}
+
+	String on(String table) {
+		return this.description.formatted(table);
+	}
+
+}
