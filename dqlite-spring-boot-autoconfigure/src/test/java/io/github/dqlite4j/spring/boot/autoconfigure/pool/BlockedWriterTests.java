@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -13,11 +14,14 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.BlockedWriters;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.hibernate.DqliteHibernateAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.PoolQueue;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +141,43 @@ class BlockedWriterTests {
 			}
 			assertAllSucceed(writes);
 		});
+	}
+
+	/**
+	 * That node lists no connections, and its writers wait in the driver.
+	 */
+	@Test
+	void readsGoOnWithTheDevelopmentNode(@TempDir Path directory) {
+		new ApplicationContextRunner()
+			.withConfiguration(
+					AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class))
+			.withPropertyValues("spring.datasource.dqlite.node.engine=development",
+					"spring.datasource.dqlite.node.data-dir=" + directory, "spring.datasource.dqlite.busy-timeout=9m",
+					"spring.datasource.hikari.connection-timeout=540000")
+			.run((context) -> {
+				HikariDataSource pool = context.getBean(HikariDataSource.class);
+				new JdbcTemplate(pool).execute("create table note (id integer primary key)");
+				List<Future<Integer>> writes;
+				try (Connection holder = pool.getConnection()) {
+					lock(holder);
+					writes = start(WRITERS, (id) -> insert(pool, id));
+					Awaiting.until("the pool is full", () -> pool.getHikariPoolMXBean().getActiveConnections() == 10);
+					assertThat(this.threads.submit(() -> count(pool)).get()).isZero();
+					holder.commit();
+				}
+				for (Future<Integer> write : writes) {
+					assertThat(write.get()).isOne();
+				}
+			});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10, 499, false", "10, 500, true", "4, 1000, false", "4, 1250, true" })
+	void queueThatMovesInTimeIsNotBlocked(int poolSize, int lockMillis, boolean blocked) {
+		try (PoolQueue queue = new PoolQueue(new SpareLoans("pool", poolSize), poolSize, () -> poolSize)) {
+			BlockedWriters.report(Duration.ofMillis(lockMillis));
+			assertThat(queue.enter(this, () -> true).asksPool()).isNotEqualTo(blocked);
+		}
 	}
 
 	@Test
