@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
- * The leader is killed while a table is rebuilt.
+ * The leader is killed while a table is rebuilt or edited.
  */
 @Tag("slow")
 class InterruptedRebuildTests {
@@ -47,7 +47,8 @@ class InterruptedRebuildTests {
 				"insert into p (n) with recursive s (i) as (select 1 union all select i + 1 from s limit 1000) select i from s",
 				"insert into c select id from p");
 		NodeProcess leader = cluster.leader();
-		try (Relay<FatalLink> relay = Relay.to(leader.address(), () -> new FatalLink(leader, request, answered));
+		try (Relay<FatalLink> relay = Relay.to(leader.address(),
+				() -> new FatalLink(leader, "dqlite_rebuild", request, answered));
 				Connection connection = DriverManager
 					.getConnection("jdbc:dqlite://" + relay.address() + "/db?allowedNodes=&leaderTimeout=10s")) {
 			SQLException failure = catchThrowableOfType(SQLException.class, () -> Sql.execute(connection, ALTER));
@@ -67,17 +68,47 @@ class InterruptedRebuildTests {
 		assertThat(Sql.rows(url, "pragma integrity_check")).containsExactly("ok");
 	}
 
+	/**
+	 * The leader dies while the column has a marker as its default, before the last step,
+	 * or when it answers the commit.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "NOT INDEXED, false", "DROP INDEX, false", "COMMIT, true" })
+	void editLeavesTheOldDefinitionOrTheNewOne(String request, boolean answered) throws Exception {
+		ClusterProcesses cluster = this.nodes.cluster();
+		String url = cluster.url("db");
+		Sql.execute(url, "create table p (id int primary key, a int unique, b int unique, c int)",
+				"insert into p values (1, 1, 1, 1)", "alter table p add n int default 5");
+		NodeProcess leader = cluster.leader();
+		try (Relay<FatalLink> relay = Relay.to(leader.address(),
+				() -> new FatalLink(leader, "dqlite_trial", request, answered));
+				Connection connection = DriverManager
+					.getConnection("jdbc:dqlite://" + relay.address() + "/db?allowedNodes=&leaderTimeout=10s")) {
+			assertThat(catchThrowableOfType(SQLException.class,
+					() -> Sql.execute(connection, "alter table p alter n set default 7, drop constraint p_a_key"))
+				.getSQLState()).matches(answered ? "08007" : "40001|0800[16]");
+			leader.awaitEnd();
+		}
+		cluster.awaitOtherLeader(leader);
+		Sql.execute(url, "insert into p (id, a) values (2, 2), (3, 1) on conflict do nothing");
+		assertThat(Sql.rows(url, "select n from p order by id"))
+			.isEqualTo(answered ? List.of("5", "7", "7") : List.of("5", "5"));
+		assertThat(Sql.rows(url, "pragma integrity_check")).containsExactly("ok");
+	}
+
 	private static List<String> summary(String url) throws SQLException {
 		return Sql.rows(url,
 				"select typeof(n), count(*), sum(cast(n as int)), (select count(*) from c) from p group by 1");
 	}
 
 	/**
-	 * Kills a node at the first request with some text.
+	 * Kills a node at the first request with some text, after one with another.
 	 */
 	private static final class FatalLink implements Relay.Link {
 
 		private final NodeProcess node;
+
+		private final String start;
 
 		private final String request;
 
@@ -85,8 +116,9 @@ class InterruptedRebuildTests {
 
 		private volatile boolean sent;
 
-		FatalLink(NodeProcess node, String request, boolean answered) {
+		FatalLink(NodeProcess node, String start, String request, boolean answered) {
 			this.node = node;
+			this.start = start;
 			this.request = request;
 			this.answered = answered;
 		}
@@ -97,8 +129,8 @@ class InterruptedRebuildTests {
 			byte[] buffer = new byte[16 * 1024];
 			for (int count = client.read(buffer); count >= 0; count = client.read(buffer)) {
 				seen.append(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
-				this.sent = seen.indexOf(this.request, Math.max(0, seen.indexOf("dqlite_rebuild"))) >= 0
-						&& seen.indexOf("dqlite_rebuild") >= 0;
+				this.sent = seen.indexOf(this.request, Math.max(0, seen.indexOf(this.start))) >= 0
+						&& seen.indexOf(this.start) >= 0;
 				if (this.sent && !this.answered) {
 					this.node.kill();
 					return;

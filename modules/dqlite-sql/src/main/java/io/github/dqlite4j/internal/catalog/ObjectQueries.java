@@ -149,6 +149,24 @@ public final class ObjectQueries {
 	}
 
 	/**
+	 * Replace the definition of a lasting table. This needs {@code writable_schema}.
+	 */
+	public static String redefineTable(String table, String definition) {
+		return "UPDATE main.sqlite_schema SET sql = " + Quoting.literal(definition)
+				+ " WHERE type = 'table' AND name = " + Quoting.literal(table);
+	}
+
+	/**
+	 * Give a lasting index another name. This needs {@code writable_schema}.
+	 * @param definition its CREATE INDEX; empty for the index of a key, which has none
+	 */
+	public static String renameIndex(String index, String name, String definition) {
+		return "UPDATE main.sqlite_schema SET name = " + Quoting.literal(name) + ", sql = "
+				+ (definition.isEmpty() ? "NULL" : Quoting.literal(definition)) + " WHERE type = 'index' AND name = "
+				+ Quoting.literal(index);
+	}
+
+	/**
 	 * Select the rows for {@link SchemaObject#of} that meet a condition on {@code type},
 	 * {@code name}, {@code tbl_name} and {@code sql}. Temporary objects come first,
 	 * because they hide others of their names.

@@ -82,7 +82,7 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 			}
 			Collection<String> tables = text.has(1, "type") ? beforeChangeOfEnum(text) : affected.tables();
 			for (String table : affected.tables()) {
-				if (!affected.onlyAppends() && !onlyRenames(text)) {
+				if (affected.takesValues()) {
 					TableChange.saveRows(this.connection, table);
 				}
 				for (Map.Entry<String, String> column : affected.renamedColumns().entrySet()) {
@@ -100,9 +100,8 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 	}
 
 	/**
-	 * Save the rows of the tables with an enum that a statement names, because the driver
-	 * changes them with it.
-	 * @return these tables
+	 * Return the tables with an enum that a statement names, because the driver changes
+	 * them with it. Their rows are saved if it may drop a column.
 	 */
 	private Set<String> beforeChangeOfEnum(SqlText text) throws SQLException {
 		Set<String> tables = new LinkedHashSet<>();
@@ -114,21 +113,12 @@ record TableChanges(Connection connection, BiConsumer<String, ColumnChange> list
 				}
 			}
 		}
-		for (String table : tables) {
-			TableChange.saveRows(this.connection, table);
+		if (text.has(0, "drop")) {
+			for (String table : tables) {
+				TableChange.saveRows(this.connection, table);
+			}
 		}
 		return tables;
-	}
-
-	/**
-	 * Return whether a statement only gives a table or column a new name.
-	 */
-	private static boolean onlyRenames(SqlText text) throws SQLException {
-		int action = text.has(2, "if", "exists") ? 5 : 3;
-		action += text.has(action - 1, "only") ? 1 : 0;
-		action += text.has(action, ".") ? 2 : 0;
-		boolean renames = text.has(0, "rename") || text.has(action, "rename") && !text.has(action + 1, "constraint");
-		return renames && text.split().size() == 1;
 	}
 
 }

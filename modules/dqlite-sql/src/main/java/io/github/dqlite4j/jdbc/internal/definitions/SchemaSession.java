@@ -13,7 +13,7 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
  * The connection on which a {@link SchemaChange} runs. The methods that execute take one
  * or several statements without parameters and without rows.
  */
-public interface SchemaSession {
+public interface SchemaSession extends StoredStatements {
 
 	/**
 	 * Run statements as if the application had sent them: the rules for the schema see
@@ -33,11 +33,6 @@ public interface SchemaSession {
 	void executeStrictly(String sql) throws SQLException;
 
 	/**
-	 * Run statements exactly as they are written, such as stored definitions.
-	 */
-	void executeStored(List<String> statements) throws SQLException;
-
-	/**
 	 * Return the text to store for a column or constraint.
 	 * @param part its tree, in the spelling of SQLite
 	 * @param others the declared types of the other columns of its table
@@ -48,21 +43,6 @@ public interface SchemaSession {
 	 * Return the text to store for a trigger.
 	 */
 	String translate(String definition) throws SQLException;
-
-	/**
-	 * Run a query as it is written.
-	 * @param query the query
-	 * @param parameters texts and {@code Long}s
-	 * @return its rows as texts, in which NULL is empty
-	 */
-	List<List<String>> rows(String query, Object... parameters) throws SQLException;
-
-	/**
-	 * Return the first column of {@link #rows}.
-	 */
-	default List<String> texts(String query, Object... parameters) throws SQLException {
-		return rows(query, parameters).stream().map((row) -> row.get(0)).toList();
-	}
 
 	/**
 	 * Return whether the connection refuses what PostgreSQL refuses.
@@ -107,8 +87,7 @@ public interface SchemaSession {
 	Set<String> columnNames(SqlStatement statement) throws SQLException;
 
 	/**
-	 * Tell the hook that the rows of a table get new values, although the statement may
-	 * not name it.
+	 * Tell the hook that the rows of a table get new values, or another key.
 	 */
 	void beforeConverting(String table) throws SQLException;
 

@@ -100,6 +100,23 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	}
 
 	/**
+	 * Return the affinity of a declared type, by which SQLite converts what it stores.
+	 */
+	public static String affinity(String declaration) {
+		String upper = declaration.toUpperCase(Locale.ROOT);
+		if (upper.contains("INT")) {
+			return "INTEGER";
+		}
+		if (TEXT.matcher(upper).find()) {
+			return "TEXT";
+		}
+		if (upper.contains("BLOB") || upper.isEmpty() || upper.equals("ANY")) {
+			return "BLOB";
+		}
+		return (upper.contains("REAL") || upper.contains("FLOA") || upper.contains("DOUB")) ? "REAL" : "NUMERIC";
+	}
+
+	/**
 	 * Return this type for an expression that may pick its value from a copy.
 	 */
 	public SqlType copiedIf(boolean isCopied) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +157,7 @@ record ForeignKey(String table, int number, String parent, List<String> columns,
 	 * nothing.
 	 */
 	private static String conversion(TableShape table, String column) {
-		String affinity = TableShape.affinity(types(table).getOrDefault(column, ""));
+		String affinity = SqlType.affinity(types(table).getOrDefault(column, ""));
 		return (affinity.equals("TEXT") || affinity.equals("BLOB")) ? affinity : "NUMERIC";
 	}
 

@@ -86,7 +86,9 @@ record EnumColumns(Repository ours, Difference difference, Sides sides) {
 				}
 			}
 		}
-		this.ours.detach(table);
+		if (!cases.isEmpty()) {
+			this.ours.detach(table);
+		}
 		database.alter(table, "ALTER COLUMN " + name + " TYPE " + Database.quote(type) + (array ? "[]" : "")
 				+ (cases.isEmpty() ? "" : " USING CASE " + name + cases + " ELSE " + name + " END"));
 		if (!newDefault.isEmpty()) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.jdbc.internal.definitions.alter.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange.Kind;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
@@ -73,10 +74,11 @@ final class Lineage {
 			ColumnChange change = alteration.change();
 			if (change.kind() != Kind.RENAME_TABLE && names.stream().anyMatch(alteration.table()::equalsIgnoreCase)) {
 				follow(change);
-				this.plain &= change.kind() == Kind.RENAME
+				this.plain &= change.kind() == Kind.RENAME || alteration.original().keepsValues()
 						|| !alteration.undone() && columns.contains(change) && !change.calculates();
 			}
 		}
+		this.plain &= this.steps.stream().allMatch(Step::isKnown);
 		int logged = this.steps.size();
 		arriveAt(columns);
 		this.ids
@@ -170,11 +172,27 @@ final class Lineage {
 	}
 
 	/**
-	 * Return whether the side has only renamed columns, and added some whose default all
-	 * rows get.
+	 * Return whether the side has only renamed columns, added some whose default all rows
+	 * get, and changed types in a way that keeps the values.
 	 */
 	boolean isPlain() {
 		return this.plain;
+	}
+
+	/**
+	 * Return the conditions for values that no longer fit, after a plain side has taken
+	 * back a wider type.
+	 */
+	List<String> overflows() {
+		List<String> conditions = new ArrayList<>();
+		this.ids.forEach((name, id) -> {
+			String condition = TypeConversion.overflow(name, type(id));
+			if (condition != null
+					&& steps(id).stream().anyMatch((step) -> step.converts() && !step.change().keepsValues())) {
+				conditions.add(condition);
+			}
+		});
+		return conditions;
 	}
 
 	/**

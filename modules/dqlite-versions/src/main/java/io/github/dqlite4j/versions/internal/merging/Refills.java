@@ -1,6 +1,7 @@
 package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,12 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChanges;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
+import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
@@ -60,6 +63,12 @@ final class Refills {
 	private final Map<String, TableContent> taken = new TreeMap<>();
 
 	private final Map<SchemaObject, ConvertedRows> migrated = new LinkedHashMap<>();
+
+	/**
+	 * Queries for rows that a narrower type has no room for, in tables that are not
+	 * refilled.
+	 */
+	private final List<String> overflows = new ArrayList<>();
 
 	Refills(Repository ours, Set<SchemaObject> present, Difference difference, Sides sides) {
 		this.ours = ours;
@@ -139,6 +148,12 @@ final class Refills {
 				(moved != null) ? moved.theirs() : this.sides.theirAlterations());
 		if (!always && moved == null && ourColumns.isPlain() && theirColumns.isPlain()
 				&& !addsAgain(name, theirColumns)) {
+			if (!this.sides.follows()) {
+				Stream.of(ourColumns, theirColumns)
+					.flatMap((columns) -> columns.overflows().stream())
+					.forEach((condition) -> this.overflows
+						.add("SELECT 1 FROM " + Database.quote(name) + " WHERE " + condition));
+			}
 			return;
 		}
 		TableContent theirs = this.sides.theirs().read(nameIn(this.theirTables, name));
@@ -170,7 +185,7 @@ final class Refills {
 		RowChanges changes = this.difference.rows().get(table);
 		for (Lineage.Step step : columns.steps()) {
 			String column = step.change().column();
-			if (!"".equals(step.change().value())
+			if (!step.converts() && !"".equals(step.change().value())
 					&& (this.ours.history().everHad(table, column) || changes != null && changes.rows()
 						.values()
 						.stream()
@@ -204,6 +219,13 @@ final class Refills {
 	 */
 	List<DiscardedValues> fill(@Nullable ConflictResolver resolver, List<Conflict> conflicts, Violations violations)
 			throws SQLException {
+		for (String query : this.overflows) {
+			if (this.ours.database().exists(query)) {
+				// the second attempt of the merge converts the rows, and names them
+				throw new SQLIntegrityConstraintViolationException("A value does not fit its type",
+						SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
+			}
+		}
 		for (Map.Entry<String, TableContent> table : this.taken.entrySet()) {
 			violations.insert(table.getKey(), table.getValue().columns(), table.getValue().rows());
 		}

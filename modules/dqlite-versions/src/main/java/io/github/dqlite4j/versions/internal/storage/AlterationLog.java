@@ -85,7 +85,9 @@ public record AlterationLog(Database database) {
 			if (after != null && !newName.equalsIgnoreCase(name)) {
 				changes.add(new ColumnChange(ColumnChange.Kind.RENAME_TABLE, name, name, newName, "", ""));
 			}
-			changes.forEach((change) -> listener.accept(name, change));
+			changes.stream()
+				.filter((change) -> !change.keepsValues())
+				.forEach((change) -> listener.accept(name, change));
 			if (committed == null) {
 				settle(name, newName);
 			}
@@ -267,14 +269,21 @@ public record AlterationLog(Database database) {
 	 */
 	public void discardOutdated() throws SQLException {
 		if (!uncommitted((table) -> true).isEmpty()) {
+			List<String> harmless = new ArrayList<>();
+			this.database.forEach((row) -> {
+				if (read(row).original().keepsValues()) {
+					harmless.add(row.getString("seq"));
+				}
+			}, "SELECT * FROM vc_alteration WHERE hash IS NULL AND kind = 'CONVERT'");
 			this.database
 				.run("""
 						DELETE FROM vc_alteration WHERE hash IS NULL AND tbl_name IN (SELECT tbl_name FROM vc_alteration a WHERE hash IS NULL AND (
 						a.tbl_name IN (SELECT name FROM vc_schema WHERE born > a.gen)
 						OR iif(a.tbl_name IN ('dqlite_definition', 'vc_migration'), %s NOT IN (SELECT table_name FROM dolt_status),
 							a.tbl_name NOT IN (SELECT name FROM vc_redefined)
-							OR kind NOT IN ('ADD', 'RENAME', 'RENAME_TABLE') AND a.tbl_name IN (SELECT name FROM vc_live WHERE history <> 0))))"""
-					.formatted(OWNER));
+							OR kind NOT IN ('ADD', 'RENAME', 'RENAME_TABLE') AND seq NOT IN (%s)
+							AND a.tbl_name IN (SELECT name FROM vc_live WHERE history <> 0))))"""
+					.formatted(OWNER, String.join(", ", harmless)));
 		}
 	}
 

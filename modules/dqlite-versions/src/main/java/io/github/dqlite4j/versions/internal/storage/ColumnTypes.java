@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
@@ -88,7 +89,7 @@ public final class ColumnTypes {
 	}
 
 	private static StoredType fitting(StoredType type, List<?> values) {
-		String affinity = TableShape.affinity(type.declared());
+		String affinity = SqlType.affinity(type.declared());
 		Set<String> labels = new LinkedHashSet<>(
 				(ArrayType.declared(type.declared()) == null) ? type.labels() : List.of());
 		for (Object value : values) {
@@ -175,7 +176,7 @@ public final class ColumnTypes {
 				return "m." + Database.quote(column) + " FROM main." + Database.quote(this.table);
 			}
 		}
-		return "m." + Database.quote(TableShape.affinity(type)) + " FROM main.vc_type";
+		return "m." + Database.quote(SqlType.affinity(type)) + " FROM main.vc_type";
 	}
 
 }

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.jdbc.internal.definitions.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
@@ -278,23 +279,41 @@ public final class Database {
 	}
 
 	/**
-	 * Replace the definition of a table by one that stores its rows in the same way.
+	 * Return this connection for the driver's edits of definitions.
 	 */
-	void redefine(String table, String sql) throws SQLException {
-		setWritableSchema("ON");
-		try {
-			update("UPDATE sqlite_schema SET sql = ? WHERE type = 'table' AND name = ?", sql, table);
-		}
-		finally {
-			setWritableSchema("RESET");
-		}
+	StoredStatements statements() {
+		return new StoredStatements() {
+
+			@Override
+			public void executeStored(List<String> statements) throws SQLException {
+				run(statements.toArray(String[]::new));
+			}
+
+			@Override
+			public List<List<String>> rows(String query, Object... parameters) throws SQLException {
+				return queryCatalog(query, parameters);
+			}
+
+		};
 	}
 
-	private void setWritableSchema(String value) throws SQLException {
-		try (PreparedStatement pragma = this.connection.unwrap(CatalogConnection.class)
-			.prepareCatalogQuery("PRAGMA writable_schema = " + value, 0)) {
-			pragma.execute();
+	private List<List<String>> queryCatalog(String query, Object... parameters) throws SQLException {
+		List<List<String>> rows = new ArrayList<>();
+		try (PreparedStatement statement = this.connection.unwrap(CatalogConnection.class)
+			.prepareCatalogQuery(query, parameters.length)) {
+			for (int i = 0; i < parameters.length; i++) {
+				statement.setObject(i + 1, parameters[i]);
+			}
+			ResultSet results = statement.execute() ? statement.getResultSet() : null;
+			while (results != null && results.next()) {
+				List<String> row = new ArrayList<>();
+				for (int i = 1; i <= results.getMetaData().getColumnCount(); i++) {
+					row.add(Objects.requireNonNullElse(results.getString(i), ""));
+				}
+				rows.add(row);
+			}
 		}
+		return rows;
 	}
 
 	/**

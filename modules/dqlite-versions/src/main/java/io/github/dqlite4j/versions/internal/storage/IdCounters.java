@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.definitions.alter.SchemaText;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
@@ -62,14 +63,22 @@ public record IdCounters(Database database) {
 	 */
 	public void set(Table table, long last) throws SQLException {
 		if (!table.hasCounter()) {
-			// creates sqlite_sequence, and lets other connections read the definitions
-			// again
+			// creates sqlite_sequence
 			this.database.run("CREATE TABLE vc_counter (id INTEGER PRIMARY KEY AUTOINCREMENT)",
 					"DROP TABLE vc_counter");
-			this.database.redefine(table.name(), withCounter(table.sql()));
+			new SchemaText(this.database.statements()).redefine(table.name(), withCounter(table.sql()));
 		}
 		this.database.update("DELETE FROM sqlite_sequence WHERE name = ?", table.name());
 		this.database.update("INSERT INTO sqlite_sequence VALUES (?, ?)", table.name(), last);
+	}
+
+	/**
+	 * Return another definition of a table with the marked counter that the table has.
+	 */
+	static String keepingCounter(String stored, String definition) {
+		TableDefinition table = TableDefinition.parse(definition);
+		return (stored.contains(MARK) && table.rowidAlias() != null && !table.hasCounter()) ? withCounter(definition)
+				: definition;
 	}
 
 	private static String withCounter(String sql) {

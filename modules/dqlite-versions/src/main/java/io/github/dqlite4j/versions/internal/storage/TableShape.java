@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -62,7 +61,7 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 		Map<String, String> key = new LinkedHashMap<>();
 		parts.values()
 			.forEach((name) -> key.put(name,
-					affinity(types.getOrDefault(name, "")) + keyCollations.getOrDefault(name, "")));
+					SqlType.affinity(types.getOrDefault(name, "")) + keyCollations.getOrDefault(name, "")));
 		if (key.isEmpty()) {
 			columns.add(0, ROWID);
 			key.put(ROWID, "INTEGER");
@@ -102,7 +101,7 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 	 * Return how the engine converts the values for a type.
 	 */
 	private static String conversion(String type) {
-		return affinity(type).replace("INTEGER", "NUMERIC");
+		return SqlType.affinity(type).replace("INTEGER", "NUMERIC");
 	}
 
 	/**
@@ -112,7 +111,8 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 	 */
 	String definition(String column) {
 		String type = this.types.getOrDefault(column, "");
-		return Database.quote(column) + " " + this.key.getOrDefault(column, affinity(type).equals("BLOB") ? "" : type);
+		return Database.quote(column) + " "
+				+ this.key.getOrDefault(column, SqlType.affinity(type).equals("BLOB") ? "" : type);
 	}
 
 	/**
@@ -145,24 +145,6 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 			.stream()
 			.map((column) -> column.getKey() + " " + column.getValue().replaceFirst(" .*", ""))
 			.toList();
-	}
-
-	/**
-	 * Return the affinity of a type. The engine only uses an index to find a key if both
-	 * columns have the same affinity.
-	 */
-	public static String affinity(String type) {
-		String upper = type.toUpperCase(Locale.ROOT);
-		if (upper.contains("INT")) {
-			return "INTEGER";
-		}
-		if (upper.contains("CHAR") || upper.contains("CLOB") || upper.contains("TEXT")) {
-			return "TEXT";
-		}
-		if (upper.contains("BLOB") || upper.isEmpty() || upper.equals("ANY")) {
-			return "BLOB";
-		}
-		return (upper.contains("REAL") || upper.contains("FLOA") || upper.contains("DOUB")) ? "REAL" : "NUMERIC";
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.versions.internal.storage;
 
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,6 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.TableEdit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +25,10 @@ import org.slf4j.LoggerFactory;
  * Tracks the tables of a database while they are created, changed and dropped.
  * <p>
  * A table with a history is attached: its triggers store the old content of changed rows.
- * New names, columns and indexes only change the triggers and views. Before its
- * definition is changed otherwise or it is dropped, the table is detached: all rows are
- * stored and the triggers dropped. The next commit compares the table with the stored
- * rows and attaches it again.
+ * A new definition that keeps the values only changes the triggers and views. Before
+ * another one, or before it is dropped, the table is detached: all rows are stored and
+ * the triggers dropped. The next commit compares the table with the stored rows and
+ * attaches it again.
  */
 public final class TrackedSchema {
 
@@ -249,8 +252,8 @@ public final class TrackedSchema {
 
 	/**
 	 * Replace the definitions of tables, indexes, views and triggers. Tables that differ
-	 * are recreated with their rows at a point, and not attached yet. Tables that were
-	 * never committed are kept.
+	 * are edited in place, or else recreated with their rows at a point, and not attached
+	 * yet. Tables that were never committed are kept.
 	 * @param target the new definitions
 	 * @param tables the tables that may change
 	 * @param point the point
@@ -280,8 +283,14 @@ public final class TrackedSchema {
 				dropped = true;
 			}
 		}
+		List<SchemaObject> missing = new ArrayList<>(target);
 		for (SchemaObject table : live) {
 			if (tables.contains(table.table()) && table.isTable() && !target.contains(table)) {
+				SchemaObject next = History.tables(target).get(table.name());
+				if (next != null && !replaced.contains(table.name()) && edit(table, next, point)) {
+					missing.remove(next);
+					continue;
+				}
 				if (table.history() != 0) {
 					this.attachments.detach(table);
 				}
@@ -293,7 +302,6 @@ public final class TrackedSchema {
 				dropped = true;
 			}
 		}
-		List<SchemaObject> missing = new ArrayList<>(target);
 		missing.removeAll(dropped ? live() : live);
 		keepers.retainAll(missing);
 		missing.removeAll(keepers);
@@ -318,6 +326,35 @@ public final class TrackedSchema {
 		Set<String> redefined = redefined();
 		redefined.retainAll(tables);
 		return redefined;
+	}
+
+	/**
+	 * Give an attached table another definition without touching its rows, if it has the
+	 * same columns as at a point. Rows that violate the definition may be those that are
+	 * about to change, so they are no reason to fail.
+	 * @return whether that was possible
+	 */
+	private boolean edit(SchemaObject table, SchemaObject next, long point) throws SQLException {
+		SchemaObject former = this.history.tables(point).get(table.name());
+		List<String> columns = TableShape.of(this.database, table.name()).columns();
+		if (table.history() == 0 || former == null || former.history() != table.history()
+				|| !next.name().equals(table.name()) || !this.history.columns(former.name(), point).equals(columns)) {
+			return false;
+		}
+		String stored = Objects
+			.requireNonNull(this.database.value(String.class, ObjectQueries.tableDefinition("main", table.name())));
+		TableEdit edit = TableEdit.of(this.database.statements(), table.name(), stored,
+				IdCounters.keepingCounter(stored, next.sql()));
+		try {
+			if (!this.database.undoneOnFailure(edit::run)) {
+				return false;
+			}
+		}
+		catch (SQLIntegrityConstraintViolationException ex) {
+			return false;
+		}
+		this.attachments.follow(table, true);
+		return true;
 	}
 
 	/**
@@ -416,8 +453,8 @@ public final class TrackedSchema {
 				HistoryTable history = columns(table.history()).sql(table.name(),
 						TableShape.of(this.database, table.name()));
 				this.database.update(history.fill("""
-						DELETE FROM {table} WHERE ({key: #}) IN (SELECT {key: #} FROM vc_h_{n} WHERE vc_gen > ?
-							UNION ALL SELECT {key: #} FROM vc_d_{n})"""), point);
+						DELETE FROM {table} WHERE ({key: #}) IN (SELECT * FROM (SELECT {key: #} FROM vc_h_{n}
+							WHERE vc_gen > ? UNION ALL SELECT {key: #} FROM vc_d_{n}))"""), point);
 				this.database.update(
 						history.fill("INSERT INTO {table} ({live: #}) SELECT {live: #} FROM vc_i_{n} WHERE vc_gen = ?"),
 						point);

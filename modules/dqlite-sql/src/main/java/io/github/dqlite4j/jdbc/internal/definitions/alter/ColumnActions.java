@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Adds, changes and drops columns.
  * <p>
  * {@code ALTER b SET NOT NULL} becomes SQLite's {@code ALTER COLUMN "b" SET NOT NULL}.
- * SQLite has nothing like {@code ALTER c TYPE bigint}, so that becomes a {@link Rebuild}.
+ * SQLite has nothing like {@code ALTER c TYPE bigint}, so that needs a new definition.
  */
 final class ColumnActions {
 
@@ -85,7 +85,7 @@ final class ColumnActions {
 					() -> ExistingRowErrors.ofCheck(alteration.name(), column.toString()));
 		}
 		else {
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 		checkKeys(alteration, column, hasValue(column));
 	}
@@ -139,7 +139,7 @@ final class ColumnActions {
 					&& !ConstraintNames.numbersOthers(draft, column, clause);
 			if (clause.uses(name) && !goesWithIt) {
 				draft.remove(clause);
-				alteration.needsRebuild();
+				alteration.needsNewDefinition();
 			}
 		}
 		alteration.indexes().removeIf((index) -> StoredIndex.of(index).uses(name));
@@ -255,7 +255,17 @@ final class ColumnActions {
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
 		}
 		keepCollation(column, translated, change.collated());
-		takeType(alteration, column, translated, (change.using() != null) ? change.using().place().text() : null);
+		takeType(alteration, column, translated, calculation(change, column, translated));
+	}
+
+	/**
+	 * Return what follows USING, unless it only casts the column to its new, wider type.
+	 */
+	private static @Nullable String calculation(TableAction.SetType change, ColumnDraft column,
+			ColumnDraft translated) {
+		Expression using = change.using();
+		return (using == null || TypeConversion.onlyCasts(using, column.name(), change.type().text())
+				&& TypeConversion.isWider(column.type(), translated.type())) ? null : using.place().text();
 	}
 
 	/**
@@ -278,7 +288,7 @@ final class ColumnActions {
 		for (ColumnDraft column : alteration.draft().columns()) {
 			if (TypeConversion.isText(column.type()) && (!clause.isEmpty() || column.has(Kind.COLLATE))) {
 				column.set(Kind.COLLATE, clause.isEmpty() ? null : Clause.of(column.name(), clause));
-				alteration.needsRebuild();
+				alteration.needsNewDefinition();
 			}
 		}
 	}
@@ -287,7 +297,8 @@ final class ColumnActions {
 			@Nullable String using) throws SQLException {
 		boolean staysRowid = column == alteration.draft().rowidAlias()
 				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
-		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type());
+		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type())
+				&& !TypeConversion.keepsValues(column.type(), translated.type());
 		if (converts && SqlType.declared(column.type()).isWide()) {
 			// both come back if the new type needs them
 			alteration.draft()
@@ -306,7 +317,7 @@ final class ColumnActions {
 			Identities.drop(alteration, column);
 			column.takeType(translated);
 			dependents.run();
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 	}
 
@@ -353,7 +364,7 @@ final class ColumnActions {
 			draft.columns().remove(column);
 			draft.columns().add(index(change.position(), draft), column);
 		}
-		alteration.needsRebuild();
+		alteration.needsNewDefinition();
 	}
 
 	private static boolean isNew(Clause clause, TableDraft draft) {
@@ -374,7 +385,7 @@ final class ColumnActions {
 					.clause(Kind.DEFAULT);
 		if (clause != null || column.has(Kind.DEFAULT)) {
 			column.set(Kind.DEFAULT, clause);
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 	}
 

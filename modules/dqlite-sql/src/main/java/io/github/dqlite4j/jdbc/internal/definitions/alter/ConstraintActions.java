@@ -85,7 +85,7 @@ public final class ConstraintActions {
 			alteration.shortcut("ADD " + check, () -> ExistingRowErrors.ofCheck(alteration.name(), check.toString()));
 		}
 		else {
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 	}
 
@@ -132,7 +132,7 @@ public final class ConstraintActions {
 			}
 			alteration.draft().constraints().add(key);
 		}
-		alteration.needsRebuild();
+		alteration.needsNewDefinition();
 	}
 
 	private static void addUnique(TableAlteration alteration, Clause key) throws SQLException {
@@ -155,7 +155,7 @@ public final class ConstraintActions {
 				&& !alteration.indexes().contains(other);
 		if (!key.node().options().isEmpty() || other != null && !dropped) {
 			alteration.draft().constraints().add(key);
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 			return;
 		}
 		alteration.indexes()
@@ -169,7 +169,7 @@ public final class ConstraintActions {
 		ForeignKey key = ForeignKey.of(alteration.table().object(), clause);
 		parents.require(key, alteration.draft(), alteration.indexes());
 		alteration.draft().constraints().add(clause);
-		alteration.needsRebuild();
+		alteration.needsNewDefinition();
 		alteration.afterwards((session) -> {
 			if (checksRows && !alteration.isKnownEmpty()) {
 				parents.requireRows(key, 0);
@@ -290,7 +290,7 @@ public final class ConstraintActions {
 			if (draft.column(clause.columns().get(0)).isIdentity()) {
 				Identities.makeProvisional(clause);
 				alteration.finallyRun(Identities::moveToSequence);
-				alteration.needsRebuild();
+				alteration.needsNewDefinition();
 				return;
 			}
 		}
@@ -304,7 +304,7 @@ public final class ConstraintActions {
 			alteration.shortcut("DROP CONSTRAINT " + Quoting.name(clause.name()), null);
 		}
 		else {
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 	}
 
@@ -334,7 +334,7 @@ public final class ConstraintActions {
 				}
 			});
 			clause.rename(newName);
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 	}
 
@@ -362,7 +362,7 @@ public final class ConstraintActions {
 			throw missing(alteration, "FOREIGN KEY " + name);
 		}
 		clause.setTiming(deferred ? " DEFERRABLE INITIALLY DEFERRED" : deferrable ? " DEFERRABLE" : "");
-		alteration.needsRebuild();
+		alteration.needsNewDefinition();
 	}
 
 }

@@ -25,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -37,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * next id. The rows wait in a copy meanwhile, because SQLite would let views and foreign
  * keys follow a table that is renamed.
  * <p>
- * {@code ALTER TABLE t ALTER c TYPE bigint} becomes
+ * {@code ALTER TABLE t ALTER c TYPE text} of a number becomes
  * {@code CREATE TEMPORARY TABLE dqlite_rebuild (…)}, an INSERT into that copy,
- * {@code DROP TABLE main."t"}, {@code CREATE TABLE t (…, c bigint)}, and an INSERT from
- * the copy.
+ * {@code DROP TABLE main."t"}, {@code CREATE TABLE t (…, c text)}, and an INSERT from the
+ * copy.
  */
 public final class Rebuild {
 
@@ -59,8 +60,6 @@ public final class Rebuild {
 
 	private final SchemaSession session;
 
-	private final StoredTable table;
-
 	private final TableDraft old;
 
 	private final TableDraft draft;
@@ -68,6 +67,8 @@ public final class Rebuild {
 	private final List<SchemaObject> indexes;
 
 	private final Map<ColumnDraft, String> conversions;
+
+	private StoredTable table;
 
 	private String copySchema = "main";
 
@@ -103,11 +104,8 @@ public final class Rebuild {
 		StoredSchema.Content content = this.catalog.content(this.table);
 		boolean filled = content.hasRows();
 		List<String> script = new ArrayList<>();
-		if (this.table.triggers().stream().anyMatch(SchemaObject::isOfVersions) && changesRows(filled)) {
-			throw SqlErrors.state(
-					"The table " + this.table.name() + " has versions, whose history would miss "
-							+ "this change: make it on a connection with versions=true",
-					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+		if (hasVersions() && changesRows(filled)) {
+			saveVersions();
 		}
 		// a wrong conversion is also an error in an empty table
 		if (filled || !this.conversions.isEmpty()) {
@@ -132,15 +130,37 @@ public final class Rebuild {
 		return filled;
 	}
 
+	private boolean hasVersions() {
+		return this.table.triggers().stream().anyMatch(SchemaObject::isOfVersions);
+	}
+
+	/**
+	 * The hook of the versions stores all rows, and drops its triggers.
+	 */
+	private void saveVersions() throws SQLException {
+		this.session.beforeConverting(this.table.name());
+		this.table = this.catalog.get(this.table.fullName());
+		if (hasVersions()) {
+			throw SqlErrors.state(
+					"The table " + this.table.name() + " has versions, whose history would miss "
+							+ "this change: make it on a connection with versions=true",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+		}
+	}
+
 	/**
 	 * Return whether the rows get other values, another order of them, or another key.
 	 */
 	private boolean changesRows(boolean filled) {
-		List<String> names = this.old.columns().stream().map(ColumnDraft::name).toList();
+		List<String> names = this.old.columns().stream().map(Rebuild::describe).toList();
 		List<ColumnDraft> columns = this.draft.columns();
 		return !this.conversions.isEmpty() || !this.old.primaryColumns().equals(this.draft.primaryColumns())
-				|| !columns.stream().limit(names.size()).map(ColumnDraft::name).toList().equals(names)
+				|| !columns.stream().limit(names.size()).map(Rebuild::describe).toList().equals(names)
 				|| filled && !columns.stream().skip(names.size()).allMatch(ColumnDraft::isConstantByDefault);
+	}
+
+	private static String describe(ColumnDraft column) {
+		return column.name() + " " + (column.isGenerated() ? "generated" : SqlType.affinity(column.type()));
 	}
 
 	/**

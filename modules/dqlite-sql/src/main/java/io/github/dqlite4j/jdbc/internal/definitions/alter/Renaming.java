@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
@@ -30,11 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class Renaming {
 
 	private static final Logger logger = LoggerFactory.getLogger(Renaming.class);
-
-	/**
-	 * The size of a database up to which a rebuild is certain to fit a transaction.
-	 */
-	private static final long MAX_BYTES = 200L * 1024 * 1024;
 
 	private Renaming() {
 	}
@@ -94,7 +87,7 @@ public final class Renaming {
 		if (now.equals(before)) {
 			return;
 		}
-		if (!mayRebuild(alteration)) {
+		if (alteration.table().hidden()) {
 			logger.info("The constraints {} of {} are now called {}", before, alteration.name(), now);
 			return;
 		}
@@ -104,27 +97,8 @@ public final class Renaming {
 				constraints.get(i).rename(before.get(i));
 			}
 		}
-		alteration.needsRebuild();
+		alteration.needsNewDefinition();
 		alteration.apply();
-	}
-
-	/**
-	 * Renaming has always worked in a large database, and while an application replaces
-	 * tables by hand and has suspended their keys.
-	 */
-	private static boolean mayRebuild(TableAlteration alteration) throws SQLException {
-		SchemaSession session = alteration.session();
-		if (alteration.table().hidden()) {
-			return false;
-		}
-		if (!alteration.catalog().hasRows(alteration.table().object())) {
-			return true;
-		}
-		ForeignKeyChecks checks = ForeignKeyChecks.of(session);
-		long bytes = Long
-			.parseLong(session.texts("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").get(0));
-		return bytes <= MAX_BYTES && !checks.deferred() && checks.pending() == null
-				&& new ParentKeys(alteration.catalog()).allWork(alteration.table());
 	}
 
 }

@@ -18,12 +18,14 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.create.CreateTable;
 import io.github.dqlite4j.jdbc.internal.definitions.create.DialectTable;
 import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.DecimalKeys;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexEdits;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
@@ -37,8 +39,9 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One ALTER TABLE while it runs. Its actions change a draft, which is then applied with
- * one rebuild, or with SQLite's own statements if there is one for each action.
+ * One ALTER TABLE while it runs. Its actions change a draft. That is applied with
+ * SQLite's own statements if there is one for each action, or else with one
+ * {@link TableEdit} or {@link Rebuild}.
  */
 public final class TableAlteration {
 
@@ -65,7 +68,7 @@ public final class TableAlteration {
 
 	private List<SchemaObject> indexes;
 
-	private boolean rebuilds;
+	private boolean redefines;
 
 	private boolean cascades;
 
@@ -144,8 +147,8 @@ public final class TableAlteration {
 	/**
 	 * Note a change of the draft that SQLite has no statement for.
 	 */
-	public void needsRebuild() {
-		this.rebuilds = true;
+	public void needsNewDefinition() {
+		this.redefines = true;
 	}
 
 	/**
@@ -182,7 +185,7 @@ public final class TableAlteration {
 	 */
 	void convert(ColumnDraft column, String expression) {
 		this.conversions.put(column, expression);
-		needsRebuild();
+		needsNewDefinition();
 	}
 
 	/**
@@ -241,14 +244,12 @@ public final class TableAlteration {
 	public void apply() throws SQLException {
 		if (!this.outdated) {
 			dropDependentKeys();
-			if (this.rebuilds || !hasShortcuts()) {
-				rebuild();
+			if (this.redefines || !hasShortcuts()) {
+				redefine();
 			}
 			else {
-				session().executeStored(without(this.table.indexes(), this.indexes).map(SchemaObject::drop).toList());
-				takeShortcuts();
-				createIndexes();
-				new DecimalKeys(this.catalog).align(addedKeys());
+				take(this.shortcuts);
+				replaceIndexes();
 			}
 		}
 		List<SchemaChange> steps = List.copyOf(this.afterwards);
@@ -256,7 +257,7 @@ public final class TableAlteration {
 		this.shortcuts.clear();
 		this.conversions.clear();
 		this.added.clear();
-		this.rebuilds = false;
+		this.redefines = false;
 		this.cascades = false;
 		this.outdated = true;
 		for (SchemaChange step : steps) {
@@ -264,17 +265,19 @@ public final class TableAlteration {
 		}
 	}
 
-	private static Stream<SchemaObject> without(List<SchemaObject> objects, List<SchemaObject> others) {
-		return objects.stream().filter((object) -> !others.contains(object));
+	private static List<SchemaObject> without(List<SchemaObject> objects, List<SchemaObject> others) {
+		return objects.stream().filter((object) -> !others.contains(object)).toList();
 	}
 
-	private void createIndexes() throws SQLException {
+	private void replaceIndexes() throws SQLException {
 		try {
-			session().executeStored(without(this.indexes, this.table.indexes()).map(SchemaObject::create).toList());
+			new IndexEdits(session()).replace(without(this.table.indexes(), this.indexes),
+					without(this.indexes, this.table.indexes()));
 		}
 		catch (SQLIntegrityConstraintViolationException ex) {
 			throw ExistingRowErrors.byRows(name(), ex);
 		}
+		new DecimalKeys(this.catalog).align(addedKeys());
 	}
 
 	private boolean hasShortcuts() throws SQLException {
@@ -285,8 +288,8 @@ public final class TableAlteration {
 		return Integer.parseInt(version[0]) * 1000 + Integer.parseInt(version[1]) >= ALTERS_CONSTRAINTS;
 	}
 
-	private void takeShortcuts() throws SQLException {
-		for (Shortcut shortcut : this.shortcuts) {
+	private void take(List<Shortcut> some) throws SQLException {
+		for (Shortcut shortcut : some) {
 			try {
 				session().executeStored(List.of("ALTER TABLE " + this.table.qualified() + " " + shortcut.action()));
 			}
@@ -301,29 +304,64 @@ public final class TableAlteration {
 	}
 
 	/**
+	 * Edit the definition if the stored values stay, after SQLite has added the new
+	 * columns. In doubt, rebuild the table.
+	 */
+	private void redefine() throws SQLException {
+		List<Shortcut> additions = this.shortcuts.stream().filter(Shortcut::addsColumn).toList();
+		String definition = this.draft.toString();
+		if (!this.conversions.isEmpty() || this.table.hidden() || additions.size() != this.added.size()
+				|| !new TableEdit(session(), this.table.object(), definition).keepsColumns() || dropsViolatedKey()) {
+			rebuild(this.table);
+			return;
+		}
+		take(additions);
+		StoredTable stored = additions.isEmpty() ? this.table : this.catalog.get(this.table.fullName());
+		if (new TableEdit(session(), stored.object(), definition).run()) {
+			replaceIndexes();
+		}
+		else {
+			rebuild(stored);
+		}
+	}
+
+	/**
+	 * Return whether a foreign key goes while the engine may count violations of it,
+	 * which nothing could mend afterwards. A rebuild refuses that.
+	 */
+	private boolean dropsViolatedKey() throws SQLException {
+		return !missingIn(this.draft, new TableDraft(this.table.object())).isEmpty()
+				&& ForeignKeyChecks.of(session()).pending() != null;
+	}
+
+	/**
 	 * Rebuild the table. Converted values must still fit the foreign keys.
 	 */
-	private void rebuild() throws SQLException {
+	private void rebuild(StoredTable stored) throws SQLException {
 		ParentKeys parents = new ParentKeys(this.catalog);
 		Map<ForeignKey, Long> orphans = new LinkedHashMap<>();
 		for (ForeignKey key : convertedKeys()) {
 			orphans.put(key, parents.orphans(key));
 		}
-		this.empty = !new Rebuild(this.catalog, this.table, this.draft, this.indexes, this.conversions).run();
+		this.empty = !new Rebuild(this.catalog, stored, this.draft, this.indexes, this.conversions).run();
 		new DecimalKeys(this.catalog).align(Stream.concat(addedKeys().stream(), orphans.keySet().stream()).toList());
 		for (Map.Entry<ForeignKey, Long> key : orphans.entrySet()) {
 			parents.requireRows(key.getKey(), key.getValue());
 		}
 	}
 
-	private List<ForeignKey> addedKeys() throws SQLException {
-		List<String> old = new TableDraft(this.table.object()).references()
+	private List<ForeignKey> addedKeys() {
+		return missingIn(new TableDraft(this.table.object()), this.draft);
+	}
+
+	/**
+	 * Return the foreign keys of a draft that another one lacks.
+	 */
+	private static List<ForeignKey> missingIn(TableDraft other, TableDraft draft) {
+		List<String> keys = other.references().stream().map((key) -> key.columns() + key.clause().body()).toList();
+		return draft.references()
 			.stream()
-			.map((key) -> key.columns() + key.clause().body())
-			.toList();
-		return this.draft.references()
-			.stream()
-			.filter((key) -> !old.contains(key.columns() + key.clause().body()))
+			.filter((key) -> !keys.contains(key.columns() + key.clause().body()))
 			.toList();
 	}
 
@@ -384,7 +422,7 @@ public final class TableAlteration {
 			}
 			if (key.belongsTo(this.table)) {
 				this.draft.remove(key.clause());
-				needsRebuild();
+				needsNewDefinition();
 			}
 			else {
 				dropKeys(this.catalog, key.childName(),
@@ -402,7 +440,7 @@ public final class TableAlteration {
 		TableAlteration alteration = new TableAlteration(catalog, catalog.get(child));
 		for (ForeignKey key : alteration.draft.references().stream().filter(condition).toList()) {
 			alteration.draft.remove(key.clause());
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 		alteration.apply();
 	}
@@ -446,6 +484,10 @@ public final class TableAlteration {
 	}
 
 	private record Shortcut(String action, @Nullable Supplier<SQLException> violation) {
+
+		boolean addsColumn() {
+			return this.action.startsWith("ADD COLUMN ");
+		}
 
 	}
 

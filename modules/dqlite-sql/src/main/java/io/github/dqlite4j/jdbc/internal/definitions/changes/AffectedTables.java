@@ -1,20 +1,19 @@
 package io.github.dqlite4j.jdbc.internal.definitions.changes;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
-import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
-import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 
 /**
@@ -23,9 +22,11 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
  * @param tables the tables that it alters, renames or drops, unless it calls them
  * temporary
  * @param renamedColumns the new names of columns of the first table, by their old ones
- * @param onlyAppends whether it only adds a last column with one value for all rows
+ * @param takesValues whether it takes values from the rows in a way that the driver does
+ * not announce as a conversion: it drops a table or a column, or changes a column that it
+ * has added or renamed
  */
-public record AffectedTables(List<String> tables, Map<String, String> renamedColumns, boolean onlyAppends) {
+public record AffectedTables(List<String> tables, Map<String, String> renamedColumns, boolean takesValues) {
 
 	/**
 	 * Read a statement.
@@ -45,21 +46,30 @@ public record AffectedTables(List<String> tables, Map<String, String> renamedCol
 				}
 			}
 			return new AffectedTables(lasting(List.of(ObjectName.of(alter.table()))), renamed,
-					alter.actions().stream().allMatch(AffectedTables::appends));
+					takesValues(alter.actions()));
 		}
 		if (tree instanceof Definition.Drop drop && drop.object().equals("TABLE")) {
-			return new AffectedTables(lasting(DropTables.of(drop).names()), Map.of(), false);
+			return new AffectedTables(lasting(DropTables.of(drop).names()), Map.of(), true);
 		}
 		return new AffectedTables(
 				(tree instanceof Definition.RenameTables rename) ? lasting(ObjectName.of(rename.tables())) : List.of(),
 				Map.of(), false);
 	}
 
-	private static boolean appends(TableAction action) {
-		TableDefinition.Column column = (action instanceof TableAction.AddColumn add && add.position() == null)
-				? add.item().column() : null;
-		return column != null && column.identity() == null && !column.has(Constraint.Kind.PRIMARY_KEY)
-				&& Defaults.isConstant(column.defaultValue());
+	private static boolean takesValues(List<TableAction> actions) {
+		List<String> added = new ArrayList<>();
+		for (TableAction action : actions) {
+			if (action instanceof TableAction.AddColumn add) {
+				added.add(Objects.requireNonNull(add.item().column()).name());
+			}
+			TableAction.Change change = (action instanceof TableAction.OfColumn own) ? own.change() : null;
+			boolean renames = change instanceof TableAction.Rename || action instanceof TableAction.RenameTable;
+			if (change instanceof TableAction.Drop || renames && actions.size() > 1
+					|| action instanceof TableAction.OfColumn own && ObjectName.isAmong(own.column(), added)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private static List<String> lasting(List<ObjectName> names) {

@@ -63,16 +63,20 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		if (this.value == null || this.value.isEmpty()) {
 			return this.value == null;
 		}
-		Expression expression = Objects
-			.requireNonNull(
-					TableDefinition.Item.read("c DEFAULT (" + this.value + ")").constraints().get(0).expression())
-			.bare();
+		Expression expression = expression();
 		if (this.kind != Kind.CONVERT) {
 			return !Defaults.isConstant(expression);
 		}
 		Expression operand = Defaults
 			.withoutCasts((expression instanceof Expression.Cast cast) ? cast.operand() : expression);
 		return !(operand instanceof Expression.Name name && name.name().equalsIgnoreCase(this.column));
+	}
+
+	private Expression expression() {
+		return Objects
+			.requireNonNull(
+					TableDefinition.Item.read("c DEFAULT (" + this.value + ")").constraints().get(0).expression())
+			.bare();
 	}
 
 	/**
@@ -86,6 +90,16 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 				&& former.kind() == next.kind() && former.keepsText() == next.keepsText()
 				&& former.scale() == next.scale() && EnumColumn.name(this.to) == null
 				&& (next.size() < 0 || former.size() >= 0 && next.size() >= former.size());
+	}
+
+	/**
+	 * Return whether it is a change of type that needs no conversion of any value.
+	 */
+	public boolean keepsValues() {
+		return this.kind == Kind.CONVERT && this.value != null
+				&& (this.value.isEmpty() ? TypeConversion.keepsValues(this.from, this.to)
+						: TypeConversion.isWider(this.from, this.to)
+								&& TypeConversion.onlyCasts(expression(), this.column, this.to));
 	}
 
 	/**

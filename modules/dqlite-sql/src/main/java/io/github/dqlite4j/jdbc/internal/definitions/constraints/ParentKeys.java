@@ -1,7 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.definitions.constraints;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -91,20 +90,6 @@ public record ParentKeys(StoredSchema catalog) {
 		if (fault != null) {
 			logger.warn("{}. Until then, {} takes no rows", fault.getMessage(), key.child().name());
 		}
-	}
-
-	/**
-	 * Return whether all foreign keys from and to a table can work.
-	 */
-	public boolean allWork(StoredTable table) throws SQLException {
-		List<ForeignKey> keys = new ArrayList<>(this.catalog.referencesTo(table));
-		keys.addAll(new TableDraft(table.object()).references());
-		for (ForeignKey key : keys) {
-			if (fault(key) != null) {
-				return false;
-			}
-		}
-		return true;
 	}
 
 	/**

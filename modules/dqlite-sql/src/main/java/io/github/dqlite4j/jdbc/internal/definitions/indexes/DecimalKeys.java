@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.Rebuild;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
@@ -66,10 +65,6 @@ public record DecimalKeys(StoredSchema catalog) {
 		boolean converts = !this.catalog.session()
 			.rows("SELECT 1 FROM " + table.qualified() + " WHERE NOT (" + check.expression() + ") LIMIT 1")
 			.isEmpty();
-		if (converts && table.triggers().stream().anyMatch(SchemaObject::isOfVersions)) {
-			this.catalog.session().beforeConverting(table.name());
-			table = this.catalog.get(name);
-		}
 		new Rebuild(this.catalog, table, draft, table.indexes(),
 				converts ? Map.of(draft.column(column), Quoting.identifier(column)) : Map.of())
 			.run();

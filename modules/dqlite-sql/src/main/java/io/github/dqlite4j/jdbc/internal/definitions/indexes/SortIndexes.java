@@ -67,22 +67,27 @@ public final class SortIndexes {
 		for (SortIndex index : needed(table.definition(), table.indexes())) {
 			missing.merge(index.name(table), index, (one, other) -> one.unique() ? one : other);
 		}
-		List<String> steps = new ArrayList<>();
+		List<SchemaObject> outdated = new ArrayList<>();
 		for (SchemaObject index : table.indexes()) {
 			SortIndex wanted = missing.get(index.name());
 			if (wanted != null && wanted.unique() == index.isUniqueIndex()) {
 				missing.remove(index.name());
 			}
 			else if (isSortIndex(index)) {
-				steps.add(index.drop());
+				outdated.add(index);
 			}
 		}
 		// another program may have renamed a table that had this name
-		missing.forEach((index, wanted) -> steps.addAll(List.of("DROP INDEX IF EXISTS " + table.schema() + "." + index,
+		outdated.removeIf((index) -> missing.containsKey(index.name()));
+		catalog.session()
+			.executeStored(missing.keySet()
+				.stream()
+				.map((index) -> "DROP INDEX IF EXISTS " + table.schema() + "." + index)
+				.toList());
+		List<SchemaObject> created = new ArrayList<>();
+		missing.forEach((index, wanted) -> created.add(new SchemaObject(table.schema(), "index", index, table.name(),
 				(wanted.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + index + wanted.target(table))));
-		if (!steps.isEmpty()) {
-			catalog.session().executeStored(steps);
-		}
+		new IndexEdits(catalog.session()).replace(outdated, created);
 	}
 
 	/**

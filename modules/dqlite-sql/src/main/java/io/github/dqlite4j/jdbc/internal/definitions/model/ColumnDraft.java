@@ -86,6 +86,14 @@ public final class ColumnDraft {
 		return this.clauses.stream().filter((clause) -> clause.is(kind)).reduce((first, last) -> last).orElse(null);
 	}
 
+	/**
+	 * Return a clause without its name; empty if there is none.
+	 */
+	public String text(Kind kind) {
+		Clause clause = clause(kind);
+		return (clause != null) ? clause.body() : "";
+	}
+
 	public boolean has(Kind kind) {
 		return clause(kind) != null;
 	}

@@ -127,7 +127,7 @@ public final class Identities {
 		}
 		TableDraft draft = alteration.draft();
 		String definition = "BIGINT " + clause;
-		alteration.needsRebuild();
+		alteration.needsNewDefinition();
 		column.setNotNull();
 		if (draft.primaryKey() == null || ObjectName.areSame(draft.primaryColumns(), List.of(name))) {
 			count(draft, column, alteration.translateColumn(column, definition + " PRIMARY KEY"));
@@ -211,7 +211,7 @@ public final class Identities {
 		drop(alteration, column);
 		if (sequence != null) {
 			column.set(Kind.DEFAULT, null);
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 			alteration.apply();
 			OwnedSequences.columnDropped(alteration.session(), alteration.name(), sequence);
 		}
@@ -244,7 +244,7 @@ public final class Identities {
 			if (isProvisional(key)) {
 				alteration.draft().remove(key);
 			}
-			alteration.needsRebuild();
+			alteration.needsNewDefinition();
 		}
 	}
 
