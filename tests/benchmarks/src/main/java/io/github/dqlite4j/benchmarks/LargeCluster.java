@@ -59,7 +59,7 @@ final class LargeCluster implements AutoCloseable {
 		this.options = options;
 		try {
 			List<String> addresses = NodeProcess.addresses().subList(0, options.nodes());
-			this.url = "jdbc:dqlite://" + String.join(",", addresses) + "/" + Database.NAME + "?applicationName=large"
+			this.url = "jdbc:dqlite://" + String.join(",", addresses) + "/" + Database.NAME + "?readTimeout=0"
 					+ SETUP.urlKeys();
 			Map<String, String> settings = new LinkedHashMap<>(Map.of("memory", "128MB"));
 			settings.putAll(options.nodeSettings());
@@ -81,7 +81,15 @@ final class LargeCluster implements AutoCloseable {
 	 * @param keys further keys of the URL, each after {@code &}
 	 */
 	Connection connect(String keys) throws SQLException {
-		return Servers.connect(this.url + "&readTimeout=0&busyTimeout=1m" + keys);
+		return connect("large", "1m", keys);
+	}
+
+	Connection connect(String name, String busyTimeout, String keys) throws SQLException {
+		return Servers.connect(this.url + "&applicationName=" + name + "&busyTimeout=" + busyTimeout + keys);
+	}
+
+	List<Long> pids() {
+		return this.nodes.stream().map(NodeProcess::pid).toList();
 	}
 
 	long term() throws IOException {

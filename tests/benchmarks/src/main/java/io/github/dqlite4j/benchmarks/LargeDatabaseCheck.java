@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 
@@ -102,30 +100,18 @@ public final class LargeDatabaseCheck {
 		if (this.options.postgresql().isEmpty() || shared.isEmpty()) {
 			return;
 		}
-		String address = FreePort.address();
-		String port = RelayProcess.port(address);
-		ChildProcess server = new ChildProcess(List.of("sh", this.options.postgresql(), port,
-				(this.options.nodes() > 1) ? port : "", "tls", this.options.archive() ? "archive" : ""));
-		try {
-			server.await("ready", Duration.ofMinutes(2));
-			try (Connection connection = Servers
-				.connect("jdbc:postgresql://" + address + "/" + Database.NAME + "?user=benchmark&sslmode=require")) {
-				this.table.fill(connection, Peer.POSTGRESQL);
-				for (LargeOperation operation : shared) {
-					// or the statement would pay for the work of the one before it
-					Sql.execute(connection, "VACUUM ANALYZE item", "CHECKPOINT");
-					long start = System.nanoTime();
-					Sql.execute(connection, Objects.requireNonNull(operation.sharedSql()));
-					this.postgresqlSeconds.put(operation, (System.nanoTime() - start) / 1e9);
-				}
+		try (LargePostgreSql server = new LargePostgreSql(this.options); Connection connection = server.connect()) {
+			this.table.fill(connection, Peer.POSTGRESQL);
+			for (LargeOperation operation : shared) {
+				// or the statement would pay for the work of the one before it
+				Sql.execute(connection, "VACUUM ANALYZE item", "CHECKPOINT");
+				long start = System.nanoTime();
+				Sql.execute(connection, Objects.requireNonNull(operation.sharedSql()));
+				this.postgresqlSeconds.put(operation, (System.nanoTime() - start) / 1e9);
 			}
 		}
 		catch (SQLException ex) {
 			this.failures.add("PostgreSQL failed: " + ex.getMessage());
-		}
-		finally {
-			// its script deletes the data
-			server.close(Duration.ofMinutes(10));
 		}
 	}
 

@@ -19,7 +19,7 @@ enum LargeOperation {
 
 	UPDATE("UPDATE item SET stock = stock + 1", 3.7, 0),
 
-	ALTER("ALTER TABLE item ALTER COLUMN stock TYPE BIGINT", 5.6, 0),
+	ALTER("ALTER TABLE item ALTER COLUMN stock TYPE BIGINT USING stock + 0", 5.6, 0),
 
 	VACUUM(null, 6, 0),
 

@@ -16,16 +16,16 @@ import java.util.stream.IntStream;
 import io.github.dqlite4j.testing.Sql;
 
 /**
- * Measures a large migration on three nodes and on PostgreSQL with two standbys, and the
- * rebuild of tables of several sizes. Each runs in one transaction, as in Flyway.
+ * Measures a large migration on three nodes and on PostgreSQL with two standbys. It runs
+ * in one transaction, as in Flyway. {@link DefinitionCosts} follows for each size.
  */
 public final class MigrationCheck {
 
 	private static final String USAGE = """
 			Options:
-			  --tables N   the tables of the migration, each with two foreign keys (200)
-			  --rows LIST  the sizes of the table that is rebuilt (100000,1000000)
-			  --rounds N   the measurements of each, after a warm-up (3)
+			  --tables N        the tables of the migration, each with two foreign keys (200)
+			  --rounds N        its measurements, after a warm-up (3)
+			  --megabytes LIST  the sizes of the table that is altered (100,1024)
 			""";
 
 	private static final String TABLE = """
@@ -34,32 +34,16 @@ public final class MigrationCheck {
 
 	private static final String KEY = "alter table if exists t%1$d add constraint fk_%1$d_%2$s foreign key (%2$s_id) references t%3$d";
 
-	private static final String FILLED = """
-			create table owner (id bigint primary key);
-			insert into owner values (1);
-			create table item (id bigserial primary key, owner_id bigint, stock int, name varchar(50));
-			insert into item (owner_id, stock, name) with recursive n (i) as (select 1 union all select i + 1 from n where i < %d)
-			select 1, i %% 1000, 'item ' || i || ' of the catalogue' from n;
-			create index item_stock on item (stock);
-			create table part (item_id bigint references item on delete cascade);
-			insert into part select id from item where id %% 10 = 0""";
-
-	private static final List<List<String>> CHANGES = List.of(
-			List.of("ALTER COLUMN … TYPE", "alter table item alter stock type bigint",
-					"alter table item alter stock type int"),
-			List.of("ADD FOREIGN KEY", "alter table item add foreign key (owner_id) references owner",
-					"alter table item drop constraint item_owner_id_fkey"));
-
 	private final int tables;
 
-	private final List<Integer> rows;
+	private final List<Double> megabytes;
 
 	private final int rounds;
 
 	private MigrationCheck(Arguments arguments) {
 		this.tables = arguments.count("--tables", 200);
 		this.rounds = arguments.count("--rounds", 3);
-		this.rows = arguments.list("--rows", "100000,1000000").stream().map(Integer::valueOf).toList();
+		this.megabytes = arguments.numbers("--megabytes", "100,1024");
 	}
 
 	/**
@@ -76,7 +60,9 @@ public final class MigrationCheck {
 				Connection ours = DriverManager.getConnection(dqlite.url(Route.DIRECT, 0) + "&readTimeout=5m");
 				Connection theirs = DriverManager.getConnection(postgresql.url(Route.DIRECT, 0))) {
 			check.migrate(ours, theirs, System.out);
-			check.rebuild(ours, System.out);
+		}
+		for (double size : check.megabytes) {
+			new DefinitionCosts((int) size, args[0]).print(System.out);
 		}
 	}
 
@@ -107,25 +93,6 @@ public final class MigrationCheck {
 				dqlite.get(0) / postgresql.get(0));
 		out.printf(Locale.ROOT, row, "median afterwards", median(dqlite), median(postgresql),
 				median(dqlite) / median(postgresql));
-	}
-
-	private void rebuild(Connection connection, PrintStream out) throws SQLException {
-		out.printf("%n| change | rows | s | µs per row |%n|---|---:|---:|---:|%n");
-		for (int size : this.rows) {
-			Sql.execute(connection, FILLED.formatted(size));
-			for (List<String> change : CHANGES) {
-				List<Double> times = new ArrayList<>();
-				for (int round = 0; round <= this.rounds; round++) {
-					times.add(seconds(connection, List.of(change.get(1))));
-					Sql.execute(connection, change.get(2));
-				}
-				out.printf(Locale.ROOT, "| `%s` | %,d | %.2f | %.1f |%n", change.get(0), size, median(times),
-						median(times) * 1e6 / size);
-			}
-			require(connection, "select count(*) from item", size);
-			require(connection, "select count(*) from part", size / 10);
-			Sql.execute(connection, "drop table part, item, owner");
-		}
 	}
 
 	private static double seconds(Connection connection, List<String> script) throws SQLException {
