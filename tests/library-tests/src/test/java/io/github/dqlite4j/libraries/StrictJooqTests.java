@@ -1,7 +1,6 @@
 package io.github.dqlite4j.libraries;
 
 import java.time.Duration;
-import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
 
