@@ -520,6 +520,10 @@ public final class Runner {
 		this.listener = listener;
 	}
 
+	boolean isWatched() {
+		return this.listener != null;
+	}
+
 	void sending(SqlStatement statement) {
 		if (this.listener != null) {
 			this.listener.accept(statement);

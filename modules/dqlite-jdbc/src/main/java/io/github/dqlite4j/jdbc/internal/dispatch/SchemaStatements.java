@@ -347,6 +347,11 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
+	public boolean isWatched() {
+		return this.runner.isWatched();
+	}
+
+	@Override
 	public boolean isAlone() {
 		return this.alone;
 	}

@@ -47,7 +47,8 @@ public interface HookableConnection extends Connection {
 
 	/**
 	 * Tell a listener what is sent for each statement from now on: its translation, or
-	 * its steps and their queries. The listener must not use the connection.
+	 * its steps and their queries. An empty table then gets the steps of one with rows.
+	 * The listener must not use the connection.
 	 */
 	void watch(Consumer<SqlStatement> listener);
 

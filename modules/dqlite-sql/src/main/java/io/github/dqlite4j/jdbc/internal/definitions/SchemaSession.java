@@ -55,6 +55,12 @@ public interface SchemaSession extends StoredStatements {
 	boolean hasFunctions();
 
 	/**
+	 * Return whether somebody looks at the steps to learn what they do to a table with
+	 * rows, although it has none here.
+	 */
+	boolean isWatched();
+
+	/**
 	 * Return whether the change has a transaction to itself, so that nothing was written
 	 * before it.
 	 */
