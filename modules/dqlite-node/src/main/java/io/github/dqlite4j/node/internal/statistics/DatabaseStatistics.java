@@ -26,6 +26,14 @@ final class DatabaseStatistics {
 	private static final int REST_FACTOR = 500;
 
 	/**
+	 * Each measurement that finds no change doubles the rest, up to this many times the
+	 * usual one, or up to {@link #LONGEST_IDLE_REST}.
+	 */
+	private static final int IDLE_FACTOR = 64;
+
+	private static final Duration LONGEST_IDLE_REST = Duration.ofMinutes(10);
+
+	/**
 	 * How often a write gives way to any transaction. A busy database always has one, so
 	 * the write then only gives way to long ones.
 	 */
@@ -88,7 +96,11 @@ final class DatabaseStatistics {
 				long start = this.nanoClock.getAsLong();
 				TableStatistics statistics = new TableMeasurement(session, row.get(0)).run();
 				long rest = (this.nanoClock.getAsLong() - start) * REST_FACTOR;
-				this.tables.put(row.get(0), new Measured(statistics, row.get(1), logIndex, start + rest));
+				if (table != null && table.statistics.equals(statistics)) {
+					long longest = Math.min(rest * IDLE_FACTOR, LONGEST_IDLE_REST.toNanos());
+					rest = Math.max(rest, Math.min(2 * (start - table.start), longest));
+				}
+				this.tables.put(row.get(0), new Measured(statistics, row.get(1), logIndex, start, start + rest));
 			}
 		}
 	}
@@ -153,7 +165,8 @@ final class DatabaseStatistics {
 		session.ask(Request.execute(sql, Parameters.NONE), Response.Result.class);
 	}
 
-	private record Measured(TableStatistics statistics, String definitions, long logIndex, long restsUntil) {
+	private record Measured(TableStatistics statistics, String definitions, long logIndex, long start,
+			long restsUntil) {
 
 	}
 

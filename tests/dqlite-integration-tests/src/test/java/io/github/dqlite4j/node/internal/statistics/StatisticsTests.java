@@ -192,24 +192,24 @@ class StatisticsTests {
 			.isEqualTo(10);
 	}
 
-	@Test
-	void eachTableRestsByItsCost() throws Exception {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void smallTableRestsByItsCostAndLongerIfItHasNotChanged(boolean wasIdle) throws Exception {
 		AtomicLong clock = new AtomicLong();
-		// each look at the clock takes a second, and so does each measurement
-		DatabaseStatistics timed = new DatabaseStatistics(this.database, () -> clock.addAndGet(1_000_000_000));
+		// each measurement seems to take 10 ms, which is worth a rest of 5 s
+		DatabaseStatistics timed = new DatabaseStatistics(this.database, () -> clock.addAndGet(10_000_000));
 		insert(1, 9000);
-		try (NodeSession session = leaderSession()) {
-			timed.update(session, 1);
+		update(timed);
+		if (wasIdle) {
+			clock.addAndGet(Duration.ofSeconds(6).toNanos());
+			update(timed);
+			clock.addAndGet(Duration.ofSeconds(6).toNanos());
 		}
 		insert(9001, 10_000);
-		try (NodeSession session = leaderSession()) {
-			timed.update(session, 2);
-		}
+		update(timed);
 		assertThat(plan(MONTH)).contains("by_status");
-		clock.addAndGet(Duration.ofMinutes(10).toNanos());
-		try (NodeSession session = leaderSession()) {
-			timed.update(session, 2);
-		}
+		clock.addAndGet(Duration.ofSeconds(7).toNanos());
+		update(timed);
 		assertThat(plan(MONTH)).contains("by_made");
 	}
 
@@ -424,8 +424,12 @@ class StatisticsTests {
 	}
 
 	private void update() throws IOException {
+		update(this.statistics);
+	}
+
+	private void update(DatabaseStatistics updated) throws IOException {
 		try (NodeSession session = leaderSession()) {
-			this.statistics.update(session, ++this.logIndex);
+			updated.update(session, ++this.logIndex);
 		}
 	}
 
