@@ -91,7 +91,7 @@ class UndoneMigrationTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
 			ALTER TABLE t ADD slug TEXT; UPDATE t SET slug = name ! SELECT 1
-			ALTER TABLE t ALTER price TYPE BIGINT ! SELECT 1
+			ALTER TABLE t ALTER price TYPE SMALLINT ! SELECT 1
 			UPDATE t SET price = 7 WHERE id = 9 ! UPDATE t SET price = 7 WHERE id = 1
 			UPDATE t SET price = 7 ! UPDATE t SET price = 8
 			""")

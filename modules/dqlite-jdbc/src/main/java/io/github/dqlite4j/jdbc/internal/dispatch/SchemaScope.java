@@ -245,8 +245,7 @@ public final class SchemaScope {
 		}
 		this.defining = true;
 		try {
-			SchemaStatements.run(this.runner, statement, (session) -> define(statement, parsed, session, call),
-					call.deadline());
+			SchemaStatements.run(this.runner, statement, (session) -> define(statement, parsed, session, call), call);
 			return true;
 		}
 		finally {
