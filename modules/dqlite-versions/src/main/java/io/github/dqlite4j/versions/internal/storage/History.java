@@ -149,7 +149,8 @@ public final class History {
 			throw new SQLException("The history of table " + table.name() + " is lost: a client without "
 					+ "versions=true has dropped the table, or dqlite recover could not save all its rows. Commit the "
 					+ "current state to start a new history. To merge or reset the other tables across the loss, "
-					+ "first take this one out with dolt_rm('--cached', table)",
+					+ "first call dolt_rm('--cached', table). What branches have changed in this table is then not merged, "
+					+ "and it has no versions until you delete its row in dolt_ignore",
 					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 	}
