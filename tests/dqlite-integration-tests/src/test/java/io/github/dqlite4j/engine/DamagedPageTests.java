@@ -168,11 +168,11 @@ class DamagedPageTests {
 		for (NodeProcess node : this.nodes.all) {
 			node.restart();
 		}
-		try (Connection connection = this.nodes.connect("app")) {
-			assertThat(Sheets.read(connection, "true")).hasSize(8 * Sheets.PER_MEGABYTE);
-		}
 		for (NodeProcess node : this.nodes.all) {
 			node.awaitLog("it has fetched 2 from other members");
+		}
+		try (Connection connection = this.nodes.connect("app")) {
+			assertThat(Sheets.read(connection, "true")).hasSize(8 * Sheets.PER_MEGABYTE);
 		}
 		for (NodeProcess node : this.nodes.all) {
 			assertMends(node);
