@@ -64,7 +64,9 @@ public final class Casts {
 			}
 			case DATE, TIME, TIMESTAMP, INSTANT -> {
 				String sql = (value.known() != null) ? Coercions.known(context, value, type, CAST)
-						: Coercions.time(context, value, type, CAST, true);
+						: Coercions.time(context,
+								(type.kind() == Kind.INSTANT) ? TimeSql.ofText(context, value) : value, type, CAST,
+								true);
 				boolean spelled = value.is(Form.NOW) && (type.kind() == Kind.INSTANT || !context.isStrict());
 				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
 			}
@@ -88,7 +90,7 @@ public final class Casts {
 	public static Value exactCast(Context context, Value given, String declared) throws SQLException {
 		SqlType type = SqlType.declared(declared);
 		warnOfWrittenType(declared);
-		Value value = ClockSql.precise(context, textOf(context, given));
+		Value value = ClockSql.precise(context, (type.kind() == Kind.INSTANT) ? given : textOf(context, given));
 		if (isOfOtherDatabase(declared, type)) {
 			return unchanged(context, value, declared);
 		}

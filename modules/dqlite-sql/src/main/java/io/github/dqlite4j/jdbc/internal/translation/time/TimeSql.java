@@ -2,7 +2,9 @@ package io.github.dqlite4j.jdbc.internal.translation.time;
 
 import java.util.Locale;
 
+import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -49,6 +51,20 @@ public final class TimeSql {
 			warnOfStoredZone(context);
 		}
 		return (local && !value.is(Form.SPELLED)) ? context.backend().toUtc(value.sql()) : value.sql();
+	}
+
+	/**
+	 * Return a text that a query has put together or taken from JSON in UTC, and any
+	 * other value as it is. Other calculated texts count as UTC already, because those of
+	 * SQLite's time functions and of the dialect for Hibernate are.
+	 */
+	public static Value ofText(Context context, Value value) {
+		Expression node = (value.origin().node() != null) ? value.origin().node().bare() : null;
+		boolean isJoined = node instanceof Expression.Binary binary && binary.operator().equals("||")
+				|| node instanceof Expression.Call call && call.name().equals("CONCAT");
+		boolean isLocal = (isJoined || value.is(Form.JSON_PART)) && !context.isDefinition() && !value.origin()
+			.hasPart((part) -> part instanceof Expression.Call inner && SqliteTimeFunctions.has(inner.name()));
+		return isLocal ? value.withSql(context.backend().toUtc(value.sql())) : value;
 	}
 
 	/**
