@@ -17,10 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that verbatim SQL tells apart keys that are the same double, and finds them by
@@ -165,6 +167,68 @@ class VerbatimKeyTests {
 			assertThat(rows(connection, "explain query plan " + sql, DIGITS + "1"))
 				.anyMatch((step) -> step.matches("SEARCH t USING .*INDEX.*"))
 				.noneMatch((step) -> step.startsWith("SCAN t") || step.equals("SEARCH t") || step.contains("ORDER BY"));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "insert into t values (#7, 7)", "replace into t (n, id) values (6, 6), (7, #7)",
+			"update t set id = #7, n = 7 where n = 1", "update t set (n, id) = (7, #7) where n = 1",
+			"update t set (n, id) = (select 7, #7) where n = 1", "insert into t select #7, 7",
+			"insert into t select case when id > #2 then #7 end, 7 from t where n = 3",
+			"insert into t values (coalesce(null, #7), 7)",
+			"update t set n = 7, id = case n when 1 then #7 end where n = 1",
+			"insert into t select * from t where n = 1 on conflict (id) do update set id = #7, n = 7",
+			"create trigger more after delete on t begin insert into t values (#7, 7); end; delete from t where n = 0" })
+	void storesAllDigitsOfALiteral(String write) throws SQLException {
+		for (String type : List.of("numeric(20,0) primary key", "numeric unique")) {
+			try (Connection connection = create(type)) {
+				Sql.execute(connection, VERBATIM + write.replace("#", DIGITS));
+				assertThat(Sql.rows(connection, "select id from t where n = 7")).as(type).containsExactly(DIGITS + "7");
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "insert into t values (9.0, 5)", "insert into t values ('9.000', 5)",
+			"insert into t values (4.5 * 2, 5)", "insert into t values (8, 4), (4.5 * 2, 5)",
+			"insert into t select * from (select 9.0, 5)", "insert into t select avg(id), 5 from t where n = 0",
+			"update t set id = 9e0 where n = 1", "update t set id = min(id, 9.0) where n = 1",
+			"update t set id = (select u.n * 9.0 from t u where u.id = t.id) where n = 1",
+			"update t set id = n * 9.0 where n = 1", "update t set (id, n) = (select 9.0, 5) where n = 1" })
+	void anotherSpellingIsTheSameKey(String write) throws SQLException {
+		for (String type : List.of("numeric(20,0) primary key", "numeric(30,2) primary key", "numeric unique")) {
+			try (Connection connection = create(type)) {
+				assertThatExceptionOfType(SQLException.class).as(type)
+					.isThrownBy(() -> Sql.execute(connection, VERBATIM + write))
+					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("23505"));
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "numeric(20,0) primary key", "numeric(30,2) primary key" })
+	void upsertFindsTheKeyOfAParameterOfAnyClass(String type) throws SQLException {
+		try (Connection connection = create(type);
+				PreparedStatement upsert = connection.prepareStatement(
+						VERBATIM + "insert into t values (?, ?) on conflict (id) do update set n = n + excluded.n")) {
+			for (Object nine : List.of(new BigDecimal("9.0"), 9, 9.0, " 9.000", "0.9e1")) {
+				upsert.setObject(1, nine);
+				upsert.setInt(2, 10);
+				upsert.addBatch();
+			}
+			upsert.executeBatch();
+			assertThat(Sql.rows(connection, "select n from t where id = 9")).containsExactly("50");
+		}
+	}
+
+	@Test
+	void writeChangesNoValueAndTheLibrarysOwnNoSpelling() throws SQLException {
+		try (Connection connection = create("numeric(30,2)")) {
+			Sql.execute(connection, "delete from t",
+					VERBATIM + "insert into t values (1.005, 1), ('none', 2), (x'10', 3), (null, 4), (1 + 1, 5)",
+					SqlParser.asStored("insert into t values ('7.0', 6)"));
+			assertThat(Sql.rows(connection, VERBATIM + "select quote(id) from t order by n")).containsExactly("'1.005'",
+					"'none'", "X'10'", "NULL", "'2.00'", "'7.0'");
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,7 +111,11 @@ final class NumericOperands {
 		return this.keys;
 	}
 
-	Splice rewrite() throws SQLException {
+	/**
+	 * Return the statement with its edits.
+	 * @param written those of {@link WrittenDecimals}, which may lie in or around others
+	 */
+	Splice rewrite(Map<Place, UnaryOperator<String>> written) throws SQLException {
 		findLabels();
 		dropSharedLabels();
 		for (Expression expression : this.analysis.expressions()) {
@@ -136,6 +141,7 @@ final class NumericOperands {
 			// only the check of a stored definition, which runs without these edits
 			this.columns.forEach((column) -> this.warnings.accept(Difference.VERBATIM_DECIMAL, column));
 		}
+		written.forEach((place, change) -> this.edits.add(new Edit(place, place, change)));
 		this.edits.sort(Comparator.comparingInt(Edit::size));
 		for (Edit edit : this.edits) {
 			String source = this.text.text(edit.source());

@@ -121,7 +121,7 @@ record ValueForms(Analysis analysis, Catalog catalog, boolean trigger, Predicate
 				: this.isText.test(operand) ? DecimalTexts.scientific(sql) : shortest(sql);
 	}
 
-	private static String shortest(String value) {
+	static String shortest(String value) {
 		return "iif(typeof(%1$s) = 'real' AND printf('%%.14e', (%1$s)) + 0 = (%1$s), printf('%%.14e', (%1$s)), (%1$s))"
 			.formatted(value);
 	}

@@ -2,11 +2,14 @@ package io.github.dqlite4j.jdbc.internal.translation.verbatim;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
@@ -42,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * Nothing else is translated. What {@link NumericOperands} can't mend gets a warning.
  *
  * @param catalog the tables
- * @param calculates whether calculations count, or only comparisons
+ * @param calculates whether calculations and written values count, or only comparisons
  * @param use where the SQL will run. Only a statement on the bundled engine has the
  * collation of decimals
  * @param warnings receives each difference with its column
@@ -50,19 +53,19 @@ import org.jspecify.annotations.Nullable;
 public record VerbatimDecimals(Catalog catalog, boolean calculates, Target.Use use,
 		BiConsumer<Difference, String> warnings) implements Environment {
 
-	private static final Set<String> COMPARING = Set.of("SELECT", "WHERE", "SET", "RETURNING", "WHEN", "INDEX");
+	private static final Set<String> CLAUSES = Set.of("SELECT", "WHERE", "SET", "VALUES", "RETURNING", "WHEN", "INDEX");
 
 	/**
-	 * Return whether a statement is the application's, and may compare a column. One with
-	 * the collation of decimals, such as a repair of the tool, is written for their
-	 * texts.
+	 * Return whether a statement is the application's, and may compare or write a column.
+	 * One with the collation of decimals, such as a repair of the tool, is written for
+	 * their texts.
 	 */
 	public static boolean concern(SqlStatement statement) {
 		if (!statement.has(SqlStatement.Trait.VERBATIM) || statement.has(SqlStatement.Trait.AS_STORED)) {
 			return false;
 		}
 		List<SqlToken> tokens = SqlTokens.all(statement.sql());
-		return tokens.stream().anyMatch((token) -> COMPARING.stream().anyMatch(token::is))
+		return tokens.stream().anyMatch((token) -> CLAUSES.stream().anyMatch(token::is))
 				&& tokens.stream().noneMatch((token) -> token.is("DQLITE_DECIMAL"));
 	}
 
@@ -148,7 +151,7 @@ public record VerbatimDecimals(Catalog catalog, boolean calculates, Target.Use u
 			if (trigger.when() != null) {
 				analysis.add(trigger.when(), row);
 			}
-			Splice text = new NumericOperands(this, analysis, sql).rewrite();
+			Splice text = new NumericOperands(this, analysis, sql).rewrite(Map.of());
 			for (Place part : trigger.statements()) {
 				String rewritten = rewrite(part.text(), row);
 				if (rewritten == null) {
@@ -166,7 +169,11 @@ public record VerbatimDecimals(Catalog catalog, boolean calculates, Target.Use u
 		}
 		analysis.add(tree, outer);
 		NumericOperands operands = new NumericOperands(this, analysis, sql);
-		Splice text = operands.rewrite();
+		Map<Place, UnaryOperator<String>> written = new LinkedHashMap<>();
+		if (this.calculates) {
+			new WrittenDecimals(this, analysis, written).collect(tree);
+		}
+		Splice text = operands.rewrite(written);
 		if (tree instanceof Statement.Derived view && view.view() && operands.hasKeys()) {
 			// the statements that read the view can't tell its types from sort keys
 			Place query = view.query().place();
