@@ -32,7 +32,7 @@ final class MissingSyntax {
 					TABLESAMPLE §|§ TABLESAMPLE => TABLESAMPLE => use ORDER BY random() with LIMIT
 					WITH § ORDINALITY|§ WITH ORDINALITY => WITH ORDINALITY => use row_number() OVER (), or the column key of json_each
 					ROWS § FROM => ROWS FROM => join the functions by row_number() OVER ()
-					WITHIN § GROUP|§ WITHIN GROUP => This use of WITHIN GROUP => only percentile_cont has it. For percentile_disc(f), select cume_dist() OVER (ORDER BY x) AS d of the values that are not NULL, and from those min(x) WHERE d >= f. For mode(), write GROUP BY x ORDER BY count(x) DESC, x LIMIT 1
+					WITHIN § GROUP|§ WITHIN GROUP => This use of WITHIN GROUP => only percentile_cont has it. An aggregate that collects values takes the order inside the call, as in array_agg(x ORDER BY y); from HQL, use listagg or a native query. For percentile_disc(f), select cume_dist() OVER (ORDER BY x) AS d of the values that are not NULL, and from those min(x) WHERE d >= f. For mode(), write GROUP BY x ORDER BY count(x) DESC, x LIMIT 1
 					BY \\( § \\)|BY § (DISTINCT|ALL) => GROUPING SETS => write a query for each grouping, and connect them with UNION ALL
 					(EXCEPT|INTERSECT) § ALL => ALL behind EXCEPT or INTERSECT => add row_number() OVER (PARTITION BY all columns) to both queries
 					\\) § (SEARCH|CYCLE) => SEARCH or CYCLE => keep the depth and the path in columns of the recursive query

@@ -65,6 +65,10 @@ public final class ArrayCalls {
 			return ArrayValues.of(this.context, arguments);
 		}
 		if (name.equals("PG_ANY") && arguments.size() == 2) {
+			if (call.arguments().get(1).bare() instanceof Expression.Call range && range.name().equals("ENUM_RANGE")) {
+				throw Unsupported.of("The function enum_range", "Compare with the labels: x::text IN (SELECT enumlabel "
+						+ "FROM pg_enum JOIN pg_type t ON t.oid = enumtypid WHERE typname = 'name')");
+			}
 			return Value.of(any(arguments.get(0), arguments.get(1), searches), type, Form.STORED);
 		}
 		Value result = new ArrayOperations(this.context).call(name, arguments);

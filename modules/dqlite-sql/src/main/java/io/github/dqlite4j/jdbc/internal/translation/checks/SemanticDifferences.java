@@ -221,7 +221,8 @@ public record SemanticDifferences(Context context) {
 		}
 		if (value.is(Kind.JSON) && !value.type().copied()
 				|| term.bare() instanceof Expression.Binary part && part.operator().equals("->")) {
-			differs("The order of JSON", term.place(), "write (document ->> 'key')::numeric, or ->> alone for a text");
+			differs("The order of JSON", term.place(),
+					"write (document ->> 'key')::numeric, ->> alone for a text, or document::numeric for a bare number");
 		}
 	}
 
