@@ -112,6 +112,9 @@ class DifferenceTests {
 					true  | create table t (a json_text); update t set a = a -> 'a'               |
 					true  | delete from tree where id > 1                                         | tree: DELETE neither
 					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type
+					true  | create table t (w int default c)                                      | t.w: The default of this column is a bare word
+					false | alter table given alter n set default c                               | given.n: The default of this column is a bare word
+					true  | create table t (s text default c, b bool default true, n int default null, d date default current_date) |
 					true  | create table shift (starts timetz)                                    | : Values of this type
 					true  | select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
 					true  | update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant

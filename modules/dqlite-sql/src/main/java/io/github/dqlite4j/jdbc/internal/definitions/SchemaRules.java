@@ -5,8 +5,8 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.definitions.alter.AlterTable;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.Renaming;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.create.CreateTable;
+import io.github.dqlite4j.jdbc.internal.definitions.create.CreatedCollations;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.Truncate;
@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,25 @@ public final class SchemaRules {
 				&& !(tree instanceof Statement.Derived derived && derived.view())) {
 			return null;
 		}
+		if ((tree instanceof TableDefinition || tree instanceof Statement.Index
+				|| tree instanceof Definition.AlterTable) && CreatedCollations.mayOccurIn(sql)) {
+			return (session) -> run(statement.withSql(CreatedCollations.resolve(sql, session)), session);
+		}
+		return steps(tree, statement);
+	}
+
+	private static void run(SqlStatement statement, SchemaSession session) throws SQLException {
+		SchemaChange change = steps(StatementParser.read(statement.sql()).tree(), statement);
+		if (change != null) {
+			change.run(session);
+		}
+		else {
+			session.executeWithoutRules(statement.sql());
+		}
+	}
+
+	private static @Nullable SchemaChange steps(Statement tree, SqlStatement statement) throws SQLException {
+		String sql = statement.sql();
 		if (tree instanceof TableDefinition table) {
 			return CreateTable.plan(table);
 		}
@@ -113,7 +133,7 @@ public final class SchemaRules {
 			return Extensions.planCreate(extension.name());
 		}
 		if (tree instanceof Definition.CreateCollation collation) {
-			return Collations.planCreate(collation);
+			return CreatedCollations.planCreate(collation);
 		}
 		if (tree instanceof Definition.Do block) {
 			return DoBlock.plan(block);
@@ -128,6 +148,7 @@ public final class SchemaRules {
 			case "VIEW" -> Views.planDrop(drop);
 			case "TRIGGER" -> Triggers.planDrop(drop);
 			case "EXTENSION" -> (session) -> Extensions.drop(drop, session);
+			case "COLLATION" -> (session) -> CreatedCollations.drop(drop, session);
 			case "SEQUENCE" -> OwnedSequences.planDrop(drop);
 			case "TYPE", "DOMAIN" -> (session) -> new EnumTypes(session).drop(drop);
 			default -> (session) -> new Triggers(session).dropFunctions(drop);

@@ -168,9 +168,13 @@ public sealed interface Definition extends Statement {
 	}
 
 	/**
-	 * CREATE COLLATION. Under a deterministic one, only identical texts are equal.
+	 * CREATE COLLATION.
+	 *
+	 * @param source its locale, or the collation behind FROM
+	 * @param copies whether it has FROM
+	 * @param deterministic whether only identical texts are equal
 	 */
-	record CreateCollation(String name, boolean deterministic) implements Definition {
+	record CreateCollation(Head head, String source, boolean copies, boolean deterministic) implements Definition {
 	}
 
 	/**

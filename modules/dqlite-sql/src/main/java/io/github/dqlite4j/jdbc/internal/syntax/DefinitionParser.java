@@ -2,9 +2,12 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,7 +38,7 @@ final class DefinitionParser {
 			"PUBLICATION", "SUBSCRIPTION", "SERVER", "TABLESPACE", "LANGUAGE", "ROUTINE");
 
 	private static final Set<String> DROPPED = Set.of("TABLE", "INDEX", "VIEW", "TRIGGER", "TYPE", "DOMAIN", "FUNCTION",
-			"PROCEDURE", "SEQUENCE", "EXTENSION");
+			"PROCEDURE", "SEQUENCE", "EXTENSION", "COLLATION");
 
 	private final Cursor cursor;
 
@@ -174,15 +177,24 @@ final class DefinitionParser {
 	}
 
 	private Statement collation(Definition.Head head) throws SQLException {
-		List<Place> options = this.cursor.takeItems();
-		Cursor.require(!options.isEmpty()
-				|| this.cursor.skip("FROM") && !this.cursor.identifier(Role.OTHER).parts().isEmpty());
+		Map<String, String> options = new HashMap<>();
+		for (Place option : this.cursor.takeItems()) {
+			List<SqlToken> words = SqlTokens.all(option.text());
+			if (words.size() > 1) {
+				options.put(words.get(0).name().toUpperCase(Locale.ROOT), words.get(words.size() - 1).name());
+			}
+		}
+		if (options.isEmpty() && this.cursor.skip("FROM")) {
+			options.put("FROM", this.cursor.identifier(Role.OTHER).text());
+		}
 		this.cursor.expectEnd("CREATE COLLATION");
-		boolean deterministic = options.stream()
-			.map((option) -> SqlTokens.all(option.text()))
-			.filter((words) -> words.size() > 1 && words.get(0).name().equalsIgnoreCase("deterministic"))
-			.allMatch((words) -> words.get(words.size() - 1).name().matches("(?i)true|on|1"));
-		return new Definition.CreateCollation(head.name().text(), deterministic);
+		Optional<String> source = Stream.of("FROM", "LOCALE", "LC_COLLATE")
+			.filter(options::containsKey)
+			.findFirst()
+			.map(options::get);
+		Cursor.require(source.isPresent());
+		return new Definition.CreateCollation(head, source.orElseThrow(), options.containsKey("FROM"),
+				options.getOrDefault("DETERMINISTIC", "true").matches("(?i)true|on|1"));
 	}
 
 	private Statement table() throws SQLException {

@@ -145,6 +145,10 @@ public enum Difference {
 	DEFAULT_OF_ARRAY(
 			"The default of this column is no array, which PostgreSQL refuses. The column stores any value, as a TEXT does. For an array, write '{}'"),
 
+	WORD_AS_DEFAULT(
+			"The default of this column is a bare word, which PostgreSQL refuses. Rows get that word as a text, whatever the column's type. "
+					+ "Write a value of that type, or put the word in single quotes"),
+
 	RANGE_BOUNDS("The bounds of this frame may be calculated as doubles, so a row exactly on a bound can be missed. "
 			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset"),
 

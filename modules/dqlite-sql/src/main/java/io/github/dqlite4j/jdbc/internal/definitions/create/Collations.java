@@ -1,15 +1,11 @@
 package io.github.dqlite4j.jdbc.internal.definitions.create;
 
-import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
-import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import org.slf4j.Logger;
@@ -39,25 +35,25 @@ public final class Collations {
 	}
 
 	/**
-	 * Return the steps of CREATE COLLATION, which has no effect. Each use of the name is
-	 * then refused, or warned of like that of any language. So the collation must only
-	 * sort, and its name must not already stand for an order here.
+	 * Return whether a name says by itself how texts compare here.
 	 */
-	public static SchemaChange planCreate(Definition.CreateCollation collation) throws SQLException {
-		String name = collation.name().toUpperCase(Locale.ROOT);
-		if (!collation.deterministic()) {
-			throw Refusals.unsupported("The nondeterministic collation " + collation.name(),
-					"remove it, and declare the columns as CITEXT, or compare lower(column)");
-		}
-		if (NATIVE.contains(name) || name.endsWith("_CI") || BY_CODE_POINT.matcher(name).matches()) {
-			throw Refusals.unsupported("A new collation with the name " + collation.name(),
-					"that name has a meaning in SQLite or MySQL: choose another one");
-		}
-		if (warned.add("CREATE " + name)) {
-			logger.warn("CREATE COLLATION {} has no effect: texts are sorted by code point, so Z comes before a. "
-					+ "With unicodeOrder=true, all are in one alphabetical order", collation.name());
-		}
-		return SchemaChange.NOTHING;
+	static boolean hasMeaning(String written) {
+		String name = written.toUpperCase(Locale.ROOT);
+		return NATIVE.contains(name) || name.endsWith("_CI") || BY_CODE_POINT.matcher(name).matches();
+	}
+
+	/**
+	 * Return whether a name has the form of a built-in collation of another database.
+	 */
+	static boolean isForeign(String name) {
+		return FOREIGN.matcher(name.toUpperCase(Locale.ROOT)).matches();
+	}
+
+	/**
+	 * Return the built-in collation of a locale, such as {@code de-x-icu} or {@code C}.
+	 */
+	static String ofLocale(String locale) {
+		return BY_CODE_POINT.matcher(locale.toUpperCase(Locale.ROOT)).matches() ? locale : locale + "-x-icu";
 	}
 
 	/**
@@ -102,7 +98,7 @@ public final class Collations {
 	 */
 	public static String stored(Constraint.Collation collation) {
 		String name = collation.name().toUpperCase(Locale.ROOT);
-		if (NATIVE.contains(name) || !FOREIGN.matcher(name).matches()) {
+		if (NATIVE.contains(name) || !isForeign(name)) {
 			return collation.place().text();
 		}
 		return name.endsWith("_CI") ? IGNORING_CASE : "";

@@ -3,14 +3,19 @@ package io.github.dqlite4j.jdbc.internal.definitions.create;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -33,6 +38,39 @@ public final class Defaults {
 	private static final Set<String> LITERAL_TYPES = Set.of("DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID");
 
 	private Defaults() {
+	}
+
+	/**
+	 * Return the defaults that a statement gives to columns.
+	 */
+	public static List<Expression> in(Statement statement) {
+		Stream<TableDefinition.Column> columns = (statement instanceof TableDefinition table) ? table.columns().stream()
+				: Stream.empty();
+		Stream<TableAction> actions = (statement instanceof Definition.AlterTable alter) ? alter.actions().stream()
+				: Stream.empty();
+		return Stream.concat(columns.flatMap(Defaults::valueOf), actions.flatMap(Defaults::valueOf)).toList();
+	}
+
+	private static Stream<Expression> valueOf(TableAction action) {
+		if (action instanceof TableAction.OfColumn column) {
+			return (column.change() instanceof TableAction.SetDefault set) ? Stream.ofNullable(set.value())
+					: (column.change() instanceof TableAction.Redefine redefine) ? valueOf(redefine.definition())
+							: Stream.empty();
+		}
+		return (action instanceof TableAction.AddColumn add) ? valueOf(add.item().column()) : Stream.empty();
+	}
+
+	private static Stream<Expression> valueOf(TableDefinition.@Nullable Column column) {
+		return Stream.ofNullable((column != null) ? column.defaultValue() : null);
+	}
+
+	/**
+	 * Return whether a stored default is a word that SQLite takes for a text.
+	 */
+	static boolean isBareWord(String stored) {
+		String word = stored.toUpperCase(Locale.ROOT);
+		return word.matches("[\\p{L}_][\\p{L}\\d_$]*") && !NATIVE_CLOCKS.contains(word)
+				&& !Set.of("TRUE", "FALSE", "NULL").contains(word);
 	}
 
 	/**

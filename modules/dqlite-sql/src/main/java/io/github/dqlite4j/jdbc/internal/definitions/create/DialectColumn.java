@@ -315,6 +315,9 @@ final class DialectColumn {
 		}
 		if (!value.place().isEmpty()) {
 			String stored = Defaults.stored(value, this.type);
+			if (Defaults.isBareWord(stored) && !isText(this.type) && !this.type.place().isEmpty()) {
+				Difference.WORD_AS_DEFAULT.appliesTo(this.table.name() + "." + this.name);
+			}
 			this.edits.replace(value.place(), stored);
 			this.table.defaults().add(stored);
 		}

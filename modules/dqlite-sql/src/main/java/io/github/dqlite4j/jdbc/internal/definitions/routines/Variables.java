@@ -14,7 +14,9 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.syntax.CatalogUse;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Reference;
 import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
@@ -107,6 +109,7 @@ final class Variables {
 		if (!statement.kind().returnsRows() && !statement.kind().countsRows()
 				&& !statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)
 				&& !(StatementParser.read(sql).tree() instanceof Statement.Derived table && !table.view())) {
+			requireNoneInDefaults(StatementParser.read(sql).tree());
 			return written;
 		}
 		List<Reference> references = statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH) ? null : Reference.in(sql);
@@ -118,6 +121,24 @@ final class Variables {
 					"check its syntax. Write the parts of a WITH that writes as separate statements, and SELECT INTO in place of RETURNING");
 		}
 		return substitute(statement, references);
+	}
+
+	/**
+	 * SQLite would take the name of the variable for a text.
+	 */
+	private void requireNoneInDefaults(Statement definition) throws SQLException {
+		for (Expression part : Defaults.in(definition).stream().flatMap((value) -> value.walk().stream()).toList()) {
+			if (part instanceof Expression.Name) {
+				String name = Reference.folded(SqlTokens.all(part.place().text()).get(0));
+				Variable variable = find(name);
+				if (variable != null && !(variable instanceof Variable.Implicit)) {
+					throw SqlErrors.syntax(
+							"The variable " + name + " can't be in the default of a column: "
+									+ "write its value there, or set the column with an UPDATE",
+							SqlState.FEATURE_NOT_SUPPORTED);
+				}
+			}
+		}
 	}
 
 	/**
