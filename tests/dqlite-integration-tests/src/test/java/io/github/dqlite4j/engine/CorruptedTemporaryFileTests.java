@@ -281,7 +281,7 @@ class CorruptedTemporaryFileTests {
 
 		VACUUM("VACUUM"),
 
-		REBUILD("ALTER TABLE sheet ALTER version TYPE BIGINT"),
+		REBUILD("ALTER TABLE sheet ALTER version TYPE BIGINT USING version + 0"),
 
 		/** The last row gets the ID of the first, so the journal undoes all others. */
 		FAILED_STATEMENT(UPDATE_ALL,

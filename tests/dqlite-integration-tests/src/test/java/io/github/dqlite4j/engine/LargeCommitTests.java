@@ -165,7 +165,7 @@ class LargeCommitTests {
 					"CREATE TABLE child (parent INT REFERENCES parent ON DELETE CASCADE)",
 					"CREATE TRIGGER forget AFTER DELETE ON parent BEGIN INSERT INTO child VALUES (NULL); END",
 					WatchedNode.numbers(600_000) + "INSERT INTO parent SELECT i, 1 FROM n",
-					"INSERT INTO child VALUES (1), (600000)", "ALTER TABLE parent ALTER n TYPE BIGINT");
+					"INSERT INTO child VALUES (1), (600000)", "ALTER TABLE parent ALTER n TYPE BIGINT USING n + 0");
 			assertThat(Sql.number(connection, "SELECT sum(n) FROM parent")).isEqualTo(600_000);
 			Sql.execute(connection, "DELETE FROM parent WHERE id = 1");
 			assertThat(Sql.rows(connection, "SELECT coalesce(parent, 0) FROM child ORDER BY 1")).containsExactly("0",

@@ -106,7 +106,7 @@ class TemporaryFileTests {
 		NodeProcess node = this.nodes.start(1, 10);
 		try (Connection connection = this.nodes.connect("app")) {
 			long pages = Sql.number(connection, "PRAGMA page_count");
-			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE BIGINT");
+			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE BIGINT USING version + 0");
 			assertThat(Sql.number(connection, "PRAGMA page_count")).isLessThan(pages + 10);
 			assertThat(WatchedNode.status(node, "temporary_bytes")).isZero();
 			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE INT");
@@ -120,7 +120,7 @@ class TemporaryFileTests {
 	void rebuildWorksBeyondALimitThatIsSetForTemporaryTables() throws Exception {
 		this.nodes.start(1, 12, "--statement-memory", "8MB");
 		try (Connection connection = this.nodes.connect("app")) {
-			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE BIGINT");
+			Sql.execute(connection, "ALTER TABLE sheet ALTER version TYPE BIGINT USING version + 0");
 			assertThat(Sheets.read(connection, "version = 0")).hasSize(12 * Sheets.PER_MEGABYTE);
 		}
 	}
