@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
@@ -52,6 +53,11 @@ final class ScriptCheck {
 	private static final Pattern KNOWN_TYPE = Pattern
 		.compile("^(|ANY|UUID|JSONB?|BYTEA|RAW|OID)$|^JSON_ARRAY_OF_|INT|CHAR|CLOB|TEXT|BLOB"
 				+ "|REAL|FLOA|DOUB|NUM|DEC|BOOL|BIT|DATE|TIME|YEAR|SERIAL|BINARY|IDENTITY|NATIONAL|LONG");
+
+	private static final String UNKNOWN = " is unknown, so the engine converts"
+			+ " text that looks like a number: '007' becomes 7. Use TEXT";
+
+	private static final String TYPES = "SELECT c.type FROM sqlite_schema t, pragma_table_xinfo(t.name) c WHERE t.type = 'table'";
 
 	private static final String MISSING_PARENTS = """
 			SELECT DISTINCT t.name || ' refers to ' || k."table" FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
@@ -158,6 +164,8 @@ final class ScriptCheck {
 		}
 		List<String> words = statement.words();
 		boolean creates = words.indexOf("CREATE") == 0;
+		boolean alters = words.indexOf("ALTER") == 0 && words.contains("TABLE");
+		List<String> unknown = alters ? unknownTypes() : List.of();
 		this.blocking.beginStatement();
 		SQLException failure = attempt(sql, true);
 		String work = (failure == null) ? this.blocking.of(statement) : "";
@@ -179,9 +187,27 @@ final class ScriptCheck {
 		else {
 			report(place, failure);
 		}
+		if (alters) {
+			List<String> added = unknownTypes();
+			unknown.forEach(added::remove);
+			added.forEach((type) -> report(place, "The type " + type + UNKNOWN));
+		}
 		if (words.contains("TABLE")) {
 			checkParents(place, words.indexOf("DROP") == 0);
 		}
+	}
+
+	/**
+	 * Return the type of each column whose type is unknown.
+	 */
+	private List<String> unknownTypes() throws SQLException {
+		List<String> types = texts(TYPES);
+		types.removeIf((type) -> !isUnknown(type));
+		return types;
+	}
+
+	private static boolean isUnknown(String type) {
+		return !KNOWN_TYPE.matcher(type.toUpperCase(Locale.ROOT)).find() || SqlType.isUnknown(type);
 	}
 
 	/**
@@ -218,13 +244,12 @@ final class ScriptCheck {
 			TableDefinition.parse(stored)
 				.columns()
 				.stream()
-				.filter((column) -> !KNOWN_TYPE.matcher(column.declaredType().toUpperCase(Locale.ROOT)).find())
+				.filter((column) -> isUnknown(column.declaredType()))
 				.forEach((column) -> unknown.add(column.name()));
 		}
 		for (TableDefinition.Item item : table.items()) {
 			if (item.column() != null && unknown.contains(item.column().name())) {
-				report(place.of(item), "The type is unknown, so the engine converts"
-						+ " text that looks like a number: '007' becomes 7. Use TEXT");
+				report(place.of(item), "The type" + UNKNOWN);
 			}
 		}
 	}

@@ -57,6 +57,27 @@ class CheckCommandTests {
 	}
 
 	@Test
+	void reportsAnUnknownTypeOnceWhereAColumnGetsIt() throws IOException {
+		script("V1__a.sql", """
+				create table t (a varchar(9), b text, c int, d numerc(5, 2));
+				alter table t alter a type varchr(20);
+				alter table t add e string;
+				alter table t modify b txt;
+				alter table t rename a to f;
+				alter table t alter c type bigint, alter e set default 'x';
+				""");
+		assertThat(problems()).allMatch((problem) -> problem.contains("is unknown"))
+			.map((problem) -> problem.substring(0, 1))
+			.containsExactly("1", "2", "3", "4");
+	}
+
+	@Test
+	void saysInWordsThatAPathIsMissing() {
+		String path = this.directory.resolve("nosuch").toString();
+		assertThat(Tool.run("check", path).err()).contains(path + ": there is no such file or directory");
+	}
+
+	@Test
 	void runsBlocksWithVariables() throws IOException {
 		script("V1__a.sql",
 				"""

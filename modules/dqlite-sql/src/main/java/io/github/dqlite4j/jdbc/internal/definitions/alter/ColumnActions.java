@@ -16,6 +16,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
+import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
@@ -25,6 +27,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -379,6 +382,9 @@ final class ColumnActions {
 	static void setDefault(TableAlteration alteration, String name, @Nullable Expression value) throws SQLException {
 		ColumnDraft column = alteration.column(name);
 		Identities.release(alteration, column);
+		Defaults.warnOfLabel(column.name(), value,
+				EnumColumn.labels(Objects.requireNonNull(TableDefinition.Item.parse(column.toString()).column())),
+				SchemaLookup.of(alteration.session()));
 		Clause clause = (value == null) ? null
 				: alteration
 					.translateColumn(column, TypeConversion.plainType(column) + " DEFAULT " + value.place().text())

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions.create;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
@@ -71,6 +72,20 @@ public final class Defaults {
 		String word = stored.toUpperCase(Locale.ROOT);
 		return word.matches("[\\p{L}_][\\p{L}\\d_$]*") && !NATIVE_CLOCKS.contains(word)
 				&& !Set.of("TRUE", "FALSE", "NULL").contains(word);
+	}
+
+	/**
+	 * Warn of a default that is a text, but none of the labels of its column.
+	 * @param labels those of its enum; none for another type
+	 */
+	public static void warnOfLabel(String column, @Nullable Expression value, List<String> labels,
+			SchemaLookup surroundings) {
+		String label = (value != null) ? text(value) : null;
+		if (label != null && !labels.isEmpty() && !labels.contains(label)) {
+			surroundings.tolerate("The default " + Quoting.literal(label) + " of " + column,
+					"it is no label of the enum, so an insert that needs it fails: use one of "
+							+ labels.stream().map(Quoting::literal).collect(Collectors.joining(", ")));
+		}
 	}
 
 	/**

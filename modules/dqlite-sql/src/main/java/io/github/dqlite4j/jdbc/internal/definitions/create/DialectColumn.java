@@ -126,6 +126,7 @@ final class DialectColumn {
 		String custom = customName();
 		List<String> labels = (custom != null) ? this.table.surroundings().labels(custom) : this.type.labels();
 		if (labels != null && (custom != null || !labels.isEmpty())) {
+			Defaults.warnOfLabel(this.name, this.column.defaultValue(), labels, this.table.surroundings());
 			this.added.add(EnumColumn.check((custom != null) ? custom : this.name, this.name, labels));
 			return EnumColumn.type(custom);
 		}
@@ -135,6 +136,11 @@ final class DialectColumn {
 			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
 		}
 		String plain = plainType();
+		if (SqlType.isUnknown(plain)) {
+			this.table.surroundings()
+				.tolerate("The unknown type " + plain + " of " + this.name,
+						"a text that looks like a number is stored as one, so '007' becomes 7: correct the name, or declare TEXT");
+		}
 		String json = JsonColumns.keepingText(plain);
 		if (!json.equals(plain) && this.table.surroundings().isStrict()) {
 			return json;
