@@ -3,7 +3,9 @@ package io.github.dqlite4j.tool.cli;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
 
 import io.github.dqlite4j.client.leader.NoLeaderException;
@@ -43,7 +45,9 @@ public final class FailureReporter implements IExecutionExceptionHandler {
 			return "the node rejected the request: " + message + " [code " + ex.code() + "]";
 		}
 		if (failure instanceof FileSystemException ex) {
-			String reason = (ex.getReason() != null) ? ex.getReason() : ex.getClass().getSimpleName();
+			String reason = (ex.getReason() != null) ? ex.getReason() : (ex instanceof NoSuchFileException)
+					? "there is no such file or directory"
+					: (ex instanceof AccessDeniedException) ? "permission denied" : ex.getClass().getSimpleName();
 			return ex.getFile() + ": " + reason;
 		}
 		if (failure instanceof UnknownHostException) {
