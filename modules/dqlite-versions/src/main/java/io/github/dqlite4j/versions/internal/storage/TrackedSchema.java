@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.TableEdit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -341,8 +340,8 @@ public final class TrackedSchema {
 				|| !next.name().equals(table.name()) || !this.history.columns(former.name(), point).equals(columns)) {
 			return false;
 		}
-		String stored = Objects
-			.requireNonNull(this.database.value(String.class, ObjectQueries.tableDefinition("main", table.name())));
+		String stored = Objects.requireNonNull(this.database.value(String.class,
+				"SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND name = ?", table.name()));
 		TableEdit edit = TableEdit.of(this.database.statements(), table.name(), stored,
 				IdCounters.keepingCounter(stored, next.sql()));
 		try {
