@@ -115,6 +115,34 @@ class EditedDefinitionTests {
 			.isInstanceOf(ConstraintViolationException.class);
 	}
 
+	@Test
+	void refusalNamesTheMergedRowsOfAllConstraintsAndChangesNothing() throws SQLException {
+		run(this.branch, "UPDATE t SET p_id = id", "ALTER TABLE t ADD CHECK (n > 0), ADD UNIQUE (p_id)",
+				"UPDATE t SET n = 3 WHERE id = 9", COMMIT);
+		run(this.main, "UPDATE t SET n = 0 WHERE id IN (7, 8)", "INSERT INTO t (id, p_id) VALUES (5000, 20)", COMMIT);
+		String before = definition(this.main);
+		assertThatThrownBy(() -> run(this.main, "CALL dolt_merge('f')")).isInstanceOfSatisfying(
+				ConstraintViolationException.class,
+				(ex) -> assertThat(ex.violations())
+					.map((each) -> each.type() + " " + each.row().get("id") + " " + each.row().get("p_id"))
+					.containsExactlyInAnyOrder("check constraint 7 7", "check constraint 8 8", "unique index 20 20",
+							"unique index 5000 20"));
+		assertThat(definition(this.main)).isEqualTo(before);
+		assertThat(query(this.main, "SELECT count(*) FROM t WHERE p_id = 1")).containsExactly("2000");
+		run(this.main, "UPDATE t SET n = 1 WHERE n = 0", "DELETE FROM t WHERE id = 5000", COMMIT,
+				"CALL dolt_merge('f')");
+		assertThat(definition(this.main)).isEqualTo(definition(this.branch));
+		assertThat(query(this.main, "PRAGMA integrity_check")).containsExactly("ok");
+	}
+
+	@Test
+	void valueThatWasTooLongBeforeAnEditDoesNotStopItsRevert() throws SQLException {
+		run(this.main, "/* verbatim */ UPDATE t SET name = 'too long' WHERE id = 1", COMMIT,
+				"ALTER TABLE t ALTER name TYPE TEXT", COMMIT, "CALL dolt_tag('edit')",
+				"UPDATE t SET n = 2 WHERE id = 2", COMMIT, "CALL dolt_revert('edit')");
+		assertThat(rows()).containsExactly("1 too long 1 5", "2 n 2 5");
+	}
+
 	private String history() throws SQLException {
 		return query(this.main, "SELECT history FROM vc_live WHERE name = 't'").get(0);
 	}

@@ -13,8 +13,11 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that the work of a merge, preview, revert, cherry-pick or reset does not grow
@@ -64,6 +67,41 @@ class MergeGrowthTests {
 				.as(operation)
 				.isPositive()
 				.isLessThan(small.getOrDefault(operation, 0L) + LARGE - SMALL)));
+		}
+	}
+
+	/**
+	 * A scan takes a step for each row, and a few for each of its conditions. A unique
+	 * key also needs a sort, and a copy of the table for its index.
+	 */
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			merge ! ALTER TABLE t ADD CHECK (q > 0) ! q = -1 ! 23514 ! 30
+			merge ! ALTER TABLE t ALTER q SET NOT NULL ! q = NULL ! 23502 ! 30
+			merge ! CREATE UNIQUE INDEX ON t (abs(q)) WHERE v <> '' ! q = -1 ! 23505 ! 70
+			revert ! ALTER TABLE t ALTER v TYPE text ! v = 'longer' ! 22001 ! 50
+			revert ! ALTER TYPE mood ADD VALUE 'glad' ! m = 'glad' ! 23514 ! 30
+			revert ! ALTER TABLE t DROP CONSTRAINT t_u_key ! u = 1 ! 23505 ! 120
+			""")
+	void refusalOnlySearchesForItsRows(String operation, String change, String value, String state, int stepsOfRow)
+			throws IOException, SQLException {
+		try (DevelopmentNode node = DevelopmentNode.start(this.directory)) {
+			String url = "jdbc:dqlite://" + node.address() + "/app?strict=true";
+			try (Connection main = DriverManager.getConnection(url + "&versions=true")) {
+				Sql.execute(main, "CREATE TYPE mood AS ENUM ('ok')",
+						"CREATE TABLE t (id bigint PRIMARY KEY, q int, v varchar(5), m mood, u int UNIQUE)",
+						"INSERT INTO t SELECT n, n, 'v', 'ok', n FROM generate_series(1, " + LARGE + ") s(n)",
+						"CALL dolt_commit('-Am', 'Fill')", "CALL dolt_branch('work')");
+				Sql.execute(url + "&branch=work", change, "CALL dolt_commit('-Am', 'Change')");
+				Sql.execute(main, operation.equals("revert") ? "CALL dolt_merge('work')" : "SELECT 1",
+						"UPDATE t SET " + value + " WHERE id = " + LARGE, "CALL dolt_commit('-Am', 'Violate')");
+				long start = Session.stepsRun.sum();
+				assertThatExceptionOfType(SQLException.class)
+					.isThrownBy(() -> Sql.execute(main, "CALL dolt_" + operation + "('work')"))
+					.withMessageContaining("t (id = " + LARGE + ",")
+					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state));
+				assertThat((Session.stepsRun.sum() - start) / LARGE).isLessThan(stepsOfRow);
+			}
 		}
 	}
 

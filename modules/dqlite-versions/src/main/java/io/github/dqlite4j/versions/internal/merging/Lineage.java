@@ -180,19 +180,21 @@ final class Lineage {
 	}
 
 	/**
-	 * Return the conditions for values that no longer fit, after a plain side has taken
+	 * Return the columns whose values may no longer fit, after a plain side has taken
 	 * back a wider type.
 	 */
-	List<String> overflows() {
-		List<String> conditions = new ArrayList<>();
+	List<Overflow> overflows(String table, Sides.Tables side) {
+		List<Overflow> overflows = new ArrayList<>();
 		this.ids.forEach((name, id) -> {
 			String condition = TypeConversion.overflow(name, type(id));
-			if (condition != null
-					&& steps(id).stream().anyMatch((step) -> step.converts() && !step.change().keepsValues())) {
-				conditions.add(condition);
+			List<Step> narrowing = steps(id).stream()
+				.filter((step) -> step.converts() && !step.change().keepsValues())
+				.toList();
+			if (condition != null && !narrowing.isEmpty()) {
+				overflows.add(new Overflow(table, name, condition, narrowing.get(narrowing.size() - 1).change(), side));
 			}
 		});
-		return conditions;
+		return overflows;
 	}
 
 	/**

@@ -157,8 +157,8 @@ public final class Merge {
 
 	/**
 	 * Give the tables their merged definitions and rows. If only constraints are new, the
-	 * rows usually satisfy them on the way too, and need not be read. If not, a second
-	 * attempt finds out whether the merged rows do.
+	 * rows usually satisfy them on the way too, and need not be read. If not, and no
+	 * search finds merged rows that violate them, a last attempt reads all rows.
 	 */
 	private Set<String> merge(Set<SchemaObject> present, Set<SchemaObject> target, Refills refills)
 			throws SQLException {
@@ -166,38 +166,69 @@ public final class Merge {
 		for (SchemaObject table : tables) {
 			refills.consider(table, false);
 		}
+		Database.Work<?> rows = () -> mergeRows(target, refills, List.of());
 		if (refills.tables().size() == tables.size()) {
-			return install(present, target, refills);
+			return install(present, target, refills, false, rows);
 		}
 		try {
-			return this.database.undoneOnFailure(() -> install(present, target, refills));
+			return this.database.undoneOnFailure(() -> install(present, target, refills, true, rows));
 		}
 		catch (SQLIntegrityConstraintViolationException ex) {
+			if (!this.sides.follows()) {
+				refuseViolations(present, target, tables);
+			}
 			this.changed.clear();
 			Refills all = new Refills(this.ours, present, this.difference, this.sides);
 			for (SchemaObject table : tables) {
 				all.consider(table, true);
 			}
-			return install(present, target, all);
+			return install(present, target, all, false, () -> mergeRows(target, all, List.of()));
 		}
 	}
 
-	private Set<String> install(Set<SchemaObject> present, Set<SchemaObject> target, Refills refills)
+	/**
+	 * Merge into {@link LooseTable loose tables}, to refuse the merge without reading all
+	 * rows. This is always undone, and leaves other faults to the last attempt.
+	 */
+	private void refuseViolations(Set<SchemaObject> present, Set<SchemaObject> target, List<SchemaObject> tables)
 			throws SQLException {
+		Refills refills = new Refills(this.ours, present, this.difference, this.sides);
+		for (SchemaObject table : tables) {
+			refills.consider(table, false);
+		}
+		List<LooseTable> loose = tables.stream()
+			.filter((table) -> !refills.tables().contains(table.name()))
+			.map((table) -> new LooseTable(table, present, target))
+			.toList();
+		Set<SchemaObject> loosened = new LinkedHashSet<>(target);
+		loose.forEach((table) -> table.replaceIn(loosened));
+		try {
+			this.database.undoneOnFailure(() -> install(present, loosened, refills, true, () -> {
+				mergeRows(target, refills, loose);
+				throw new SQLException("The search has found no row", SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
+			}));
+		}
+		catch (SQLException ex) {
+			if (ex instanceof ConstraintViolationException || !(ex instanceof MergeConflictException)
+					&& !INVALID.matcher(String.valueOf(ex.getSQLState())).matches()) {
+				throw ex;
+			}
+		}
+	}
+
+	private Set<String> install(Set<SchemaObject> present, Set<SchemaObject> target, Refills refills, boolean tentative,
+			Database.Work<?> rows) throws SQLException {
 		Set<String> replaced = refills.tables();
 		if (replaced.isEmpty() && target.equals(present)
 				&& target.stream().noneMatch((object) -> object.type().equals("trigger"))) {
-			mergeRows(target, refills);
+			rows.run();
 			return Set.of();
 		}
 		Set<SchemaObject> installed = new LinkedHashSet<>();
 		target.forEach((object) -> installed.add(replaced.contains(object.name()) ? object.withoutHistory() : object));
 		replaced.addAll(replaced(this.difference, History.tables(present)));
 		Set<String> redefined = this.ours.schema()
-			.install(installed, this.ours.schema().committedTables(target), this.last, replaced, () -> {
-				mergeRows(target, refills);
-				return true;
-			});
+			.install(installed, this.ours.schema().committedTables(target), this.last, replaced, tentative, rows);
 		Set<SchemaObject> merged = Difference.withoutHistory(target);
 		if (!merged.equals(Difference.withoutHistory(present))
 				&& !merged.equals(Difference.withoutHistory(this.difference.after()))) {
@@ -207,7 +238,7 @@ public final class Merge {
 		return redefined;
 	}
 
-	private void mergeRows(Set<SchemaObject> target, Refills refills) throws SQLException {
+	private boolean mergeRows(Set<SchemaObject> target, Refills refills, List<LooseTable> loose) throws SQLException {
 		List<Conflict> conflicts = new ArrayList<>();
 		Violations violations = new Violations(this.database);
 		Set<String> refilled = refills.tables();
@@ -223,7 +254,11 @@ public final class Merge {
 		if (!conflicts.isEmpty()) {
 			throw new MergeConflictException(conflicts);
 		}
+		for (LooseTable table : loose) {
+			table.findViolations(this.database, violations);
+		}
 		violations.requireNone();
+		return true;
 	}
 
 	/**

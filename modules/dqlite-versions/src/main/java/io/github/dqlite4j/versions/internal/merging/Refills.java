@@ -19,7 +19,6 @@ import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.DiscardedValues;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
-import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
@@ -65,10 +64,9 @@ final class Refills {
 	private final Map<SchemaObject, ConvertedRows> migrated = new LinkedHashMap<>();
 
 	/**
-	 * Queries for rows that a narrower type has no room for, in tables that are not
-	 * refilled.
+	 * The columns with a narrower type, in tables that are not refilled.
 	 */
-	private final List<String> overflows = new ArrayList<>();
+	private final List<Overflow> overflows = new ArrayList<>();
 
 	Refills(Repository ours, Set<SchemaObject> present, Difference difference, Sides sides) {
 		this.ours = ours;
@@ -149,10 +147,8 @@ final class Refills {
 		if (!always && moved == null && ourColumns.isPlain() && theirColumns.isPlain()
 				&& !addsAgain(name, theirColumns)) {
 			if (!this.sides.follows()) {
-				Stream.of(ourColumns, theirColumns)
-					.flatMap((columns) -> columns.overflows().stream())
-					.forEach((condition) -> this.overflows
-						.add("SELECT 1 FROM " + Database.quote(name) + " WHERE " + condition));
+				this.overflows.addAll(ourColumns.overflows(name, this.sides.ours()));
+				this.overflows.addAll(theirColumns.overflows(name, this.sides.theirs()));
 			}
 			return;
 		}
@@ -219,12 +215,15 @@ final class Refills {
 	 */
 	List<DiscardedValues> fill(@Nullable ConflictResolver resolver, List<Conflict> conflicts, Violations violations)
 			throws SQLException {
-		for (String query : this.overflows) {
-			if (this.ours.database().exists(query)) {
-				// the second attempt of the merge converts the rows, and names them
-				throw new SQLIntegrityConstraintViolationException("A value does not fit its type",
-						SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
-			}
+		boolean fit = true;
+		for (Overflow overflow : this.overflows) {
+			fit &= !overflow.find(this.ours.database(), violations);
+		}
+		violations.requireConverted();
+		if (!fit) {
+			// the last attempt of the merge converts all rows
+			throw new SQLIntegrityConstraintViolationException("A value does not fit its type",
+					SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
 		}
 		for (Map.Entry<String, TableContent> table : this.taken.entrySet()) {
 			violations.insert(table.getKey(), table.getValue().columns(), table.getValue().rows());

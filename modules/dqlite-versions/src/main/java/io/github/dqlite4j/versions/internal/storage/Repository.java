@@ -396,7 +396,7 @@ public final class Repository {
 
 	private Set<String> install(Set<SchemaObject> target, Set<String> tables, long point) throws SQLException {
 		alterations().discard((table) -> tables.stream().anyMatch(table::equalsIgnoreCase));
-		return this.schema.install(target, tables, point, Set.of(), () -> {
+		return this.schema.install(target, tables, point, Set.of(), false, () -> {
 			this.schema.restoreRows(point, tables);
 			return true;
 		});

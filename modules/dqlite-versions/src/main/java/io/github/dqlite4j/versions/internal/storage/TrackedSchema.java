@@ -257,11 +257,12 @@ public final class TrackedSchema {
 	 * @param tables the tables that may change
 	 * @param point the point
 	 * @param replaced the tables that get none of their present rows
+	 * @param tentative whether to fail at once if present rows violate a definition
 	 * @param rows changes further rows, while the user's triggers do not exist
 	 * @return the names of the tables whose definition now differs from the last commit
 	 */
 	public Set<String> install(Set<SchemaObject> target, Set<String> tables, long point, Set<String> replaced,
-			Database.Work<?> rows) throws SQLException {
+			boolean tentative, Database.Work<?> rows) throws SQLException {
 		detectChanges();
 		for (SchemaObject renamed : this.database.query(SchemaObject::read, """
 				SELECT * FROM vc_live WHERE history <> 0
@@ -286,7 +287,7 @@ public final class TrackedSchema {
 		for (SchemaObject table : live) {
 			if (tables.contains(table.table()) && table.isTable() && !target.contains(table)) {
 				SchemaObject next = History.tables(target).get(table.name());
-				if (next != null && !replaced.contains(table.name()) && edit(table, next, point)) {
+				if (next != null && !replaced.contains(table.name()) && edit(table, next, point, tentative)) {
 					missing.remove(next);
 					continue;
 				}
@@ -330,10 +331,10 @@ public final class TrackedSchema {
 	/**
 	 * Give an attached table another definition without touching its rows, if it has the
 	 * same columns as at a point. Rows that violate the definition may be those that are
-	 * about to change, so they are no reason to fail.
+	 * about to change, so they only stop a tentative edit.
 	 * @return whether that was possible
 	 */
-	private boolean edit(SchemaObject table, SchemaObject next, long point) throws SQLException {
+	private boolean edit(SchemaObject table, SchemaObject next, long point, boolean tentative) throws SQLException {
 		SchemaObject former = this.history.tables(point).get(table.name());
 		List<String> columns = TableShape.of(this.database, table.name()).columns();
 		if (table.history() == 0 || former == null || former.history() != table.history()
@@ -350,6 +351,9 @@ public final class TrackedSchema {
 			}
 		}
 		catch (SQLIntegrityConstraintViolationException ex) {
+			if (tentative) {
+				throw ex;
+			}
 			return false;
 		}
 		this.attachments.follow(table, true);

@@ -28,6 +28,13 @@ public final class TableDraft {
 
 	private final List<Clause> constraints = new ArrayList<>();
 
+	/**
+	 * Read the definition of a lasting table.
+	 */
+	public TableDraft(String name, String definition) {
+		this(new SchemaObject("main", "table", name, name, definition));
+	}
+
 	public TableDraft(SchemaObject table) {
 		this.table = table;
 		this.parsed = TableDefinition.parse(table.sql());
