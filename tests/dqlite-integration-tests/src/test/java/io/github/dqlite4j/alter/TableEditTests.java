@@ -102,6 +102,17 @@ class TableEditTests {
 	}
 
 	@Test
+	void newDefaultWritesNoRowOnceTheOldOnesAreUpdatedInPortions() throws SQLException {
+		Sql.execute(this.connection, "alter table t add early boolean");
+		assertThat(copiesRows("alter table t alter early set default false")).isTrue();
+		Sql.execute(this.connection, "alter table t add flag boolean", "update t set flag = flag where id <= 250",
+				"update t set flag = flag where id > 250");
+		assertThat(copiesRows("alter table t alter flag set default false")).isFalse();
+		assertThat(copiesRows("alter table t add late boolean default false")).isFalse();
+		assertThat(Sql.rows(this.connection, "select count(flag), count(late) from t")).containsExactly("0|500");
+	}
+
+	@Test
 	void otherConnectionsSeeAnEditWithItsCommit() throws SQLException {
 		try (Connection other = DriverManager.getConnection(this.connection.getMetaData().getURL())) {
 			String insert = "/* verbatim */ insert into t (name) values ('n1') returning n";

@@ -15,11 +15,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
@@ -38,8 +41,15 @@ import io.github.dqlite4j.jdbc.sql.StatementKind;
 final class BlockingWork {
 
 	private static final String SCHEMA = """
-			SELECT tbl_name, rootpage, sql FROM sqlite_schema
+			SELECT tbl_name, rootpage, sql, type FROM sqlite_schema
 			WHERE rootpage > 0 AND tbl_name NOT GLOB 'sqlite_*' AND tbl_name NOT GLOB 'dqlite_*'""";
+
+	/**
+	 * The driver's search for rows that would read the new default of a column. It writes
+	 * them if there are any.
+	 */
+	private static final Pattern SHORT_ROWS = Pattern
+		.compile("SELECT 1 FROM main\\.(.+?) (?:NOT INDEXED|INDEXED BY .+) WHERE \\+(.+) = x'\\p{XDigit}+' LIMIT 1");
 
 	private final CatalogConnection connection;
 
@@ -52,7 +62,13 @@ final class BlockingWork {
 
 	private final Map<String, Work> found = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-	private Schema schema = new Schema(Map.of(), Set.of());
+	/**
+	 * The number of columns that all rows have, for the tables that got more since their
+	 * rows were last written.
+	 */
+	private final Map<String, Integer> extended = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+	private Schema schema = new Schema(Map.of(), Set.of(), Map.of());
 
 	BlockingWork(Connection connection) throws SQLException {
 		this.connection = connection.unwrap(CatalogConnection.class);
@@ -93,12 +109,18 @@ final class BlockingWork {
 				return "writes the whole database";
 			}
 			if (step.kind() == StatementKind.DEFINITION) {
-				addDefinition(tree(step), changed);
+				addDefinition(tree(step), changed, before);
 			}
 			else if (mayLoop(step)) {
+				addShortRows(step.sql());
 				addLoops(step.sql(), step.parameterCount());
 			}
 		}
+		this.found.forEach((table, work) -> {
+			if (work == Work.REBUILDS || work == Work.REWRITES) {
+				this.extended.remove(table);
+			}
+		});
 		follow(before.tables());
 		return this.found.entrySet()
 			.stream()
@@ -141,7 +163,8 @@ final class BlockingWork {
 			return added.item()
 				.constraints()
 				.stream()
-				.anyMatch((each) -> each.kind() == Constraint.Kind.CHECK || each.kind() == Constraint.Kind.FOREIGN_KEY);
+				.anyMatch((each) -> each.kind() == Constraint.Kind.CHECK
+						|| each.kind() == Constraint.Kind.FOREIGN_KEY && !each.has(Constraint.Option.Kind.NOT_VALID));
 		}
 		if (action instanceof TableAction.AddColumn added) {
 			TableDefinition.Column column = added.item().column();
@@ -151,7 +174,7 @@ final class BlockingWork {
 		return action instanceof TableAction.OfColumn of && of.change() instanceof TableAction.SetNotNull;
 	}
 
-	private void addDefinition(Statement step, boolean changed) {
+	private void addDefinition(Statement step, boolean changed, Schema before) {
 		if (step instanceof Definition.Drop drop && drop.object().equals("TABLE")) {
 			Set<String> tables = this.schema.tables();
 			drop.texts().forEach((table) -> add(table, tables.contains(table) ? Work.REBUILDS : Work.EMPTIES));
@@ -164,11 +187,27 @@ final class BlockingWork {
 		}
 		else if (step instanceof Definition.AlterTable alter) {
 			addConstraints(alter);
+			String table = alter.table().text();
+			if (this.existing.contains(table)
+					&& alter.actions().stream().anyMatch(TableAction.AddColumn.class::isInstance)) {
+				this.extended.putIfAbsent(table, before.columns(table).size());
+			}
 			if (alter.actions()
 				.stream()
 				.anyMatch((action) -> action instanceof TableAction.OfColumn of
 						&& of.change() instanceof TableAction.Drop)) {
 				add(alter.table().text(), Work.REWRITES);
+			}
+		}
+	}
+
+	private void addShortRows(String sql) {
+		Matcher search = SHORT_ROWS.matcher(sql);
+		if (search.matches()) {
+			String table = Identifier.parse(search.group(1)).text();
+			int place = this.schema.columns(table).indexOf(Identifier.parse(search.group(2)).text());
+			if (place >= this.extended.getOrDefault(table, Integer.MAX_VALUE)) {
+				add(table, Work.FILLS_UP);
 			}
 		}
 	}
@@ -202,16 +241,25 @@ final class BlockingWork {
 		if (this.existing.retainAll(added)) {
 			added.removeIf(before::contains);
 			this.existing.addAll(added);
+			for (String table : List.copyOf(this.extended.keySet())) {
+				if (!this.existing.contains(table)) {
+					Integer columns = this.extended.remove(table);
+					added.forEach((renamed) -> this.extended.put(renamed, columns));
+				}
+			}
 		}
 	}
 
 	private Schema readSchema() throws SQLException {
-		Schema read = new Schema(new HashMap<>(), new HashSet<>());
+		Schema read = new Schema(new HashMap<>(), new HashSet<>(), new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
 		try (PreparedStatement query = this.connection.prepareCatalogQuery(SCHEMA, 0);
 				ResultSet rows = query.executeQuery()) {
 			while (rows.next()) {
 				read.roots().put(rows.getInt(2), rows.getString(1));
 				read.definitions().add(String.valueOf(rows.getString(3)));
+				if ("table".equals(rows.getString(4))) {
+					read.ofTables().put(rows.getString(1), rows.getString(3));
+				}
 			}
 		}
 		return read;
@@ -222,8 +270,16 @@ final class BlockingWork {
 	 *
 	 * @param roots the tables by the root pages of their trees
 	 * @param definitions the texts of all
+	 * @param ofTables those of the tables, by their names
 	 */
-	private record Schema(Map<Integer, String> roots, Set<String> definitions) {
+	private record Schema(Map<Integer, String> roots, Set<String> definitions, Map<String, String> ofTables) {
+
+		List<String> columns(String table) {
+			String sql = this.ofTables.get(table);
+			return (sql != null)
+					? TableDefinition.parse(sql).columns().stream().map(TableDefinition.Column::name).toList()
+					: List.of();
+		}
 
 		Set<String> tables() {
 			Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

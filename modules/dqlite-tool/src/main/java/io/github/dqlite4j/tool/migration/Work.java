@@ -10,6 +10,8 @@ enum Work {
 
 	REWRITES("writes all rows of %s"),
 
+	FILLS_UP("may write all rows of %s that are older than the column"),
+
 	SORTS("sorts all rows of %s"),
 
 	EMPTIES("frees all pages of %s"),

@@ -92,6 +92,32 @@ class BlockingWorkTests {
 	}
 
 	@Test
+	void tellsADefaultThatOnlyReadsFromOneOfALaterColumn() throws IOException {
+		String writes = "may write all rows of %s that are older than the column";
+		assertThat(notes("""
+				alter table log add flag boolean;
+				alter table log alter entry set default 'none';
+				alter table log alter flag set default false;
+				alter table log rename flag to "is set";
+				alter table log rename to journal;
+				alter table journal alter "is set" drop default;
+				alter table journal alter id type text;
+				alter table journal alter "is set" set default true;
+				alter table purchase add size int, alter size set default 1;
+				""")).containsExactly("goes through all rows of log", writes.formatted("log"),
+				writes.formatted("journal"), "rebuilds journal", "goes through all rows of journal",
+				writes.formatted("purchase"));
+	}
+
+	@Test
+	void namesAForeignKeyThatIsNotValidOnlyWhenItIsValidated() throws IOException {
+		String add = "alter table log add constraint f foreign key (id) references customer not valid;";
+		assertThat(notes(add)).isEmpty();
+		assertThat(notes(add + "alter table log validate constraint f"))
+			.containsExactly("goes through all rows of log");
+	}
+
+	@Test
 	void forgetsATableThatTheScriptReplaces() throws IOException {
 		assertThat(notes("drop table log; create table log (id int); create index on log (id)"))
 			.containsExactly("frees all pages of log");
