@@ -1,9 +1,12 @@
 package io.github.dqlite4j.jdbc;
 
+import java.lang.reflect.Field;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -13,6 +16,9 @@ import java.util.concurrent.TimeUnit;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.github.dqlite4j.client.internal.LongWriteLog;
+import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +102,31 @@ class LongWriteLogTests {
 			.withMessageContaining("locked");
 		holder.commit();
 		assertThat(this.lines).isEmpty();
+	}
+
+	/**
+	 * No commit is slow on every machine, so this plays the commit and the watchdog.
+	 */
+	@Test
+	void namesTheLongestStatementOfItsOwnTransactionWithACommit() throws Exception {
+		String count = "WITH RECURSIVE c (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM c WHERE n < %d) SELECT count(*) FROM c";
+		Connection connection = node.connect("?busyTimeout=1s");
+		connection.setAutoCommit(false);
+		Sql.execute(connection, "DELETE FROM t WHERE 0 < (" + count.formatted(3_000_000) + ")");
+		connection.rollback();
+		Sql.execute(connection, "DELETE FROM t", "INSERT INTO t " + count.formatted(1_000_000), "UPDATE t SET v = 'a'");
+		this.lines.clear();
+		Field sessions = DqliteConnection.class.getDeclaredField("sessions");
+		sessions.setAccessible(true);
+		LongWriteLog log = ((SessionHolder) sessions.get(connection)).longWrites();
+		LongWriteLog.Write commit = Objects.requireNonNull(log.beginCommit());
+		Awaiting.until("the commit is due", () -> log.due(System.nanoTime()) != null);
+		commit.holds(Duration.ofMinutes(1));
+		commit.end(true);
+		assertThat(this.lines).hasSize(2)
+			.allSatisfy((line) -> assertThat(line)
+				.contains(": COMMIT of a transaction whose longest statement was: INSERT INTO t WITH")
+				.doesNotContain("1000000"));
 	}
 
 	private String next() throws InterruptedException {

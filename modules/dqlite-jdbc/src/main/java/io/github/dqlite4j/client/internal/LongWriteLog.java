@@ -30,6 +30,8 @@ public final class LongWriteLog {
 
 	private volatile @Nullable Write running;
 
+	private @Nullable Write longest;
+
 	/**
 	 * Create a log.
 	 * @param busyTimeout how long other writers are expected to wait
@@ -50,6 +52,30 @@ public final class LongWriteLog {
 		}
 		Write write = new Write(sql);
 		this.running = write;
+		return write;
+	}
+
+	/**
+	 * Note that the connection lacks the write lock, so that its earlier statements are
+	 * not part of the next commit.
+	 */
+	public void forgetStatements() {
+		this.longest = null;
+	}
+
+	/**
+	 * Note the start of a commit. Its time comes from the earlier statements, so it is
+	 * logged with the longest one.
+	 * @return as {@link #begin}
+	 */
+	public @Nullable Write beginCommit() {
+		Write write = begin(() -> "COMMIT");
+		Write committing = this.running;
+		if (committing != null) {
+			committing.commits = true;
+			committing.longestSql = (this.longest != null) ? this.longest.sql : null;
+		}
+		forgetStatements();
 		return write;
 	}
 
@@ -81,6 +107,12 @@ public final class LongWriteLog {
 
 		private volatile boolean asking;
 
+		private volatile @Nullable Supplier<String> longestSql;
+
+		private boolean commits;
+
+		private long nanos;
+
 		private long holdsSince;
 
 		private boolean logged;
@@ -101,7 +133,7 @@ public final class LongWriteLog {
 				long lacking = LongWriteLog.this.firstNanos - held;
 				if (lacking <= 0 && LongWriteLog.this.running == this) {
 					logger.warn("A statement has held the write lock for {} s, and other writers wait for it: {}",
-							TimeUnit.NANOSECONDS.toSeconds(held), this.sql.get());
+							TimeUnit.NANOSECONDS.toSeconds(held), text());
 					this.holdsSince = now - held;
 					this.logged = true;
 				}
@@ -113,6 +145,12 @@ public final class LongWriteLog {
 			}
 		}
 
+		private String text() {
+			Supplier<String> other = this.longestSql;
+			return this.sql.get()
+					+ ((other != null) ? " of a transaction whose longest statement was: " + other.get() : "");
+		}
+
 		/**
 		 * Note the end of the statement. Its transaction may keep the lock.
 		 */
@@ -120,10 +158,15 @@ public final class LongWriteLog {
 			this.lock.lock();
 			try {
 				LongWriteLog.this.running = null;
+				this.nanos = System.nanoTime() - this.start;
+				Write former = LongWriteLog.this.longest;
+				if (succeeded && !this.commits && (former == null || former.nanos < this.nanos)) {
+					LongWriteLog.this.longest = this;
+				}
 				if (this.logged) {
 					logger.warn("A statement has {} after holding the write lock for {} s: {}",
 							succeeded ? "ended" : "failed",
-							TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - this.holdsSince), this.sql.get());
+							TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - this.holdsSince), text());
 				}
 			}
 			finally {

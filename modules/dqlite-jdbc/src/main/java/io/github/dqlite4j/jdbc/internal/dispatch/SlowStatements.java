@@ -69,6 +69,7 @@ final class SlowStatements {
 	 * lock. The statements that a hook runs for it count as a part of it.
 	 */
 	<T> Action<T> timed(SqlStatement statement, int executions, Action<T> action) {
+		forgetEarlierTransaction();
 		Action<T> timed = (this.thresholdNanos == 0) ? action : () -> time(statement, executions, action);
 		return (statement.needsWriteLock() || this.transaction.hasPermit()) ? () -> withLock(statement, timed) : timed;
 	}
@@ -77,6 +78,7 @@ final class SlowStatements {
 	 * Run a statement that has or takes the write lock.
 	 */
 	<T> T withLock(SqlStatement statement, Action<T> action) throws SQLException {
+		forgetEarlierTransaction();
 		LongWriteLog.Write write = this.sessions.longWrites()
 			.begin(() -> line(SqlTokens.withoutValues(statement.sql())));
 		boolean succeeded = false;
@@ -89,6 +91,12 @@ final class SlowStatements {
 			if (write != null) {
 				write.end(succeeded);
 			}
+		}
+	}
+
+	private void forgetEarlierTransaction() {
+		if (!this.transaction.hasPermit()) {
+			this.sessions.longWrites().forgetStatements();
 		}
 	}
 

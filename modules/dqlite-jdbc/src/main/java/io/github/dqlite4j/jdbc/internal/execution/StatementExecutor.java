@@ -558,7 +558,7 @@ public final class StatementExecutor {
 			throw SqlExceptions.restart("an earlier error has ended it",
 					(cause != null) ? cause : new SQLException("unknown"));
 		}
-		LongWriteLog.Write write = this.sessions.longWrites().begin(() -> "COMMIT");
+		LongWriteLog.Write write = this.sessions.longWrites().beginCommit();
 		boolean committed = false;
 		try {
 			if (this.transaction.isAside()) {
