@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.testing.Nodes;
@@ -89,9 +90,52 @@ class LargeDeleteTests {
 					"CREATE TABLE link (id INTEGER PRIMARY KEY, up int REFERENCES link ON DELETE CASCADE)",
 					"CREATE INDEX ON link (up)", "INSERT INTO link SELECT n, nullif(n - 1, 0) FROM " + series(1100));
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(connection, "DELETE FROM link"))
-				.withMessageContaining("too many levels of trigger recursion");
+				.withMessageContainingAll("too many levels of trigger recursion", "set their references to NULL");
 			Sql.execute(connection, "UPDATE link SET up = NULL", "DELETE FROM link");
 			assertThat(Sql.number(connection, "SELECT count(*) FROM link")).isZero();
+		}
+	}
+
+	@Test
+	void truncatesAndDropsAChainThatIsTooLongForACascade() throws SQLException {
+		for (String options : new String[] { "", "?versions=true" }) {
+			try (Connection connection = connect(options)) {
+				String fill = "INSERT INTO link SELECT n, greatest(n - 1, 1) FROM " + series(2000);
+				String definition = "SELECT sql FROM sqlite_schema WHERE name = 'link'";
+				Sql.execute(connection,
+						"CREATE TABLE link (id INTEGER PRIMARY KEY, up int NOT NULL REFERENCES link ON DELETE CASCADE)",
+						fill, options.isEmpty() ? "SELECT 1" : "CALL dolt_commit('-Am', 'Fill')");
+				List<String> before = Sql.rows(connection, definition);
+				Sql.execute(connection, "TRUNCATE link");
+				assertThat(Sql.number(connection, "SELECT count(*) FROM link")).isZero();
+				assertThat(Sql.rows(connection, definition)).isEqualTo(before);
+				assertThatExceptionOfType(SQLException.class)
+					.isThrownBy(() -> Sql.execute(connection, "INSERT INTO link VALUES (1, 2)"))
+					.withMessageContaining("FOREIGN KEY");
+				Sql.execute(connection, options.isEmpty() ? fill : "CALL dolt_reset('--hard')", "DROP TABLE link");
+				if (!options.isEmpty()) {
+					Sql.execute(connection, "CALL dolt_reset('--hard')");
+					assertThat(Sql.number(connection, "SELECT count(*) FROM link")).isEqualTo(2000);
+					assertThat(Sql.rows(connection, definition)).isEqualTo(before);
+				}
+			}
+		}
+	}
+
+	@Test
+	void truncatesAChainThroughTwoTablesAndKeepsTheKeysAfterARollback() throws SQLException {
+		try (Connection connection = connect("")) {
+			Sql.execute(connection, "CREATE TABLE a (id INTEGER PRIMARY KEY, b int REFERENCES b ON DELETE CASCADE)",
+					"CREATE TABLE b (id INTEGER PRIMARY KEY, a int REFERENCES a ON DELETE CASCADE)",
+					"INSERT INTO a SELECT n, NULL FROM " + series(600), "INSERT INTO b SELECT id, id FROM a",
+					"UPDATE a SET b = nullif(id - 1, 0)");
+			connection.setAutoCommit(false);
+			Sql.execute(connection, "TRUNCATE a, b");
+			assertThat(Sql.rows(connection, "SELECT id FROM a UNION SELECT id FROM b")).isEmpty();
+			connection.rollback();
+			Sql.execute(connection, "DELETE FROM a WHERE id = 591");
+			assertThat(Sql.rows(connection, "SELECT count(*) FROM a UNION SELECT count(*) FROM b"))
+				.containsExactly("590");
 		}
 	}
 

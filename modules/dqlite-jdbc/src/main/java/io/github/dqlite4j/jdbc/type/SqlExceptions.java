@@ -169,6 +169,12 @@ public final class SqlExceptions extends SqlErrors {
 			return new SQLSyntaxErrorException(message + ". The statement is too complex: divide it",
 					SqlState.STATEMENT_TOO_COMPLEX, code);
 		}
+		if (message.startsWith("too many levels of trigger recursion")) {
+			return new SQLSyntaxErrorException(
+					message + ". Triggers and ON DELETE CASCADE go at most 1,000 levels deep. "
+							+ "To delete a longer chain of rows, first set their references to NULL",
+					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION, code);
+		}
 		for (Map.Entry<String, String> error : DATA_ERRORS.entrySet()) {
 			if (message.startsWith(error.getKey())) {
 				return new SQLDataException(message, error.getValue(), code);
