@@ -1,9 +1,11 @@
 package io.github.dqlite4j.jdbc.internal.definitions.alter;
 
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
@@ -48,7 +50,8 @@ public final class Renaming {
 		alteration.apply();
 		String oldName = alteration.name();
 		List<String> names = names(alteration);
-		alteration.applyAnd("RENAME TO " + Quoting.name(newName));
+		rename(alteration, "RENAME TO " + Quoting.name(newName), "there is already another table or index",
+				SqlState.DUPLICATE_TABLE);
 		alteration.renamed(newName);
 		OwnedSequences.tableRenamed(alteration.session(), oldName, newName);
 		keep(alteration, names);
@@ -59,8 +62,23 @@ public final class Renaming {
 		ColumnDraft column = alteration.column(name);
 		if (!column.name().equals(newName)) {
 			List<String> names = names(alteration);
-			alteration.applyAnd("RENAME COLUMN " + Quoting.name(name) + " TO " + Quoting.name(newName));
+			rename(alteration, "RENAME COLUMN " + Quoting.name(name) + " TO " + Quoting.name(newName),
+					"duplicate column name", SqlState.DUPLICATE_COLUMN);
 			keep(alteration, names);
+		}
+	}
+
+	/**
+	 * Run SQLite's action, and give its error for a name that is taken an SQLState.
+	 */
+	private static void rename(TableAlteration alteration, String action, String taken, String state)
+			throws SQLException {
+		try {
+			alteration.applyAnd(action);
+		}
+		catch (SQLSyntaxErrorException ex) {
+			throw String.valueOf(ex.getMessage()).contains(taken)
+					? new SQLSyntaxErrorException(ex.getMessage(), state, ex.getErrorCode(), ex) : ex;
 		}
 	}
 
