@@ -4,6 +4,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.github.dqlite4j.testing.Awaiting;
 import org.springframework.boot.health.contributor.Status;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,10 +38,14 @@ public final class FillingDiskMain {
 				}
 				// the first alarm comes in time
 				Monitored.jdbc(application).update("INSERT INTO note VALUES ('still running')");
-				long beyondTheLimit = (long) disk.value(application) / MEBIBYTE.length - 30;
-				for (long i = 0; i < beyondTheLimit; i++) {
-					output.write(MEBIBYTE);
-				}
+				// the node may free files of its own in between
+				Awaiting.until("the node stops", () -> {
+					long beyondTheLimit = (long) disk.value(application) / MEBIBYTE.length - 30;
+					for (long i = 0; i < beyondTheLimit && !stopped.fires(application); i++) {
+						output.write(MEBIBYTE);
+					}
+					return stopped.fires(application);
+				});
 			}
 			Monitored.awaitHealth(application, Status.DOWN, "does not respond");
 			assertThat(stopped.fires(application)).as("with the reserve deleted").isTrue();
