@@ -8,7 +8,7 @@ fixed_addresses=
 
 # The linker drops the functions in them that would need a node.
 tested_files() {
-	printf '%s\n' "$own_code"/base/*.c "$own_code"/storage/*.c "$own_code"/hooks/commits/page_changes.c \
+	printf '%s\n' "$own_code"/base/*.c "$own_code"/storage/*.c "$own_code"/rows/*.c "$own_code"/hooks/commits/page_changes.c \
 		"$own_code"/hooks/commits/receipts.c "$own_code"/hooks/log/large_buffers.c "$own_code"/hooks/log/old_entries.c
 	# libuv calls it
 	echo "$own_code/hooks/clients/tls_link.c"

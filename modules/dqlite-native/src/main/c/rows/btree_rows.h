@@ -1,0 +1,101 @@
+#ifndef DQLITE4J_BTREE_ROWS_H
+#define DQLITE4J_BTREE_ROWS_H
+
+/*
+ * Reports what a connection does to the b-trees of its main database, and does it again later. This is all of the row locks that needs
+ * SQLite's private headers.
+ *
+ * A key is the hash of a rowid, or of the values of a unique index, with their b-tree. Values that SQLite takes for equal have one key.
+ */
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct sqlite3;
+struct sqlite3_stmt;
+
+/* An extension of SQLITE_LOCKED, with which a watcher refuses a statement */
+enum { ROWS_MUST_WAIT = 6 | 102 << 8 };
+
+enum row_action {
+	ROW_PUT,       /* a row or an entry of an index, which may replace one */
+	ROW_REMOVE,    /* the same */
+	ROW_APPEND,    /* a row of the appended table, which gets the next rowid whenever it is put back */
+	COUNTER_RAISE, /* a row of sqlite_sequence, as AUTOINCREMENT writes it. A higher value stays */
+	KEY_NEED,      /* the parent of a new child */
+	KEY_LOCK,      /* a row that must stay as it is, or a parent that must stay absent */
+	KEY_MEET,      /* a row that is about to change, or has the unique value of a new one */
+};
+
+struct row_change {
+	uint64_t key; /* 0 if no other row can have the same values */
+	int64_t rowid;
+	uint32_t root;
+	uint32_t size; /* of the record */
+	uint8_t action;
+	bool is_index;
+};
+
+/* Each level includes those before it. */
+enum watch_level { WATCH_NOTHING, WATCH_COUNTERS, WATCH_KEYS, WATCH_CHANGES };
+
+/* The functions that return a code come before the change. Anything but SQLITE_OK fails the statement. */
+struct row_watcher {
+	enum watch_level level;
+	bool avoids_shortcuts; /* whether new programs delete and copy whole tables row by row */
+	uint64_t seed;         /* of the keys */
+	const char *appended_table;
+
+	/* The record ends with `zeros` bytes that `data` lacks. */
+	int (*changes)(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros);
+	/* For a write that can't be reported, or repeated */
+	int (*writes_otherwise)(struct row_watcher *watcher);
+	/* Also for a statement that has violated a constraint, and perhaps twice */
+	int (*ends_writes)(struct row_watcher *watcher);
+	/* -1 is the start of the transaction, and a number behind its savepoints that of the statement. */
+	void (*rolls_back_to)(struct row_watcher *watcher, int savepoint);
+	/* Returns this rowid or a higher one. */
+	int64_t (*takes_rowid)(struct row_watcher *watcher, uint32_t root, int64_t rowid);
+	void (*counts)(struct row_watcher *watcher, uint64_t counter, int64_t value);
+
+	/* For btree_rows_impl.h */
+	bool is_reported;
+	struct watched_trees *trees;
+};
+
+/* What a statement changes in its connection, besides pages */
+struct connection_counts {
+	int64_t last_rowid;
+	int64_t changes;
+	int64_t total_changes;
+	int64_t deferred_violations[2];
+};
+
+/* No statement may be running. NULL removes the watcher, which must be done before the connection is closed. */
+void btree_rows_watch(struct sqlite3 *db, struct row_watcher *watcher);
+
+/* The name under which `counts` reports the counter of a table */
+uint64_t btree_rows_counter(const struct row_watcher *watcher, const char *table, int length);
+
+int btree_rows_savepoints(struct sqlite3 *db);
+bool btree_rows_is_idle(struct sqlite3 *db);
+
+/* Whether a statement is a ROLLBACK of the whole transaction */
+bool btree_rows_is_rollback(struct sqlite3_stmt *stmt);
+
+struct connection_counts btree_rows_counts(struct sqlite3 *db);
+void btree_rows_set_counts(struct sqlite3 *db, const struct connection_counts *counts);
+
+/* The version of the schema. The connection must have a lock. */
+uint32_t btree_rows_schema(struct sqlite3 *db);
+
+/* Drops the changed pages and the locks of the main database. The transaction, its savepoints and temporary tables stay. */
+void btree_rows_drop_pages(struct sqlite3 *db);
+
+/* Takes the write lock again. Changes and savepoints follow in their order, and then in any case the end. */
+int btree_rows_begin_redo(struct sqlite3 *db);
+int btree_rows_redo(struct sqlite3 *db, const struct row_change *change, const void *data);
+int btree_rows_redo_savepoints(struct sqlite3 *db, int count);
+int btree_rows_end_redo(struct sqlite3 *db, int rv);
+
+#endif

@@ -1,0 +1,258 @@
+#ifndef DQLITE4J_BTREE_ROWS_IMPL_H
+#define DQLITE4J_BTREE_ROWS_IMPL_H
+
+/* Implements btree_rows.h, and the hooks of the edit watched-rows. It becomes the end of SQLite's amalgamation. */
+
+#include "btree_rows.h"
+
+#include "btree_keys_impl.h"
+#include "btree_redo_impl.h"
+
+/* Returns the watcher if it wants to know this much about a b-tree. */
+static struct row_watcher *rowsWatcher(sqlite3 *db, const Btree *btree, enum watch_level level)
+{
+	struct row_watcher *watcher = db->pRowWatcher;
+	return watcher != NULL && watcher->level >= level && btree == db->aDb[0].pBt ? watcher : NULL;
+}
+
+static int rowsWriteOtherwise(sqlite3 *db)
+{
+	struct row_watcher *watcher = rowsWatcher(db, db->aDb[0].pBt, WATCH_KEYS);
+	return watcher != NULL ? watcher->writes_otherwise(watcher) : SQLITE_OK;
+}
+
+/* Each change of a page passes here, so a way of writing that we don't know can't go unnoticed. A COMMIT has nothing left to put back. */
+static int rowsWritePage(sqlite3 *db)
+{
+	return db->pRowWatcher->is_reported || db->nVdbeWrite == 0 ? SQLITE_OK : rowsWriteOtherwise(db);
+}
+
+static int rowsAvoidShortcuts(sqlite3 *db)
+{
+	return db->pRowWatcher != NULL && db->pRowWatcher->avoids_shortcuts && (db->mDbFlags & DBFLAG_Vacuum) == 0;
+}
+
+static int rowsReport(struct row_watcher *watcher, struct watched_tree *tree, struct row_change change, const void *data, u32 zeros)
+{
+	change.root = tree->root;
+	change.is_index = tree->index != NULL;
+	if (change.action == ROW_PUT || change.action == ROW_REMOVE) {
+		change.key = change.is_index ? rowsKeyOfEntry(watcher, tree, data, change.size) : rowsKeyOfRowid(watcher, tree->root, change.rowid);
+	}
+	return watcher->changes(watcher, &change, data, zeros);
+}
+
+static int rowsReportInsert(sqlite3 *db, struct row_watcher *watcher, const VdbeOp *op, const BtCursor *cursor, const BtreePayload *row)
+{
+	const Table *counters = db->aDb[0].pSchema->pSeqTab;
+	const bool is_counter = counters != NULL && counters->tnum == cursor->pgnoRoot;
+	/* SQL that names sqlite_sequence sets more flags. */
+	const bool raises = is_counter && op->p5 == OPFLAG_APPEND;
+	if (raises) {
+		const struct counter_row counter = rowsReadCounter(row->pData, (u32)row->nData);
+		watcher->counts(watcher, btree_rows_counter(watcher, counter.name, counter.length), counter.value);
+	}
+	/* The counters of others are put back by their names. So any write of one is harmless, unless it is to be put back itself. */
+	if (watcher->level < (is_counter ? WATCH_CHANGES : WATCH_KEYS)) {
+		return SQLITE_OK;
+	}
+	struct watched_tree *tree = rowsTree(db, cursor->pgnoRoot);
+	const bool appends = tree != NULL && tree->is_appended;
+	if (tree == NULL || (op->p5 & OPFLAG_PREFORMAT) != 0 || is_counter != raises || (appends && (op->p5 & OPFLAG_APPEND) == 0)) {
+		return watcher->writes_otherwise(watcher);
+	}
+	if (tree->index != NULL) {
+		return rowsReport(watcher, tree, (struct row_change){ .action = ROW_PUT, .size = (u32)row->nKey }, row->pKey, 0);
+	}
+	const struct row_change change = { .action = raises ? COUNTER_RAISE : appends ? ROW_APPEND : ROW_PUT,
+					   .rowid = row->nKey,
+					   .size = (u32)row->nData + (u32)row->nZero };
+	return rowsReport(watcher, tree, change, row->pData, (u32)row->nZero);
+}
+
+static int rowsInsert(sqlite3 *db, const VdbeOp *op, BtCursor *cursor, const BtreePayload *row, int flags, int seek_result)
+{
+	struct row_watcher *watcher = rowsWatcher(db, cursor->pBtree, WATCH_COUNTERS);
+	if (watcher == NULL) {
+		return sqlite3BtreeInsert(cursor, row, flags, seek_result);
+	}
+	int rc = rowsReportInsert(db, watcher, op, cursor, row);
+	watcher->is_reported = true;
+	rc = rc == SQLITE_OK ? sqlite3BtreeInsert(cursor, row, flags, seek_result) : rc;
+	watcher->is_reported = false;
+	return rc;
+}
+
+static int rowsReportDelete(sqlite3 *db, struct row_watcher *watcher, BtCursor *cursor)
+{
+	const Table *counters = db->aDb[0].pSchema->pSeqTab;
+	if (counters != NULL && counters->tnum == cursor->pgnoRoot) {
+		return watcher->level == WATCH_CHANGES ? watcher->writes_otherwise(watcher) : SQLITE_OK;
+	}
+	struct watched_tree *tree = rowsTree(db, cursor->pgnoRoot);
+	if (tree == NULL) {
+		return watcher->writes_otherwise(watcher);
+	}
+	if (tree->index == NULL) {
+		return rowsReport(watcher, tree, (struct row_change){ .action = ROW_REMOVE, .rowid = sqlite3BtreeIntegerKey(cursor) }, NULL, 0);
+	}
+	Mem entry;
+	int rc = rowsReadEntry(db, cursor, &entry);
+	rc = rc == SQLITE_OK ? rowsReport(watcher, tree, (struct row_change){ .action = ROW_REMOVE, .size = (u32)entry.n }, entry.z, 0) : rc;
+	sqlite3VdbeMemRelease(&entry);
+	return rc;
+}
+
+static int rowsDelete(sqlite3 *db, BtCursor *cursor, u8 flags)
+{
+	struct row_watcher *watcher = rowsWatcher(db, cursor->pBtree, WATCH_KEYS);
+	if (watcher == NULL || (cursor->eState != CURSOR_VALID && cursor->eState < CURSOR_REQUIRESEEK)) {
+		return sqlite3BtreeDelete(cursor, flags);
+	}
+	int rc = restoreCursorPosition(cursor);
+	if (rc != SQLITE_OK || cursor->eState != CURSOR_VALID) {
+		return rc;
+	}
+	rc = rowsReportDelete(db, watcher, cursor);
+	watcher->is_reported = true;
+	rc = rc == SQLITE_OK ? sqlite3BtreeDelete(cursor, flags) : rc;
+	watcher->is_reported = false;
+	return rc;
+}
+
+static int rowsMeet(sqlite3 *db, BtCursor *cursor)
+{
+	struct row_watcher *watcher = rowsWatcher(db, cursor->pBtree, WATCH_KEYS);
+	if (watcher == NULL || (cursor->curFlags & BTCF_WriteFlag) == 0) {
+		return SQLITE_OK;
+	}
+	struct watched_tree *tree = rowsTree(db, cursor->pgnoRoot);
+	struct watched_tree *table = tree != NULL && tree->index != NULL ? rowsTree(db, tree->index->pTable->tnum) : tree;
+	if (table == NULL) {
+		return watcher->writes_otherwise(watcher);
+	}
+	struct row_change change = { .action = KEY_MEET };
+	const int rc = rowsKeyOfRowAt(db, tree, table, cursor, &change.key);
+	return rc == SQLITE_OK ? watcher->changes(watcher, &change, NULL, 0) : rc;
+}
+
+static int rowsUseKey(sqlite3 *db, const VdbeOp *op, Mem *values)
+{
+	struct row_watcher *watcher = rowsWatcher(db, db->aDb[0].pBt, WATCH_KEYS);
+	if (watcher == NULL) {
+		return SQLITE_OK;
+	}
+	const struct watched_tree *tree = rowsTree(db, (Pgno)op->p2);
+	if (tree == NULL) {
+		return watcher->writes_otherwise(watcher);
+	}
+	for (int i = 0; tree->index != NULL && i < tree->index->nKeyCol; i++) {
+		if (ExpandBlob(&values[i]) != SQLITE_OK) {
+			return SQLITE_NOMEM;
+		}
+	}
+	const struct row_change change = { .action = (u8)op->p1,
+					   .key = tree->index != NULL ? rowsKeyOfValues(watcher, tree, values) :
+									rowsKeyOfRowid(watcher, tree->root, sqlite3VdbeIntValue(values)) };
+	return watcher->changes(watcher, &change, NULL, 0);
+}
+
+static int rowsEndWrites(sqlite3 *db, int rc)
+{
+	struct row_watcher *watcher = rowsWatcher(db, db->aDb[0].pBt, WATCH_KEYS);
+	const int refusal = watcher != NULL && (rc == SQLITE_OK || (rc & 0xff) == SQLITE_CONSTRAINT) ? watcher->ends_writes(watcher) : SQLITE_OK;
+	return refusal != SQLITE_OK ? refusal : rc;
+}
+
+static i64 rowsNewRowid(sqlite3 *db, BtCursor *cursor, i64 rowid)
+{
+	struct row_watcher *watcher = rowsWatcher(db, cursor->pBtree, WATCH_KEYS);
+	return watcher != NULL ? watcher->takes_rowid(watcher, cursor->pgnoRoot, rowid) : rowid;
+}
+
+static void rowsRollBackTo(Btree *btree, int savepoint)
+{
+	struct row_watcher *watcher = rowsWatcher(btree->db, btree, WATCH_KEYS);
+	if (watcher != NULL) {
+		watcher->rolls_back_to(watcher, savepoint);
+	}
+}
+
+static bool rowsAreCoded(const Parse *parse, const Table *table)
+{
+	return parse->db->pRowWatcher != NULL && table->pSchema == parse->db->aDb[0].pSchema;
+}
+
+/* SQLite counts the violations of deferred keys, so nobody else may add the parent that one of them lacks. */
+static void rowsCodeParent(Parse *parse, FKey *key, Table *parent, Index *index, int values, int increment, int is_missing)
+{
+	const bool is_deferred = key->isDeferred || (parse->db->flags & SQLITE_DeferFKs) != 0;
+	if (rowsAreCoded(parse, parent) && increment > 0 && (is_deferred || !is_missing)) {
+		sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, is_missing ? KEY_LOCK : KEY_NEED, (int)(index != NULL ? index->tnum : parent->tnum), values);
+	}
+}
+
+static void rowsCodeRow(Parse *parse, Table *table, int cursor, enum row_action action)
+{
+	if (!rowsAreCoded(parse, table) || IsView(table)) {
+		return;
+	}
+	const Index *key = HasRowid(table) ? NULL : sqlite3PrimaryKeyIndex(table);
+	const int values = parse->nMem + 1;
+	for (int i = 0; i < (key != NULL ? key->nKeyCol : 1); i++) {
+		sqlite3ExprCodeGetColumnOfTable(parse->pVdbe, table, cursor, key != NULL ? key->aiColumn[i] : XN_ROWID, ++parse->nMem);
+	}
+	sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, action, (int)table->tnum, values);
+}
+
+static void rowsCodeLock(Parse *parse, Table *table, int cursor)
+{
+	rowsCodeRow(parse, table, cursor, KEY_LOCK);
+}
+
+static void rowsCodeMeet(Parse *parse, Table *table, int cursor)
+{
+	rowsCodeRow(parse, table, cursor, KEY_MEET);
+}
+
+void btree_rows_watch(sqlite3 *db, struct row_watcher *watcher)
+{
+	if (db->pRowWatcher != NULL) {
+		rowsForgetTrees(db);
+	}
+	db->pRowWatcher = watcher;
+	sqlite3BtreePager(db->aDb[0].pBt)->pWatched = watcher != NULL ? db : NULL;
+	sqlite3ExpirePreparedStatements(db, 0);
+}
+
+int btree_rows_savepoints(sqlite3 *db)
+{
+	return db->nSavepoint;
+}
+
+bool btree_rows_is_idle(sqlite3 *db)
+{
+	return db->nVdbeActive == 0;
+}
+
+bool btree_rows_is_rollback(sqlite3_stmt *stmt)
+{
+	const Vdbe *program = (const Vdbe *)stmt;
+	return !program->explain && program->nOp > 1 && program->aOp[1].opcode == OP_AutoCommit && program->aOp[1].p2 != 0;
+}
+
+struct connection_counts btree_rows_counts(sqlite3 *db)
+{
+	return (struct connection_counts){ db->lastRowid, db->nChange, db->nTotalChange, { db->nDeferredCons, db->nDeferredImmCons } };
+}
+
+void btree_rows_set_counts(sqlite3 *db, const struct connection_counts *counts)
+{
+	db->lastRowid = counts->last_rowid;
+	db->nChange = counts->changes;
+	db->nTotalChange = counts->total_changes;
+	db->nDeferredCons = counts->deferred_violations[0];
+	db->nDeferredImmCons = counts->deferred_violations[1];
+}
+
+#endif

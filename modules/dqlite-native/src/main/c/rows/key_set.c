@@ -1,0 +1,77 @@
+#include "key_set.h"
+
+#include <stdlib.h>
+
+enum { FIRST_CAPACITY = 32 };
+
+/* Keys are hashes, and odd. The capacity is a power of two, and never reached. */
+static struct held_key *slot_for(const struct key_set *set, uint64_t key)
+{
+	size_t at = key >> 1 & (set->capacity - 1);
+	while (set->slots[at].key != 0 && set->slots[at].key != key) {
+		at = (at + 1) & (set->capacity - 1);
+	}
+	return &set->slots[at];
+}
+
+struct held_key *key_set_find(const struct key_set *set, uint64_t key)
+{
+	struct held_key *slot = set->count > 0 ? slot_for(set, key) : NULL;
+	return slot != NULL && slot->key != 0 ? slot : NULL;
+}
+
+/* Keys that a rollback has released stay behind. */
+static bool grow(struct key_set *set)
+{
+	struct key_set grown = { .capacity = FIRST_CAPACITY };
+	size_t held = 0;
+	for (size_t i = 0; i < set->capacity; i++) {
+		const uint32_t *since = set->slots[i].since;
+		held += (since[KEY_WRITTEN] | since[KEY_NEEDED]) != 0;
+	}
+	while (grown.capacity < 2 * held + 2) {
+		grown.capacity *= 2;
+	}
+	grown.slots = calloc(grown.capacity, sizeof *grown.slots);
+	if (grown.slots == NULL) {
+		return false;
+	}
+	for (size_t i = 0; i < set->capacity; i++) {
+		const uint32_t *since = set->slots[i].since;
+		if ((since[KEY_WRITTEN] | since[KEY_NEEDED]) != 0) {
+			*slot_for(&grown, set->slots[i].key) = set->slots[i];
+		}
+	}
+	grown.count = held;
+	free(set->slots);
+	*set = grown;
+	return true;
+}
+
+struct held_key *key_set_add(struct key_set *set, uint64_t key)
+{
+	if (4 * set->count >= 3 * set->capacity && !grow(set)) {
+		return NULL;
+	}
+	struct held_key *slot = slot_for(set, key);
+	set->count += slot->key == 0;
+	slot->key = key;
+	return slot;
+}
+
+bool key_set_holds(const struct key_set *set, uint64_t key, enum key_hold hold)
+{
+	const struct held_key *held = key_set_find(set, key);
+	return held != NULL && held->since[hold] != 0;
+}
+
+size_t key_set_size(const struct key_set *set)
+{
+	return set->capacity * sizeof *set->slots;
+}
+
+void key_set_clear(struct key_set *set)
+{
+	free(set->slots);
+	*set = (struct key_set){ 0 };
+}

@@ -1,0 +1,311 @@
+#include "row_locks.h"
+
+#include <limits.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+
+/* A log may always take this much, so that a large transaction can't make the small ones wait for it. */
+enum { SMALL_LOG = 256 * 1024 };
+
+static struct row_writer *writer_of(struct row_watcher *watcher)
+{
+	return (struct row_writer *)watcher;
+}
+
+void row_locks_init(struct row_locks *locks, struct row_budget *budget, const char *appended_table)
+{
+	*locks = (struct row_locks){ .mutex = PTHREAD_MUTEX_INITIALIZER, .budget = budget, .appended_table = appended_table };
+	sqlite3_randomness(sizeof locks->seed, &locks->seed);
+}
+
+bool row_writer_blocks(const struct row_writer *holder, const struct row_wait *wait)
+{
+	return wait->kind == WAITS_FOR_ALL || (wait->kind == WAITS_FOR_KEY && key_set_holds(&holder->log.keys, wait->key, wait->hold));
+}
+
+static bool is_blocked(struct row_locks *locks, struct row_wait wait)
+{
+	pthread_mutex_lock(&locks->mutex);
+	const struct row_writer *holder = locks->parked;
+	while (holder != NULL && !row_writer_blocks(holder, &wait)) {
+		holder = holder->next;
+	}
+	pthread_mutex_unlock(&locks->mutex);
+	return holder != NULL;
+}
+
+/* A refusal lasts, whatever SQLite makes of it. */
+static int require(struct row_writer *writer, struct row_wait wait)
+{
+	if (writer->wait.kind == WAITS_FOR_NOTHING && is_blocked(writer->locks, wait)) {
+		writer->wait = wait;
+	}
+	return writer->wait.kind == WAITS_FOR_NOTHING ? SQLITE_OK : ROWS_MUST_WAIT;
+}
+
+static struct tree_number *find_number(const struct row_writer *writer, uint64_t name)
+{
+	for (size_t i = writer->number_count; i-- > 0;) {
+		if (writer->numbers[i].name == name) {
+			return &writer->numbers[i];
+		}
+	}
+	return NULL;
+}
+
+static struct tree_number *add_number(struct row_writer *writer, uint64_t name)
+{
+	struct tree_number *known = find_number(writer, name);
+	struct tree_number *numbers = known == NULL ? realloc(writer->numbers, (writer->number_count + 1) * sizeof *numbers) : NULL;
+	if (numbers == NULL) {
+		return known;
+	}
+	writer->numbers = numbers;
+	numbers[writer->number_count] = (struct tree_number){ .name = name, .value = INT64_MIN };
+	return &numbers[writer->number_count++];
+}
+
+static int writes_otherwise(struct row_watcher *watcher)
+{
+	struct row_writer *writer = writer_of(watcher);
+	const int rv = require(writer, (struct row_wait){ .kind = WAITS_FOR_ALL });
+	if (rv == SQLITE_OK) {
+		writer->level = watcher->level = WATCH_COUNTERS;
+		row_log_clear(&writer->log);
+	}
+	return rv;
+}
+
+/* One log gets no more than three quarters of what is left. */
+static bool fits_budget(const struct row_writer *writer, size_t more)
+{
+	const size_t size = row_log_size(&writer->log) + more;
+	const size_t limit = writer->locks->budget->limit;
+	const size_t used = writer->locks->budget->used;
+	return size <= SMALL_LOG || limit == 0 || (used < limit && size <= (limit - used) / 4 * 3);
+}
+
+static bool keep(struct row_writer *writer, const struct row_change *change, const void *data, uint32_t zeros)
+{
+	/* The rowids of appended rows change, so they can't be found again. */
+	if ((change->action == ROW_REMOVE && change->root == writer->appended_root) || !fits_budget(writer, change->size)) {
+		return false;
+	}
+	if (change->action == ROW_APPEND) {
+		writer->appended_root = change->root;
+	} else if (change->action == ROW_PUT && !change->is_index) {
+		struct tree_number *highest = add_number(writer, change->root);
+		if (highest == NULL) {
+			return false;
+		}
+		highest->value = change->rowid > highest->value ? change->rowid : highest->value;
+	}
+	return row_log_add(&writer->log, change, data, zeros);
+}
+
+static int changes(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros)
+{
+	struct row_writer *writer = writer_of(watcher);
+	const enum key_hold hold = change->action == KEY_NEED ? KEY_GONE : KEY_WRITTEN;
+	const int rv = change->key != 0 ? require(writer, (struct row_wait){ WAITS_FOR_KEY, change->key, hold }) : SQLITE_OK;
+	if (rv != SQLITE_OK || change->action == KEY_MEET) {
+		return rv;
+	}
+	if (writer->level == WATCH_CHANGES) {
+		return keep(writer, change, data, zeros) ? SQLITE_OK : writes_otherwise(watcher);
+	}
+	/* Who is never parked only has to know whether the parents of others are gone in the end. */
+	const bool is_parent = change->action <= ROW_REMOVE && change->key != 0 &&
+			       is_blocked(writer->locks, (struct row_wait){ WAITS_FOR_KEY, change->key, KEY_NEEDED });
+	const struct row_change without_record = { .key = change->key, .action = change->action };
+	return !is_parent || row_log_add(&writer->log, &without_record, NULL, 0) ? SQLITE_OK : SQLITE_NOMEM;
+}
+
+static int ends_writes(struct row_watcher *watcher)
+{
+	struct row_writer *writer = writer_of(watcher);
+	uint32_t place = writer->log.statement;
+	int rv = require(writer, (struct row_wait){ 0 });
+	for (uint64_t key; rv == SQLITE_OK && (key = row_log_next_gone(&writer->log, &place)) != 0;) {
+		rv = require(writer, (struct row_wait){ WAITS_FOR_KEY, key, KEY_NEEDED });
+	}
+	return rv;
+}
+
+static void rolls_back_to(struct row_watcher *watcher, int savepoint)
+{
+	row_log_roll_back_to(&writer_of(watcher)->log, savepoint);
+}
+
+/* The highest value that a parked transaction has for a root or a counter, or INT64_MIN */
+static int64_t highest_parked(struct row_locks *locks, uint64_t name)
+{
+	int64_t highest = INT64_MIN;
+	pthread_mutex_lock(&locks->mutex);
+	for (const struct row_writer *other = locks->parked; other != NULL; other = other->next) {
+		const struct tree_number *number = find_number(other, name);
+		highest = number != NULL && number->value > highest && number->value < INT64_MAX ? number->value : highest;
+	}
+	pthread_mutex_unlock(&locks->mutex);
+	return highest;
+}
+
+static int64_t takes_rowid(struct row_watcher *watcher, uint32_t root, int64_t rowid)
+{
+	const int64_t taken = highest_parked(writer_of(watcher)->locks, root);
+	return taken >= rowid ? taken + 1 : rowid;
+}
+
+static void counts(struct row_watcher *watcher, uint64_t counter, int64_t value)
+{
+	struct tree_number *last = add_number(writer_of(watcher), counter);
+	if (last != NULL) {
+		last->value = value;
+	}
+}
+
+static uint64_t counter_of(const struct row_writer *writer, sqlite3_value *table)
+{
+	const char *name = (const char *)sqlite3_value_text(table);
+	return btree_rows_counter(&writer->watcher, name, sqlite3_value_bytes(table));
+}
+
+/* The counter itself also has the IDs that others have committed since. */
+static void last_id(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	(void)count;
+	const struct row_writer *writer = sqlite3_user_data(context);
+	const struct tree_number *last = find_number(writer, counter_of(writer, arguments[0]));
+	if (last != NULL) {
+		sqlite3_result_int64(context, last->value);
+	}
+}
+
+/* The counter itself lacks the IDs of those who are parked. */
+static void parked_id(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	(void)count;
+	const struct row_writer *writer = sqlite3_user_data(context);
+	const int64_t highest = highest_parked(writer->locks, counter_of(writer, arguments[0]));
+	if (highest != INT64_MIN) {
+		sqlite3_result_int64(context, highest);
+	}
+}
+
+int row_writer_open(struct row_writer *writer, sqlite3 *db, struct row_locks *locks)
+{
+	*writer = (struct row_writer){ .watcher = { .seed = locks->seed,
+						    .appended_table = locks->appended_table,
+						    .changes = changes,
+						    .writes_otherwise = writes_otherwise,
+						    .ends_writes = ends_writes,
+						    .rolls_back_to = rolls_back_to,
+						    .takes_rowid = takes_rowid,
+						    .counts = counts },
+				       .locks = locks };
+	const int flags = SQLITE_UTF8 | SQLITE_DIRECTONLY;
+	int rv = sqlite3_create_function(db, "dqlite_last_id", 1, flags, writer, last_id, NULL, NULL);
+	rv = rv == SQLITE_OK ? sqlite3_create_function(db, "dqlite_parked_id", 1, flags, writer, parked_id, NULL, NULL) : rv;
+	if (rv == SQLITE_OK) {
+		writer->db = db;
+		btree_rows_watch(db, &writer->watcher);
+	}
+	return rv;
+}
+
+void row_writer_close(struct row_writer *writer)
+{
+	row_writer_end(writer);
+	btree_rows_watch(writer->db, NULL);
+}
+
+void row_writer_begin(struct row_writer *writer, enum watch_level level)
+{
+	writer->level = level;
+}
+
+void row_writer_end(struct row_writer *writer)
+{
+	row_writer_unpark(writer);
+	row_log_clear(&writer->log);
+	free(writer->numbers);
+	writer->numbers = NULL;
+	writer->number_count = 0;
+	writer->appended_root = 0;
+	writer->level = writer->watcher.level = WATCH_NOTHING;
+}
+
+int row_writer_begin_statement(struct row_writer *writer)
+{
+	writer->wait = (struct row_wait){ 0 };
+	writer->counts = btree_rows_counts(writer->db);
+	writer->watcher.level = writer->level;
+	const bool is_ready = writer->level < WATCH_KEYS || row_log_begin_statement(&writer->log, btree_rows_savepoints(writer->db));
+	return is_ready ? SQLITE_OK : writes_otherwise(&writer->watcher);
+}
+
+void row_writer_end_statement(struct row_writer *writer)
+{
+	writer->watcher.level = WATCH_NOTHING;
+}
+
+void row_writer_undo_statement(struct row_writer *writer)
+{
+	row_writer_end_statement(writer);
+	row_log_roll_back_to(&writer->log, INT_MAX);
+	btree_rows_set_counts(writer->db, &writer->counts);
+	if (writer->log.length == 0) {
+		btree_rows_drop_pages(writer->db);
+	}
+}
+
+bool row_writer_park(struct row_writer *writer)
+{
+	if (writer->level != WATCH_CHANGES || !btree_rows_is_idle(writer->db) ||
+	    !row_log_begin_statement(&writer->log, btree_rows_savepoints(writer->db))) {
+		return false;
+	}
+	writer->schema = writer->log.length > 0 ? btree_rows_schema(writer->db) : 0;
+	btree_rows_drop_pages(writer->db);
+	struct row_locks *locks = writer->locks;
+	writer->parked_size = row_log_size(&writer->log);
+	locks->budget->used += writer->parked_size;
+	pthread_mutex_lock(&locks->mutex);
+	writer->next = locks->parked;
+	locks->parked = writer;
+	pthread_mutex_unlock(&locks->mutex);
+	writer->is_parked = true;
+	return true;
+}
+
+void row_writer_unpark(struct row_writer *writer)
+{
+	if (!writer->is_parked) {
+		return;
+	}
+	struct row_locks *locks = writer->locks;
+	pthread_mutex_lock(&locks->mutex);
+	struct row_writer **link = &locks->parked;
+	while (*link != writer) {
+		link = &(*link)->next;
+	}
+	*link = writer->next;
+	pthread_mutex_unlock(&locks->mutex);
+	locks->budget->used -= writer->parked_size;
+	writer->is_parked = false;
+	/* Compiling a statement may have left a snapshot. */
+	btree_rows_drop_pages(writer->db);
+}
+
+int row_writer_put_back(struct row_writer *writer)
+{
+	const enum watch_level level = writer->watcher.level;
+	writer->watcher.level = WATCH_NOTHING;
+	int rv = btree_rows_begin_redo(writer->db);
+	if (rv == SQLITE_OK && writer->log.length > 0 && btree_rows_schema(writer->db) != writer->schema) {
+		rv = SQLITE_SCHEMA;
+	}
+	rv = btree_rows_end_redo(writer->db, rv == SQLITE_OK ? row_log_redo(&writer->log, writer->db) : rv);
+	writer->watcher.level = level;
+	return rv;
+}

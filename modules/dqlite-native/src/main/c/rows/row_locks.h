@@ -1,0 +1,102 @@
+#ifndef DQLITE4J_ROW_LOCKS_H
+#define DQLITE4J_ROW_LOCKS_H
+
+/*
+ * Lets several write transactions be open in a database, although SQLite has one write lock. All but the holder of that lock are parked:
+ * they have no changed pages, only a log of their changes, and they hold the keys of these. See docs/project/decisions/row-locks.md.
+ *
+ * A statement that meets a key of a parked transaction fails, and is then undone. Its caller runs it again later. The same goes for a
+ * write that can't be logged while anybody is parked.
+ *
+ * One thread calls these functions, except that any may put a transaction back and run its statement.
+ */
+
+#include <pthread.h>
+#include <stdatomic.h>
+
+#include "row_log.h"
+
+/* Of all databases of a node */
+struct row_budget {
+	atomic_size_t limit; /* for the logs of parked transactions. 0 for none */
+	atomic_size_t used;
+};
+
+/* Of a database */
+struct row_locks {
+	pthread_mutex_t mutex;       /* for changing the list, and for a statement that reads it */
+	struct row_writer *parked;   /* Their logs don't change. */
+	struct row_budget *budget;
+	uint64_t seed;
+	const char *appended_table; /* whose rowids are the order of commits, or NULL */
+};
+
+/* Why a statement was refused */
+struct row_wait {
+	enum { WAITS_FOR_NOTHING, WAITS_FOR_KEY, WAITS_FOR_ALL } kind;
+	uint64_t key;
+	enum key_hold hold; /* that is in its way */
+};
+
+struct tree_number {
+	uint64_t name; /* a root, or a counter */
+	int64_t value;
+};
+
+/* Of a connection */
+struct row_writer {
+	struct row_watcher watcher;
+	struct sqlite3 *db;
+	struct row_locks *locks;
+	struct row_writer *next; /* while it is parked */
+
+	/* Of its transaction */
+	enum watch_level level;
+	bool is_parked;
+	size_t parked_size;
+	uint32_t schema;
+	uint32_t appended_root; /* once it has appended a row, or 0 */
+	struct row_log log;
+	struct tree_number *numbers; /* the highest rowid in each table, and the value that it has given to each counter */
+	size_t number_count;
+
+	/* Of its statement */
+	struct row_wait wait;
+	struct connection_counts counts;
+};
+
+void row_locks_init(struct row_locks *locks, struct row_budget *budget, const char *appended_table);
+
+/* Watches a connection, and gives it the functions dqlite_last_id(table) and dqlite_parked_id(table). Returns a code of SQLite. */
+int row_writer_open(struct row_writer *writer, struct sqlite3 *db, struct row_locks *locks);
+void row_writer_close(struct row_writer *writer);
+
+/*
+ * Begins a transaction. With WATCH_CHANGES it can be parked, and with WATCH_KEYS it only respects those who are. The level falls to
+ * WATCH_COUNTERS when it writes what can't be logged, so nobody may be parked from then on.
+ */
+void row_writer_begin(struct row_writer *writer, enum watch_level level);
+
+/* Forgets the transaction, and releases its keys. */
+void row_writer_end(struct row_writer *writer);
+
+/* Around each statement of the transaction. Returns ROWS_MUST_WAIT if it can't even begin. */
+int row_writer_begin_statement(struct row_writer *writer);
+void row_writer_end_statement(struct row_writer *writer);
+
+/* Undoes a statement that was refused and has been reset. If its transaction is open and has written before, it must be parked next. */
+void row_writer_undo_statement(struct row_writer *writer);
+
+/* Returns false if it is not logged, or a statement runs. */
+bool row_writer_park(struct row_writer *writer);
+
+/* Frees the keys for its own statement. The caller has the write lock, and puts the changes back unless it rolls back. */
+void row_writer_unpark(struct row_writer *writer);
+
+/* Returns a code of SQLite. After a failure, the transaction must be rolled back. */
+int row_writer_put_back(struct row_writer *writer);
+
+/* Whether a transaction that runs no statement holds what another one waits for. */
+bool row_writer_blocks(const struct row_writer *holder, const struct row_wait *wait);
+
+#endif

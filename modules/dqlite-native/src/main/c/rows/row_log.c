@@ -1,0 +1,132 @@
+#include "row_log.h"
+
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* SQLite may read a few bytes beyond a record. */
+enum { ALIGNMENT = 8, SLACK = 32, FIRST_CAPACITY = 1024 };
+
+static const struct row_change *change_at(const struct row_log *log, uint32_t place)
+{
+	return (const void *)(log->changes + place);
+}
+
+static size_t span_of(const struct row_change *change)
+{
+	return sizeof *change + ((size_t)change->size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
+}
+
+size_t row_log_size(const struct row_log *log)
+{
+	return log->length + key_set_size(&log->keys);
+}
+
+/* A statement sets or releases savepoints, but never both. */
+bool row_log_begin_statement(struct row_log *log, int savepoints)
+{
+	log->statement = log->length;
+	if (savepoints > log->savepoint_count) {
+		uint32_t *places = realloc(log->savepoints, (size_t)savepoints * sizeof *places);
+		if (places == NULL) {
+			return false;
+		}
+		log->savepoints = places;
+		while (log->savepoint_count < savepoints) {
+			places[log->savepoint_count++] = log->length;
+		}
+	}
+	log->savepoint_count = savepoints;
+	return true;
+}
+
+static bool make_room(struct row_log *log, size_t span)
+{
+	const size_t needed = log->length + span + SLACK;
+	if (needed <= log->capacity) {
+		return true;
+	}
+	const size_t capacity = needed + needed / 4 + FIRST_CAPACITY;
+	char *changes = capacity <= UINT32_MAX ? realloc(log->changes, capacity) : NULL;
+	if (changes == NULL) {
+		return false;
+	}
+	log->changes = changes;
+	log->capacity = capacity;
+	return true;
+}
+
+bool row_log_add(struct row_log *log, const struct row_change *change, const void *data, uint32_t zeros)
+{
+	const enum key_hold hold = change->action == KEY_NEED ? KEY_NEEDED : KEY_WRITTEN;
+	struct held_key *held = change->key != 0 ? key_set_add(&log->keys, change->key) : NULL;
+	/* Many children have one parent. */
+	if (change->action > COUNTER_RAISE && held != NULL && held->since[hold] != 0) {
+		return true;
+	}
+	if ((change->key != 0 && held == NULL) || !make_room(log, span_of(change))) {
+		return false;
+	}
+	char *record = (char *)memcpy(log->changes + log->length, change, sizeof *change) + sizeof *change;
+	if (change->size > zeros) {
+		memcpy(record, data, change->size - zeros);
+	}
+	memset(record + change->size - zeros, 0, zeros);
+	log->length += (uint32_t)span_of(change);
+	if (held != NULL) {
+		held->since[hold] = held->since[hold] != 0 ? held->since[hold] : log->length;
+		held->is_removed = change->action == ROW_REMOVE || (held->is_removed && change->action != ROW_PUT);
+	}
+	return true;
+}
+
+/* An update removes the keys of its row, and usually puts them back. */
+uint64_t row_log_next_gone(struct row_log *log, uint32_t *place)
+{
+	while (*place < log->length) {
+		const struct row_change *change = change_at(log, *place);
+		*place += (uint32_t)span_of(change);
+		struct held_key *held = change->action == ROW_REMOVE && change->key != 0 ? key_set_find(&log->keys, change->key) : NULL;
+		if (held != NULL && held->is_removed) {
+			held->since[KEY_GONE] = held->since[KEY_GONE] != 0 ? held->since[KEY_GONE] : *place;
+			return change->key;
+		}
+	}
+	return 0;
+}
+
+void row_log_roll_back_to(struct row_log *log, int savepoint)
+{
+	const uint32_t end = savepoint < 0 ? 0 : savepoint < log->savepoint_count ? log->savepoints[savepoint] : log->statement;
+	for (uint32_t place = end; place < log->length; place += (uint32_t)span_of(change_at(log, place))) {
+		const uint64_t key = change_at(log, place)->key;
+		struct held_key *held = key != 0 ? key_set_find(&log->keys, key) : NULL;
+		for (int hold = 0; held != NULL && hold < KEY_HOLDS; hold++) {
+			held->since[hold] = held->since[hold] > end ? 0 : held->since[hold];
+		}
+	}
+	log->length = end;
+	log->statement = end;
+}
+
+int row_log_redo(const struct row_log *log, sqlite3 *db)
+{
+	int rv = SQLITE_OK;
+	int opened = 0;
+	for (uint32_t place = 0; place < log->length && rv == SQLITE_OK; place += (uint32_t)span_of(change_at(log, place))) {
+		while (opened < log->savepoint_count && log->savepoints[opened] <= place) {
+			opened++;
+		}
+		rv = btree_rows_redo_savepoints(db, opened);
+		rv = rv == SQLITE_OK ? btree_rows_redo(db, change_at(log, place), change_at(log, place) + 1) : rv;
+	}
+	return rv == SQLITE_OK ? btree_rows_redo_savepoints(db, log->savepoint_count) : rv;
+}
+
+void row_log_clear(struct row_log *log)
+{
+	free(log->changes);
+	free(log->savepoints);
+	key_set_clear(&log->keys);
+	*log = (struct row_log){ 0 };
+}

@@ -1,0 +1,42 @@
+#ifndef DQLITE4J_ROW_LOG_H
+#define DQLITE4J_ROW_LOG_H
+
+/* The changes of an open transaction in their order, with its savepoints, and the keys that it holds for them. */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "btree_rows.h"
+#include "key_set.h"
+
+/* All zeros is an empty one. Places are offsets in `changes`, where each row_change is followed by its record. */
+struct row_log {
+	char *changes;
+	uint32_t length;
+	size_t capacity;
+	uint32_t statement; /* the place of the current one */
+	uint32_t *savepoints;
+	int savepoint_count;
+	struct key_set keys;
+};
+
+/* The memory that the log takes */
+size_t row_log_size(const struct row_log *log);
+
+/* These return false if memory is short. The log can then only be cleared. */
+bool row_log_begin_statement(struct row_log *log, int savepoints);
+bool row_log_add(struct row_log *log, const struct row_change *change, const void *data, uint32_t zeros);
+
+/* Returns the next key after a place that the statement has removed for good, and holds it as gone. Returns 0 at the end. */
+uint64_t row_log_next_gone(struct row_log *log, uint32_t *place);
+
+/* Takes the number of a savepoint, as in row_watcher. */
+void row_log_roll_back_to(struct row_log *log, int savepoint);
+
+/* Puts the changes and savepoints back, between btree_rows_begin_redo and its end. */
+int row_log_redo(const struct row_log *log, struct sqlite3 *db);
+
+void row_log_clear(struct row_log *log);
+
+#endif

@@ -1,0 +1,138 @@
+#include "clients.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+void database_create(struct database *database)
+{
+	static unsigned count;
+	*database = (struct database){ 0 };
+	snprintf(database->path, sizeof database->path, "%s/rows-%d-%u", getenv("TMPDIR"), getpid(), count++);
+	row_locks_init(&database->locks, &database->budget, "event");
+}
+
+void database_delete(struct database *database)
+{
+	assert(database->locks.parked == NULL && database->budget.used == 0);
+	unlink(database->path);
+}
+
+void client_open(struct client *client, struct database *database, bool has_row_locks)
+{
+	client->has_row_locks = has_row_locks;
+	assert(sqlite3_open(database->path, &client->db) == SQLITE_OK);
+	sqlite3_extended_result_codes(client->db, true);
+	/* Small pages split often, and a small cache spills them. */
+	assert(sqlite3_exec(client->db, "PRAGMA page_size = 512; PRAGMA journal_mode = WAL; PRAGMA foreign_keys = ON; PRAGMA cache_size = 20",
+			    NULL, NULL, NULL) == SQLITE_OK);
+	if (has_row_locks) {
+		assert(row_writer_open(&client->writer, client->db, &database->locks) == SQLITE_OK);
+		client->writer.watcher.avoids_shortcuts = true;
+	}
+}
+
+void client_close(struct client *client)
+{
+	if (client->has_row_locks) {
+		row_writer_close(&client->writer);
+	}
+	assert(sqlite3_close(client->db) == SQLITE_OK);
+}
+
+static void add_to_result(struct client *client, const char *text, const char *end)
+{
+	const size_t used = strlen(client->result);
+	assert(used + strlen(text) + strlen(end) < RESULT_SIZE);
+	strcat(strcat(client->result + used, text), end);
+}
+
+static void add_value(struct client *client, sqlite3_stmt *stmt, int column, const char *end)
+{
+	if (sqlite3_column_type(stmt, column) != SQLITE_BLOB) {
+		const char *text = (const char *)sqlite3_column_text(stmt, column);
+		return add_to_result(client, text != NULL ? text : "NULL", end);
+	}
+	const unsigned char *bytes = sqlite3_column_blob(stmt, column);
+	const int length = sqlite3_column_bytes(stmt, column);
+	unsigned hash = 0;
+	for (int i = 0; i < length; i++) {
+		hash = hash * 31 + bytes[i];
+	}
+	char text[32];
+	snprintf(text, sizeof text, "%d:%x", length, hash);
+	add_to_result(client, text, end);
+}
+
+static int step(struct client *client, sqlite3_stmt *stmt)
+{
+	int rv;
+	while ((rv = sqlite3_step(stmt)) == SQLITE_ROW) {
+		for (int i = 0; i < sqlite3_column_count(stmt); i++) {
+			add_value(client, stmt, i, i + 1 < sqlite3_column_count(stmt) ? "|" : "\n");
+		}
+	}
+	if (rv != SQLITE_DONE && rv != ROWS_MUST_WAIT) {
+		add_to_result(client, sqlite3_errmsg(client->db), "");
+	}
+	sqlite3_reset(stmt);
+	return rv == SQLITE_DONE ? SQLITE_OK : rv;
+}
+
+static int step_with_row_locks(struct client *client, sqlite3_stmt *stmt)
+{
+	struct row_writer *writer = &client->writer;
+	const bool was_parked = writer->is_parked;
+	row_writer_unpark(writer);
+	if (writer->level == WATCH_NOTHING) {
+		row_writer_begin(writer, sqlite3_get_autocommit(client->db) ? WATCH_KEYS : WATCH_CHANGES);
+	}
+	assert(row_writer_begin_statement(writer) == SQLITE_OK);
+	assert(!was_parked || btree_rows_is_rollback(stmt) || row_writer_put_back(writer) == SQLITE_OK);
+	const int rv = step(client, stmt);
+	assert((rv == ROWS_MUST_WAIT) == (writer->wait.kind != WAITS_FOR_NOTHING));
+	if (rv == ROWS_MUST_WAIT) {
+		row_writer_undo_statement(writer);
+	}
+	row_writer_end_statement(writer);
+	if (sqlite3_get_autocommit(client->db) || writer->level == WATCH_KEYS) {
+		row_writer_end(writer);
+	} else {
+		assert(row_writer_park(writer) == (writer->level == WATCH_CHANGES));
+	}
+	return rv;
+}
+
+int client_run(struct client *client, const char *sql)
+{
+	sqlite3_stmt *stmt;
+	client->result[0] = '\0';
+	int rv = sqlite3_prepare_v2(client->db, sql, -1, &stmt, NULL);
+	if (rv != SQLITE_OK) {
+		fprintf(stderr, "%s does not compile: %s\n", sql, sqlite3_errmsg(client->db));
+		abort();
+	}
+	rv = client->has_row_locks ? step_with_row_locks(client, stmt) : step(client, stmt);
+	sqlite3_finalize(stmt);
+	return rv;
+}
+
+const char *client_require(struct client *client, const char *sql)
+{
+	const int rv = client_run(client, sql);
+	if (rv != SQLITE_OK) {
+		fprintf(stderr, "%s has failed with %d: %s\n", sql, rv, client->result);
+		abort();
+	}
+	return client->result;
+}
+
+void client_check(struct client *client)
+{
+	if (strcmp(client_require(client, "PRAGMA integrity_check"), "ok\n") != 0 || client_require(client, "PRAGMA foreign_key_check")[0] != '\0') {
+		fprintf(stderr, "The database is wrong: %s\n", client->result);
+		abort();
+	}
+}

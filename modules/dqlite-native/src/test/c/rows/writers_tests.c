@@ -1,0 +1,211 @@
+/* Several open transactions in one database. */
+
+#include <stdio.h>
+#include <string.h>
+
+#include "clients.h"
+#include "random_sql.h"
+#include "support/tests.h"
+
+enum { SCHEMAS = 25, STATEMENTS = 600, WRITERS = 4 };
+
+static struct database database;
+static struct client clients[WRITERS];
+static struct client *const first = &clients[0];
+static struct client *const second = &clients[1];
+static struct client reader;
+
+static void open_all(const char *schema)
+{
+	database_create(&database);
+	client_open(&reader, &database, false);
+	assert(sqlite3_exec(reader.db, schema, NULL, NULL, NULL) == SQLITE_OK);
+	for (int i = 0; i < WRITERS; i++) {
+		client_open(&clients[i], &database, true);
+	}
+}
+
+static void close_all(void)
+{
+	for (int i = 0; i < WRITERS; i++) {
+		client_close(&clients[i]);
+	}
+	client_check(&reader);
+	client_close(&reader);
+	database_delete(&database);
+}
+
+static void begin_with(struct client *client, const char *sql)
+{
+	client_require(client, "BEGIN");
+	client_require(client, sql);
+}
+
+/* A refused statement leaves no trace, also in temporary tables. */
+static bool run_or_wait(struct client *client, const char *sql)
+{
+	static const char state[] = "SELECT changes(), total_changes(), last_insert_rowid(), count(*) FROM own UNION ALL"
+				    " SELECT count(*), total(id), total(n), total(up) FROM (SELECT * FROM t0 UNION ALL SELECT * FROM t1"
+				    " UNION ALL SELECT * FROM t2 UNION ALL SELECT * FROM t3)";
+	char before[256];
+	snprintf(before, sizeof before, "%.255s", client_require(client, state));
+	const bool waits = client_run(client, sql) == ROWS_MUST_WAIT;
+	assert(!waits || client->writer.wait.kind == WAITS_FOR_KEY);
+	assert(!waits || strcmp(client_require(client, state), before) == 0);
+	return waits;
+}
+
+TEST(open_writers_keep_all_constraints)
+{
+	char sql[SQL_SIZE];
+	unsigned waits = 0;
+	for (int schema = 0; schema < SCHEMAS; schema++) {
+		random_schema(random, sql);
+		open_all(sql);
+		for (int i = 0; i < WRITERS; i++) {
+			random_temporary_trigger(random, sql);
+			assert(sqlite3_exec(clients[i].db, sql, NULL, NULL, NULL) == SQLITE_OK);
+		}
+		for (int i = 0; i < STATEMENTS; i++) {
+			struct client *client = &clients[random_below(random, WRITERS)];
+			random_statement(random, !sqlite3_get_autocommit(client->db), sql);
+			waits += run_or_wait(client, sql);
+			if (sqlite3_get_autocommit(client->db)) {
+				client_check(&reader);
+			}
+		}
+		close_all();
+	}
+	assert(waits > SCHEMAS * STATEMENTS / 50 && waits < SCHEMAS * STATEMENTS / 3);
+}
+
+TEST(writers_wait_only_for_the_keys_of_others)
+{
+	static const struct {
+		const char *held;
+		const char *next;
+		bool waits;
+	} cases[] = {
+		{ "UPDATE p SET n = 1 WHERE id = 1", "UPDATE p SET n = 2 WHERE id = 2", false },
+		{ "UPDATE p SET n = 1 WHERE id = 1", "UPDATE p SET n = 2 WHERE id = 1", true },
+		{ "UPDATE p SET n = 1 WHERE id = 1", "INSERT INTO c VALUES (9, 1)", false },
+		{ "UPDATE p SET n = 1 WHERE id = 1", "INSERT INTO p VALUES (9, 'A', 0) ON CONFLICT DO NOTHING", true },
+		{ "INSERT INTO p (code) VALUES ('x')", "INSERT INTO p (code) VALUES ('y')", false },
+		{ "INSERT INTO p (code) VALUES ('x')", "INSERT INTO p (code) VALUES ('X')", true },
+		{ "INSERT INTO p (code) VALUES (NULL)", "INSERT INTO p (code) VALUES (NULL)", false },
+		{ "INSERT INTO v VALUES (1)", "INSERT INTO v VALUES (1.0)", true },
+		{ "INSERT INTO v VALUES (1.25)", "INSERT INTO v VALUES (1.5)", false },
+		{ "INSERT INTO v VALUES (zeroblob(2))", "INSERT INTO v VALUES (x'0000')", true },
+		{ "INSERT INTO c VALUES (9, 2)", "DELETE FROM p WHERE id = 2", true },
+		{ "INSERT INTO c VALUES (9, 2)", "UPDATE p SET id = id, code = 'z' WHERE id = 2", false },
+		{ "INSERT INTO c VALUES (9, 2)", "INSERT INTO c VALUES (10, 2)", false },
+		{ "DELETE FROM p WHERE id = 2", "INSERT INTO c VALUES (9, 2)", true },
+		{ "DELETE FROM c", "DELETE FROM p WHERE id = 1", true },
+		{ "DELETE FROM c", "DELETE FROM p WHERE id = 2", false },
+		{ "INSERT INTO d VALUES (7)", "INSERT INTO p VALUES (7, 'z', 0)", true },
+		{ "INSERT INTO p VALUES (1, 'z', 0) ON CONFLICT DO UPDATE SET n = 1 WHERE 0", "DELETE FROM p WHERE code = 'a'", true },
+	};
+	open_all("CREATE TABLE p (id INTEGER PRIMARY KEY, code TEXT UNIQUE COLLATE NOCASE, n); CREATE TABLE c (id PRIMARY KEY, p REFERENCES p) WITHOUT ROWID;"
+		 "CREATE INDEX c_p ON c (p); CREATE TABLE d (p REFERENCES p DEFERRABLE INITIALLY DEFERRED); CREATE TABLE v (v UNIQUE);"
+		 "INSERT INTO p VALUES (1, 'a', 0), (2, 'b', 0); INSERT INTO c VALUES (1, 1)");
+	for (size_t i = 0; i < COUNT_OF(cases); i++) {
+		begin_with(first, "SAVEPOINT before");
+		client_require(first, cases[i].held);
+		client_require(second, "BEGIN");
+		munit_logf(MUNIT_LOG_INFO, "%s; %s", cases[i].held, cases[i].next);
+		assert(client_run(second, cases[i].next) == (cases[i].waits ? ROWS_MUST_WAIT : SQLITE_OK));
+		client_require(first, "ROLLBACK TO before");
+		assert(!cases[i].waits || client_run(second, cases[i].next) != ROWS_MUST_WAIT);
+		client_require(first, "ROLLBACK");
+		client_require(second, "ROLLBACK");
+	}
+	close_all();
+}
+
+TEST(writers_get_ids_of_their_own_and_events_in_the_order_of_commits)
+{
+	open_all("CREATE TABLE a (id INTEGER PRIMARY KEY AUTOINCREMENT); CREATE TABLE b (id INTEGER PRIMARY KEY AUTOINCREMENT); CREATE TABLE event (payload)");
+	begin_with(first, "INSERT INTO a DEFAULT VALUES");
+	client_require(first, "INSERT INTO event VALUES ('first')");
+	begin_with(second, "INSERT INTO b DEFAULT VALUES");
+	assert(strcmp(client_require(second, "INSERT INTO a DEFAULT VALUES RETURNING id"), "2\n") == 0);
+	client_require(second, "INSERT INTO event VALUES ('second')");
+	client_require(second, "COMMIT");
+	assert(strcmp(client_require(first, "SELECT dqlite_last_id('A'), dqlite_last_id('b')"), "1|NULL\n") == 0);
+	client_require(first, "COMMIT");
+	assert(strcmp(client_require(&reader, "SELECT * FROM sqlite_sequence ORDER BY 1"), "a|2\nb|1\n") == 0);
+	assert(strcmp(client_require(&reader, "SELECT payload FROM event ORDER BY rowid"), "second\nfirst\n") == 0);
+	close_all();
+}
+
+static int compare_lengths(void *unused, int first_length, const void *first_text, int second_length, const void *second_text)
+{
+	(void)unused;
+	(void)first_text;
+	(void)second_text;
+	return first_length - second_length;
+}
+
+TEST(writers_wait_for_all_if_their_write_is_not_logged)
+{
+	static const char *const writes[] = {
+		"CREATE TABLE u (x)",
+		"CREATE INDEX i ON t (x)",
+		"DROP TABLE same",
+		"ALTER TABLE t ADD y",
+		"ANALYZE",
+		"REINDEX same",
+		"PRAGMA user_version = 1",
+		"INSERT INTO words VALUES ('a')",
+		"UPDATE sqlite_sequence SET seq = 0",
+		"DELETE FROM sqlite_sequence",
+		"INSERT INTO event (rowid) VALUES (5)",
+		"INSERT INTO lengths VALUES ('a')",
+		"INSERT INTO t VALUES (zeroblob(2000000))",
+		"DELETE FROM same",
+		"INSERT INTO t SELECT * FROM like_t",
+	};
+	open_all("CREATE TABLE t (x); CREATE TABLE like_t (x); CREATE TABLE same (id INTEGER PRIMARY KEY AUTOINCREMENT, x UNIQUE); CREATE TABLE event (payload);"
+		 "CREATE VIRTUAL TABLE words USING fts5 (word); INSERT INTO same DEFAULT VALUES; INSERT INTO like_t VALUES (1)");
+	sqlite3_create_collation(reader.db, "length", SQLITE_UTF8, NULL, compare_lengths);
+	sqlite3_create_collation(second->db, "length", SQLITE_UTF8, NULL, compare_lengths);
+	client_require(&reader, "CREATE TABLE lengths (x UNIQUE COLLATE length)");
+	database.budget.limit = 1 << 20;
+	second->writer.watcher.avoids_shortcuts = false;
+	for (size_t i = 0; i < COUNT_OF(writes); i++) {
+		munit_logf(MUNIT_LOG_INFO, "%s", writes[i]);
+		begin_with(first, "INSERT INTO t VALUES ('first')");
+		begin_with(second, "INSERT INTO t VALUES ('second')");
+		assert(client_run(second, writes[i]) == ROWS_MUST_WAIT && second->writer.wait.kind == WAITS_FOR_ALL);
+		client_require(first, "ROLLBACK");
+		client_require(second, writes[i]);
+		assert(!second->writer.is_parked);
+		assert(strcmp(client_require(second, "SELECT count(*) FROM t WHERE x = 'second'"), "1\n") == 0);
+		client_check(second);
+		client_require(second, "ROLLBACK");
+	}
+	close_all();
+}
+
+/* No statement of a node does that. It stands for a way of writing that a later SQLite may add. */
+TEST(writers_are_stopped_at_a_page_that_changes_without_a_hook)
+{
+	open_all("CREATE TABLE t (x); INSERT INTO t VALUES (zeroblob(4))");
+	begin_with(first, "INSERT INTO t VALUES (1)");
+	sqlite3_blob *blob;
+	row_writer_begin(&second->writer, WATCH_CHANGES);
+	assert(row_writer_begin_statement(&second->writer) == SQLITE_OK);
+	assert(sqlite3_blob_open(second->db, "main", "t", "x", 1, true, &blob) == SQLITE_OK);
+	assert(sqlite3_blob_write(blob, "a", 1, 0) == ROWS_MUST_WAIT);
+	sqlite3_blob_close(blob);
+	assert(strcmp(client_require(&reader, "SELECT hex(x) FROM t"), "00000000\n") == 0);
+	close_all();
+}
+
+TEST(replacing_checks_the_parent_in_its_own_table)
+{
+	open_all("CREATE TABLE t (id INT PRIMARY KEY, up REFERENCES t ON DELETE SET NULL ON UPDATE SET NULL)");
+	assert(client_run(&reader, "REPLACE INTO t VALUES (1, 2)") == SQLITE_CONSTRAINT_FOREIGNKEY);
+	assert(client_run(&reader, "INSERT INTO t VALUES (1, 2) ON CONFLICT DO UPDATE SET id = 3") == SQLITE_CONSTRAINT_FOREIGNKEY);
+	close_all();
+}
