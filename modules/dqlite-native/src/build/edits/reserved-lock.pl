@@ -9,6 +9,7 @@ change 'src/request.h', qr/(?=#define REQUEST__TYPES\()/,
 change 'src/request.h', qr/(?=\tX\(weight, WEIGHT, )/, "\tX(reserve, RESERVE, __VA_ARGS__)                     \\\n";
 
 include 'src/leader.h', 'hooks/commits/reservation.h';
+include 'src/leader.h', 'hooks/commits/lock_queue.h';
 change 'src/leader.h', qr/(?=\tleader_close_cb close_cb; )/, "\tstruct reservation reservation;\n";
 change 'src/db.h', qr/(?=\tqueue pending_queue; )/, "\tqueue reservations;\n";
 change 'src/db.c', qr/\tqueue_init\(&db->pending_queue\);\n\K/, "\tqueue_init(&db->reservations);\n";
@@ -26,7 +27,7 @@ change 'src/leader.c', qr/\t\t\tif \(IN\(db->active_leader, NULL, leader\)\) \{\
 			if (IN(db->active_leader, NULL, leader) && reservation_admits(leader)) {
 C
 change 'src/leader.c', qr/\tqueue \*item = queue_head\(&db->pending_queue\);\n/, <<'C';
-	queue *item = reservation_first_admitted(db);
+	queue *item = lock_queue_first(db);
 	if (item == NULL) {
 		return NULL;
 	}

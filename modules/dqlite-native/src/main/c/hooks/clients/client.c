@@ -89,7 +89,7 @@ static void replace_lost_transaction(struct client *client, sqlite3 *conn)
 {
 	const int code = client->last_failure;
 	const bool is_limit = code == FAILURE_STATEMENT_MEMORY || code == FAILURE_TRANSACTION_SIZE || code == FAILURE_RETURNED_TEXT ||
-			      code == FAILURE_DATA_QUOTA || code == FAILURE_DAMAGED_PAGE;
+			      code == FAILURE_DATA_QUOTA || code == FAILURE_DAMAGED_PAGE || lock_queue_ends_transaction(code);
 	const bool is_shortage = (code & 0xff) == SQLITE_NOMEM || (code & 0xff) == SQLITE_FULL;
 	const bool was_to_end = text_begins_with(client->statement, "COMMIT") || text_begins_with(client->statement, "END");
 	if (client->aborted_by != 0) {
@@ -107,6 +107,7 @@ void client_statement_ended(struct leader *leader)
 	struct client *client = &g->client;
 	schema_mark_statement_ended(&client->mark);
 	statement_run_reset(&client->run);
+	parking_statement_ended(leader);
 	if (sqlite3_get_autocommit(leader->conn)) {
 		replace_lost_transaction(client, leader->conn);
 	}
@@ -150,12 +151,16 @@ bool client_is_waiting(const struct gateway *g)
 
 bool client_claims_write_lock(const struct gateway *g)
 {
-	return g->leader->db->active_leader == g->leader || reservation_is_held(g->leader) || g->client.waiting_since_ns != 0;
+	return g->leader->db->active_leader == g->leader || reservation_is_held(g->leader) || g->leader->parking.is_open ||
+	       g->client.waiting_since_ns != 0;
 }
 
 bool client_blocks_writers(const struct gateway *g, uint64_t since)
 {
 	const struct db *db = g->leader->db;
+	if (parking_is_logged(g->leader) && g->req == NULL) {
+		return lock_queue_waiters(g->leader) > 0 || g->leader->parking.last_wanted_ns / 1000000 > since;
+	}
 	return !queue_empty(&db->pending_queue) || db->lock.last_wanted_ns / 1000000 > since;
 }
 
@@ -260,10 +265,6 @@ bool client_reports_failure(struct gateway *g, struct handle *req, int status)
 		failure(req, SQLITE_SCHEMA, "the schema has changed");
 	} else if (reader_was_refused(g, status)) {
 		reader_report(g, req);
-	} else if (status == RAFT_BUSY) {
-		char text[CLIENT_TEXT_SIZE];
-		write_lock_describe(g->leader->db, text, sizeof text);
-		failure(req, SQLITE_BUSY, text);
 	} else {
 		return temporary_file_report(g, req, status) || temporary_tables_report(g, req, status);
 	}

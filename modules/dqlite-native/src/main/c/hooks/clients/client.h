@@ -99,7 +99,7 @@ void client_statement(const struct gateway *g, char text[CLIENT_STATEMENT_SIZE])
 /* Whether it waits for the write lock. */
 bool client_is_waiting(const struct gateway *g);
 
-/* Whether it holds, reserves or awaits the write lock of its database. */
+/* Whether it holds, reserves or awaits the write lock of its database, or is parked. */
 bool client_claims_write_lock(const struct gateway *g);
 
 /* For a client that claims the write lock: whether a writer waits for the lock, or has wanted it since that time. */
@@ -129,7 +129,7 @@ bool client_knows_failure(const struct gateway *g, int status);
 /* Logs that its statement has taken too much room. `why` continues "because". */
 void client_warn_of_stop(struct gateway *g, const char *why);
 
-/* Answers a statement that has failed because of a limit, a lock, its mark or the end of its connection, or returns false. */
+/* Answers a statement that has failed because of a limit, its mark or the end of its connection, or returns false. */
 bool client_reports_failure(struct gateway *g, struct handle *req, int status);
 
 #endif

@@ -23,7 +23,8 @@ enum {
 	FEATURE_FUNCTIONS_AND_MARKS = 2,
 	FEATURE_RESERVATIONS = 4,
 	FEATURE_RECEIPTS = 8,
-	FEATURE_SECOND_FUNCTIONS = 16
+	FEATURE_SECOND_FUNCTIONS = 16,
+	FEATURE_ROW_LOCKS = 32
 };
 
 /* Returns NULL unless the connection has a database. */
@@ -42,7 +43,7 @@ static const char *state_of(const struct gateway *g, struct file_state file)
 		return g->client.in_transaction ? "idle in transaction" : "idle";
 	}
 	if (client_is_waiting(g)) {
-		return "waiting for lock";
+		return lock_queue_awaits_turn(g->leader) ? "waiting for its turn" : "waiting for lock";
 	}
 	if (file.is_committing || g->client.large_commit != NULL || (g->leader->exec != NULL && g->leader->exec->commit.state == COMMIT_WAITS)) {
 		return "committing";
@@ -57,8 +58,10 @@ static void add_connection(struct table *table, const struct gateway *g)
 	const struct file_state file = file_state_of(client->file);
 	const uint64_t now = client_now(g);
 	const bool is_aside = reservation_is_held(g->leader);
-	const bool writes = db->active_leader == g->leader || is_aside;
-	const uint64_t writes_since_ns = is_aside ? g->leader->reservation.since_ns : db->lock.held_since_ns;
+	const struct parking *parking = &g->leader->parking;
+	const bool writes = db->active_leader == g->leader || is_aside || parking->is_open;
+	const bool has_rows = parking_is_logged(g->leader) && !parking->is_exclusive;
+	const uint64_t writes_since_ns = parking->is_open ? parking->opened_ns : is_aside ? g->leader->reservation.since_ns : db->lock.held_since_ns;
 	const uint64_t read_lock_ms = file.has_read_lock ? now - client->locked_at : 0;
 	char statement[CLIENT_STATEMENT_SIZE];
 	client_statement(g, statement);
@@ -70,16 +73,17 @@ static void add_connection(struct table *table, const struct gateway *g)
 				 TABLE_NUMBER(now - client->connected_at),
 				 TABLE_TEXT(state_of(g, file)),
 				 TABLE_NUMBER(now - client->active_at),
-				 TABLE_TEXT(writes ? "write" : file.has_read_lock ? "read" : "none"),
+				 TABLE_TEXT(has_rows ? "rows" : writes ? "write" : file.has_read_lock ? "read" : "none"),
 				 TABLE_NUMBER(writes ? (uv_hrtime() - writes_since_ns) / 1000000 : read_lock_ms),
 				 TABLE_TEXT(statement),
+				 TABLE_NUMBER(lock_queue_waiters(g->leader)),
 			 });
 }
 
 int handle_connections(struct gateway *g, struct handle *req)
 {
 	static const char *const columns[] = { "id",	"client",   "address", "database", "age_ms",
-					       "state", "state_ms", "lock",    "lock_ms",  "statement" };
+					       "state", "state_ms", "lock",    "lock_ms",  "statement", "waiters" };
 	struct table table = table_begin(req, columns, sizeof columns / sizeof *columns);
 	queue *item;
 	QUEUE_FOREACH(item, &node_of(g)->conns)
@@ -219,6 +223,6 @@ int handle_introduce(struct gateway *g, struct handle *req)
 		g->client.lock_wait = UINT64_MAX;
 	}
 	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS | FEATURE_RECEIPTS | FEATURE_SECOND_FUNCTIONS |
-				  (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0));
+				  (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT | FEATURE_ROW_LOCKS : 0));
 	return 0;
 }

@@ -44,7 +44,7 @@ void data_quota_before(struct exec *exec)
 	const uint64_t quota = data_quota(g->raft);
 	if (quota != 0 && sqlite3_txn_state(g->leader->conn, "main") != SQLITE_TXN_WRITE) {
 		page_counts_update(&node_of(g)->vfs);
-		client->purpose = WRITES_TO_DELETE;
+		client->purpose = g->leader->parking.lacks_pages ? client->purpose : WRITES_TO_DELETE;
 	}
 	if (client->purpose == WRITES_TO_DELETE) {
 		client->purpose = purpose_of(exec, client->statement);

@@ -7,9 +7,6 @@
 #include "src/protocol.h"
 #include "src/request.h"
 
-/* An extension of SQLITE_LOCKED. The statement was not executed. */
-enum { FAILURE_LOST_RESERVATION = 6 | 101 << 8 };
-
 bool reservation_is_held(const struct leader *leader)
 {
 	return leader->reservation.since_ns != 0;
@@ -32,18 +29,6 @@ bool reservation_admits(const struct leader *leader)
 {
 	const struct leader *holder = reservation_holder(leader->db);
 	return holder == NULL || holder->reservation.token == leader->reservation.token || leader->db->active_leader == leader;
-}
-
-queue *reservation_first_admitted(struct db *db)
-{
-	queue *link;
-	QUEUE_FOREACH(link, &db->pending_queue)
-	{
-		if (reservation_admits(QUEUE_DATA(link, struct exec, queue)->leader)) {
-			return link;
-		}
-	}
-	return NULL;
 }
 
 bool reservation_is_lost(const struct leader *leader)

@@ -37,9 +37,6 @@ void reservation_end(struct leader *leader);
 /* Whether a connection may have the lock when it is free. */
 bool reservation_admits(const struct leader *leader);
 
-/* Returns the first entry of the queue of writers that is admitted, or NULL. */
-queue *reservation_first_admitted(struct db *db);
-
 /* Whether a connection asks for the lock with the token of a reservation that has ended. Others may have written since. */
 bool reservation_is_lost(const struct leader *leader);
 

@@ -45,6 +45,14 @@ enum {
 	FAILURE_RETURNED_TEXT = 13 | 103 << 8,
 	FAILURE_DATA_QUOTA = 13 | 110 << 8,
 	FAILURE_DAMAGED_PAGE = 11 | 101 << 8,
+
+	/* The statement was not executed. */
+	FAILURE_LOST_RESERVATION = 6 | 101 << 8,
+
+	/* The same, and its transaction is rolled back. Only a client that has asked for row locks gets these. */
+	FAILURE_ROW_TIMEOUT = 6 | 103 << 8,
+	FAILURE_DEADLOCK = 6 | 104 << 8,
+	FAILURE_OWN_LOCK = 6 | 105 << 8,
 };
 
 /* Sets a limit by the name of its setting, before the node starts. Returns DQLITE_MISUSE for an unknown name. */

@@ -33,11 +33,15 @@ static void warn(struct gateway *g, const char *what, const char *why)
 		    g->leader->db->filename, why, statement);
 }
 
-/* A transaction that has stepped aside is not idle while one of its inner ones has the lock. */
+/* A transaction is not idle while one of its inner ones has the lock, or while these follow each other. */
 static uint64_t last_activity(const struct gateway *g, uint64_t now)
 {
 	const struct db *db = g->leader->db;
-	if (db->active_leader == g->leader) {
+	const struct parking *parking = &g->leader->parking;
+	if (parking->is_open && parking->inner_began_ns / 1000000 > g->client.active_at) {
+		return parking->inner_began_ns / 1000000 < now ? parking->inner_began_ns / 1000000 : now;
+	}
+	if (db->active_leader == g->leader || parking->is_open) {
 		return g->client.active_at;
 	}
 	const uint64_t free_since = db->lock.held_since_ns / 1000000;
@@ -140,7 +144,7 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 		client_end(g, FAILURE_OLD_READER, "the read %s. Repeat it, and let it sort less", why);
 	} else if (end_if_lost(c, now)) {
 		return;
-	} else if (g->leader->db->active_leader == g->leader || reservation_is_held(g->leader)) {
+	} else if (g->leader->db->active_leader == g->leader || reservation_is_held(g->leader) || g->leader->parking.is_open) {
 		if (g->leader->db->active_leader == g->leader) {
 			large_commit_tell_progress(g);
 		}

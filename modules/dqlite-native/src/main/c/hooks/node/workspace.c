@@ -16,6 +16,8 @@ enum {
 	/* How often one entry holds each of its pages: in the log, and in the WAL, the buffer for the disk, or the page file */
 	COPIES_IN_COMMIT = 2,
 	PART_FOR_TEMPORARY_FILES = 8,
+	PART_FOR_PARKED = 8,
+	MOST_FOR_PARKED = 64 * MEGABYTE,
 	/* for those files, and for one entry, however large the workspace is */
 	AMPLE = 256 * MEGABYTE,
 };
@@ -89,7 +91,9 @@ void workspace_divide(struct dqlite_node *node)
 	const struct node_limits *limits = &config->limits;
 	const struct page_counts pages = page_counts_update(&node->vfs);
 	const uint64_t most = limits->statement_memory + limits->statement_memory_per_byte * config->workspace.largest_database;
-	const uint64_t lasting = taken_by_pages(node, limits->workspace, pages.data) + workspace_in_transit(node) + config->workspace.old_generations;
+	const uint64_t lasting = taken_by_pages(node, limits->workspace, pages.data) + workspace_in_transit(node) + config->workspace.old_generations +
+				 config->row_budget.used;
+	config->row_budget.limit = within(MOST_FOR_PARKED, limits->workspace / PART_FOR_PARKED);
 	const uint64_t taken = lasting + limit_temporary_files(node, most, spare_of(limits->workspace, lasting));
 
 	uint64_t writes = most;

@@ -63,10 +63,31 @@ static int refuse(struct gateway *g, raft_io_async_work_fn work, int code)
 	return RAFT_OK;
 }
 
+/* Unlike a query, it can't be broken off. */
+static int put_back(struct gateway *g, enum run_place place)
+{
+	if (!parking_puts_back(g)) {
+		return SQLITE_OK;
+	}
+	statement_run_enter(g, place == ON_THREAD ? ON_THREAD : WRITE_ON_LOOP);
+	const int rv = parking_put_back(g);
+	statement_run_leave(g);
+	return rv;
+}
+
+/* The changes of a parked transaction take about as long as they did at first. */
+static bool puts_back_slowly(const struct gateway *g)
+{
+	return parking_puts_back(g) && (g->transaction_nanoseconds >= QUICK_TRANSACTION_NANOSECONDS || cold_reads_are_recent());
+}
+
 static int run(struct gateway *g, raft_io_async_work_fn work, enum run_place place)
 {
 	sqlite3_stmt *stmt = ((struct exec *)g->work.data)->stmt;
-	const int refusal = schema_mark_check(g, work != exec_work && sqlite3_stmt_readonly(stmt) && sqlite3_column_count(stmt) > 0);
+	int refusal = put_back(g, place);
+	if (refusal == SQLITE_OK) {
+		refusal = schema_mark_check(g, work != exec_work && sqlite3_stmt_readonly(stmt) && sqlite3_column_count(stmt) > 0);
+	}
 	if (refusal != SQLITE_OK) {
 		return refuse(g, work, refusal);
 	}
@@ -133,7 +154,7 @@ bool try_quick_exec(struct gateway *g, struct exec *exec)
 {
 	/* A query that is sent as a write could loop. */
 	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(g, exec) : is_quick_write(g);
-	if (!quick) {
+	if (!quick || puts_back_slowly(g)) {
 		return false;
 	}
 	run(g, exec_work, WRITE_ON_LOOP);
@@ -148,7 +169,7 @@ bool try_quick_exec(struct gateway *g, struct exec *exec)
 bool try_quick_query(struct gateway *g, struct exec *exec, int *result)
 {
 	const bool writes = !sqlite3_stmt_readonly(exec->stmt);
-	if (writes ? !is_quick_write(g) : !is_quick(g)) {
+	if ((writes ? !is_quick_write(g) : !is_quick(g)) || puts_back_slowly(g)) {
 		return false;
 	}
 	sqlite3 *conn = exec->leader->conn;

@@ -39,7 +39,8 @@ final class DqliteExceptionConversion implements SQLExceptionConversionDelegate 
 			case SqlState.FOREIGN_KEY_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.FOREIGN_KEY);
 			case SqlState.NOT_NULL_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.NOT_NULL);
 			case SqlState.CHECK_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.CHECK);
-			case SqlState.SERIALIZATION_FAILURE -> new LockAcquisitionException(message, sqlException, sql);
+			case SqlState.SERIALIZATION_FAILURE, SqlState.DEADLOCK_DETECTED ->
+				new LockAcquisitionException(message, sqlException, sql);
 			// the only exceptions of Hibernate that Spring regards as transient are those
 			// of locks and timeouts, and a timeout does not end the transaction
 			case SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,

@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  * @param unicodeOrder whether texts are sorted by letters, then accents, then case
  * @param fixedReadTimeout whether the read timeout was set. Otherwise it starts again
  * whenever the node is seen to work on the request
+ * @param rowLocks whether transactions with READ COMMITTED lock only their rows
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
@@ -68,7 +69,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
 		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel, boolean typedKeys,
-		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout) {
+		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout, boolean rowLocks) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -114,6 +115,22 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException("maxBufferedResult is " + maxBufferedResult + ": use "
 					+ MIN_BUFFERED_RESULT + " to " + Integer.MAX_VALUE + " bytes");
 		}
+	}
+
+	/**
+	 * Create options without row locks.
+	 */
+	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
+			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
+			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
+			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
+			boolean strict, boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel,
+			boolean typedKeys, boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout) {
+		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
+				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
+				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold,
+				abortOnError, legacyKeyLabel, typedKeys, replay, replayLocked, unicodeOrder, fixedReadTimeout, false);
 	}
 
 	/**
@@ -565,7 +582,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD),
 					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS),
 					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
-					this.values.containsKey(OptionKey.READ_TIMEOUT));
+					this.values.containsKey(OptionKey.READ_TIMEOUT), get(OptionKey.ROW_LOCKS));
 		}
 
 	}

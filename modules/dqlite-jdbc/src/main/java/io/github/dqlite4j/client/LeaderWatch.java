@@ -54,6 +54,8 @@ public final class LeaderWatch implements NodeConnection.Observer {
 
 	private final ProgressWatch progress;
 
+	private final PauseWatch pauses;
+
 	private final RepeatedQuestion<Response.Leader> whoLeads;
 
 	private final AtomicBoolean asking = new AtomicBoolean();
@@ -66,6 +68,7 @@ public final class LeaderWatch implements NodeConnection.Observer {
 		this.cluster = cluster;
 		this.probe = probe;
 		this.progress = new ProgressWatch(cluster);
+		this.pauses = new PauseWatch(cluster);
 		this.whoLeads = new RepeatedQuestion<>(cluster.connector(), cluster.options().connectTimeout(),
 				(voter, deadline) -> voter.exchange(Request.leader(), Response.Leader.class, deadline));
 	}
@@ -73,6 +76,11 @@ public final class LeaderWatch implements NodeConnection.Observer {
 	@Override
 	public void connectionBroke(NodeAddress node) {
 		this.cluster.suspect(node);
+	}
+
+	@Override
+	public void idleWhileWriting(NodeConnection connection, long now) {
+		this.pauses.idle(connection, now);
 	}
 
 	@Override

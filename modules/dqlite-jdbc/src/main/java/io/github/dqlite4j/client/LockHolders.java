@@ -1,6 +1,7 @@
 package io.github.dqlite4j.client;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockHolders {
 
+	private static final int LOCKED = 6;
+
 	private LockHolders() {
 	}
 
@@ -28,7 +31,8 @@ final class LockHolders {
 		return switch (FailureKind.of(failure)) {
 			case BUSY -> new Response.Failure(failure.code(), withThread(failure.message()));
 			case CANCELLED -> new Response.Failure(failure.code(), waiter.lastWait().explain(failure.message()));
-			default -> failure;
+			default -> ((failure.code() & 0xff) == LOCKED)
+					? new Response.Failure(failure.code(), withThread(failure.message())) : failure;
 		};
 	}
 
@@ -53,7 +57,9 @@ final class LockHolders {
 	}
 
 	private static Stream<OpenConnection> among(List<OpenConnection> listed, String database) {
-		return listed.stream().filter((open) -> open.holdsWriteLock() && open.database().equals(database));
+		return listed.stream()
+			.filter((open) -> open.holdsWriteLock() && open.database().equals(database) && open.mayBlockOthers())
+			.sorted(Comparator.comparing(OpenConnection::lockAge).reversed());
 	}
 
 	/**

@@ -102,6 +102,10 @@ public enum OptionKey {
 			"Whether transactions that took an explicit lock, such as FOR UPDATE, are replayed too: true or false",
 			SettingText::flag, false, ConnectionOptions::replayLocked),
 
+	ROW_LOCKS("rowLocks",
+			"Whether transactions with READ COMMITTED lock only their rows, so that others write while they pause: true or false",
+			SettingText::flag, false, ConnectionOptions::rowLocks),
+
 	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
 			SettingText::flag, false, ConnectionOptions::verbatim),
 

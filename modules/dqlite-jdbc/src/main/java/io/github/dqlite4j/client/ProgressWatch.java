@@ -75,7 +75,8 @@ final class ProgressWatch {
 		try {
 			return askNode(connection).connections()
 				.stream()
-				.filter((open) -> open.holdsWriteLock() && open.comesFrom(connection.localAddress()))
+				.filter((open) -> open.holdsWriteLock() && !open.state().startsWith("waiting")
+						&& open.comesFrom(connection.localAddress()))
 				.map(OpenConnection::lockAge)
 				.findFirst()
 				.orElse(Duration.ZERO);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.LockMode;
 import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.internal.Resolution;
 import io.github.dqlite4j.client.internal.SessionIdentity;
@@ -64,6 +65,8 @@ public final class Session implements Closeable {
 	private final SessionOpening.Outcome offered;
 
 	private long token;
+
+	private LockMode lockMode = LockMode.WHOLE;
 
 	Session(Cluster cluster, NodeConnection connection, Introduction introduction, SessionOpening.Outcome offered) {
 		this.offered = offered;
@@ -166,6 +169,50 @@ public final class Session implements Closeable {
 	public boolean reserve(long token, boolean reserves, Deadline deadline) throws IOException, EngineException {
 		this.token = token;
 		return expect(Response.Empty.class, exchange(Request.reserve(token, reserves), deadline)).padding() != 0;
+	}
+
+	/**
+	 * Return whether the node can let several transactions write.
+	 */
+	public boolean hasRowLocks() {
+		return this.offered.hasRowLocks();
+	}
+
+	/**
+	 * Say how the next statements lock. A node without row locks is not told.
+	 */
+	public void lockAs(LockMode mode, Deadline deadline) throws UnsentException, EngineException {
+		try {
+			if (hasRowLocks() && !mode.equals(this.lockMode)) {
+				expect(Response.Empty.class, exchange(mode.request(), deadline));
+				this.lockMode = mode;
+			}
+		}
+		catch (IOException ex) {
+			throw UnsentException.behind(node(), ex);
+		}
+	}
+
+	/**
+	 * Return the number by which the node knows the session, or 0 without receipts.
+	 */
+	public long id() {
+		SessionIdentity identity = this.offered.identity();
+		return (identity != null) ? identity.id() : 0;
+	}
+
+	/**
+	 * Set whether the session has a transaction that others may wait for.
+	 */
+	public void setWriting(boolean writing) {
+		this.connection.setWriting(writing);
+	}
+
+	/**
+	 * Receive the rest of an open result, so that its statement ends on the node.
+	 */
+	public void bufferOpenResult() {
+		this.unread.bufferOpenResult();
 	}
 
 	/**

@@ -74,6 +74,11 @@ final class SessionOpening {
 	 */
 	private static final long SECOND_FUNCTIONS = 16;
 
+	/**
+	 * The bit for row locks.
+	 */
+	private static final long ROW_LOCKS = 32;
+
 	private static final SecureRandom random = new SecureRandom();
 
 	private SessionOpening() {
@@ -93,6 +98,7 @@ final class SessionOpening {
 		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
 		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
 		cluster.writeQueue().waitAtNode(opened.tenure() != null);
+		cluster.writeQueue().offerRowLocks(opened.hasRowLocks());
 		connection.observeBy(cluster.leaderWatch());
 		return new Session(cluster, connection, introduction, opened);
 	}
@@ -152,7 +158,8 @@ final class SessionOpening {
 		SessionIdentity identity = (id != 0 && connection.receive(deadline) instanceof RowBatch named)
 				? SessionIdentity.read(id, named) : null;
 		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(), tenure,
-				(offered & FUNCTIONS) != 0, (offered & SECOND_FUNCTIONS) != 0, (offered & RESERVATIONS) != 0, identity);
+				(offered & FUNCTIONS) != 0, (offered & SECOND_FUNCTIONS) != 0, (offered & RESERVATIONS) != 0,
+				(offered & ROW_LOCKS) != 0, identity);
 	}
 
 	/**
@@ -176,10 +183,11 @@ final class SessionOpening {
 	 * checks the version of their schema
 	 * @param hasSecondFunctions whether it also has the second set of functions
 	 * @param reservesLock whether it can reserve the write lock for inner transactions
+	 * @param hasRowLocks whether it can park transactions
 	 * @param identity the identity of the session, if its commits get receipts
 	 */
 	record Outcome(List<NodeInfo> members, @Nullable Tenure tenure, boolean hasFunctions, boolean hasSecondFunctions,
-			boolean reservesLock, @Nullable SessionIdentity identity) {
+			boolean reservesLock, boolean hasRowLocks, @Nullable SessionIdentity identity) {
 	}
 
 }

@@ -64,7 +64,11 @@ public final class WriteQueue {
 
 	private volatile boolean atNode;
 
+	private volatile boolean rowLocks;
+
 	private final AtomicBoolean unreserved = new AtomicBoolean();
+
+	private final AtomicBoolean withoutRowLocks = new AtomicBoolean();
 
 	/**
 	 * Set whether long writers are overtaken. Other engines than the bundled one gain
@@ -90,6 +94,35 @@ public final class WriteQueue {
 	 */
 	public boolean waitsAtNode() {
 		return this.atNode;
+	}
+
+	void offerRowLocks(boolean offered) {
+		this.rowLocks = offered;
+	}
+
+	/**
+	 * Return whether the leader of the newest session can let several transactions write.
+	 */
+	public boolean offersRowLocks() {
+		return this.rowLocks;
+	}
+
+	/**
+	 * Note that a transaction has wanted row locks from a leader that has none.
+	 * @return whether it is the first one
+	 */
+	public boolean notesLackOfRowLocks() {
+		return !this.withoutRowLocks.getAndSet(true);
+	}
+
+	boolean hasWaiters() {
+		this.lock.lock();
+		try {
+			return !this.waiters.isEmpty();
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	/**
@@ -157,6 +190,20 @@ public final class WriteQueue {
 		this.lock.lock();
 		try {
 			requireNoPermit(Thread.currentThread());
+			return acquireBesideOthers();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Take a permit at once, for a writer with row locks. Its thread may have others.
+	 * @return the permit, which the caller closes
+	 */
+	public Permit acquireBesideOthers() {
+		this.lock.lock();
+		try {
 			Permit permit = new Permit(Thread.currentThread());
 			this.permits.add(permit);
 			return permit;

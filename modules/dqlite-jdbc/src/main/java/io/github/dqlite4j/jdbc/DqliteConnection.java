@@ -194,6 +194,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public void migrating(boolean migrating) {
+		this.executor.transaction().rowLocks().setMigrating(migrating);
 		if (this.hooked != null) {
 			this.hooked.migrating(this.runner, migrating);
 		}

@@ -248,6 +248,21 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Say how the next statements of the session lock. Only accepted by a node that
+	 * offers row locks. Answered by {@link Response.Empty}.
+	 * @param mode the bits of {@code lock_mode} in the engine
+	 * @param waitMillis how long a transaction that has written waits for others
+	 * @param outer the session whose transaction has the same thread, or 0
+	 */
+	public static Request rowLocks(long mode, long waitMillis, long outer) {
+		return new Request(112, (writer) -> {
+			writer.putLong(mode);
+			writer.putLong(waitMillis);
+			writer.putLong(outer);
+		});
+	}
+
+	/**
 	 * Present the token of a reservation of the write lock. While there is one, only
 	 * sessions with its token get the lock. Only accepted by the bundled engine. Answered
 	 * by {@link Response.Empty}, whose word tells whether the session has a reservation.

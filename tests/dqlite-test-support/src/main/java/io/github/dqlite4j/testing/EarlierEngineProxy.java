@@ -29,6 +29,8 @@ public final class EarlierEngineProxy implements AutoCloseable {
 
 	private static final int RESERVATIONS = 4;
 
+	private static final int ROW_LOCKS = 32;
+
 	private final Relay<Relay.Link> relay;
 
 	/**
@@ -106,6 +108,15 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	 */
 	public static EarlierEngineProxy withoutReservations(String node) throws IOException {
 		return new EarlierEngineProxy(node, new FeatureHider(RESERVATIONS));
+	}
+
+	/**
+	 * Start a proxy for a node that has all requests, but no row locks.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public static EarlierEngineProxy withoutRowLocks(String node) throws IOException {
+		return new EarlierEngineProxy(node, new FeatureHider(ROW_LOCKS));
 	}
 
 	private static void hideStatus(Message request) {

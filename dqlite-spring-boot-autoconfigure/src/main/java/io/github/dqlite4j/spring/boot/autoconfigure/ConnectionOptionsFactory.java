@@ -254,6 +254,9 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getReplayLocked)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("replayLocked", value));
+		map.from(this.properties::getRowLocks)
+			.as(String::valueOf)
+			.to((value) -> settings.setProperty("rowLocks", value));
 		map.from(this.properties::getVerbatim)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("verbatim", value));

@@ -137,6 +137,12 @@ public class DqliteProperties {
 	private @Nullable Boolean replayLocked;
 
 	/**
+	 * Whether transactions with READ COMMITTED lock only their rows, so that others write
+	 * while they pause.
+	 */
+	private @Nullable Boolean rowLocks;
+
+	/**
 	 * Whether all statements run by the rules of SQLite, without translation.
 	 */
 	private @Nullable Boolean verbatim;
@@ -368,6 +374,14 @@ public class DqliteProperties {
 
 	public void setReplayLocked(@Nullable Boolean replayLocked) {
 		this.replayLocked = replayLocked;
+	}
+
+	public @Nullable Boolean getRowLocks() {
+		return this.rowLocks;
+	}
+
+	public void setRowLocks(@Nullable Boolean rowLocks) {
+		this.rowLocks = rowLocks;
 	}
 
 	public boolean isMysqlScripts() {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.client.internal;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,14 +20,15 @@ public record LeaderReport(long id, NodeReport status, List<OpenConnection> conn
 	private static final Duration STALLED = Duration.ofSeconds(10);
 
 	/**
-	 * Return the connection that holds the write lock of a database.
+	 * Return the connection that holds the write lock of a database, or has had row locks
+	 * there for the longest time.
 	 * @param database the database
 	 * @return the connection; empty if the lock is free
 	 */
 	public Optional<OpenConnection> writerOf(DatabaseName database) {
 		return this.connections.stream()
 			.filter((connection) -> connection.holdsWriteLock() && connection.database().equals(database.value()))
-			.findFirst();
+			.max(Comparator.comparing(OpenConnection::lockAge));
 	}
 
 	/**

@@ -20,12 +20,13 @@ import io.github.dqlite4j.protocol.RowBatch;
  * @param age the time since it was opened
  * @param state what it does, such as {@code idle in transaction}
  * @param stateAge for how long it has done that
- * @param lock {@code none}, {@code read} or {@code write}
+ * @param lock {@code none}, {@code read}, {@code rows} or {@code write}
  * @param lockAge for how long it has held that lock
  * @param statement the beginning of the current or last statement, without its values
+ * @param waiters how many statements wait for it, or -1 if the node does not tell
  */
 public record OpenConnection(String node, long id, String client, String address, String database, Duration age,
-		String state, Duration stateAge, String lock, Duration lockAge, String statement) {
+		String state, Duration stateAge, String lock, Duration lockAge, String statement, long waiters) {
 
 	/**
 	 * Decode the list of a node.
@@ -41,17 +42,25 @@ public record OpenConnection(String node, long id, String client, String address
 			connections.add(new OpenConnection(node, row.number("id"), row.text("client"), row.text("address"),
 					row.text("database"), Duration.ofMillis(row.number("age_ms")), row.text("state"),
 					Duration.ofMillis(row.number("state_ms")), row.text("lock"),
-					Duration.ofMillis(row.number("lock_ms")), row.text("statement")));
+					Duration.ofMillis(row.number("lock_ms")), row.text("statement"),
+					batch.columnNames().contains("waiters") ? row.number("waiters") : -1));
 		}
 		connections.sort(Comparator.comparingLong(OpenConnection::id));
 		return List.copyOf(connections);
 	}
 
 	/**
-	 * Return whether this connection holds the write lock of its database.
+	 * Return whether this connection holds the write lock of its database, or row locks.
 	 */
 	public boolean holdsWriteLock() {
-		return this.lock.equals("write");
+		return this.lock.equals("write") || this.lock.equals("rows");
+	}
+
+	/**
+	 * Return whether this holder is in the way of every writer, or of one that waits now.
+	 */
+	public boolean mayBlockOthers() {
+		return this.lock.equals("write") || this.waiters > 0;
 	}
 
 	/**
@@ -63,10 +72,12 @@ public record OpenConnection(String node, long id, String client, String address
 	}
 
 	/**
-	 * Return whether the node runs a statement or a commit for this connection.
+	 * Return whether the node runs a statement or a commit for this connection, or will
+	 * as soon as another one has ended.
 	 */
 	boolean isRunning() {
-		return this.state.equals("running") || this.state.equals("committing");
+		return this.state.equals("running") || this.state.equals("committing")
+				|| this.state.equals("waiting for its turn");
 	}
 
 	/**

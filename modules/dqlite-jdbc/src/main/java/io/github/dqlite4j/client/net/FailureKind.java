@@ -85,6 +85,21 @@ public enum FailureKind {
 	 */
 	public static final int NOT_AUTHORIZED_CODE = 23;
 
+	/**
+	 * The code for a transaction that has waited too long for a row of another one.
+	 */
+	public static final int ROW_TIMEOUT_CODE = 26374;
+
+	/**
+	 * The code for a transaction that would close a circle of waiting ones.
+	 */
+	public static final int DEADLOCK_CODE = 26630;
+
+	/**
+	 * The code for a transaction that would wait for another one of its thread.
+	 */
+	public static final int OWN_LOCK_CODE = 26886;
+
 	static final int CANCELLED_CODE = 26633;
 
 	private static final int IDLE_TRANSACTION = 25865;
@@ -184,6 +199,7 @@ public enum FailureKind {
 			case SQLITE_IOERR_NOT_LEADER -> NOT_LEADER;
 			case CANCELLED_CODE -> CANCELLED;
 			case IDLE_TRANSACTION, OLD_READER, ENDED_BY_OPERATOR, LARGE_COMMIT -> ENDED_BY_NODE;
+			case ROW_TIMEOUT_CODE, DEADLOCK_CODE, OWN_LOCK_CODE -> TRANSACTION_ENDED;
 			case SQLITE_BUSY_SNAPSHOT -> STALE_SNAPSHOT;
 			case SQLITE_ERROR -> failure.message().equals(NOT_RUN) ? NOT_LEADER : STATEMENT;
 			default -> ofPrimaryCode(code & 0xff);

@@ -91,6 +91,8 @@ public final class NodeConnection implements Closeable {
 
 	private volatile @Nullable String giveUpReason;
 
+	private volatile boolean writing;
+
 	private volatile boolean closed;
 
 	private volatile boolean bundledEngine;
@@ -466,6 +468,20 @@ public final class NodeConnection implements Closeable {
 		this.longWrites = longWrites;
 	}
 
+	/**
+	 * Set whether the connection has a transaction that others may wait for.
+	 */
+	public void setWriting(boolean writing) {
+		this.writing = writing;
+	}
+
+	/**
+	 * Return whether it has such a transaction, and no exchange.
+	 */
+	public boolean isIdleWhileWriting() {
+		return this.writing && this.waitingSince.get() == IDLE;
+	}
+
 	public @Nullable LongWriteLog longWrites() {
 		return this.longWrites;
 	}
@@ -492,6 +508,9 @@ public final class NodeConnection implements Closeable {
 		long since = this.waitingSince.get();
 		if (current != null && since != IDLE && since != GIVEN_UP) {
 			current.awaitingResponse(this, since, now);
+		}
+		else if (current != null && since == IDLE && this.writing) {
+			current.idleWhileWriting(this, now);
 		}
 	}
 
@@ -607,6 +626,15 @@ public final class NodeConnection implements Closeable {
 		 * @param now the current time
 		 */
 		void awaitingResponse(NodeConnection connection, long since, long now);
+
+		/**
+		 * Called repeatedly by the watchdog thread between the exchanges of a transaction
+		 * that has written. Must not block.
+		 * @param connection the connection
+		 * @param now the current time
+		 */
+		default void idleWhileWriting(NodeConnection connection, long now) {
+		}
 
 	}
 

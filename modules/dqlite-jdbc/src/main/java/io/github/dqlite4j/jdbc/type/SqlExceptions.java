@@ -257,7 +257,24 @@ public final class SqlExceptions extends SqlErrors {
 	 * the write lock in time.
 	 */
 	public static SQLException refused(EngineException ex, Duration busyTimeout) {
-		return (ex.kind() == FailureKind.BUSY) ? locked(busyTimeout.toMillis(), ex) : of(ex);
+		return switch (ex.code()) {
+			case FailureKind.ROW_TIMEOUT_CODE -> new SQLTransactionRollbackException(
+					"The transaction was rolled back, because it waited for another one for longer than the busyTimeout of "
+							+ busyTimeout.toMillis() + " ms" + detail(ex)
+							+ ". Shorten that one, or raise busyTimeout (spring.datasource.dqlite.busy-timeout)",
+					SqlState.SERIALIZATION_FAILURE, vendorCode(ex), visible(ex));
+			case FailureKind.DEADLOCK_CODE -> new SQLTransactionRollbackException(
+					"Deadlock detected: the transaction was rolled back, because it needed another one that waits for it"
+							+ detail(ex) + ". Repeat it. To avoid this, write rows in the same order in all "
+							+ "transactions, and take explicit locks before the first write",
+					SqlState.DEADLOCK_DETECTED, vendorCode(ex), visible(ex));
+			case FailureKind.OWN_LOCK_CODE -> new SQLNonTransientException(
+					"The transaction was rolled back, because it would wait forever for another one of its thread, "
+							+ "which is suspended (REQUIRES_NEW) or was not ended" + detail(ex)
+							+ ". Use one transaction for both, or run this one before the first write of the other",
+					SqlState.ACTIVE_SQL_TRANSACTION, vendorCode(ex), visible(ex));
+			default -> (ex.kind() == FailureKind.BUSY) ? locked(busyTimeout.toMillis(), ex) : of(ex);
+		};
 	}
 
 	/**

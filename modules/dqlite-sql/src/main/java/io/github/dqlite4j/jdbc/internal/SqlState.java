@@ -120,6 +120,8 @@ public final class SqlState {
 
 	public static final String SERIALIZATION_FAILURE = "40001";
 
+	public static final String DEADLOCK_DETECTED = "40P01";
+
 	public static final String SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION = "42000";
 
 	public static final String INSUFFICIENT_PRIVILEGE = "42501";

@@ -42,7 +42,7 @@ class CommitCheckTests {
 	private static Health judge(String database, String state, String lock, long lockMillis, long stalledMillis) {
 		Duration age = Duration.ofMillis(lockMillis);
 		OpenConnection connection = new OpenConnection("db1:9001", 7, "shop", "", database, age, state, age, lock, age,
-				"DELETE FROM note");
+				"DELETE FROM note", -1);
 		NodeReport status = new NodeReport(NodeReport.Raft.LEADER, Duration.ofMillis(stalledMillis), LockUse.NONE,
 				Map.of());
 		Health.Builder builder = Health.up();

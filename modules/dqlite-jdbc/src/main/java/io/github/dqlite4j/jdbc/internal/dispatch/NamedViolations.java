@@ -111,7 +111,7 @@ record NamedViolations(Runner runner, Deadline deadline) {
 		StatementExecutor executor = this.runner.executor();
 		boolean alone = Atomically.isAlone(executor);
 		if (alone) {
-			executor.lock(this.deadline);
+			executor.lock(false, this.deadline);
 		}
 		try {
 			return executor.transaction().betweenStatements().tryOut(trial, this.deadline);

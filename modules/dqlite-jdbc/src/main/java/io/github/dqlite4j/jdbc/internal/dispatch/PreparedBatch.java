@@ -87,7 +87,7 @@ final class PreparedBatch {
 			return runInTurn(translated.original(), executions);
 		}
 		if (generation.asksDatabase()) {
-			this.executor.prepareContext(translated.statement(), deadline);
+			this.executor.prepareWithWholeLock(translated.statement(), deadline);
 		}
 		List<Parameters> values = new ArrayList<>(executions.size());
 		for (@Nullable

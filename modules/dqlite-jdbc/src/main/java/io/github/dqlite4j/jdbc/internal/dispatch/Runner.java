@@ -23,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.sequences.SequenceStatements;
 import io.github.dqlite4j.jdbc.internal.sequences.SequenceValues;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
 import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.internal.translation.GeneratedValues;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
@@ -153,7 +154,7 @@ public final class Runner {
 			runEach(text, call, results);
 			return;
 		}
-		Atomically.run(this.executor, call.deadline(), () -> {
+		Atomically.run(this.executor, text.stream().anyMatch(RowLocks::needsWhole), call.deadline(), () -> {
 			runEach(text, call.from(Call.Origin.BATCH), results);
 			return true;
 		});
@@ -484,7 +485,7 @@ public final class Runner {
 			throws SQLException {
 		this.sessions.threadUse().countStatement();
 		boolean ownTransaction = Atomically.isAlone(this.executor);
-		return Atomically.run(this.executor, call.deadline(), () -> {
+		return Atomically.run(this.executor, RowLocks.needsWhole(statement), call.deadline(), () -> {
 			try {
 				return call.observe(statement, executions,
 						() -> new PreparedBatch(this, this.sequences.values(), statement, call, ownTransaction)

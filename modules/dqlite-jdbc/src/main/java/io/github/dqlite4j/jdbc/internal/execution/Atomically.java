@@ -39,10 +39,20 @@ public final class Atomically {
 	}
 
 	public static <T> T run(StatementExecutor executor, Deadline deadline, Action<T> action) throws SQLException {
+		return run(executor, false, deadline, action);
+	}
+
+	/**
+	 * Like {@link #run(StatementExecutor, Deadline, Action)}.
+	 * @param whole whether a new transaction begins with the whole lock. One that asks
+	 * for it later can deadlock
+	 */
+	public static <T> T run(StatementExecutor executor, boolean whole, Deadline deadline, Action<T> action)
+			throws SQLException {
 		if (!isAlone(executor)) {
 			return action.run();
 		}
-		executor.lock(deadline);
+		executor.lock(whole, deadline);
 		boolean done = false;
 		try {
 			T result = action.run();
@@ -94,14 +104,14 @@ public final class Atomically {
 	}
 
 	/**
-	 * Take the write lock for a statement first, so that what the action reads can't
+	 * Take the whole lock for a statement first, so that what the action reads can't
 	 * change before it writes.
 	 */
 	public static <T> T writing(StatementExecutor executor, SqlStatement statement, Deadline deadline, Action<T> action)
 			throws SQLException {
 		executor.requireWritable(statement);
-		return run(executor, deadline, () -> {
-			executor.prepareContext(statement, deadline);
+		return run(executor, true, deadline, () -> {
+			executor.prepareWithWholeLock(statement, deadline);
 			return action.run();
 		});
 	}

@@ -27,6 +27,7 @@ import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.session.WritePermits;
 import io.github.dqlite4j.jdbc.internal.transaction.Beginning;
 import io.github.dqlite4j.jdbc.internal.transaction.Retry;
+import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
 import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.internal.transaction.TransactionClock;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -82,7 +83,7 @@ public final class StatementExecutor {
 		this.retry = new Retry(sessions, this.transaction);
 		this.beginning = new Beginning(sessions, this.transaction, this.retry);
 		this.joined = new JoinedStatements(this, sessions, this.retry, this.beginning);
-		this.permits = new WritePermits(sessions);
+		this.permits = new WritePermits(sessions, this.transaction.rowLocks()::isParkable);
 		this.autoCommitWrites = new AutoCommitWrites(sessions, this.permits, this.retry, this.counters);
 	}
 
@@ -414,6 +415,7 @@ public final class StatementExecutor {
 							"BEGIN is not allowed, because a transaction is already open: commit or roll back first",
 							SqlState.ACTIVE_SQL_TRANSACTION);
 				}
+				this.transaction.rowLocks().reset();
 				boolean locks = statement.words().stream().anyMatch(LOCKING_MODES::contains);
 				open(statement.words().contains("DEFERRED"), locks, deadline);
 			}
@@ -428,22 +430,27 @@ public final class StatementExecutor {
 		this.transaction.open(this.readOnly || snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
 		this.recording.start(this.readOnly, snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);
 		recordForReplay();
+		if (this.recording.isIsolated()) {
+			this.transaction.rowLocks().requireWhole();
+		}
 		if (locks) {
 			this.recording.lockedExplicitly();
 		}
 		if (!this.readOnly && !snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
-			lock(deadline);
+			lock(true, deadline);
 		}
 	}
 
 	/**
-	 * Begin a transaction with the write lock.
+	 * Begin a transaction that writes.
+	 * @param whole whether nobody else may write until its end, also with row locks
 	 * @param deadline when to give up
 	 * @throws SQLException if the lock was not available in time; there is no transaction
 	 * then
 	 */
-	public void lock(Deadline deadline) throws SQLException {
+	public void lock(boolean whole, Deadline deadline) throws SQLException {
 		boolean locked = false;
+		chooseLock(null, whole);
 		this.transaction.open(false);
 		recordForReplay();
 		try {
@@ -467,6 +474,10 @@ public final class StatementExecutor {
 	 * @throws SQLException if the statement is not allowed, or the wait timed out
 	 */
 	public void prepareContext(SqlStatement statement, Deadline deadline) throws SQLException {
+		prepareContext(statement, false, deadline);
+	}
+
+	private void prepareContext(SqlStatement statement, boolean whole, Deadline deadline) throws SQLException {
 		this.transaction.requireUsable();
 		StatementGuard.check(statement);
 		requireWritable(statement);
@@ -475,6 +486,7 @@ public final class StatementExecutor {
 			resume(deadline);
 		}
 		boolean alone = this.autoCommit && !this.transaction.isActive();
+		chooseLock(statement, whole);
 		if ((alone ? statement.kind().writes() : statement.needsWriteLock()) && !this.transaction.hasPermit()) {
 			this.transaction.nesting().makeRoom(deadline);
 		}
@@ -498,6 +510,27 @@ public final class StatementExecutor {
 			acquirePermit(deadline);
 		}
 		this.transaction.actions().runWaiting(this.beginning, deadline);
+	}
+
+	private void chooseLock(@Nullable SqlStatement statement, boolean whole) {
+		RowLocks rowLocks = this.transaction.rowLocks();
+		if (!this.transaction.isActive()) {
+			rowLocks.reset();
+		}
+		if (whole || this.isolation.effective() > Connection.TRANSACTION_READ_COMMITTED) {
+			rowLocks.requireWhole();
+		}
+		if (statement != null) {
+			rowLocks.note(statement);
+		}
+	}
+
+	/**
+	 * Take the whole lock for a statement, so that what is read for it can't change
+	 * before it writes. Outside a transaction, it must be in one that began so.
+	 */
+	public void prepareWithWholeLock(SqlStatement statement, Deadline deadline) throws SQLException {
+		prepareContext(statement, true, deadline);
 	}
 
 	/**

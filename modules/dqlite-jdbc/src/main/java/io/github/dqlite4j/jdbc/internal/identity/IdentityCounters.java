@@ -110,6 +110,17 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 		return actions().asBookkeeping(table, () -> Objects.requireNonNullElse(number(query), 0L));
 	}
 
+	/**
+	 * Return the last id that the open transaction has got in a table. With row locks,
+	 * the counter also has those of others.
+	 */
+	public long lastOwn(String schema, String table) throws SQLException {
+		Long own = (this.executor.transaction().rowLocks().isParkable() && schema.equals("main")) ? number(
+				"SELECT id FROM (SELECT dqlite_last_id(" + Quoting.literal(table) + ") AS id) WHERE id IS NOT NULL")
+				: null;
+		return (own != null) ? own : last(schema, table);
+	}
+
 	private void raise(String schema, String table, long next) throws SQLException {
 		actions().asBookkeeping(table, () -> {
 			set(schema, table, next);

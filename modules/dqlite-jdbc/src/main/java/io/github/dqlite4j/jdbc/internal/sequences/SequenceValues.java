@@ -334,7 +334,7 @@ public final class SequenceValues {
 		if (id != null) {
 			return id.lastInsertId();
 		}
-		long counter = new IdentityCounters(this.executor, deadline).last(schema, table);
+		long counter = new IdentityCounters(this.executor, deadline).lastOwn(schema, table);
 		// that query may have led to a replay
 		return actions().lastKeyBeforeAside(table).orElse(counter);
 	}

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.GroupedWrite;
@@ -22,7 +23,15 @@ public final class WritePermits {
 
 	private final SessionHolder sessions;
 
-	public WritePermits(SessionHolder sessions) {
+	private final BooleanSupplier parkable;
+
+	/**
+	 * Create the permits of a connection.
+	 * @param parkable tells whether its next write has row locks, and so only waits on
+	 * the node
+	 */
+	public WritePermits(SessionHolder sessions, BooleanSupplier parkable) {
+		this.parkable = parkable;
 		this.sessions = sessions;
 	}
 
@@ -46,6 +55,9 @@ public final class WritePermits {
 	 */
 	public WriteQueue.@Nullable Permit acquire(@Nullable GroupedWrite write, Deadline deadline) throws SQLException {
 		requireNotCancelled();
+		if (this.parkable.getAsBoolean()) {
+			return this.sessions.cluster().writeQueue().acquireBesideOthers();
+		}
 		long start = System.nanoTime();
 		try {
 			return this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireAtOnce()

@@ -24,6 +24,8 @@ public final class Writers<T> {
 
 	private final Map<Thread, List<T>> suspended = new ConcurrentHashMap<>();
 
+	private final Map<Thread, List<T>> parkable = new ConcurrentHashMap<>();
+
 	/**
 	 * Return whether writers of any database may be waiting for a transaction of a
 	 * thread.
@@ -76,12 +78,40 @@ public final class Writers<T> {
 	 */
 	public Runnable suspend(T transaction) {
 		Thread thread = Thread.currentThread();
-		this.suspended.merge(thread, List.of(transaction),
-				(ones, one) -> Stream.concat(ones.stream(), one.stream()).toList());
-		return hold(thread, () -> this.suspended.computeIfPresent(thread, (key, ones) -> {
+		return hold(thread, add(this.suspended, thread, transaction));
+	}
+
+	/**
+	 * Return the transactions of the current thread that the node can park, outermost
+	 * first.
+	 */
+	public List<T> parkable() {
+		return this.parkable.isEmpty() ? List.of() : this.parkable.getOrDefault(Thread.currentThread(), List.of());
+	}
+
+	/**
+	 * Note that a transaction of the current thread writes with row locks.
+	 * @return what ends that, on any thread
+	 */
+	public Runnable permitParkable(T transaction) {
+		return add(this.parkable, Thread.currentThread(), transaction);
+	}
+
+	/**
+	 * Note that such a transaction has got the whole database.
+	 * @return what ends that, on any thread
+	 */
+	public static Runnable holdWhole() {
+		return hold(Thread.currentThread(), () -> {
+		});
+	}
+
+	private Runnable add(Map<Thread, List<T>> lists, Thread thread, T transaction) {
+		lists.merge(thread, List.of(transaction), (ones, one) -> Stream.concat(ones.stream(), one.stream()).toList());
+		return () -> lists.computeIfPresent(thread, (key, ones) -> {
 			List<T> others = ones.stream().filter((one) -> one != transaction).toList();
 			return others.isEmpty() ? null : others;
-		}));
+		});
 	}
 
 }

@@ -89,8 +89,8 @@ final class Failover {
 		IdentityGaps gaps = this.sessions.identityGaps();
 		try {
 			// the reservation of an outer transaction would keep the gaps out
-			while (gaps.areDue(writer) && !this.sessions.hasToken() && !this.sessions.isCancelled()
-					&& !this.sessions.isClosed() && !busy.earlier(deadline).isOver()) {
+			while (gaps.areDue(writer) && !this.sessions.hasToken() && !this.transaction.rowLocks().isInner()
+					&& !this.sessions.isCancelled() && !this.sessions.isClosed() && !busy.earlier(deadline).isOver()) {
 				gaps.make(this.sessions.cluster(), busy.earlier(deadline),
 						this.sessions.timeouts().ofLeaderSearch(deadline));
 			}
@@ -285,7 +285,8 @@ final class Failover {
 		if (this.sessions.state().mayDeferForeignKeys()) {
 			throw new NotRepeatableException(Refusal.DDL, "its session has deferred foreign keys");
 		}
-		FailoverReplay replay = new FailoverReplay(this.transaction.recording());
+		FailoverReplay replay = new FailoverReplay(this.transaction.recording(),
+				this.transaction.rowLocks().isParkable() ? lost.term() : Long.MAX_VALUE);
 		// last, so that the option is only advised where it would help
 		if (mayHaveLocked && this.transaction.recording().hasExplicitLock() && !options.replayLocked()) {
 			throw new NotRepeatableException(Refusal.LOCK, "it has taken a lock, which was free in between. "
@@ -384,6 +385,7 @@ final class Failover {
 		while (true) {
 			try {
 				next.limitLockWait(busy, this.sessions.timeouts().ofExchange(deadline));
+				this.transaction.rowLocks().present(next, deadline);
 				Beginning.begin(this.transaction, next, this.sessions.timeouts().ofExchange(deadline));
 				return;
 			}

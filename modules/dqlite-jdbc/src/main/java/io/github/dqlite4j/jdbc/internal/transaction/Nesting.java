@@ -99,7 +99,12 @@ public final class Nesting {
 	 * Note that the current thread has got the write permit for the transaction.
 	 */
 	void permitted() {
-		this.permit = writers().permit(this.transaction);
+		if (this.transaction.rowLocks().isParkable()) {
+			this.transaction.rowLocks().joined(writers().permitParkable(this.transaction));
+		}
+		else {
+			this.permit = writers().permit(this.transaction);
+		}
 	}
 
 	/**
@@ -107,7 +112,8 @@ public final class Nesting {
 	 */
 	boolean isInner() {
 		Transaction writer = writers().permitted();
-		return writer != null && writer != this.transaction || !outerOnes().isEmpty();
+		return writer != null && writer != this.transaction || !outerOnes().isEmpty()
+				|| this.transaction.rowLocks().isInner();
 	}
 
 	public void setAdvisoryLock(boolean held) {
@@ -123,7 +129,7 @@ public final class Nesting {
 			return;
 		}
 		Stream<Transaction> others = Stream.concat(Stream.ofNullable(writers().permitted()),
-				writers().suspended().stream());
+				Stream.concat(writers().suspended().stream(), writers().parkable().stream()));
 		if (others.anyMatch((other) -> other != this.transaction && other.isUsable() && other.nesting().advisoryLock)) {
 			throw SqlExceptions
 				.state("Can't take an advisory lock: this thread already holds one on another connection, "
@@ -216,14 +222,18 @@ public final class Nesting {
 	}
 
 	/**
-	 * Prepare to write: let another transaction of this thread step aside, if it has the
-	 * write permit.
+	 * Prepare to write: choose how to lock, and let another transaction of this thread
+	 * step aside, if it has the whole lock.
 	 * @param deadline when to give up
 	 * @throws SQLException if that is impossible, and both transactions go on; or if an
 	 * outer transaction has lost its lock
 	 */
 	public void makeRoom(Deadline deadline) throws SQLException {
 		Transaction writer = writers().permitted();
+		if (!this.transaction.isAside()) {
+			this.transaction.rowLocks()
+				.choose(writers().parkable(), !this.forbidden, writer != null || !outerOnes().isEmpty(), deadline);
+		}
 		Nesting holder = (writer != null) ? writer.nesting() : null;
 		Nesting leaving = (holder == this || this.forbidden) ? null : holder;
 		String refusal = (leaving != null) ? leaving.stepAside(deadline) : null;

@@ -28,6 +28,8 @@ public final class PlacedActions implements TransactionActions {
 
 	private @Nullable RepeatableAction waiting;
 
+	private int running;
+
 	PlacedActions(SessionHolder sessions, Transaction transaction) {
 		this.sessions = sessions;
 		this.transaction = transaction;
@@ -52,7 +54,21 @@ public final class PlacedActions implements TransactionActions {
 
 	@Override
 	public <T extends @Nullable Object> T asBookkeeping(String table, Bookkeeping.Work<T> work) throws SQLException {
-		return this.transaction.recording().runAndAdd(table, work);
+		this.running++;
+		try {
+			return this.transaction.recording().runAndAdd(table, work);
+		}
+		finally {
+			this.running--;
+		}
+	}
+
+	/**
+	 * Return whether an action or bookkeeping runs or waits. These write what they have
+	 * read.
+	 */
+	boolean needWholeLock() {
+		return this.running > 0 || this.waiting != null;
 	}
 
 	@Override
@@ -67,6 +83,8 @@ public final class PlacedActions implements TransactionActions {
 			return List.of();
 		}
 		try {
+			session.lockAs(this.transaction.rowLocks().mode().withoutWait(),
+					this.sessions.timeouts().ofExchange(deadline));
 			return trial.run(new Exchanges(session, () -> this.sessions.timeouts().ofExchange(deadline)));
 		}
 		catch (EngineException | IOException | RuntimeException ex) {
@@ -124,12 +142,16 @@ public final class PlacedActions implements TransactionActions {
 	}
 
 	private void run(RepeatableAction action) throws SQLException {
+		this.running++;
 		try {
 			this.transaction.recording().runAndAdd(action);
 		}
 		catch (SQLException ex) {
 			// half of the action must not be committed
 			throw this.transaction.isUsable() ? this.transaction.broken(ex) : ex;
+		}
+		finally {
+			this.running--;
 		}
 	}
 

@@ -106,6 +106,9 @@ public final class Retry {
 					this.transaction.failover().makeGaps(session, busy, deadline);
 				}
 				session.limitLockWait(busy, this.sessions.timeouts().ofExchange(deadline));
+				if (commits || this.transaction.hasPermit()) {
+					this.transaction.rowLocks().present(session, deadline);
+				}
 				this.fatal.sending(sql, parameters, session, deadline);
 				T result = exchange.run(session);
 				this.fatal.answered(result);
@@ -281,6 +284,9 @@ public final class Retry {
 	private SQLException report(boolean commits, boolean inside, Exception failure, Deadline deadline) {
 		if (!FailureKind.of(failure).endsSession()) {
 			EngineException refused = (EngineException) failure;
+			if (refused.code() == Reservation.LOST) {
+				this.transaction.rowLocks().outerIsLost();
+			}
 			if (refused.kind() == FailureKind.BUSY && deadline.isOver()) {
 				SQLException timeout = SqlExceptions.timedOut(
 						"The query timeout ended while the statement waited for the write lock; nothing was executed",

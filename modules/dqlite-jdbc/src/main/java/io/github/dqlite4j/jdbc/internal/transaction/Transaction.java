@@ -74,6 +74,8 @@ public final class Transaction {
 
 	private final Nesting nesting;
 
+	private final RowLocks rowLocks;
+
 	private final Failover failover;
 
 	private final Failures failures;
@@ -106,6 +108,11 @@ public final class Transaction {
 	 */
 	private @Nullable Session unconfirmed;
 
+	/**
+	 * The session on which others may be waiting for it.
+	 */
+	private @Nullable Session writing;
+
 	public Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
 		this.actions = new PlacedActions(sessions, this);
@@ -113,6 +120,7 @@ public final class Transaction {
 		this.failures = new Failures(sessions, this);
 		this.rollback = new Rollback(sessions, this);
 		this.nesting = new Nesting(sessions, this, counters, connectionLock);
+		this.rowLocks = new RowLocks(sessions, this, connectionLock);
 	}
 
 	public Recording recording() {
@@ -132,6 +140,10 @@ public final class Transaction {
 
 	public Nesting nesting() {
 		return this.nesting;
+	}
+
+	public RowLocks rowLocks() {
+		return this.rowLocks;
 	}
 
 	Failover failover() {
@@ -311,6 +323,10 @@ public final class Transaction {
 			this.state = (this.permit != null) ? State.WRITING : State.READING;
 			this.failover.begun(session);
 		}
+		if (this.state == State.WRITING && this.permit != null) {
+			this.writing = session;
+			session.setWriting(true);
+		}
 		if (this.state == State.WRITING && session.tenure() != null) {
 			this.unconfirmed = session;
 		}
@@ -330,7 +346,12 @@ public final class Transaction {
 		this.permit = null;
 		if (held != null) {
 			this.nesting.released();
+			this.rowLocks.released();
 			held.close();
+		}
+		if (this.writing != null) {
+			this.writing.setWriting(false);
+			this.writing = null;
 		}
 	}
 
@@ -392,6 +413,7 @@ public final class Transaction {
 		this.sessions.state().transactionEnded();
 		this.nesting.ended();
 		release();
+		this.rowLocks.reset();
 	}
 
 }

@@ -40,6 +40,8 @@ public final class FailoverReplay {
 
 	private final Recording recording;
 
+	private final long parkedInTerm;
+
 	/**
 	 * The lookups by their queries and their inserts.
 	 */
@@ -53,9 +55,12 @@ public final class FailoverReplay {
 
 	/**
 	 * Prepare the replay. This sends nothing.
+	 * @param parkedInTerm the term in which others may have committed higher IDs than
+	 * this transaction has got, or {@code Long.MAX_VALUE}
 	 * @throws NotRepeatableException if the record shows that it would be unsound
 	 */
-	public FailoverReplay(Recording recording) throws NotRepeatableException {
+	public FailoverReplay(Recording recording, long parkedInTerm) throws NotRepeatableException {
+		this.parkedInTerm = parkedInTerm;
 		this.steps = recording.stepsToReplay();
 		this.countersRead = recording.areCountersRead();
 		this.recording = recording;
@@ -116,7 +121,8 @@ public final class FailoverReplay {
 			throws IOException, EngineException, NotRepeatableException {
 		KeyOrder order = new KeyOrder(this.steps, this.recording.isIsolated(), exchanges);
 		order.requireHarmless(this.recording, this.steps, exchanges);
-		ReplayedKeys keys = new ReplayedKeys(exchanges, order, this.lookups);
+		ReplayedKeys keys = new ReplayedKeys(exchanges, order, this.lookups,
+				exchanges.session().term() > this.parkedInTerm);
 		Map<Step, Response.Result> moved = new LinkedHashMap<>();
 		for (int i = 0; i < this.steps.size(); i++) {
 			Step step = this.steps.get(i);

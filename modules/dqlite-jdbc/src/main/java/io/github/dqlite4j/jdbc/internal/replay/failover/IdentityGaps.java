@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.LockMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -163,6 +164,10 @@ public final class IdentityGaps {
 		try (Session session = cluster.openSession(deadline)) {
 			Exchanges exchanges = new Exchanges(session, () -> deadline);
 			session.limitLockWait(lockWait, deadline);
+			if (cluster.options().rowLocks()) {
+				// transactions that were replayed may pause for long
+				session.lockAs(new LockMode(LockMode.Kind.BRIEF, Duration.ZERO, 0), deadline);
+			}
 			session.begin("BEGIN IMMEDIATE", deadline);
 			List<String> script = new ArrayList<>();
 			for (List<String> table : exchanges.rows(ObjectQueries.ORDINARY_TABLES + " AND name COLLATE NOCASE IN ("
@@ -227,6 +232,14 @@ public final class IdentityGaps {
 	 */
 	static String areSkipped(String table, long first, long last, long term) {
 		return counter(gapRow(table, term)) + " BETWEEN " + (last - SIZE) + " AND " + (first - 1);
+	}
+
+	/**
+	 * Return a condition that holds if a term has a gap, and its new IDs all lie above
+	 * one.
+	 */
+	static String areBelowEnd(String table, long last, long term) {
+		return counter(gapRow(table, term)) + " >= " + (last - SIZE);
 	}
 
 	private static String gapRow(String table, long term) {

@@ -53,7 +53,13 @@ final class ReplayedKeys {
 
 	private final Map<Step, KeyLookup> lookups;
 
-	ReplayedKeys(Exchanges exchanges, KeyOrder order, Map<Step, KeyLookup> lookups) {
+	/**
+	 * Whether the last leader may have let others pass its IDs. Those lie below the gap.
+	 */
+	private final boolean mayBePassed;
+
+	ReplayedKeys(Exchanges exchanges, KeyOrder order, Map<Step, KeyLookup> lookups, boolean mayBePassed) {
+		this.mayBePassed = mayBePassed;
 		this.order = order;
 		this.lookups = lookups;
 		this.exchanges = exchanges;
@@ -138,8 +144,10 @@ final class ReplayedKeys {
 	private boolean areFree(Table table, long first, long last)
 			throws IOException, EngineException, NotRepeatableException {
 		String name = table.id().name();
-		String neverGiven = (table.rowid() != Table.Rowid.COUNTED) ? "1" : IdentityGaps.isAhead(name, first) + " OR "
-				+ IdentityGaps.areSkipped(name, first, last, this.exchanges.session().term());
+		String neverGiven = (table.rowid() != Table.Rowid.COUNTED) ? "1"
+				: IdentityGaps.isAhead(name, first) + " OR "
+						+ (this.mayBePassed ? IdentityGaps.areBelowEnd(name, last, this.exchanges.session().term())
+								: IdentityGaps.areSkipped(name, first, last, this.exchanges.session().term()));
 		long end = this.order.matters(name) ? Long.MAX_VALUE
 				: Math.max(last, this.highestDoubtful.getOrDefault(table.id(), last));
 		Long above = this.newIdsAbove.get(table.id());

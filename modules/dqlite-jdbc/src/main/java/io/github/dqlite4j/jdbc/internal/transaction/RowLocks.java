@@ -1,0 +1,213 @@
+package io.github.dqlite4j.jdbc.internal.transaction;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.WriteQueue;
+import io.github.dqlite4j.client.internal.LockMode;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether the transaction of a connection, or its statement in auto-commit mode,
+ * locks only rows. That is settled at its first write. If it needs the whole database by
+ * then, it is like one without {@code rowLocks}.
+ * <p>
+ * Otherwise the node can park it. So it never steps aside, not even after it has asked
+ * for the whole database: others have written between its statements, and a repetition
+ * could give other values. All further transactions of its thread are its family, which
+ * the node keeps from waiting for each other.
+ */
+public final class RowLocks {
+
+	private static final Logger logger = LoggerFactory.getLogger(RowLocks.class);
+
+	private final SessionHolder sessions;
+
+	private final Transaction transaction;
+
+	private final Lock connectionLock;
+
+	private boolean migrating;
+
+	private boolean needsWhole;
+
+	private boolean parkable;
+
+	private @Nullable RowLocks outer;
+
+	private long outerSession;
+
+	/**
+	 * The session in which it has last written.
+	 */
+	private volatile @Nullable Session session;
+
+	/**
+	 * Takes it out of the family of its thread.
+	 */
+	private volatile @Nullable Runnable membership;
+
+	/**
+	 * Ends the count of its thread as a holder of the whole lock.
+	 */
+	private volatile @Nullable Runnable holding;
+
+	RowLocks(SessionHolder sessions, Transaction transaction, Lock connectionLock) {
+		this.sessions = sessions;
+		this.transaction = transaction;
+		this.connectionLock = connectionLock;
+	}
+
+	/**
+	 * Set whether the connection runs migrations, which keep the whole lock.
+	 */
+	public void setMigrating(boolean migrating) {
+		this.migrating = migrating;
+	}
+
+	/**
+	 * Forget the last transaction, or the last statement in auto-commit mode.
+	 */
+	public void reset() {
+		this.needsWhole = false;
+		this.parkable = false;
+		this.outer = null;
+		this.outerSession = 0;
+	}
+
+	/**
+	 * Keep all other writers out, from the next statement to the end of the transaction.
+	 */
+	public void requireWhole() {
+		this.needsWhole = true;
+	}
+
+	/**
+	 * Note the next statement.
+	 */
+	public void note(SqlStatement statement) {
+		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock() || needsWhole(statement);
+	}
+
+	/**
+	 * Return whether a statement locks explicitly, or writes anything but rows.
+	 */
+	public static boolean needsWhole(SqlStatement statement) {
+		boolean writesRows = statement.kind().countsRows() || statement.kind() == StatementKind.RETURNING;
+		return statement.needsWriteLock() && !writesRows || statement.has(SqlStatement.Trait.LOCKS_ROWS)
+				|| statement.has(SqlStatement.Trait.ADVISORY_LOCK);
+	}
+
+	/**
+	 * Return whether the node may park the transaction.
+	 */
+	public boolean isParkable() {
+		return this.parkable;
+	}
+
+	boolean isInner() {
+		return this.outer != null;
+	}
+
+	/**
+	 * Decide how to lock, before the first write.
+	 * @param family the parkable transactions of the thread, outermost first
+	 * @param mayJoin whether this one may be an inner transaction
+	 * @param isNested whether the thread has a transaction with the whole lock
+	 */
+	void choose(List<Transaction> family, boolean mayJoin, boolean isNested, Deadline deadline) {
+		this.outer = null;
+		for (Transaction member : family) {
+			RowLocks other = member.rowLocks();
+			this.outer = (mayJoin && other != this && other.makeWay(deadline)) ? other : this.outer;
+		}
+		Session outerOwn = (this.outer != null) ? this.outer.session : null;
+		this.outerSession = (outerOwn != null) ? outerOwn.id() : 0;
+		this.parkable = this.outer != null
+				|| areOffered() && !this.needsWhole && !this.migrating && !isNested && (mayJoin || family.isEmpty());
+	}
+
+	private boolean areOffered() {
+		WriteQueue queue = this.sessions.cluster().writeQueue();
+		if (!this.sessions.cluster().options().rowLocks() || this.sessions.cluster().isReader()) {
+			return false;
+		}
+		if (!queue.offersRowLocks() && queue.notesLackOfRowLocks()) {
+			logger.warn("rowLocks has no effect, so one transaction writes at a time. Row locks need a leader with the "
+					+ "bundled engine of this release, and with shared-commit. This is logged once");
+		}
+		return queue.offersRowLocks();
+	}
+
+	/**
+	 * Let the node park this transaction for another one of its thread.
+	 * @return whether it is still open
+	 */
+	private boolean makeWay(Deadline deadline) {
+		if (!this.connectionLock.tryLock()) {
+			return this.session != null;
+		}
+		try {
+			Session current = this.sessions.current();
+			if (!this.transaction.isUsable()) {
+				this.transaction.rollback().abandon(deadline);
+			}
+			else if (current != null) {
+				current.bufferOpenResult();
+			}
+			return this.transaction.isUsable() && this.transaction.isBegun();
+		}
+		finally {
+			this.connectionLock.unlock();
+		}
+	}
+
+	void joined(Runnable ending) {
+		this.membership = ending;
+	}
+
+	void released() {
+		Stream.of(this.membership, this.holding).filter(Objects::nonNull).forEach(Runnable::run);
+		this.membership = null;
+		this.holding = null;
+	}
+
+	/**
+	 * Note that a write was refused, because the outer transaction has ended on the node.
+	 * That may be a forgotten one, which must not keep its thread from writing for ever.
+	 */
+	void outerIsLost() {
+		if (this.outer != null) {
+			this.outer.released();
+		}
+	}
+
+	/**
+	 * Tell the node how the next statement locks, unless it knows.
+	 */
+	void present(Session writer, Deadline deadline) throws IOException, EngineException {
+		this.session = writer;
+		if (this.needsWhole && this.membership != null && this.holding == null) {
+			this.holding = Writers.holdWhole();
+		}
+		writer.lockAs(mode(), this.sessions.timeouts().ofExchange(deadline));
+	}
+
+	LockMode mode() {
+		return this.parkable ? new LockMode(this.needsWhole ? LockMode.Kind.EXCLUSIVE : LockMode.Kind.ROWS,
+				this.sessions.timeouts().busy(), this.outerSession) : LockMode.WHOLE;
+	}
+
+}

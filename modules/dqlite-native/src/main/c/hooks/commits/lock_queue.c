@@ -1,0 +1,367 @@
+#include "lock_queue.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <uv.h>
+
+#include "hooks/clients/hang_up.h"
+#include "hooks/clients/responses.h"
+#include "hooks/node/node_limits.h"
+#include "src/conn.h"
+#include "src/server.h"
+#include "src/utils.h"
+
+enum { NS_PER_MILLISECOND = 1000 * 1000, TURN_TIMER_MILLISECONDS = 1000, DEEPEST_FAMILY = 16 };
+
+static struct exec *exec_at(const queue *link)
+{
+	return QUEUE_DATA(link, struct exec, queue);
+}
+
+static bool are_family(const struct leader *first, const struct leader *second)
+{
+	return first->parking.family != 0 && first->parking.family == second->parking.family;
+}
+
+bool lock_queue_wants_all(const struct leader *leader)
+{
+	const struct parking *parking = &leader->parking;
+	if (parking->is_open && leader->exec != NULL && leader->exec->place.is_rollback) {
+		return false;
+	}
+	return (parking->mode & (ROW_LOCKS | EXCLUSIVE)) != ROW_LOCKS || (parking->is_open && parking->is_exclusive);
+}
+
+/* The holder runs no statement. */
+static bool blocks(const struct leader *holder, const struct leader *waiter)
+{
+	const bool excludes = (holder->parking.is_exclusive || lock_queue_wants_all(waiter)) && !are_family(holder, waiter);
+	return holder != waiter && (excludes || row_writer_blocks(&holder->parking.rows, &waiter->parking.rows.wait));
+}
+
+static struct leader *parked_blocker(const struct leader *waiter)
+{
+	struct leader *parked = parking_first(waiter->db);
+	while (parked != NULL && !blocks(parked, waiter)) {
+		parked = parking_next(parked);
+	}
+	return parked;
+}
+
+/* Returns an earlier statement that waits for all who are parked, if this one would begin a new transaction. */
+static const struct exec *earlier_claim(const struct exec *exec)
+{
+	const struct leader *leader = exec->leader;
+	if (leader->parking.family != 0 || lock_queue_wants_all(leader)) {
+		return NULL;
+	}
+	queue *link;
+	QUEUE_FOREACH(link, &leader->db->pending_queue)
+	{
+		const struct exec *other = exec_at(link);
+		if (other == exec) {
+			break;
+		}
+		if (other->place.arrived_ns != 0 && other->place.arrived_ns < exec->place.arrived_ns &&
+		    (lock_queue_wants_all(other->leader) || other->leader->parking.rows.wait.kind == WAITS_FOR_ALL)) {
+			return other;
+		}
+	}
+	return NULL;
+}
+
+bool lock_queue_admits(const struct exec *exec)
+{
+	const struct leader *leader = exec->leader;
+	const bool is_writing = leader->db->active_leader == leader && sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE;
+	return exec->place.arrived_ns == 0 || (parked_blocker(leader) == NULL && (is_writing || earlier_claim(exec) == NULL));
+}
+
+void lock_queue_arrive(struct exec *exec)
+{
+	exec->place.arrived_ns = exec->place.arrived_ns != 0 ? exec->place.arrived_ns : uv_hrtime();
+	exec->place.is_rollback = btree_rows_is_rollback(exec->stmt);
+}
+
+/* Returns NULL unless the session has a transaction. */
+static struct leader *outer_of(const struct leader *inner)
+{
+	queue *link;
+	QUEUE_FOREACH(link, &node_of(inner->data)->conns)
+	{
+		const struct gateway *g = &QUEUE_DATA(link, struct conn, queue)->gateway;
+		if (g->client.session == inner->parking.outer && g->leader != NULL && g->leader->db == inner->db && g->client.in_transaction) {
+			return g->leader;
+		}
+	}
+	return NULL;
+}
+
+/* Returns false if the outer transaction of a new one has ended. One whose first write has failed leaves that role to its own outer one. */
+static bool join_family(struct leader *leader)
+{
+	struct leader *member = leader;
+	for (int depth = 0; depth < DEEPEST_FAMILY && member != NULL && !member->parking.is_open && member->parking.outer != 0; depth++) {
+		member = outer_of(member);
+	}
+	if (member != NULL && member != leader && member->parking.is_open) {
+		leader->parking.family = member->parking.family;
+		member->parking.inner_began_ns = uv_hrtime();
+	}
+	return member != NULL;
+}
+
+/* The parked transactions, and then the holder of the lock if it is idle */
+static struct leader *next_holder(const struct db *db, const struct leader *previous)
+{
+	struct leader *active = db->active_leader;
+	if (previous != NULL && !previous->parking.rows.is_parked) {
+		return NULL;
+	}
+	struct leader *parked = previous != NULL ? parking_next(previous) : parking_first(db);
+	return parked != NULL ? parked : active != NULL && active->exec == NULL && !active->parking.rows.is_parked ? active : NULL;
+}
+
+/* A client cancels a statement by hanging up, which the node only looks for now and then. */
+static bool has_given_up(const struct exec *exec)
+{
+	struct gateway *g = exec->leader->data;
+	return g->close_cb != NULL || g->client.end.code != 0 || has_hung_up(CONTAINER_OF(g, struct conn, gateway)->transport.stream);
+}
+
+/* Whether a waiter needs the end of a family, also by way of others. */
+static bool waits_for(const struct leader *waiter, const struct leader *family)
+{
+	struct db *db = waiter->db;
+	for (const struct leader *holder = next_holder(db, NULL); holder != NULL; holder = next_holder(db, holder)) {
+		if (!blocks(holder, waiter)) {
+			continue;
+		}
+		if (are_family(holder, family)) {
+			return true;
+		}
+		queue *link;
+		QUEUE_FOREACH(link, &db->pending_queue)
+		{
+			struct exec *exec = exec_at(link);
+			if (!exec->place.is_visited && exec->place.arrived_ns != 0 && are_family(exec->leader, holder) && !has_given_up(exec)) {
+				exec->place.is_visited = true;
+				if (waits_for(exec->leader, family)) {
+					return true;
+				}
+			}
+		}
+	}
+	return false;
+}
+
+static bool is_deadlocked(const struct leader *leader)
+{
+	queue *link;
+	QUEUE_FOREACH(link, &leader->db->pending_queue)
+	{
+		exec_at(link)->place.is_visited = false;
+	}
+	return waits_for(leader, leader);
+}
+
+static const struct leader *blocker_in_family(const struct leader *leader)
+{
+	const struct leader *active = leader->db->active_leader;
+	if (active != NULL && active != leader && are_family(active, leader) && active->exec == NULL && !parking_is_logged(active)) {
+		return active;
+	}
+	for (const struct leader *parked = parking_first(leader->db); parked != NULL; parked = parking_next(parked)) {
+		if (are_family(parked, leader) && blocks(parked, leader)) {
+			return parked;
+		}
+	}
+	return NULL;
+}
+
+static int refusal_of(struct exec *exec)
+{
+	struct leader *leader = exec->leader;
+	if (!join_family(leader)) {
+		return FAILURE_LOST_RESERVATION;
+	}
+	if (leader->db->active_leader == leader && !lock_queue_admits(exec) && !parking_give_up_lock(leader)) {
+		return FAILURE_DEADLOCK;
+	}
+	if (leader->parking.family == 0 || (leader->parking.is_open && leader->parking.row_wait == 0)) {
+		return 0;
+	}
+	return blocker_in_family(leader) != NULL ? FAILURE_OWN_LOCK : parked_blocker(leader) != NULL && is_deadlocked(leader) ? FAILURE_DEADLOCK : 0;
+}
+
+bool lock_queue_refuses(struct exec *exec)
+{
+	exec->leader->parking.refusal = refusal_of(exec);
+	return exec->leader->parking.refusal != 0;
+}
+
+static uint64_t time_left(uint64_t milliseconds, uint64_t since_ns)
+{
+	const uint64_t passed = (uv_hrtime() - since_ns) / NS_PER_MILLISECOND;
+	return milliseconds > passed ? milliseconds - passed : 0;
+}
+
+uint64_t lock_queue_timeout(struct exec *exec)
+{
+	const struct leader *leader = exec->leader;
+	if (!leader->parking.is_open) {
+		return time_left(client_lock_wait(leader), exec->place.arrived_ns);
+	}
+	if (exec->place.blocked_ns == 0 && parked_blocker(leader) == NULL) {
+		return TURN_TIMER_MILLISECONDS;
+	}
+	exec->place.blocked_ns = exec->place.blocked_ns != 0 ? exec->place.blocked_ns : uv_hrtime();
+	return time_left(leader->parking.row_wait, exec->place.blocked_ns);
+}
+
+/* A statement that has to run again keeps its place. */
+void lock_queue_enter(struct exec *exec)
+{
+	queue *all = &exec->leader->db->pending_queue;
+	queue *before = queue_tail(all);
+	while (before != all && exec_at(before)->place.arrived_ns > exec->place.arrived_ns) {
+		before = before->prev;
+	}
+	queue_insert_head(before, &exec->queue);
+}
+
+queue *lock_queue_first(struct db *db)
+{
+	queue *link;
+	QUEUE_FOREACH(link, &db->pending_queue)
+	{
+		const struct exec *exec = exec_at(link);
+		if (db->active_leader != NULL || (reservation_admits(exec->leader) && lock_queue_admits(exec))) {
+			return link;
+		}
+	}
+	return NULL;
+}
+
+/* Returns the transaction for whose end a statement waits, if that has row locks. */
+static struct leader *blocker_of(const struct leader *waiter)
+{
+	const struct db *db = waiter->db;
+	struct leader *holder = next_holder(db, NULL);
+	while (holder != NULL && !(parking_is_logged(holder) && blocks(holder, waiter))) {
+		holder = next_holder(db, holder);
+	}
+	return holder;
+}
+
+bool lock_queue_awaits_turn(const struct leader *leader)
+{
+	return leader->parking.is_open && blocker_of(leader) == NULL;
+}
+
+bool lock_queue_goes_on(struct exec *exec, raft_timer_cb timer_ended)
+{
+	struct leader *leader = exec->leader;
+	struct parking *parking = &leader->parking;
+	if (lock_queue_awaits_turn(leader) && raft_state(leader->raft) == RAFT_LEADER) {
+		raft_timer_stop(leader->raft, &exec->timer);
+		if (raft_timer_start(leader->raft, &exec->timer, TURN_TIMER_MILLISECONDS, 0, timer_ended) == RAFT_OK) {
+			return true;
+		}
+	}
+	/* The statements that its client has sent ahead would each wait as long again. */
+	parking->refusal = parking->is_open && parking->row_wait > 0 ? FAILURE_ROW_TIMEOUT : 0;
+	return false;
+}
+
+enum lock_demand lock_queue_demand(const struct leader *holder)
+{
+	enum lock_demand demand = NOT_WANTED;
+	queue *link;
+	QUEUE_FOREACH(link, &holder->db->pending_queue)
+	{
+		const struct exec *exec = exec_at(link);
+		if (are_family(holder, exec->leader) && lock_queue_admits(exec)) {
+			return WANTED_BY_FAMILY;
+		}
+		if (demand == NOT_WANTED && (exec->place.arrived_ns == 0 || !blocks(holder, exec->leader)) && lock_queue_admits(exec)) {
+			demand = WANTED;
+		}
+	}
+	return demand;
+}
+
+unsigned lock_queue_waiters(const struct leader *holder)
+{
+	const bool has_all = holder->db->active_leader == holder ? !parking_is_logged(holder) || holder->exec != NULL : reservation_is_held(holder);
+	unsigned waiters = 0;
+	queue *link;
+	QUEUE_FOREACH(link, &holder->db->pending_queue)
+	{
+		const struct leader *waiter = exec_at(link)->leader;
+		const bool is_idle = holder->parking.rows.is_parked || (parking_is_logged(holder) && holder->exec == NULL);
+		waiters += waiter != holder && (has_all || (is_idle && blocks(holder, waiter)));
+	}
+	return waiters;
+}
+
+bool lock_queue_ends_transaction(int failure)
+{
+	return failure == FAILURE_ROW_TIMEOUT || failure == FAILURE_DEADLOCK || failure == FAILURE_OWN_LOCK;
+}
+
+static const char *what_is_held(const struct leader *holder, const struct leader *waiter)
+{
+	if (waiter->parking.rows.wait.kind == WAITS_FOR_KEY) {
+		return "It has changed a row or key that this statement needs";
+	}
+	return parking_is_logged(holder) && !holder->parking.is_exclusive ? "It has changed rows, and this statement needs the whole database"
+									  : "It has the whole database";
+}
+
+/* A new transaction may wait behind a statement that needs the whole database. */
+static const struct leader *find_cause(struct leader *waiter, const struct leader **blocked)
+{
+	struct leader *holder = blocker_of(waiter);
+	*blocked = waiter;
+	queue *link;
+	QUEUE_FOREACH(link, &waiter->db->pending_queue)
+	{
+		const struct leader *claimant = exec_at(link)->leader;
+		if (holder == NULL && (lock_queue_wants_all(claimant) || claimant->parking.rows.wait.kind == WAITS_FOR_ALL)) {
+			holder = blocker_of(*blocked = claimant);
+		}
+	}
+	if (holder != NULL) {
+		holder->parking.last_wanted_ns = uv_hrtime();
+	}
+	return holder;
+}
+
+bool lock_queue_report(struct gateway *g, struct handle *req, int status)
+{
+	if (status != RAFT_BUSY) {
+		return false;
+	}
+	const int refusal = g->leader->parking.refusal;
+	if (refusal == FAILURE_LOST_RESERVATION) {
+		failure(req, refusal, "the outer transaction of this write (REQUIRES_NEW) has lost its locks, so nothing was executed. Repeat the outer transaction");
+		return true;
+	}
+	const struct leader *blocked = g->leader;
+	const struct leader *holder = refusal == FAILURE_OWN_LOCK ? blocker_in_family(g->leader) : find_cause(g->leader, &blocked);
+	char text[CLIENT_TEXT_SIZE];
+	if (holder == NULL) {
+		write_lock_describe(g->leader->db, text, sizeof text);
+	} else {
+		char client[CLIENT_NAME_SIZE * 2];
+		char statement[CLIENT_STATEMENT_SIZE];
+		client_describe(holder->data, client, sizeof client);
+		client_statement(holder->data, statement);
+		snprintf(text, sizeof text, "%s by %s for %" PRIu64 " ms. %s. Its last statement: %s", sqlite3_errstr(SQLITE_BUSY), client,
+			 (uv_hrtime() - holder->parking.opened_ns) / NS_PER_MILLISECOND,
+			 blocked == g->leader ? what_is_held(holder, blocked) : "It has changed rows, and an earlier statement waits for the whole database", statement);
+	}
+	failure(req, refusal != 0 ? refusal : SQLITE_BUSY, text);
+	return true;
+}

@@ -1,0 +1,71 @@
+#ifndef DQLITE4J_LOCK_QUEUE_H
+#define DQLITE4J_LOCK_QUEUE_H
+
+/*
+ * Decides who gets the write lock next: the statement that has arrived first, of those that nothing else keeps waiting. That may be a
+ * reservation (reservation.h), or a parked transaction (parking.h) that has one of its keys, or beside which it can't run at all.
+ *
+ * No new transaction overtakes a statement that waits for all who are parked, so that can't starve. The transactions of one thread are a
+ * family. They don't keep each other from the whole lock, and whoever waits for one of them waits for all.
+ */
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "src/lib/queue.h"
+#include "src/raft.h"
+
+struct db;
+struct exec;
+struct gateway;
+struct handle;
+struct leader;
+
+/* Of a statement. Times are those of uv_hrtime, and stay when it runs again. */
+struct queue_place {
+	uint64_t arrived_ns; /* 0 until it is compiled */
+	uint64_t blocked_ns; /* when a parked transaction was first in its way, or 0 */
+	bool is_rollback;
+	bool is_visited;     /* by the search for a deadlock */
+};
+
+enum lock_demand { NOT_WANTED, WANTED, WANTED_BY_FAMILY };
+
+void lock_queue_arrive(struct exec *exec);
+
+/* Whether a statement must fail with RAFT_BUSY, because its wait could never end. Otherwise, a holder that has to wait gives up the lock. */
+bool lock_queue_refuses(struct exec *exec);
+
+/* Whether no parked transaction keeps a statement from a free lock */
+bool lock_queue_admits(const struct exec *exec);
+
+/* Whether the statements of a connection need the database for its family alone */
+bool lock_queue_wants_all(const struct leader *leader);
+
+/* In milliseconds from now */
+uint64_t lock_queue_timeout(struct exec *exec);
+
+void lock_queue_enter(struct exec *exec);
+
+/* Returns the entry of the statement that is to get a free lock, or NULL. */
+queue *lock_queue_first(struct db *db);
+
+/* When its timer has ended: whether it waits on, with a new one. An open transaction that only waits for its turn never gives up. */
+bool lock_queue_goes_on(struct exec *exec, raft_timer_cb timer_ended);
+
+/* Whether somebody could run if an idle holder were parked */
+enum lock_demand lock_queue_demand(const struct leader *holder);
+
+/* The number of statements that wait for the end of a connection's transaction. None of its statements may be running. */
+unsigned lock_queue_waiters(const struct leader *holder);
+
+/* Whether its statement has to wait for nothing but its turn */
+bool lock_queue_awaits_turn(const struct leader *leader);
+
+/* Whether the node rolls the transaction back after this refusal */
+bool lock_queue_ends_transaction(int failure);
+
+/* Answers a statement that has failed because of a parked transaction, or returns false. */
+bool lock_queue_report(struct gateway *g, struct handle *req, int status);
+
+#endif

@@ -1,0 +1,302 @@
+#include "parking.h"
+
+#include <uv.h>
+
+#include "hooks/clients/responses.h"
+#include "hooks/node/node_limits.h"
+#include "lock_queue.h"
+#include "src/gateway.h"
+#include "src/protocol.h"
+#include "src/request.h"
+#include "src/utils.h"
+
+#define MILLISECONDS(n) ((uint64_t)(n) * 1000 * 1000)
+
+/* A client that is near and busy sends its next statement within this time. */
+#define PATIENCE MILLISECONDS(1)
+
+/* One that never pauses keeps the lock for so long. */
+#define TURN MILLISECONDS(10)
+
+enum { USUAL_NS_PER_BYTE = 10, MEASURED_BYTES = 64 * 1024, TURN_PER_PUT_BACK = 4 };
+
+static struct gateway *gateway_of(const struct leader *leader)
+{
+	return leader->data;
+}
+
+int handle_row_locks(struct gateway *g, struct handle *req)
+{
+	struct request_row_locks request = { 0 };
+	int rv = request_row_locks__decode(&req->cursor, &request);
+	if (rv != 0) {
+		return rv;
+	}
+	/* Without a database, the next statement says why. */
+	struct parking *parking = g->leader != NULL ? &g->leader->parking : NULL;
+	if (parking != NULL && parking->rows.db == NULL) {
+		rv = row_writer_open(&parking->rows, g->leader->conn, &g->leader->db->rows);
+		parking->put_back_ns_per_byte = USUAL_NS_PER_BYTE;
+	}
+	if (rv != SQLITE_OK) {
+		failure(req, rv, sqlite3_errstr(rv));
+		return 0;
+	}
+	if (parking != NULL) {
+		parking->mode = request.mode;
+		parking->row_wait = request.wait;
+		parking->outer = request.outer;
+		parking->rows.watcher.avoids_shortcuts = (request.mode & ROW_LOCKS) != 0 && ((request.mode & EXCLUSIVE) == 0 || request.outer != 0);
+	}
+	respond_empty(req);
+	return 0;
+}
+
+void parking_close(struct leader *leader)
+{
+	if (leader->parking.rows.db != NULL) {
+		raft_timer_stop(leader->raft, &leader->parking.timer);
+		row_writer_close(&leader->parking.rows);
+	}
+}
+
+static struct leader *leader_of(struct row_writer *parked)
+{
+	return parked != NULL ? CONTAINER_OF(parked, struct leader, parking.rows) : NULL;
+}
+
+struct leader *parking_first(const struct db *db)
+{
+	return leader_of(db->rows.parked);
+}
+
+struct leader *parking_next(const struct leader *parked)
+{
+	return leader_of(parked->parking.rows.next);
+}
+
+bool parking_is_logged(const struct leader *leader)
+{
+	return leader->parking.is_open && leader->parking.rows.level == WATCH_CHANGES;
+}
+
+bool parking_give_up_lock(struct leader *holder)
+{
+	struct parking *parking = &holder->parking;
+	if (parking->is_open && !parking->rows.is_parked && !row_writer_park(&parking->rows)) {
+		return false;
+	}
+	pending_show(gateway_of(holder)->client.file, false);
+	write_lock_give(holder->db, NULL);
+	return true;
+}
+
+/* Putting back takes no longer than the pause before it, or than a part of the time with the lock. So its sum grows only with the work. */
+static uint64_t time_to_park(const struct leader *holder)
+{
+	const struct parking *parking = &holder->parking;
+	const uint64_t cost = (uint64_t)(parking->put_back_ns_per_byte * parking->rows.log.length);
+	const uint64_t after_pause = parking->idle_since_ns + (cost > PATIENCE ? cost : PATIENCE);
+	const uint64_t after_turn = holder->db->lock.held_since_ns + (TURN_PER_PUT_BACK * cost > TURN ? TURN_PER_PUT_BACK * cost : TURN);
+	return after_pause < after_turn ? after_pause : after_turn;
+}
+
+static void look_again(struct raft_timer *timer)
+{
+	struct leader *leader = CONTAINER_OF(timer, struct leader, parking.timer);
+	raft_timer_stop(leader->raft, timer);
+	if (leader->db->active_leader == leader) {
+		parking_offer_lock(leader->db, true);
+	}
+}
+
+void parking_free_lock(struct db *db)
+{
+	struct leader *holder = db->active_leader;
+	if (holder == NULL || !parking_is_logged(holder) || holder->pending > 0 || holder->close_cb != NULL ||
+	    raft_state(holder->raft) != RAFT_LEADER || reservation_holder(db) != NULL) {
+		return;
+	}
+	const enum lock_demand demand = lock_queue_demand(holder);
+	const uint64_t now = uv_hrtime();
+	const uint64_t due = demand == WANTED_BY_FAMILY ? now : time_to_park(holder);
+	if (demand == NOT_WANTED || (due <= now && parking_give_up_lock(holder)) || holder->parking.timer.handle != NULL) {
+		return;
+	}
+	raft_timer_start(holder->raft, &holder->parking.timer, due > now ? (due - now - 1) / MILLISECONDS(1) + 1 : 1, 0, look_again);
+}
+
+void parking_offer_lock(struct db *db, bool at_once)
+{
+	parking_free_lock(db);
+	if (db->active_leader == NULL) {
+		pass_lock_on(db, at_once);
+	}
+}
+
+static enum watch_level level_at_first_write(const struct leader *leader)
+{
+	const struct parking *parking = &leader->parking;
+	if ((parking->mode & ROW_LOCKS) == 0) {
+		return WATCH_NOTHING;
+	}
+	if (!parking->was_alone && (parking->mode & BRIEF) == 0) {
+		return WATCH_CHANGES;
+	}
+	return parking_first(leader->db) != NULL ? WATCH_KEYS : WATCH_COUNTERS;
+}
+
+void parking_before_run(struct exec *exec)
+{
+	struct leader *leader = exec->leader;
+	struct parking *parking = &leader->parking;
+	struct gateway *g = gateway_of(leader);
+	if (parking->rows.db == NULL || leader->db->active_leader != leader) {
+		return;
+	}
+	parking->was_alone = sqlite3_get_autocommit(leader->conn);
+	parking->lacks_pages = parking->rows.is_parked;
+	row_writer_unpark(&parking->rows);
+	if (!parking->is_open) {
+		/* A transaction that has begun with the whole lock keeps it. */
+		const bool is_writing = sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE;
+		row_writer_begin(&parking->rows, is_writing ? WATCH_NOTHING : level_at_first_write(leader));
+		parking->abandonments = g->config->lock_meters.abandonments;
+		parking->opened_ns = uv_hrtime();
+	}
+	parking->is_exclusive = lock_queue_wants_all(leader);
+	parking->has_begun = parking->is_running = true;
+	parking->loss = row_writer_begin_statement(&parking->rows) != SQLITE_OK ? SQLITE_NOMEM : SQLITE_OK;
+	/* It may have seen pending commits that never were. */
+	if (parking->lacks_pages && parking->abandonments != g->config->lock_meters.abandonments) {
+		parking->loss = SQLITE_ABORT;
+	}
+	parking->request.decoder = g->req->decoder;
+	parking->request.cursor = g->req->cursor;
+	parking->request.offset = g->req->buffer->offset;
+	parking->request.schema_mark = g->client.mark.unchecked;
+}
+
+bool parking_puts_back(const struct gateway *g)
+{
+	const struct parking *parking = &g->leader->parking;
+	return parking->loss != SQLITE_OK || (parking->lacks_pages && !btree_rows_is_rollback(g->leader->exec->stmt));
+}
+
+int parking_put_back(struct gateway *g)
+{
+	struct parking *parking = &g->leader->parking;
+	const uint64_t start = uv_hrtime();
+	parking->loss = parking->loss != SQLITE_OK ? parking->loss : row_writer_put_back(&parking->rows);
+	parking->lacks_pages = parking->loss != SQLITE_OK;
+	if (parking->rows.log.length >= MEASURED_BYTES) {
+		parking->put_back_ns_per_byte = (double)(uv_hrtime() - start) / parking->rows.log.length;
+	}
+	return parking->loss;
+}
+
+/* The driver repeats a transaction that ends in this way. */
+static void lose(struct exec *exec, int code)
+{
+	client_end(exec->data, FAILURE_LOST_WRITER, "the transaction was rolled back, because its changes could not be put back after others had written (%s). Repeat it",
+		   sqlite3_errstr(code));
+	exec->status = RAFT_CANCELED;
+}
+
+static void rewind_request(struct exec *exec)
+{
+	struct gateway *g = exec->data;
+	const struct parking *parking = &exec->leader->parking;
+	g->req->decoder = parking->request.decoder;
+	g->req->cursor = parking->request.cursor;
+	g->req->buffer->offset = parking->request.offset;
+	g->req->parameters_bound = false;
+	g->client.mark.unchecked = parking->request.schema_mark;
+	statement_run_reset(&g->client.run);
+	exec->status = RAFT_OK;
+}
+
+static void open_transaction(struct leader *leader)
+{
+	static _Atomic uint64_t families;
+	struct parking *parking = &leader->parking;
+	parking->is_open = true;
+	parking->family = parking->family != 0 ? parking->family : ++families;
+}
+
+bool parking_repeats(struct exec *exec)
+{
+	struct leader *leader = exec->leader;
+	struct parking *parking = &leader->parking;
+	struct gateway *g = gateway_of(leader);
+	if (!parking->is_running) {
+		return false;
+	}
+	parking->is_running = false;
+	const bool has_ended = sqlite3_get_autocommit(leader->conn);
+	if (parking->loss != SQLITE_OK || (parking->lacks_pages && !has_ended)) {
+		lose(exec, parking->loss != SQLITE_OK ? parking->loss : SQLITE_INTERRUPT);
+		return false;
+	}
+	if (parking->rows.wait.kind == WAITS_FOR_NOTHING || (has_ended && !parking->was_alone)) {
+		return false;
+	}
+	/* Its pages may have half of the statement, and only a log can tell that from the rest. */
+	const bool can_be_undone = parking->was_alone || parking->rows.level == WATCH_CHANGES;
+	if (!can_be_undone || leader->close_cb != NULL || g->close_cb != NULL || g->req->cancellation_requested) {
+		lose(exec, SQLITE_LOCKED);
+		return false;
+	}
+	sqlite3_reset(exec->stmt);
+	schema_mark_statement_ended(&g->client.mark);
+	row_writer_undo_statement(&parking->rows);
+	if (!parking->is_open && sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE) {
+		open_transaction(leader);
+	}
+	if (!parking_give_up_lock(leader)) {
+		lose(exec, SQLITE_NOMEM);
+		return false;
+	}
+	rewind_request(exec);
+	return true;
+}
+
+static void end_transaction(struct parking *parking)
+{
+	row_writer_end(&parking->rows);
+	parking->is_open = parking->is_exclusive = false;
+	parking->family = parking->last_wanted_ns = 0;
+}
+
+void parking_statement_ended(struct leader *leader)
+{
+	struct parking *parking = &leader->parking;
+	struct row_writer *rows = &parking->rows;
+	const bool rolls_back = parking->refusal != 0 && lock_queue_ends_transaction(parking->refusal);
+	parking->refusal = 0;
+	if (rows->db == NULL) {
+		return;
+	}
+	row_writer_end_statement(rows);
+	if (rolls_back && !sqlite3_get_autocommit(leader->conn)) {
+		row_writer_unpark(rows);
+		statement_run_watch(leader->conn);
+		if (sqlite3_exec(leader->conn, "ROLLBACK", NULL, NULL, NULL) != SQLITE_OK) {
+			client_end(gateway_of(leader), FAILURE_LOST_WRITER, "the transaction was rolled back. Repeat it");
+		}
+		pending_show(gateway_of(leader)->client.file, false);
+	}
+	if (!rows->is_parked && sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_WRITE) {
+		end_transaction(parking);
+	} else if (parking->has_begun && !parking->is_open && rows->level != WATCH_NOTHING) {
+		/* BEGIN IMMEDIATE has run alone, and written nothing. */
+		if (parking->was_alone && (parking->mode & BRIEF) == 0) {
+			row_writer_begin(rows, WATCH_CHANGES);
+		}
+		open_transaction(leader);
+	}
+	rows->wait = (struct row_wait){ 0 };
+	parking->has_begun = parking->lacks_pages = false;
+	parking->loss = SQLITE_OK;
+	parking->idle_since_ns = uv_hrtime();
+}

@@ -1,0 +1,100 @@
+#ifndef DQLITE4J_PARKING_H
+#define DQLITE4J_PARKING_H
+
+/*
+ * Takes the write lock from a transaction between its statements, if its client has asked for row locks (rows/row_locks.h). Its next
+ * statement queues for the lock (lock_queue.h), and first puts the changes back. Only the thread of Raft calls these functions, unless
+ * one says otherwise.
+ */
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "rows/row_locks.h"
+#include "src/raft.h"
+#include "src/tuple.h"
+
+struct db;
+struct exec;
+struct gateway;
+struct handle;
+struct leader;
+
+/* What a client says about its next statements. Without ROW_LOCKS at its first write, a transaction is never parked, and waits for all who are. */
+enum lock_mode {
+	ROW_LOCKS = 1,
+	EXCLUSIVE = 2, /* From now on, only the transactions of its family may be open beside it. */
+	BRIEF = 4,     /* It is never parked, may write sqlite_sequence, and fails if it meets a row of another one. */
+};
+
+/* Of a connection. Times are those of uv_hrtime. */
+struct parking {
+	struct row_writer rows; /* first, so that a parked one leads to its connection. Without a db until the client asks */
+	uint64_t mode;
+	uint64_t row_wait; /* the milliseconds for which an open transaction waits for others */
+	uint64_t outer;    /* the session whose transaction waits for this one, because they have one thread, or 0 */
+	struct raft_timer timer;
+	double put_back_ns_per_byte;
+
+	/* Of its transaction */
+	bool is_open;      /* It has had the lock for a whole statement, with ROW_LOCKS. */
+	bool is_exclusive;
+	uint64_t family;   /* which it shares with its outer and inner ones, or 0 */
+	uint64_t abandonments;
+	uint64_t opened_ns;
+	uint64_t idle_since_ns;
+	uint64_t inner_began_ns;
+	uint64_t last_wanted_ns; /* when somebody has last given up waiting for it */
+
+	/* Of its statement */
+	bool has_begun;
+	bool is_running;
+	bool was_alone; /* outside a transaction */
+	bool lacks_pages;
+	int loss;    /* the code of SQLite for which it could not be put back, or 0 */
+	int refusal; /* the failure for which it does not wait or no longer waits, or 0 */
+	struct {
+		struct tuple_decoder decoder;
+		struct cursor cursor;
+		size_t offset;
+		uint16_t schema_mark;
+	} request;
+};
+
+int handle_row_locks(struct gateway *g, struct handle *req);
+
+/* The caller passes the lock on. */
+void parking_close(struct leader *leader);
+
+/* The parked connections of a database, one after the other */
+struct leader *parking_first(const struct db *db);
+struct leader *parking_next(const struct leader *parked);
+
+/* Whether it is parked, or can be between its statements */
+bool parking_is_logged(const struct leader *leader);
+
+/* Frees the lock of a connection that has to wait. Returns false if its transaction can't be parked. */
+bool parking_give_up_lock(struct leader *holder);
+
+/* Parks the holder if it is idle and another one could use the lock, or else looks again when that is due. */
+void parking_free_lock(struct db *db);
+
+/* The same, and then gives a free lock to the next writer. `at_once` says that Raft is not the caller. */
+void parking_offer_lock(struct db *db, bool at_once);
+
+/* Before any statement runs */
+void parking_before_run(struct exec *exec);
+
+/* Whether the next statement begins by putting changes back */
+bool parking_puts_back(const struct gateway *g);
+
+/* Does that, on the thread of the statement. Returns a code of SQLite. */
+int parking_put_back(struct gateway *g);
+
+/* After the statement has run. Returns whether it was undone, and must queue again. It may change the status of the statement. */
+bool parking_repeats(struct exec *exec);
+
+/* After its answer. This rolls the transaction back if its refusal says so. */
+void parking_statement_ended(struct leader *leader);
+
+#endif
