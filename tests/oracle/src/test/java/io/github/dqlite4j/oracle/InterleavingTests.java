@@ -1,0 +1,222 @@
+package io.github.dqlite4j.oracle;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+import io.github.dqlite4j.testing.SharedNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Steps the same transactions through PostgreSQL and through the engine with
+ * {@code rowLocks}, and compares who waits, the answers, the errors and the committed
+ * rows. Runs with {@code -Poracle}.
+ */
+@EnabledIfSystemProperty(named = "oracle.cases", matches = "\\d+")
+class InterleavingTests {
+
+	private static final int STEPS = 30;
+
+	private static final String SAME = "same";
+
+	private static final String RUNS_AGAIN = "a statement that has waited begins anew";
+
+	private static final String EARLIER_FAILURE = "we fail without a wait";
+
+	private static final String LONGER_WAIT = "we wait longer";
+
+	/**
+	 * Each question mark becomes a small number.
+	 */
+	private static final List<String> STATEMENTS = List.of("commit", "commit", "commit", "commit", "rollback",
+			"insert into item values (?, ?, 0)", "insert into item values (?, 1?, 0)",
+			"insert into item values (?, null, 0) on conflict do nothing",
+			"insert into item values (?, null, 1) on conflict (id) do update set n = item.n + 1 returning n",
+			"update item set n = n + ? where id = ?", "update item set n = n * 2 where id = ? returning n",
+			"update item set n = n - 1 where id = ? and n % 2 = 0", "update item set code = ? where id = ?",
+			"update item set id = ? where id = ?", "delete from item where id = ?", "insert into part values (?, ?, 0)",
+			"update part set n = n + 1 where id = ?", "update part set item = ? where id = ?",
+			"delete from part where id = ?", "insert into tag values (?, 1)",
+			"delete from tag where item = ? and name = 1", "select * from item order by id",
+			"select id from item where n > ?0 order by id", "select * from part order by id");
+
+	private static PostgreSql server;
+
+	private static Interleaving ours;
+
+	private static Interleaving oracle;
+
+	private final List<String> history = new ArrayList<>();
+
+	private List<String> answers;
+
+	@BeforeAll
+	static void connect() throws Exception {
+		server = new PostgreSql();
+		String url = SharedNode.createDatabase();
+		ours = new Interleaving(new Database(url + "?busyTimeout=5m&rowLocks=true"), url);
+		oracle = new Interleaving(server.createDatabase(), null);
+	}
+
+	@AfterAll
+	static void stop() throws Exception {
+		ours.close();
+		oracle.close();
+		server.close();
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@CsvFileSource(resources = "/interleavings.txt", delimiter = '|')
+	void knownScenariosEndAsListed(String name, String expected, String steps) throws Exception {
+		begin();
+		String outcome = SAME;
+		for (String step : steps.split("; *")) {
+			outcome = outcome.equals(SAME) ? step(step.charAt(0) - 'A', step.substring(2)) : outcome;
+		}
+		assertThat(outcome).as(this::told).isEqualTo(expected);
+	}
+
+	/**
+	 * A history ends at its first difference, which must be of a listed kind.
+	 */
+	@Test
+	void randomStepsDifferOnlyAsListed() throws Exception {
+		Map<String, Integer> outcomes = new TreeMap<>();
+		for (long seed : seeds()) {
+			Random random = new Random(seed);
+			begin();
+			String outcome = SAME;
+			for (int i = 0; i < STEPS && outcome.equals(SAME); i++) {
+				outcome = step(freeTransaction(random), statement(random));
+			}
+			assertThat(outcome).as("seed %d%n%s", seed, told()).isIn(SAME, LONGER_WAIT, RUNS_AGAIN, EARLIER_FAILURE);
+			outcomes.merge(outcome, 1, Integer::sum);
+		}
+		LoggerFactory.getLogger(InterleavingTests.class).warn("Interleavings: {}", outcomes);
+		assertThat(outcomes.get(SAME)).isGreaterThan(seeds().length / 2);
+	}
+
+	/**
+	 * This shows that no difference is more than one of timing: if PostgreSQL gets each
+	 * statement when we have answered it, it gives the same answer at once.
+	 */
+	@Test
+	void eachOfOurHistoriesIsOneOfPostgreSql() throws Exception {
+		for (long seed : seeds()) {
+			Random random = new Random(seed);
+			begin();
+			Map<Integer, String> sent = new TreeMap<>();
+			for (int i = 0; i < 2 * STEPS; i++) {
+				int transaction = freeTransaction(random);
+				sent.put(transaction, statement(random));
+				this.answers = ours.step(transaction, sent.get(transaction));
+				this.history.add((char) ('A' + transaction) + " " + sent.get(transaction) + ": " + this.answers);
+				for (int answered : answeredOf(sent.keySet())) {
+					repeatOnPostgreSql(seed, answered, sent.remove(answered));
+				}
+			}
+			assertThat(ours.committedRows()).as(this::told).isEqualTo(oracle.committedRows());
+		}
+	}
+
+	/**
+	 * Those come first that have ended their transactions, and so let the others go on.
+	 */
+	private List<Integer> answeredOf(Set<Integer> transactions) {
+		return transactions.stream()
+			.filter((one) -> !waits(this.answers, one))
+			.sorted(Comparator.comparing((Integer one) -> !this.answers.get(one).equals("ended"))
+				.thenComparing((one) -> !this.answers.get(one).startsWith("error")))
+			.toList();
+	}
+
+	private void repeatOnPostgreSql(long seed, int transaction, String sql) {
+		String answer = this.answers.get(transaction);
+		if (answer.equals("error 40P01")) {
+			oracle.answerAtOnce(transaction, "rollback");
+			return;
+		}
+		String expected = oracle.answerAtOnce(transaction, sql);
+		boolean failsEarlier = isViolation(answer) && expected.equals("error 55P03");
+		assertThat(failsEarlier || answer.equals(expected))
+			.as("seed %d%n%s%nPostgreSQL answers %s to %s", seed, told(), expected, sql)
+			.isTrue();
+	}
+
+	private static long[] seeds() {
+		long first = Long.getLong("oracle.seed", 1);
+		return LongStream.range(first, first + Integer.getInteger("oracle.interleavings", 300)).toArray();
+	}
+
+	private int freeTransaction(Random random) {
+		int[] free = IntStream.range(0, Interleaving.TRANSACTIONS).filter((one) -> !waits(this.answers, one)).toArray();
+		return free[random.nextInt(free.length)];
+	}
+
+	private static String statement(Random random) {
+		String sql = STATEMENTS.get(random.nextInt(STATEMENTS.size()));
+		while (sql.contains("?")) {
+			sql = sql.replaceFirst("\\?", Integer.toString(1 + random.nextInt(5)));
+		}
+		return sql;
+	}
+
+	private void begin() throws Exception {
+		ours.reset();
+		oracle.reset();
+		this.history.clear();
+		this.answers = Collections.nCopies(Interleaving.TRANSACTIONS, "");
+	}
+
+	private String step(int transaction, String sql) throws Exception {
+		boolean hasWaiter = this.answers.contains(Interleaving.WAITS);
+		List<String> expected = oracle.step(transaction, sql);
+		List<String> actual = ours.step(transaction, sql);
+		this.answers = actual;
+		this.history.add((char) ('A' + transaction) + " " + sql + ": " + actual);
+		if (actual.equals(expected)) {
+			assertThat(ours.committedRows()).as(this::told).isEqualTo(oracle.committedRows());
+			return SAME;
+		}
+		this.history.add("PostgreSQL: " + expected);
+		int[] differing = IntStream.range(0, Interleaving.TRANSACTIONS)
+			.filter((one) -> !actual.get(one).equals(expected.get(one)))
+			.toArray();
+		if (IntStream.of(differing).allMatch((one) -> waits(actual, one))) {
+			return LONGER_WAIT;
+		}
+		if (isViolation(actual.get(transaction))
+				&& (waits(expected, transaction) || expected.contains("error 40P01"))) {
+			return EARLIER_FAILURE;
+		}
+		return hasWaiter ? RUNS_AGAIN : "ours " + actual + ", PostgreSQL " + expected;
+	}
+
+	private static boolean isViolation(String answer) {
+		return answer.startsWith("error 23");
+	}
+
+	private static boolean waits(List<String> answers, int transaction) {
+		return answers.get(transaction).equals(Interleaving.WAITS);
+	}
+
+	private String told() {
+		return String.join("\n", this.history);
+	}
+
+}
