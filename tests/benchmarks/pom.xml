@@ -237,6 +237,38 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Prow-locks: the row locks in docs/project/benchmarks.md -->
+			<id>row-locks</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>runtime</scope>
+				</dependency>
+			</dependencies>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-row-lock-check</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.RowLockCheck ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Preactive: R2DBC beside JDBC, on dqlite and on PostgreSQL -->
 			<id>reactive</id>
 			<dependencies>
