@@ -14,6 +14,7 @@ without_node 'hooks/vfs/generations_impl.h', 'generation_merge_wal', 'return;';
 without_node 'hooks/members/lease_wait.c', 'lease_wait_admit', 'run(c); return;';
 without_node 'hooks/members/older_follower.c', 'older_follower_warn', 'return;';
 without_node 'hooks/snapshots/snapshot_pace.c', 'snapshot_pace_limit', 'return UINT64_MAX;';
+without_node 'hooks/snapshots/snapshot_pace.c', 'snapshot_pace_is_overdue', 'return false;';
 without_node 'hooks/snapshots/snapshot_store.c', 'snapshot_store_free', 'raft_free(content); return;';
 without_node 'hooks/clients/streamed_dump.c', 'streamed_dump_begin', 'return false;';
 without_node 'hooks/statements/statement_threads.c', 'statement_threads_run', 'return uv_queue_work(loop, work, run, done);';
