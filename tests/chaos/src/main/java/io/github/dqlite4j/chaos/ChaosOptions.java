@@ -60,6 +60,7 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		values.put("--memory", Integer.toString(Setup.RECOMMENDED.megabytes()));
 		values.put("--pause-millis", "");
 		values.put("--data", "0");
+		values.put("--row-locks", "false");
 		values.put("--patience", "1");
 		values.put("--write-path", WritePath.USUAL.name());
 		Iterator<String> words = Arrays.asList(args).iterator();
@@ -98,7 +99,7 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		return new Setup(flag("--strict", values), flag("--secret", values) ? Setup.RECOMMENDED.secret() : null,
 				flag("--archive", values), atLeast(0, "--memory", values), flag("--small-pools", values),
 				atLeast(1, "--pause-millis", values), atLeast(1, "--patience", values),
-				writePath(values.get("--write-path")), atLeast(0, "--data", values));
+				writePath(values.get("--write-path")), atLeast(0, "--data", values), flag("--row-locks", values));
 	}
 
 	private static WritePath writePath(String value) {

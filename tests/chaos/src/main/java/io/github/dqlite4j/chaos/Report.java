@@ -41,6 +41,9 @@ final class Report {
 		report.outcomes();
 		report.counts("exceptions, each attempt counted", results.exceptions());
 		report.counts("failovers", results.failovers());
+		if (!results.overlaps().isEmpty()) {
+			report.counts("other writers that stayed open during a commit of parents", results.overlaps());
+		}
 		report.usage();
 		report.violations();
 		return report.text.toString();
@@ -96,7 +99,7 @@ final class Report {
 		line("");
 	}
 
-	private void counts(String title, Map<String, Long> counts) {
+	private void counts(String title, Map<?, Long> counts) {
 		line("| %s | times |", title);
 		line("|---|---:|");
 		counts.forEach((what, count) -> line("| %s | %d |", what, count));

@@ -28,6 +28,8 @@ final class Results {
 
 	private final Map<String, Long> failovers = new TreeMap<>();
 
+	private final Map<Integer, Long> overlaps = new TreeMap<>();
+
 	private final List<Violation> violations = new ArrayList<>();
 
 	private long nanos;
@@ -88,6 +90,17 @@ final class Results {
 	void addOutcomes(String workload, Map<Outcome, Long> counts) {
 		Map<Outcome, Long> sums = this.outcomes.computeIfAbsent(workload, (name) -> new EnumMap<>(Outcome.class));
 		counts.forEach((outcome, count) -> sums.merge(outcome, count, Long::sum));
+	}
+
+	void addOverlaps(Map<Integer, Long> counts) {
+		counts.forEach((others, count) -> this.overlaps.merge(others, count, Long::sum));
+	}
+
+	/**
+	 * Return the number of commits by the number of other writers that stayed open.
+	 */
+	Map<Integer, Long> overlaps() {
+		return this.overlaps;
 	}
 
 	Map<String, Long> rounds() {

@@ -12,6 +12,7 @@ import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.Outage;
 import io.github.dqlite4j.chaos.check.ViolationException;
 import io.github.dqlite4j.chaos.cluster.ChaosCluster;
+import io.github.dqlite4j.chaos.cluster.Integrity;
 import io.github.dqlite4j.chaos.cluster.Member;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
@@ -113,11 +114,13 @@ final class Round {
 				ballast.verify();
 			}
 			cluster.compareReplicas();
+			Integrity.check(cluster).forEach(this.incidents::violation);
 		}
 		finally {
 			nemesis.noteCrashes("after all faults");
 			this.results.addFaults(nemesis.counts(), nemesis.withSlowDisks(), cluster.transfers());
 			runs.forEach((run) -> this.results.addOutcomes(run.name(), run.outcomes()));
+			runs.forEach((run) -> this.results.addOverlaps(run.overlaps()));
 			runs.stream().flatMap(WorkloadRun::failovers).forEach(this.incidents::failovers);
 			runs.forEach(WorkloadRun::close);
 		}

@@ -11,6 +11,7 @@ import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.workload.AppendWorkload;
 import io.github.dqlite4j.chaos.workload.BankWorkload;
 import io.github.dqlite4j.chaos.workload.NestedWorkload;
+import io.github.dqlite4j.chaos.workload.ParentsWorkload;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
 import io.github.dqlite4j.chaos.workload.ShopWorkload;
 import io.github.dqlite4j.chaos.workload.VersionsWorkload;
@@ -116,6 +117,18 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	Scenario within(Duration time) {
 		return (time.compareTo(this.duration) < 0)
 				? new Scenario(this.topology, this.size, this.workloads, this.faults, time, this.sharedCommit) : this;
+	}
+
+	/**
+	 * Return this scenario with the workload for row locks, unless its clients never
+	 * retry.
+	 */
+	Scenario withParents() {
+		List<Supplier<Workload>> all = Stream
+			.concat(this.workloads.stream(), Stream.<Supplier<Workload>>of(ParentsWorkload::new))
+			.toList();
+		return checksErrors() ? this
+				: new Scenario(this.topology, this.size, all, this.faults, this.duration, this.sharedCommit);
 	}
 
 	Scenario with(SharedCommit sharedCommit) {

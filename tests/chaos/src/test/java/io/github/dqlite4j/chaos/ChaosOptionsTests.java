@@ -31,7 +31,7 @@ class ChaosOptionsTests {
 
 	@Test
 	void recommendedSetupCanBeSwitchedOff() {
-		Setup setup = new Setup(false, null, false, 0, false, 50, 3, WritePath.NO_AIO, 200);
+		Setup setup = new Setup(false, null, false, 0, false, 50, 3, WritePath.NO_AIO, 200, true);
 		assertThat(parse(setup.toString().split(" ")).setup()).isEqualTo(setup);
 	}
 
@@ -64,7 +64,7 @@ class ChaosOptionsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "--nodes 2", "--nodes 3,x", "--nodes ,", "--faults FIRE", "--faults ,",
 			"--topologies RING", "--minutes long", "--minutes", "--colour red", "--topologies SOAK,PLAIN",
-			"--secret no", "--memory -1", "--pause-millis 0", "--patience 0", "--write-path fast" })
+			"--secret no", "--memory -1", "--pause-millis 0", "--patience 0", "--write-path fast", "--row-locks yes" })
 	void reportsInvalidArguments(String arguments) {
 		assertThatIllegalArgumentException().isThrownBy(() -> parse(arguments.split(" ")))
 			.withMessageContaining(arguments.split(" ")[0]);

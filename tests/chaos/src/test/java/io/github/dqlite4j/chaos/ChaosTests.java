@@ -51,6 +51,17 @@ class ChaosTests {
 	}
 
 	@Test
+	void parkedTransactionsKeepRowsIndexesAndKeys() throws Exception {
+		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
+		Results results = new ChaosRun(setup().withRowLocks(true), seed, Path.of("target", "chaos", "row-locks"))
+			.round(scenario(Topology.PLAIN, FaultKind.KILL, FaultKind.STOP, FaultKind.TRANSFER).withParents());
+		String report = Report.of(results, seed, LoadedEngine.version());
+		logger.info("{}{}", System.lineSeparator(), report);
+		assertThat(results.violations()).as(report).isEmpty();
+		assertThat(results.overlaps().keySet()).as(report).anyMatch((others) -> others > 1);
+	}
+
+	@Test
 	void clientsThatNeverRetryDoNotNoticeFailovers() throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
 		List<FaultKind> faults = Scenario.faults(Topology.FAILOVER);

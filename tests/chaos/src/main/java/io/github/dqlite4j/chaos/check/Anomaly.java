@@ -50,6 +50,15 @@ public enum Anomaly {
 	/** Members have different data at the end of a round. */
 	DIVERGED,
 
+	/**
+	 * An index does not match its table, a unique key exists twice, or a page is
+	 * malformed.
+	 */
+	CORRUPT,
+
+	/** A row refers to one that does not exist. */
+	ORPHAN,
+
 	/** A statement or transaction went on beyond its limit, or without its client. */
 	NOT_ENDED,
 

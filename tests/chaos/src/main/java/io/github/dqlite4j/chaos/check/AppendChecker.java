@@ -8,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.chaos.check.Access.Append;
 import io.github.dqlite4j.chaos.check.Access.Read;
 import io.github.dqlite4j.chaos.history.Operation;
+import io.github.dqlite4j.chaos.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Without violations, the history is strictly serializable: there is an order of all
  * transactions in which each of them, run alone, would have read the same, and comes
  * after all that had ended before it began. This includes the reads of transactions in
- * doubt that were applied.
+ * doubt that were applied. A {@link Transaction.Glance} counts as a transaction of its
+ * own.
  */
 public final class AppendChecker {
-
-	private final List<Operation<Transaction>> history;
 
 	private final Map<Integer, List<Long>> last;
 
@@ -35,7 +36,6 @@ public final class AppendChecker {
 	private final List<Violation> violations = new ArrayList<>();
 
 	private AppendChecker(List<Operation<Transaction>> history, Map<Integer, List<Long>> last) {
-		this.history = history;
 		this.last = last;
 		for (Operation<Transaction> operation : history) {
 			for (Access access : operation.value().accesses()) {
@@ -55,14 +55,28 @@ public final class AppendChecker {
 	public static List<Violation> check(List<Operation<Transaction>> history, Map<Integer, List<Long>> last) {
 		AppendChecker checker = new AppendChecker(history, last);
 		checker.checkLists();
-		for (Operation<Transaction> operation : history) {
-			checker.checkPresence(operation);
-			if (checker.counts(operation)) {
-				checker.checkReads(operation);
-			}
-		}
-		checker.checkCycles();
+		history.forEach(checker::checkPresence);
+		List<Operation<Transaction>> ordered = history.stream()
+			.filter(checker::counts)
+			.flatMap(AppendChecker::afterItsGlances)
+			.toList();
+		ordered.forEach(checker::checkReads);
+		checker.checkCycles(ordered);
 		return checker.violations;
+	}
+
+	/**
+	 * A glance ends with its transaction, because it may see commits that are still
+	 * pending.
+	 */
+	private static Stream<Operation<Transaction>> afterItsGlances(Operation<Transaction> operation) {
+		Outcome outcome = operation.outcome();
+		return Stream.concat(operation.value()
+			.glances()
+			.stream()
+			.map((glance) -> new Operation<>(operation.client(), glance.start(), operation.end(), outcome,
+					new Transaction(List.of(glance.read())))),
+				Stream.of(operation));
 	}
 
 	/**
@@ -179,8 +193,7 @@ public final class AppendChecker {
 	 * A cycle is a stale read if there is none once readers may come earlier than they
 	 * began.
 	 */
-	private void checkCycles() {
-		List<Operation<Transaction>> ordered = this.history.stream().filter(this::counts).toList();
+	private void checkCycles(List<Operation<Transaction>> ordered) {
 		List<Cycle> cycles = TransactionGraph.of(ordered, this.last, (operation) -> true).cycles();
 		if (cycles.isEmpty()) {
 			return;

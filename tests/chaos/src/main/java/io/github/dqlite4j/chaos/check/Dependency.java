@@ -14,6 +14,9 @@ enum Dependency {
 	/** The other transaction has overwritten what it has read. */
 	READ_WRITE("rw"),
 
+	/** It is an earlier statement of the other transaction. */
+	STATEMENT_ORDER("so"),
+
 	/** It had ended before the other transaction began. */
 	REAL_TIME("rt");
 

@@ -30,7 +30,8 @@ final class TransactionGraph {
 
 	/**
 	 * Build the graph.
-	 * @param transactions the transactions that were applied
+	 * @param transactions the transactions that were applied, each directly after its
+	 * glances
 	 * @param last the final lists, which show the order of the writes
 	 * @param current selects the transactions that come after all that had ended before
 	 * they began
@@ -46,6 +47,9 @@ final class TransactionGraph {
 		}
 		for (int i = 0; i < transactions.size(); i++) {
 			graph.addReads(i, writers);
+			for (int later = i; later > i - transactions.get(i).value().glances().size(); later--) {
+				graph.add(later - 1, later, Dependency.STATEMENT_ORDER);
+			}
 		}
 		graph.addRealTime(current);
 		return graph;

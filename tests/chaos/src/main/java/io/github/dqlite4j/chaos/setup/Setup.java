@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param writePath how the nodes write their logs
  * @param dataMegabytes the size of a further database, of which the nodes can cache a
  * tenth, or 0 for none
+ * @param rowLocks whether most applications set {@code rowLocks}, and pause inside their
+ * transactions
  */
 public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
-		int pauseMillis, int patience, WritePath writePath, int dataMegabytes) {
+		int pauseMillis, int patience, WritePath writePath, int dataMegabytes, boolean rowLocks) {
 
 	/**
 	 * What the README recommends for production.
@@ -37,7 +39,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 */
 	public Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
 			int pauseMillis, int patience) {
-		this(strict, secret, archive, megabytes, smallPools, pauseMillis, patience, WritePath.USUAL, 0);
+		this(strict, secret, archive, megabytes, smallPools, pauseMillis, patience, WritePath.USUAL, 0, false);
 	}
 
 	/**
@@ -45,7 +47,15 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 */
 	public Setup with(WritePath path) {
 		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
-				this.patience, path, this.dataMegabytes);
+				this.patience, path, this.dataMegabytes, this.rowLocks);
+	}
+
+	/**
+	 * Return this setup with or without row locks.
+	 */
+	public Setup withRowLocks(boolean locksRows) {
+		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
+				this.patience, this.writePath, this.dataMegabytes, locksRows);
 	}
 
 	/**
@@ -53,7 +63,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 */
 	public Setup onBusyMachine() {
 		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, 200, 3,
-				this.writePath, this.dataMegabytes);
+				this.writePath, this.dataMegabytes, this.rowLocks);
 	}
 
 	/**
@@ -64,6 +74,13 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	public String url(List<String> nodes, String database) {
 		return "jdbc:dqlite://" + String.join(",", nodes) + "/" + database + "?strict=" + this.strict + "&abortOnError="
 				+ this.strict;
+	}
+
+	/**
+	 * Return what an application that may lock rows adds to its URL.
+	 */
+	public String lockOption() {
+		return this.rowLocks ? "&rowLocks=true" : "";
 	}
 
 	/**
@@ -93,7 +110,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 		return "--strict %s --secret %s --archive %s --memory %s --small-pools %s --pause-millis %s --patience %s"
 			.formatted(this.strict, this.secret != null, this.archive, this.megabytes, this.smallPools,
 					this.pauseMillis, this.patience)
-				+ " --write-path " + this.writePath + " --data " + this.dataMegabytes;
+				+ " --write-path " + this.writePath + " --data " + this.dataMegabytes + " --row-locks " + this.rowLocks;
 	}
 
 }

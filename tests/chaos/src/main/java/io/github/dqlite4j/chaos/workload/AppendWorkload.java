@@ -61,6 +61,11 @@ public final class AppendWorkload implements Workload {
 	}
 
 	@Override
+	public boolean mayDeadlock() {
+		return true;
+	}
+
+	@Override
 	public void prepare(Client client) {
 		ListStatements.create(client);
 	}

@@ -63,7 +63,7 @@ public final class BankWorkload implements Workload {
 		else {
 			int from = random.nextInt(ACCOUNTS);
 			int to = (from + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
-			transfer(client, new Transfer(this.next.incrementAndGet(), from, to, 1 + random.nextInt(LARGEST)));
+			transfer(client, new Transfer(this.next.incrementAndGet(), from, to, 1 + random.nextInt(LARGEST)), random);
 		}
 	}
 
@@ -98,8 +98,9 @@ public final class BankWorkload implements Workload {
 		}
 	}
 
-	private void transfer(Client client, Transfer transfer) {
-		Attempt<Boolean> attempt = client.repeat(Mode.READ_COMMITTED, (connection) -> run(connection, transfer));
+	private void transfer(Client client, Transfer transfer, Random random) {
+		Attempt<Boolean> attempt = client.repeat(Mode.READ_COMMITTED,
+				(connection) -> run(connection, transfer, () -> client.think(random)));
 		long end = attempt.end();
 		Outcome outcome = attempt.outcome();
 		if (outcome == Outcome.OK && !attempt.require()) {
@@ -116,13 +117,14 @@ public final class BankWorkload implements Workload {
 		this.history.add(new Operation<>(client.toString(), attempt.start(), end, outcome, transfer));
 	}
 
-	private static boolean run(Connection connection, Transfer transfer) throws SQLException {
+	private static boolean run(Connection connection, Transfer transfer, Runnable pause) throws SQLException {
 		long payer = balance(connection, transfer.from(), LOCKING);
 		long payee = balance(connection, transfer.to(), LOCKING);
 		if (payer < transfer.amount()) {
 			return false;
 		}
 		update(connection, transfer.from(), payer - transfer.amount());
+		pause.run();
 		update(connection, transfer.to(), payee + transfer.amount());
 		try (PreparedStatement insert = connection.prepareStatement("INSERT INTO transfer VALUES (?, ?, ?, ?)")) {
 			insert.setLong(1, transfer.id());

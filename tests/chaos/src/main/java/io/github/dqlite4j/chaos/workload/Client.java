@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.history.Outcome;
@@ -32,6 +34,8 @@ public final class Client {
 
 	private static final int PAUSE_MILLIS = 20;
 
+	private static final double LONGEST_THOUGHT_MILLIS = 200;
+
 	private final String name;
 
 	private final Pool pool;
@@ -40,6 +44,8 @@ public final class Client {
 
 	private final Setup setup;
 
+	private final boolean mayDeadlock;
+
 	private final AtomicLong successes = new AtomicLong();
 
 	/**
@@ -47,9 +53,11 @@ public final class Client {
 	 * @param name the name in histories
 	 * @param pool the connection pool
 	 * @param incidents records violations
-	 * @param setup the configuration of clients
+	 * @param setup the configuration of its application
+	 * @param mayDeadlock whether its transactions lock in different orders
 	 */
-	Client(String name, Pool pool, Incidents incidents, Setup setup) {
+	Client(String name, Pool pool, Incidents incidents, Setup setup, boolean mayDeadlock) {
+		this.mayDeadlock = mayDeadlock;
 		this.setup = setup;
 		this.name = name;
 		this.pool = pool;
@@ -64,12 +72,40 @@ public final class Client {
 	}
 
 	/**
+	 * Return whether others can write while one of its transactions is open.
+	 */
+	boolean locksRows(Mode mode) {
+		return this.setup.rowLocks() && (mode == Mode.READ_COMMITTED || mode == Mode.AUTOCOMMIT);
+	}
+
+	/**
+	 * With row locks, pause inside a transaction in half of the calls, for 1 to 200 ms.
+	 * Each order of magnitude is equally likely, so that contended rows still see many
+	 * commits.
+	 */
+	void think(Random random) {
+		if (this.setup.rowLocks() && random.nextBoolean()) {
+			double millis = Math.pow(LONGEST_THOUGHT_MILLIS, random.nextDouble());
+			LockSupport.parkNanos((long) (millis * TimeUnit.MILLISECONDS.toNanos(1)));
+		}
+	}
+
+	/**
 	 * Run a transaction once.
 	 * @param mode the transaction mode
 	 * @param work the content of the transaction
 	 */
 	<T> Attempt<T> attempt(Mode mode, Work<T> work) {
-		return attempt(mode, work, true);
+		return attempt(mode, work, true, false);
+	}
+
+	/**
+	 * Run a transaction once, inside one that locks rows. It borrows from the spare pool,
+	 * because outer transactions may have all other connections.
+	 * @param work the content of the transaction
+	 */
+	<T> Attempt<T> attemptInside(Work<T> work) {
+		return attempt(Mode.READ_COMMITTED, work, true, this.setup.rowLocks());
 	}
 
 	/**
@@ -78,16 +114,16 @@ public final class Client {
 	 * @param work the content of the transaction
 	 */
 	<T> Attempt<T> attemptAndRollBack(Mode mode, Work<T> work) {
-		Attempt<T> attempt = attempt(mode, work, false);
+		Attempt<T> attempt = attempt(mode, work, false, false);
 		Outcome outcome = (attempt.outcome() == Outcome.OK) ? Outcome.ROLLED_BACK : Outcome.FAILED;
 		return new Attempt<>(attempt.start(), attempt.end(), outcome, attempt.value(), attempt.failure());
 	}
 
-	private <T> Attempt<T> attempt(Mode mode, Work<T> work, boolean commits) {
+	private <T> Attempt<T> attempt(Mode mode, Work<T> work, boolean commits, boolean isSpare) {
 		long start = System.nanoTime();
 		Attempt<T> attempt;
 		try {
-			T value = run(mode, work, commits);
+			T value = run(mode, work, commits, isSpare);
 			this.successes.incrementAndGet();
 			attempt = new Attempt<>(start, System.nanoTime(), Outcome.OK, value, null);
 		}
@@ -103,8 +139,8 @@ public final class Client {
 		return attempt;
 	}
 
-	private <T> T run(Mode mode, Work<T> work, boolean commits) throws SQLException {
-		Connection connection = this.pool.getConnection();
+	private <T> T run(Mode mode, Work<T> work, boolean commits, boolean isSpare) throws SQLException {
+		Connection connection = this.pool.getConnection(isSpare);
 		try {
 			if (mode == Mode.AUTOCOMMIT) {
 				return work.run(connection);
@@ -160,7 +196,8 @@ public final class Client {
 			// the round has ended, and the pool is closed
 			return Outcome.UNKNOWN;
 		}
-		Outcome outcome = ExceptionTable.outcome(ex, mode == Mode.READ_ONLY);
+		boolean deadlocked = this.mayDeadlock && locksRows(mode) && ExceptionTable.isDeadlock(ex);
+		Outcome outcome = deadlocked ? Outcome.FAILED : ExceptionTable.outcome(ex, mode == Mode.READ_ONLY);
 		if (outcome == null) {
 			this.incidents.violation(Anomaly.UNEXPECTED_EXCEPTION, this + ", " + mode, ex);
 			return Outcome.UNKNOWN;
@@ -191,15 +228,17 @@ public final class Client {
 
 	/**
 	 * Run a query in a transaction that also writes. After its commit, no earlier request
-	 * can still be applied.
+	 * can still be applied. That takes the whole lock, which waits for parked
+	 * transactions.
 	 * @param work the query, which may run several times
 	 * @return the last attempt, which is successful unless there was no service for a
 	 * long time
 	 */
 	<T> Attempt<T> lookUp(Work<T> work) {
 		long end = System.nanoTime() + this.setup.deadline(PATIENCE).toNanos();
+		Mode mode = this.setup.rowLocks() ? Mode.SERIALIZABLE : Mode.READ_COMMITTED;
 		while (true) {
-			Attempt<T> attempt = attempt(Mode.READ_COMMITTED, (connection) -> {
+			Attempt<T> attempt = attempt(mode, (connection) -> {
 				try (Statement statement = connection.createStatement()) {
 					statement.executeUpdate("UPDATE fence SET passed = passed + 1");
 				}

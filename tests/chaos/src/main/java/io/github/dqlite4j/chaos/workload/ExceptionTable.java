@@ -60,6 +60,15 @@ public final class ExceptionTable {
 	}
 
 	/**
+	 * Return whether a transaction was rolled back to end a cycle of waiters. That is
+	 * only allowed for some clients, so {@link #outcome} does not know it.
+	 * @param ex the exception
+	 */
+	static boolean isDeadlock(SQLException ex) {
+		return ex instanceof SQLTransactionRollbackException && "40P01".equals(ex.getSQLState());
+	}
+
+	/**
 	 * Return whether an application would retry the whole transaction at once.
 	 * @param ex the exception
 	 */

@@ -13,12 +13,17 @@ import java.util.concurrent.locks.LockSupport;
 import io.github.dqlite4j.chaos.check.Access;
 import io.github.dqlite4j.chaos.check.Access.Append;
 import io.github.dqlite4j.chaos.check.Access.Read;
+import io.github.dqlite4j.chaos.check.Transaction;
+import io.github.dqlite4j.chaos.check.Transaction.Glance;
 import io.github.dqlite4j.chaos.history.Outcome;
 
 /**
  * One random transaction on the lists, and its record in the history. What it reads
  * without the write lock, or learns from a violated constraint, must be true however it
  * ends. What else it reads with the lock must be true if it commits.
+ * <p>
+ * With row locks, only the lists that it has written or locked stay as they are until its
+ * commit. Each read of another list is a {@link Glance}.
  */
 final class ListTransaction {
 
@@ -45,6 +50,10 @@ final class ListTransaction {
 	/** The reads that must be true even if the transaction does not commit. */
 	private final List<Read> certain = new ArrayList<>();
 
+	private final List<Glance> glances = new ArrayList<>();
+
+	private final boolean locksRows;
+
 	private boolean locked;
 
 	ListTransaction(Lists lists, Client client, Random random) {
@@ -52,6 +61,7 @@ final class ListTransaction {
 		this.client = client;
 		this.random = random;
 		this.mode = MODES.get(random.nextInt(MODES.size()));
+		this.locksRows = this.mode != Mode.AUTOCOMMIT && client.locksRows(this.mode);
 		this.locked = this.mode == Mode.SERIALIZABLE;
 	}
 
@@ -63,9 +73,13 @@ final class ListTransaction {
 		Attempt<Boolean> attempt = rollsBack ? this.client.attemptAndRollBack(this.mode, this::statements)
 				: this.client.attempt(this.mode, this::statements);
 		Outcome outcome = attempt.outcome();
-		record(attempt, outcome, this.accesses);
+		this.lists.record(name(), attempt.start(), attempt.end(), outcome,
+				new Transaction(List.copyOf(this.accesses), List.copyOf(this.glances)));
 		record(attempt, Outcome.FAILED, this.undone);
-		if (outcome != Outcome.OK) {
+		if (outcome != Outcome.OK && this.locksRows) {
+			this.certain.forEach((read) -> record(attempt, Outcome.OK, List.of(read)));
+		}
+		else if (outcome != Outcome.OK) {
 			record(attempt, Outcome.OK, this.certain);
 		}
 		return outcome;
@@ -89,6 +103,9 @@ final class ListTransaction {
 				else {
 					this.locked = true;
 					write(connection);
+					if (this.locksRows) {
+						this.client.think(this.random);
+					}
 				}
 				if (this.random.nextInt(200) == 0) {
 					LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(this.random.nextInt(IDLE_MILLIS)));
@@ -114,9 +131,23 @@ final class ListTransaction {
 			this.lists.record(name(), start, System.nanoTime(), Outcome.OK, List.of(read));
 			return;
 		}
-		this.accesses.add(read);
+		note(start, read, false);
 		if (!this.locked) {
 			this.certain.add(read);
+		}
+	}
+
+	/**
+	 * Note a read. As in PostgreSQL, a statement can't lock a row that does not exist.
+	 */
+	private void note(long start, Read read, boolean locks) {
+		boolean isHeld = (locks && !read.elements().isEmpty())
+				|| this.accesses.stream().anyMatch((access) -> access.list() == read.list());
+		if (this.locksRows && !isHeld) {
+			this.glances.add(new Glance(start, read));
+		}
+		else {
+			this.accesses.add(read);
 		}
 	}
 
@@ -124,8 +155,9 @@ final class ListTransaction {
 		int list = this.lists.toRead(this.random);
 		boolean inTransaction = this.mode != Mode.AUTOCOMMIT;
 		int choice = this.random.nextInt(12);
+		long start = System.nanoTime();
 		if (choice == 0) {
-			this.accesses.add(new Read(list, ListStatements.touch(connection, list)));
+			note(start, new Read(list, ListStatements.touch(connection, list)), true);
 		}
 		else if (choice == 1 && inTransaction && this.client.abortsOnError()) {
 			Savepoint savepoint = connection.setSavepoint();
@@ -136,7 +168,7 @@ final class ListTransaction {
 			provoke(connection, list);
 		}
 		else if (choice == 2 && inTransaction) {
-			this.accesses.add(new Read(list, ListStatements.selectForUpdate(connection, list)));
+			note(start, new Read(list, ListStatements.selectForUpdate(connection, list)), true);
 		}
 		else if (choice == 3 && inTransaction) {
 			Savepoint savepoint = connection.setSavepoint();
@@ -154,10 +186,11 @@ final class ListTransaction {
 	}
 
 	private void provoke(Connection connection, int list) throws SQLException {
+		long start = System.nanoTime();
 		List<Long> elements = ListStatements.provoke(connection, list);
 		this.certain.add(new Read(list,
 				elements.stream().filter((element) -> !this.accesses.contains(new Append(list, element))).toList()));
-		this.accesses.add(new Read(list, elements));
+		note(start, new Read(list, elements), false);
 	}
 
 	private void append(Connection connection, List<? super Append> record) throws SQLException {

@@ -53,11 +53,15 @@ final class Lists {
 	}
 
 	void record(String client, long start, long end, Outcome outcome, List<? extends Access> accesses) {
-		if (accesses.isEmpty()) {
+		record(client, start, end, outcome, new Transaction(List.copyOf(accesses)));
+	}
+
+	void record(String client, long start, long end, Outcome outcome, Transaction transaction) {
+		if (transaction.accesses().isEmpty() && transaction.glances().isEmpty()) {
 			return;
 		}
-		this.history.add(new Operation<>(client, start, end, outcome, new Transaction(List.copyOf(accesses))));
-		for (Access access : accesses) {
+		this.history.add(new Operation<>(client, start, end, outcome, transaction));
+		for (Access access : transaction.accesses()) {
 			if (outcome == Outcome.OK && access instanceof Append) {
 				this.acknowledged = new Acknowledged(access.list(), start);
 			}

@@ -33,8 +33,12 @@ final class Pool implements AutoCloseable {
 		this.spare.setMinimumIdle(0);
 	}
 
-	Connection getConnection() throws SQLException {
-		return (DqliteDataSource.currentThreadHoldsWriteLock() ? this.spare : this.main).getConnection();
+	/**
+	 * Borrow a connection.
+	 * @param isSpare whether to use the spare pool even without the write lock
+	 */
+	Connection getConnection(boolean isSpare) throws SQLException {
+		return (isSpare || DqliteDataSource.currentThreadHoldsWriteLock() ? this.spare : this.main).getConnection();
 	}
 
 	FailoverCounts failovers() {

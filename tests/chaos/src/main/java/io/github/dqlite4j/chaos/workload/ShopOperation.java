@@ -93,10 +93,11 @@ enum ShopOperation {
 	 * Run the statements.
 	 * @param own the account of the client
 	 * @param tokens one for each purchase
+	 * @param pause runs between two writes of a transaction
 	 * @return the keys that the client was told, by token
 	 * @throws ViolationException if a result is wrong
 	 */
-	Map<Long, Long> run(Connection connection, int own, List<Long> tokens) throws SQLException {
+	Map<Long, Long> run(Connection connection, int own, List<Long> tokens, Runnable pause) throws SQLException {
 		Map<Long, Long> keys = new HashMap<>();
 		switch (this) {
 			case INSERT -> keys.put(tokens.get(0), insert(connection, tokens.get(0), 0));
@@ -106,16 +107,18 @@ enum ShopOperation {
 			case PARENT_AND_CHILDREN -> {
 				long key = insert(connection, tokens.get(0), ITEMS);
 				think();
+				pause.run();
 				batch(connection, "INSERT INTO item (token, purchase_id) VALUES (?, ?)",
 						Collections.nCopies(ITEMS, tokens.get(0)), key);
 				keys.put(tokens.get(0), key);
 			}
-			case OWN_COUNTER -> readAndWrite(connection, own, "", tokens.get(0));
+			case OWN_COUNTER -> readAndWrite(connection, own, "", tokens.get(0), pause);
 			case SHARED_COUNTER -> {
 				update(connection, "UPDATE account SET purchases = purchases + 1 WHERE id = ?", SHARED_ACCOUNT);
+				pause.run();
 				insertNumbered(connection, tokens.get(0), SHARED_ACCOUNT, counter(connection, SHARED_ACCOUNT, ""));
 			}
-			case LOCKED_COUNTER -> readAndWrite(connection, SHARED_ACCOUNT, " FOR UPDATE", tokens.get(0));
+			case LOCKED_COUNTER -> readAndWrite(connection, SHARED_ACCOUNT, " FOR UPDATE", tokens.get(0), pause);
 			case OWN_READ -> audit(connection, own);
 			case SHARED_READ -> audit(connection, SHARED_ACCOUNT);
 		}
@@ -151,9 +154,11 @@ enum ShopOperation {
 		}
 	}
 
-	private static void readAndWrite(Connection connection, int account, String lock, long token) throws SQLException {
+	private static void readAndWrite(Connection connection, int account, String lock, long token, Runnable pause)
+			throws SQLException {
 		long number = counter(connection, account, lock) + 1;
 		update(connection, "UPDATE account SET purchases = ? WHERE id = ?", number, account);
+		pause.run();
 		insertNumbered(connection, token, account, number);
 	}
 

@@ -117,7 +117,7 @@ public final class ShopWorkload implements Workload {
 		Outcome outcome = Outcome.UNKNOWN;
 		try {
 			Attempt<Map<Long, Long>> attempt = client.attempt(operation.mode(),
-					(connection) -> operation.run(connection, account, tokens));
+					(connection) -> operation.run(connection, account, tokens, () -> client.think(random)));
 			outcome = attempt.outcome();
 			SQLException error = attempt.failure();
 			if (error != null) {

@@ -61,6 +61,14 @@ public final class VersionsWorkload implements Workload {
 		return PAUSE_FACTOR;
 	}
 
+	/**
+	 * The commit of a version asks for the whole lock after rows were written.
+	 */
+	@Override
+	public boolean mayDeadlock() {
+		return true;
+	}
+
 	@Override
 	public void prepare(Client client) {
 		client.prepare("INSERT OR IGNORE INTO dolt_ignore VALUES ('fence', 1)",

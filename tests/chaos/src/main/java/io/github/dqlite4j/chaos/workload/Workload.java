@@ -1,6 +1,7 @@
 package io.github.dqlite4j.chaos.workload;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
@@ -33,6 +34,22 @@ public interface Workload {
 	 */
 	default boolean retries() {
 		return true;
+	}
+
+	/**
+	 * Return whether its transactions lock in different orders, so that they can get
+	 * 40P01 with row locks.
+	 */
+	default boolean mayDeadlock() {
+		return false;
+	}
+
+	/**
+	 * Return the number of commits by the number of other writers that stayed open, if it
+	 * counts them.
+	 */
+	default Map<Integer, Long> overlaps() {
+		return Map.of();
 	}
 
 	/**

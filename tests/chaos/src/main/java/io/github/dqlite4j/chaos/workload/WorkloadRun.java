@@ -91,7 +91,8 @@ public final class WorkloadRun implements AutoCloseable {
 		List<String> order = new ArrayList<>(nodes);
 		Collections.rotate(order, application);
 		HikariDataSource pool = new HikariDataSource();
-		pool.setJdbcUrl(this.setup.url(order, this.workload.name()) + this.workload.urlOptions());
+		Setup own = setupOf(application);
+		pool.setJdbcUrl(own.url(order, this.workload.name()) + own.lockOption() + this.workload.urlOptions());
 		pool.setPassword(this.setup.password());
 		pool.addDataSourceProperty("applicationName", "application " + application);
 		int threads = this.workload.clients() / this.workload.applications();
@@ -106,9 +107,19 @@ public final class WorkloadRun implements AutoCloseable {
 		return new Pool(pool);
 	}
 
+	/**
+	 * The last of three or more applications never sets {@code rowLocks}, so that both
+	 * kinds meet.
+	 */
+	private Setup setupOf(int application) {
+		boolean keepsWholeLock = application >= 2 && application == this.workload.applications() - 1;
+		return keepsWholeLock ? this.setup.withRowLocks(false) : this.setup;
+	}
+
 	private Client client(String name) {
-		Pool pool = this.pools.get(this.clients.size() % this.pools.size());
-		return new Client(this.workload.name() + " " + name, pool, this.incidents, this.setup);
+		int application = this.clients.size() % this.pools.size();
+		return new Client(this.workload.name() + " " + name, this.pools.get(application), this.incidents,
+				setupOf(application), this.workload.mayDeadlock());
 	}
 
 	private Thread start(String name, Workload.Loop loop, Random random) {
@@ -246,6 +257,13 @@ public final class WorkloadRun implements AutoCloseable {
 	 */
 	public Stream<FailoverCounts> failovers() {
 		return this.pools.stream().map(Pool::failovers);
+	}
+
+	/**
+	 * Return the number of commits by the number of other writers that stayed open.
+	 */
+	public Map<Integer, Long> overlaps() {
+		return this.workload.overlaps();
 	}
 
 	/**

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.chaos.check.Access.Append;
 import io.github.dqlite4j.chaos.check.Access.Read;
+import io.github.dqlite4j.chaos.check.Transaction.Glance;
 import io.github.dqlite4j.chaos.history.Operation;
 import io.github.dqlite4j.chaos.history.Outcome;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,14 @@ class AppendCheckerTests {
 	 */
 	private void transaction(Access... accesses) {
 		during(0, 100, Outcome.OK, accesses);
+	}
+
+	/**
+	 * A transaction that overlaps all others, and appends after its glances.
+	 */
+	private void glancing(Outcome outcome, Append append, Read... reads) {
+		List<Glance> glances = Stream.of(reads).map((read) -> new Glance(50, read)).toList();
+		this.history.add(new Operation<>("client", 0, 100, outcome, new Transaction(List.of(append), glances)));
 	}
 
 	private static Append append(int list, long element) {
@@ -236,6 +246,41 @@ class AppendCheckerTests {
 		transaction(read(1), read(2, 1L));
 		assertThat(check(Map.of(1, List.of(1L), 2, List.of(1L)))).singleElement()
 			.satisfies((violation) -> assertThat(violation.description()).startsWith("G-single:"));
+	}
+
+	@Test
+	void glancesAllowWriteSkewAndReadsThatDiffer() {
+		glancing(Outcome.OK, append(2, 1), read(1));
+		glancing(Outcome.OK, append(1, 1), read(2), read(2, 1L));
+		assertThat(anomalies(Map.of(1, List.of(1L), 2, List.of(1L)))).isEmpty();
+	}
+
+	@Test
+	void glancesDoNotSeeEachOthersTransactions() {
+		glancing(Outcome.OK, append(2, 1), read(1, 1L));
+		glancing(Outcome.OK, append(1, 1), read(2, 1L));
+		assertThat(anomalies(Map.of(1, List.of(1L), 2, List.of(1L)))).containsExactly(Anomaly.CYCLE);
+	}
+
+	@Test
+	void laterGlanceSeesAllOfWhatAnEarlierOneHasSeen() {
+		transaction(append(1, 1), append(2, 1));
+		glancing(Outcome.UNKNOWN, append(3, 1), read(1, 1L), read(2));
+		assertThat(anomalies(Map.of(1, List.of(1L), 2, List.of(1L), 3, List.of(1L)))).containsExactly(Anomaly.CYCLE);
+	}
+
+	@Test
+	void glanceSeesWhatWasAcknowledgedBeforeItsStatement() {
+		during(10, 20, Outcome.OK, append(1, 1));
+		glancing(Outcome.OK, append(2, 1), read(1));
+		assertThat(anomalies(Map.of(1, List.of(1L), 2, List.of(1L)))).containsExactly(Anomaly.STALE_READ);
+	}
+
+	@Test
+	void glanceSeesNothingThatIsRolledBack() {
+		during(0, 100, Outcome.ROLLED_BACK, append(1, 1));
+		glancing(Outcome.OK, append(2, 1), read(1, 1L));
+		assertThat(anomalies(Map.of(2, List.of(1L)))).contains(Anomaly.FAILED_BUT_APPLIED);
 	}
 
 	@Test

@@ -52,6 +52,14 @@ class ExceptionTableTests {
 	}
 
 	@Test
+	void deadlockIsOnlyKnownToThoseWhoAsk() {
+		SQLException deadlock = new SQLTransactionRollbackException("", "40P01");
+		assertThat(ExceptionTable.isDeadlock(deadlock)).isTrue();
+		assertThat(ExceptionTable.isDeadlock(new SQLException("", "40P01"))).isFalse();
+		assertThat(outcome(deadlock)).isNull();
+	}
+
+	@Test
 	void readIsNeverInDoubt() {
 		SQLException unknown = new SQLNonTransientConnectionException("", "08007");
 		assertThat(ExceptionTable.outcome(unknown, true)).isNull();

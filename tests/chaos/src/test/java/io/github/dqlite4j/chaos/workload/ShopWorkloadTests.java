@@ -43,7 +43,7 @@ class ShopWorkloadTests {
 			source.setJdbcUrl(setup.url(List.of(node.address()), "shop"));
 			source.setPassword(setup.password());
 			try (Pool pool = new Pool(source)) {
-				Client client = new Client("client", pool, new Incidents(), setup);
+				Client client = new Client("client", pool, new Incidents(), setup, false);
 				ShopWorkload workload = new ShopWorkload("shop");
 				workload.prepare(client);
 				Random random = new Random(1);
