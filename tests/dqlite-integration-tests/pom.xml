@@ -188,6 +188,7 @@
 										<include>**/transaction/GroupCommitTests.java</include>
 										<include>**/transaction/LeaderLostInTransactionTests.java</include>
 										<include>**/transaction/NestedLockTests.java</include>
+										<include>**/transaction/*RowLock*Tests.java</include>
 										<include>**/types/ZeroCharacterTests.java</include>
 									</includes>
 									<!-- a sanitizer makes these too slow, or changes what they count -->
