@@ -26,7 +26,7 @@ static bool are_family(const struct leader *first, const struct leader *second)
 bool lock_queue_wants_all(const struct leader *leader)
 {
 	const struct parking *parking = &leader->parking;
-	if (parking->is_open && leader->exec != NULL && leader->exec->place.is_rollback) {
+	if (parking->is_open && parking->is_rollback) {
 		return false;
 	}
 	return (parking->mode & (ROW_LOCKS | EXCLUSIVE)) != ROW_LOCKS || (parking->is_open && parking->is_exclusive);
@@ -80,7 +80,7 @@ bool lock_queue_admits(const struct exec *exec)
 void lock_queue_arrive(struct exec *exec)
 {
 	exec->place.arrived_ns = exec->place.arrived_ns != 0 ? exec->place.arrived_ns : uv_hrtime();
-	exec->place.is_rollback = btree_rows_is_rollback(exec->stmt);
+	exec->leader->parking.is_rollback = btree_rows_is_rollback(exec->stmt);
 }
 
 /* Returns NULL unless the session has a transaction. */

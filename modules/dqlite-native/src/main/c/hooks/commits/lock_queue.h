@@ -25,7 +25,6 @@ struct leader;
 struct queue_place {
 	uint64_t arrived_ns; /* 0 until it is compiled */
 	uint64_t blocked_ns; /* when a parked transaction was first in its way, or 0 */
-	bool is_rollback;
 	bool is_visited;     /* by the search for a deadlock */
 };
 

@@ -274,6 +274,7 @@ void parking_statement_ended(struct leader *leader)
 	struct row_writer *rows = &parking->rows;
 	const bool rolls_back = parking->refusal != 0 && lock_queue_ends_transaction(parking->refusal);
 	parking->refusal = 0;
+	parking->is_rollback = false;
 	if (rows->db == NULL) {
 		return;
 	}

@@ -47,6 +47,7 @@ struct parking {
 	uint64_t last_wanted_ns; /* when somebody has last given up waiting for it */
 
 	/* Of its statement */
+	bool is_rollback;
 	bool has_begun;
 	bool is_running;
 	bool was_alone; /* outside a transaction */
