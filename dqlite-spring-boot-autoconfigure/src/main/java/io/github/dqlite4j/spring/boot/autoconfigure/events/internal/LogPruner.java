@@ -8,6 +8,7 @@ import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.client.internal.LockMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.protocol.Parameters;
@@ -114,6 +115,10 @@ final class LogPruner implements AutoCloseable {
 
 	private void run(boolean empty, Position expired) {
 		try (Session session = this.cluster.openSession(deadline())) {
+			if (this.cluster.options().rowLocks()) {
+				// a wait for the whole lock would hold back every new writer
+				session.lockAs(new LockMode(LockMode.Kind.ROWS, Duration.ZERO, 0), deadline());
+			}
 			if (empty) {
 				session.execute(EventTable.CREATE, Parameters.NONE, deadline());
 				session.execute(FIRST_ROW, Parameters.NONE, deadline());
