@@ -45,10 +45,10 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	}
 
 	/**
-	 * Return whether a transaction of the current thread holds the write lock of any
-	 * database, or has stepped aside for an inner one. Such a thread must not wait for a
-	 * pool whose connections may all be waiting for that lock: give it a connection from
-	 * a second pool. The Spring Boot starter does so by itself.
+	 * Return whether a transaction of the current thread holds the write lock or row
+	 * locks of any database, or has stepped aside for an inner one. Such a thread must
+	 * not wait for a pool whose connections may all be waiting for that lock: give it a
+	 * connection from a second pool. The Spring Boot starter does so by itself.
 	 * @return whether other writers may be waiting for the current thread
 	 */
 	public static boolean currentThreadHoldsWriteLock() {

@@ -6,6 +6,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.r2dbc.internal.LockHolders;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
@@ -40,7 +41,12 @@ final class DqliteConnectionFactory implements ConnectionFactory, LockHolders {
 
 	@Override
 	public boolean holdsWriteLock(ContextView subscriber) {
-		return this.outer.holdsWriteLock(OuterTransactions.scope(subscriber));
+		return this.outer.runsOn(OuterTransactions.scope(subscriber), Writers::holdsLock);
+	}
+
+	@Override
+	public boolean holdsWholeLock(ContextView subscriber) {
+		return this.outer.runsOn(OuterTransactions.scope(subscriber), Writers::holdsWhole);
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
@@ -42,9 +43,12 @@ final class OuterTransactions {
 		return found.isEmpty() ? null : found.get(0);
 	}
 
-	boolean holdsWriteLock(@Nullable Object scope) {
+	/**
+	 * Return whether a scope has a transaction whose thread meets a condition.
+	 */
+	boolean runsOn(@Nullable Object scope, Predicate<Thread> condition) {
 		Worker outer = (scope != null) ? this.workers.get(scope) : null;
-		return outer != null && outer.holdsWriteLock();
+		return outer != null && outer.runsOn(condition);
 	}
 
 	void begun(Object scope, Worker worker) {

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
-import io.github.dqlite4j.jdbc.internal.session.Writers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,9 +63,9 @@ final class Worker {
 		}
 	}
 
-	boolean holdsWriteLock() {
+	boolean runsOn(Predicate<Thread> condition) {
 		Thread current = this.thread.get();
-		return current != null && Writers.holdsLock(current);
+		return current != null && condition.test(current);
 	}
 
 	boolean isCurrent() {

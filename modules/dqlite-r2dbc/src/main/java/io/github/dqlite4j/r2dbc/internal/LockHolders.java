@@ -10,8 +10,13 @@ public interface LockHolders {
 
 	/**
 	 * Return whether a subscriber runs inside a transaction of Spring, suspended or not,
-	 * that holds the write lock.
+	 * that holds the write lock, or row locks.
 	 */
 	boolean holdsWriteLock(ContextView subscriber);
+
+	/**
+	 * Return whether that transaction keeps all other writers out.
+	 */
+	boolean holdsWholeLock(ContextView subscriber);
 
 }

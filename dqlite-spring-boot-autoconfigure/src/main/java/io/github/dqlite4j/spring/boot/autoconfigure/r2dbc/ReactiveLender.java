@@ -62,7 +62,8 @@ final class ReactiveLender {
 		boolean holdsWriteLock = this.holders.holdsWriteLock(subscriber);
 		List<Object> resources = new ArrayList<>(context.getResources().values());
 		Mono<Connection> borrowed = (!holdsWriteLock && !this.held.containsKey(context)) ? borrowFirst(context)
-				: borrowSpare(this.loans.begin(context, holdsWriteLock, this.queue.writersAreBlocked()));
+				: borrowSpare(this.loans.begin(context, this.holders.holdsWholeLock(subscriber),
+						holdsWriteLock || this.queue.writersAreBlocked()));
 		return borrowed.map((connection) -> {
 			this.held.merge(context, 1, Integer::sum);
 			return new ContextConnection(connection, resources,

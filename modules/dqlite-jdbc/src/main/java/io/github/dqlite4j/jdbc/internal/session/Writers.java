@@ -20,6 +20,11 @@ public final class Writers<T> {
 	 */
 	private static final Map<Thread, Integer> holders = new ConcurrentHashMap<>();
 
+	/**
+	 * How many transactions of a thread write with row locks, for all URLs.
+	 */
+	private static final Map<Thread, Integer> rowHolders = new ConcurrentHashMap<>();
+
 	private final Map<Thread, T> permitted = new ConcurrentHashMap<>();
 
 	private final Map<Thread, List<T>> suspended = new ConcurrentHashMap<>();
@@ -31,19 +36,26 @@ public final class Writers<T> {
 	 * thread.
 	 */
 	public static boolean holdsLock(Thread thread) {
+		return holdsWhole(thread) || rowHolders.containsKey(thread);
+	}
+
+	/**
+	 * Return whether all writers of a database may be waiting for it.
+	 */
+	public static boolean holdsWhole(Thread thread) {
 		return holders.containsKey(thread);
 	}
 
 	/**
 	 * Count a thread as a holder, until the returned action first runs.
 	 */
-	private static Runnable hold(Thread thread, Runnable ending) {
-		holders.merge(thread, 1, Integer::sum);
+	private static Runnable hold(Map<Thread, Integer> counts, Thread thread, Runnable ending) {
+		counts.merge(thread, 1, Integer::sum);
 		AtomicBoolean ended = new AtomicBoolean();
 		return () -> {
 			ending.run();
 			if (!ended.getAndSet(true)) {
-				holders.computeIfPresent(thread, (key, count) -> (count > 1) ? count - 1 : null);
+				counts.computeIfPresent(thread, (key, count) -> (count > 1) ? count - 1 : null);
 			}
 		};
 	}
@@ -69,7 +81,7 @@ public final class Writers<T> {
 	public Runnable permit(T transaction) {
 		Thread thread = Thread.currentThread();
 		this.permitted.put(thread, transaction);
-		return hold(thread, () -> this.permitted.remove(thread, transaction));
+		return hold(holders, thread, () -> this.permitted.remove(thread, transaction));
 	}
 
 	/**
@@ -78,7 +90,7 @@ public final class Writers<T> {
 	 */
 	public Runnable suspend(T transaction) {
 		Thread thread = Thread.currentThread();
-		return hold(thread, add(this.suspended, thread, transaction));
+		return hold(holders, thread, add(this.suspended, thread, transaction));
 	}
 
 	/**
@@ -94,7 +106,8 @@ public final class Writers<T> {
 	 * @return what ends that, on any thread
 	 */
 	public Runnable permitParkable(T transaction) {
-		return add(this.parkable, Thread.currentThread(), transaction);
+		Thread thread = Thread.currentThread();
+		return hold(rowHolders, thread, add(this.parkable, thread, transaction));
 	}
 
 	/**
@@ -102,7 +115,7 @@ public final class Writers<T> {
 	 * @return what ends that, on any thread
 	 */
 	public static Runnable holdWhole() {
-		return hold(Thread.currentThread(), () -> {
+		return hold(holders, Thread.currentThread(), () -> {
 		});
 	}
 

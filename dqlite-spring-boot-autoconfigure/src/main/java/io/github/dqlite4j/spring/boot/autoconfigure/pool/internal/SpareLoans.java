@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * alone. When it ends, it frees two shared connections and the reserve for the next.
  * <p>
  * All of them may be waiting for the write lock, so its holder has a part of its own.
+ * Holders of row locks are many, and could fill that part. They use the others, and the
+ * overflow if the shared part is full.
  * <p>
  * While one holder keeps the writers waiting, the overflow makes up for the connections
  * that they occupy, in the pool or in the shared part. It is only chosen if it has room,
@@ -69,12 +71,15 @@ public final class SpareLoans {
 	/**
 	 * Choose a part for a borrower that holds a connection or the write lock, and count
 	 * it as its user from now on.
+	 * @param holdsWholeLock whether it keeps all other writers out
+	 * @param writersAreBlocked whether the users of the shared part may be waiting for
+	 * one holder, which may be the borrower
 	 */
-	public Loan begin(Object borrower, boolean holdsWriteLock, boolean writersAreBlocked) {
+	public Loan begin(Object borrower, boolean holdsWholeLock, boolean writersAreBlocked) {
 		this.lock.lock();
 		try {
 			this.loans.removeIf(Loan::isOver);
-			Loan loan = new Loan(borrower, choose(borrower, holdsWriteLock, writersAreBlocked));
+			Loan loan = new Loan(borrower, choose(borrower, holdsWholeLock, writersAreBlocked));
 			this.loans.add(loan);
 			return loan;
 		}
@@ -108,8 +113,8 @@ public final class SpareLoans {
 	 * And it enters the reserve only with a shared connection, because its return is what
 	 * wakes those that wait.
 	 */
-	private Part choose(Object borrower, boolean holdsWriteLock, boolean writersAreBlocked) {
-		if (holdsWriteLock || uses(borrower, Part.WRITER)) {
+	private Part choose(Object borrower, boolean holdsWholeLock, boolean writersAreBlocked) {
+		if (holdsWholeLock || uses(borrower, Part.WRITER)) {
 			return Part.WRITER;
 		}
 		if (writersAreBlocked && isFull(Part.SHARED) && !isFull(Part.OVERFLOW)) {

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.PoolQueue.Place;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Loan;
@@ -90,10 +91,10 @@ final class SparePool implements MethodInterceptor {
 	}
 
 	private Connection borrow(MethodInvocation call) throws Throwable {
+		Thread thread = Thread.currentThread();
 		boolean holdsWriteLock = DqliteDataSource.currentThreadHoldsWriteLock();
-		Connection connection = (this.held.any() || holdsWriteLock)
-				? borrowSpare(call,
-						this.loans.begin(Thread.currentThread(), holdsWriteLock, this.queue.writersAreBlocked()))
+		Connection connection = (this.held.any() || holdsWriteLock) ? borrowSpare(call,
+				this.loans.begin(thread, Writers.holdsWhole(thread), holdsWriteLock || this.queue.writersAreBlocked()))
 				: borrowFirst(call);
 		this.held.add(connection);
 		if (!this.prepared && !holdsWriteLock) {

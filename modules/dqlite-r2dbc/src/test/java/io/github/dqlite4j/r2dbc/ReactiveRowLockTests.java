@@ -1,0 +1,94 @@
+package io.github.dqlite4j.r2dbc;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import io.github.dqlite4j.r2dbc.internal.LockHolders;
+import io.github.dqlite4j.testing.PausedWork;
+import io.r2dbc.spi.ConnectionFactories;
+import io.r2dbc.spi.ConnectionFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.dao.PessimisticLockingFailureException;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+
+import static io.github.dqlite4j.r2dbc.Database.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * Tests for Spring's reactive transactions with {@code rowLocks}.
+ */
+@DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+class ReactiveRowLockTests {
+
+	@AutoClose
+	private final Database database = new Database();
+
+	private final ConnectionFactory factory = ConnectionFactories.get(this.database.url() + "&rowLocks=true");
+
+	@Test
+	void writersOfOtherRowsAndInnerTransactionsDoNotWait() throws SQLException {
+		try (PausedWork paused = pausingBetween(insert(1), insert(2))) {
+			await(inNew(insert(3).then(inNew(insert(4))).then(insert(5))));
+			assertThat(this.database.ids()).containsExactly(3L, 4L, 5L);
+			paused.finish();
+		}
+		assertThat(this.database.ids()).containsExactly(1L, 2L, 3L, 4L, 5L);
+	}
+
+	@Test
+	void innerTransactionThatNeedsAnOuterRowIsRefused() {
+		assertThatException().isThrownBy(() -> await(inNew(insert(1).then(inNew(insert(1))))))
+			.withMessageContaining("REQUIRES_NEW");
+	}
+
+	@Test
+	void deadlockFailsOneWithSpringsException() throws SQLException {
+		try (PausedWork first = pausingBetween(insert(1), insert(2));
+				PausedWork second = pausingBetween(insert(2), insert(1))) {
+			List<CompletableFuture<Void>> ends = List.of(first.resume(), second.resume());
+			assertThat(ends.stream().map((end) -> catchThrowable(end::join)).filter(Objects::nonNull)).singleElement()
+				.extracting(Throwable::getCause)
+				.isInstanceOf(PessimisticLockingFailureException.class);
+		}
+		assertThat(this.database.ids()).containsExactly(1L, 2L);
+	}
+
+	@Test
+	void holderOfRowsIsKnownToTheStarter() {
+		LockHolders holders = (LockHolders) this.factory;
+		Mono<List<Boolean>> answers = Mono.deferContextual((subscriber) -> Mono
+			.just(List.of(holders.holdsWriteLock(subscriber), holders.holdsWholeLock(subscriber))));
+		List<Boolean> afterWrite = await(inNew(insert(1).then(answers)));
+		assertThat(afterWrite).containsExactly(true, false);
+	}
+
+	private PausedWork pausingBetween(Mono<Void> before, Mono<Void> after) {
+		return PausedWork.start((pause) -> await(
+				inNew(before.then(Mono.fromRunnable(pause).subscribeOn(Schedulers.boundedElastic())).then(after))));
+	}
+
+	private <T> Mono<T> inNew(Mono<T> work) {
+		return TransactionalOperator
+			.create(new R2dbcTransactionManager(this.factory),
+					new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW))
+			.transactional(work);
+	}
+
+	private Mono<Void> insert(int id) {
+		return DatabaseClient.create(this.factory).sql("insert into item (id) values (" + id + ")").then();
+	}
+
+}
