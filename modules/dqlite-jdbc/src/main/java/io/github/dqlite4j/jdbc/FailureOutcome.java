@@ -42,7 +42,7 @@ public enum FailureOutcome {
 	 */
 	public static FailureOutcome of(SQLException failure) {
 		return switch (String.valueOf(failure.getSQLState())) {
-			case SqlState.SERIALIZATION_FAILURE -> ROLLED_BACK;
+			case SqlState.SERIALIZATION_FAILURE, SqlState.DEADLOCK_DETECTED -> ROLLED_BACK;
 			case SqlState.CONNECTION_FAILURE, SqlState.TOO_MANY_CONNECTIONS -> DISCONNECTED;
 			case SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION -> isPermanent(failure) ? REJECTED : DISCONNECTED;
 			case SqlState.TRANSACTION_RESOLUTION_UNKNOWN -> IN_DOUBT;
