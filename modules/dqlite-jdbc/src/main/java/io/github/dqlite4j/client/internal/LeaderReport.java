@@ -20,15 +20,15 @@ public record LeaderReport(long id, NodeReport status, List<OpenConnection> conn
 	private static final Duration STALLED = Duration.ofSeconds(10);
 
 	/**
-	 * Return the connection that holds the write lock of a database, or has had row locks
-	 * there for the longest time.
+	 * Return the connection that holds the write lock of a database, or whose row locks
+	 * there are most in the way.
 	 * @param database the database
 	 * @return the connection; empty if the lock is free
 	 */
 	public Optional<OpenConnection> writerOf(DatabaseName database) {
 		return this.connections.stream()
 			.filter((connection) -> connection.holdsWriteLock() && connection.database().equals(database.value()))
-			.max(Comparator.comparing(OpenConnection::lockAge));
+			.max(Comparator.comparing(OpenConnection::blockingAge));
 	}
 
 	/**

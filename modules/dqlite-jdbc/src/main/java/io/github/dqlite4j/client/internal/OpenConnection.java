@@ -53,7 +53,26 @@ public record OpenConnection(String node, long id, String client, String address
 	 * Return whether this connection holds the write lock of its database, or row locks.
 	 */
 	public boolean holdsWriteLock() {
-		return this.lock.equals("write") || this.lock.equals("rows");
+		return this.lock.equals("write") || holdsRows();
+	}
+
+	/**
+	 * Return whether this connection holds only row locks.
+	 */
+	public boolean holdsRows() {
+		return this.lock.equals("rows");
+	}
+
+	/**
+	 * Return the age of the lock with which this connection is in the way of writers, or
+	 * zero. Those who wait for a running statement of a holder of rows get their turn
+	 * after it.
+	 */
+	public Duration blockingAge() {
+		if (!mayBlockOthers()) {
+			return Duration.ZERO;
+		}
+		return (holdsRows() && isRunning()) ? this.stateAge : this.lockAge;
 	}
 
 	/**

@@ -228,7 +228,9 @@ final class MemberProbe implements AutoCloseable {
 			}
 		}
 		return new ProbeResult.Progress(lag, leader.status().stalled(),
-				leader.writerOf(this.cluster.options().database()).map(OpenConnection::lockAge).orElse(Duration.ZERO),
+				leader.writerOf(this.cluster.options().database())
+					.map(OpenConnection::blockingAge)
+					.orElse(Duration.ZERO),
 				leader.status().data(), this.cluster.options().database());
 	}
 

@@ -41,12 +41,10 @@ final class CommitCheck {
 	 */
 	static void judge(LeaderReport leader, DatabaseName database, Health.Builder health) {
 		leader.writerOf(database)
-			.filter((holder) -> holder.lockAge().compareTo(SLOW) >= 0)
+			.filter((holder) -> holder.blockingAge().compareTo(SLOW) >= 0)
 			.ifPresent((holder) -> health.status(BLOCKED)
 				.withDetail("problem",
-						"One transaction has held the write lock for " + holder.lockAge().toSeconds()
-								+ " s, so no other can write. " + advice(holder) + ": dqlite disconnect "
-								+ holder.node() + " " + holder.id())
+						problem(holder) + advice(holder) + ": dqlite disconnect " + holder.node() + " " + holder.id())
 				.withDetail("holder", describe(holder)));
 		Duration stalled = leader.status().stalled();
 		if (stalled.compareTo(SLOW) >= 0) {
@@ -54,6 +52,12 @@ final class CommitCheck {
 				.withDetail("problem", "The leader has entries to commit, but has applied none for "
 						+ stalled.toSeconds() + " s. Check the disks and the network of the voters.");
 		}
+	}
+
+	private static String problem(OpenConnection holder) {
+		long seconds = holder.lockAge().toSeconds();
+		return holder.holdsRows() ? "One transaction has held row locks for " + seconds + " s, and others wait for it. "
+				: "One transaction has held the write lock for " + seconds + " s, so no other can write. ";
 	}
 
 	private static String advice(OpenConnection holder) {

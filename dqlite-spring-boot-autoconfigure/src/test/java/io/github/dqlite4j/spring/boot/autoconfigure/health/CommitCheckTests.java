@@ -39,14 +39,37 @@ class CommitCheckTests {
 			.endsWith(advice + ": dqlite disconnect db1:9001 7");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "idle in transaction, 60000, 0, UP", "idle in transaction, 5, 2, BLOCKED", "running, 5, 2, UP",
+			"running, 10000, 2, BLOCKED" })
+	void holderOfRowsCountsIfItKeepsOthersWaiting(String state, long stateMillis, int waiters, String expected) {
+		Health health = judge(0, rowHolder(6, Duration.ofHours(1), "idle in transaction", 0, 0),
+				rowHolder(7, Duration.ofMinutes(1), state, stateMillis, waiters));
+		assertThat(health.getStatus().getCode()).isEqualTo(expected);
+		if (!expected.equals("UP")) {
+			assertThat(health.getDetails().get("problem")).asString()
+				.startsWith("One transaction has held row locks for 60 s, and others wait for it. ")
+				.endsWith("dqlite disconnect db1:9001 7");
+		}
+	}
+
+	private static OpenConnection rowHolder(long id, Duration age, String state, long stateMillis, int waiters) {
+		return new OpenConnection("db1:9001", id, "shop", "", "app", age, state, Duration.ofMillis(stateMillis), "rows",
+				age, "DELETE FROM note", waiters);
+	}
+
 	private static Health judge(String database, String state, String lock, long lockMillis, long stalledMillis) {
 		Duration age = Duration.ofMillis(lockMillis);
 		OpenConnection connection = new OpenConnection("db1:9001", 7, "shop", "", database, age, state, age, lock, age,
 				"DELETE FROM note", -1);
+		return judge(stalledMillis, connection);
+	}
+
+	private static Health judge(long stalledMillis, OpenConnection... connections) {
 		NodeReport status = new NodeReport(NodeReport.Raft.LEADER, Duration.ofMillis(stalledMillis), LockUse.NONE,
 				Map.of());
 		Health.Builder builder = Health.up();
-		CommitCheck.judge(new LeaderReport(1, status, List.of(connection)), new DatabaseName("app"), builder);
+		CommitCheck.judge(new LeaderReport(1, status, List.of(connections)), new DatabaseName("app"), builder);
 		return builder.build();
 	}
 
