@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.internal.LockMode;
@@ -141,7 +142,10 @@ public final class RowLocks {
 
 	private boolean areOffered() {
 		WriteQueue queue = this.sessions.cluster().writeQueue();
-		if (!this.sessions.cluster().options().rowLocks() || this.sessions.cluster().isReader()) {
+		ConnectionOptions options = this.sessions.cluster().options();
+		// on a branch, an INSERT needs the whole database for its range of IDs, and two
+		// transactions that ask for that after a write would deadlock
+		if (!options.rowLocks() || options.database().isReserved() || this.sessions.cluster().isReader()) {
 			return false;
 		}
 		if (!queue.offersRowLocks() && queue.notesLackOfRowLocks()) {
