@@ -6,9 +6,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
-import java.util.ArrayList;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
@@ -16,7 +17,6 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.internal.FailoverCounts;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import java.sql.Statement;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
@@ -56,7 +56,7 @@ abstract class ReplayCluster {
 	 */
 	Connection other;
 
-	private final List<Connection> opened = new ArrayList<>();
+	private final List<Connection> opened = new CopyOnWriteArrayList<>();
 
 	private int database;
 

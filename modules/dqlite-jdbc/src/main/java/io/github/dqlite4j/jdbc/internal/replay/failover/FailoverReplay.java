@@ -160,7 +160,9 @@ public final class FailoverReplay {
 		if (this.countersRead && keys.hasUnknownIds(step, table)) {
 			throw new NotRepeatableException(step, "may generate another ID than currval has returned");
 		}
-		keys.keep(step, table);
+		// no gap protects a hidden rowid, and an open transaction may have taken it
+		boolean hasRowLocks = this.parkedInTerm != Long.MAX_VALUE;
+		keys.keep(step, table, !hasRowLocks || isKeyRead(step) || step.rows() != null);
 	}
 
 	private boolean isKeyRead(Step step) {

@@ -67,8 +67,9 @@ final class ReplayedKeys {
 
 	/**
 	 * Give an INSERT that has added rows the generated values that it can keep.
+	 * @param keepsHidden whether that includes a rowid that is no column
 	 */
-	void keep(Step step, String name) throws IOException, EngineException, NotRepeatableException {
+	void keep(Step step, String name, boolean keepsHidden) throws IOException, EngineException, NotRepeatableException {
 		String sql = step.statement().sql();
 		Target target = target(name);
 		if (target == null) {
@@ -76,7 +77,7 @@ final class ReplayedKeys {
 		}
 		Table table = target.table();
 		Map<String, UnaryOperator<String>> values = new LinkedHashMap<>();
-		Long first = firstId(step, table);
+		Long first = (keepsHidden || target.columns().contains(table.columns().get(0))) ? firstId(step, table) : null;
 		boolean doubtful = step.result() != null && InsertText.mayUpdate(sql);
 		if (first != null && InsertText.hasFixedRows(sql, step.rows() != null || step.isKeyRead())
 				&& (!doubtful || isInGap(table, first)) && areFree(table, first, first + step.count() - 1)) {
