@@ -66,6 +66,8 @@ class LostWriterTests {
 
 	private @Nullable TlsOptions tls;
 
+	private String options = "";
+
 	@AfterEach
 	void abortConnections() throws SQLException {
 		for (Connection connection : this.connections) {
@@ -167,6 +169,25 @@ class LostWriterTests {
 	}
 
 	@Test
+	void onlyTheLostHolderOfRowsThatIsInTheWayIsEnded() throws Exception {
+		start(false);
+		this.options = "&rowLocks=true";
+		Sql.execute(url("setup"), "CREATE UNIQUE INDEX once ON t (v)");
+		Connection blocking = begin("blocking");
+		Connection harmless = begin("harmless");
+		insertSoon(blocking, "wanted").get();
+		insertSoon(harmless, "harmless").get();
+		try (PowerLoss loss = cutPower()) {
+			Sql.execute(url("survivor"), "INSERT INTO t VALUES ('wanted')");
+			loss.restore();
+		}
+		harmless.commit();
+		assertThatExceptionOfType(SQLException.class).isThrownBy(blocking::commit)
+			.withMessageContaining("lost-writer-timeout");
+		assertThat(Sql.rows(url("reader"), "SELECT v FROM t")).containsExactlyInAnyOrder("wanted", "harmless");
+	}
+
+	@Test
 	void zeroLiftsTheLimit() throws Exception {
 		start(false, "--lost-writer-timeout", "0");
 		Connection holder = begin("holder");
@@ -199,8 +220,8 @@ class LostWriterTests {
 		// less than the 14 s after which a silent connection with TLS is closed
 		String patience = name.equals("survivor") ? "12s" : "2m";
 		return "jdbc:dqlite://" + this.node.address() + "/db?busyTimeout=" + patience + "&applicationName=" + name
-				+ ((this.tls != null) ? "&sslRootCert=" + this.tls.rootCert() + "&sslCert=" + this.tls.cert()
-						+ "&sslKey=" + this.tls.key() : "");
+				+ this.options + ((this.tls != null) ? "&sslRootCert=" + this.tls.rootCert() + "&sslCert="
+						+ this.tls.cert() + "&sslKey=" + this.tls.key() : "");
 	}
 
 	private Connection connect(String name) throws SQLException {

@@ -61,6 +61,31 @@ class ConnectionCommandsTests {
 	}
 
 	@Test
+	void eachHolderOfRowsIsListedAndEndedAlone() throws SQLException {
+		String url = node.url("rows") + "?rowLocks=true&applicationName=";
+		Sql.execute(url + "setup", "CREATE TABLE note (text TEXT)");
+		try (Connection kept = DriverManager.getConnection(url + "kept");
+				Connection ended = DriverManager.getConnection(url + "ended")) {
+			for (Connection holder : List.of(ended, kept)) {
+				holder.setAutoCommit(false);
+				Sql.execute(holder, "INSERT INTO note VALUES ('" + ((holder == kept) ? "kept" : "ended") + "')");
+			}
+			assertThat(Tool.run("connections", "--nodes", node.address()).ok().out().lines())
+				.filteredOn((line) -> line.matches(".* idle in transaction \\w+ +rows \\w+ +INSERT INTO note.*"))
+				.hasSize(2);
+			disconnect(Tool.run("connections", "--nodes", node.address(), "--json")
+				.json()
+				.valueStream()
+				.filter((row) -> row.get("client").asString().startsWith("ended"))
+				.findFirst()
+				.orElseThrow()).ok();
+			kept.commit();
+			assertThatExceptionOfType(SQLException.class).isThrownBy(ended::commit);
+		}
+		assertThat(Sql.rows(node.url("rows"), "SELECT text FROM note")).containsExactly("kept");
+	}
+
+	@Test
 	void runningStatementIsEnded() throws SQLException {
 		try (Connection connection = node.connectTo("endless")) {
 			CompletableFuture<SQLException> failure = CompletableFuture

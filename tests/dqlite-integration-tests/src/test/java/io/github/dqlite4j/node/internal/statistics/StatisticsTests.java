@@ -320,6 +320,28 @@ class StatisticsTests {
 		assertThat(plan(MONTH)).contains("by_made");
 	}
 
+	@Test
+	void writeNeverQueuesBehindALongHolderOfRows() throws Exception {
+		insert(1, 10_000);
+		try (Connection holder = DriverManager.getConnection(url() + "?rowLocks=true");
+				NodeSession leader = leaderSession()) {
+			holder.setAutoCommit(false);
+			Sql.execute(holder, "update shop set n = 1 where id = 0");
+			Awaiting.until("the transaction is a long one",
+					() -> leader.clients()
+						.stream()
+						.anyMatch((open) -> open.lock().equals("rows") && open.lockAge().toSeconds() > 0));
+			// a wait for the lock would end with an exception
+			for (int i = 0; i < 8; i++) {
+				update();
+			}
+			assertThat(plan(MONTH)).contains("by_status");
+			holder.commit();
+		}
+		update();
+		assertThat(plan(MONTH)).contains("by_made");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "update shop set n = 1", "update shop set n = 1 returning id",
 			"select * from shop for update; update shop set n = 1", "savepoint s; update shop set n = 1; release s" })
