@@ -93,8 +93,8 @@ class ArchitectureTests {
 					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover jdbc.internal.session "
 							+ "jdbc.internal.transaction jdbc.internal.translation jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.identity",
-					"client client.net jdbc.internal.execution jdbc.internal.schema jdbc.internal.syntax "
-							+ "jdbc.internal.text jdbc.internal.transaction jdbc.sql jdbc.type protocol"),
+					"client client.net jdbc.internal.execution jdbc.internal.replay jdbc.internal.schema "
+							+ "jdbc.internal.syntax jdbc.internal.text jdbc.internal.transaction jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.sequences",
 					"client client.net jdbc.internal.definitions jdbc.internal.execution jdbc.internal.identity "
 							+ "jdbc.internal.schema jdbc.internal.session jdbc.internal.syntax jdbc.internal.text "

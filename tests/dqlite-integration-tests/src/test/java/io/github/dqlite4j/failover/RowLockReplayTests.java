@@ -165,6 +165,23 @@ class RowLockReplayTests extends ReplayCluster {
 				"301");
 	}
 
+	@Test
+	void serialColumnRepeatsNoIdOnTheNextLeader() throws Exception {
+		String next = "SELECT nextval('item_id_seq')";
+		try (Writer first = new Writer("a"); Writer second = new Writer("b")) {
+			first.insert();
+			long before = second.number(next);
+			first.insert();
+			changeLeader();
+			long after = second.number(next);
+			assertThat(List.of(1L, before, 3L, after, first.number(next))).doesNotHaveDuplicates();
+			second.insert();
+			first.commit();
+			second.commit();
+			assertStoredAsSeen();
+		}
+	}
+
 	private void assertStoredAsSeen() throws Exception {
 		assertThat(stored("SELECT id || ' ' || item.name FROM item JOIN part ON id = item AND part.name = item.name"))
 			.containsExactlyInAnyOrderElementsOf(this.seen);

@@ -1,13 +1,13 @@
 package io.github.dqlite4j.transaction;
 
+import java.util.List;
+
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +19,8 @@ class RowLockSequenceTests {
 	private static final String OPTIONS = "strict=true&busyTimeout=5m&rowLocks=true";
 
 	private static final String INSERT = "insert into item (n) values (0) returning id";
+
+	private static final String NEXT = "select nextval('item_id_seq')";
 
 	@RegisterExtension
 	static final InProcessNode node = InProcessNode.ofEngine();
@@ -44,21 +46,45 @@ class RowLockSequenceTests {
 	}
 
 	@Test
-	void serialColumnWaitsForAllAndSkipsTheirIds() throws Exception {
-		this.first.waitsIn("select nextval('item_id_seq')");
-		this.second.runs("commit");
-		assertThat(this.first.answer()).isEqualTo("[3]");
-		this.second.waitsIn(INSERT);
-		this.first.runs("commit");
-		assertThat(this.second.answer()).isEqualTo("[4]");
+	void serialColumnWaitsForNobodyAndRepeatsNoId() throws Exception {
+		assertThat(List.of(this.first.answerTo(NEXT), this.second.answerTo(NEXT), this.second.answerTo(INSERT),
+				this.first.answerTo("select currval('item_id_seq')"), this.first.answerTo(NEXT)))
+			.containsExactly("[3]", "[4]", "[5]", "[3]", "[6]");
+		this.first.runs("rollback");
+		this.second.runs("insert into item values (4, 0)", "commit");
+		assertThat(this.first.answerTo(INSERT)).isEqualTo("[7]");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "select nextval('item_id_seq')", "update item set n = nextval('numbers') where id = %d" })
-	void twoThatNeedTheWholeLockForItDeadlock(String sql) throws Exception {
-		this.first.waitsIn(sql.formatted(1));
-		assertThat(this.second.answerTo(sql.formatted(2))).startsWith("40P01");
-		assertThat(this.first.answer()).doesNotMatch("\\w{5} .*");
+	@Test
+	void serialColumnPassesOneWhoWaitsForItsTransaction() throws Exception {
+		this.second.runs("commit").waitsIn("select id from item for update");
+		assertThat(this.first.answerTo(NEXT)).isEqualTo("[3]");
+		this.first.runs("commit");
+		assertThat(this.second.answer()).isEqualTo("[1, 2]");
+		assertThat(this.second.answerTo(NEXT)).isEqualTo("[4]");
+	}
+
+	@Test
+	void serialColumnServesATransactionThatCannotBeParked() throws Exception {
+		this.second.runs("commit");
+		this.first.runs("/* verbatim */ update sqlite_sequence set seq = 50");
+		assertThat(this.first.answerTo(NEXT)).isEqualTo("[51]");
+	}
+
+	@Test
+	void serialColumnTimesOutBehindTheWholeLock() throws Exception {
+		this.second.runs("commit");
+		this.first.runs("select id from item for update");
+		try (SteppedClient impatient = new SteppedClient(node, "rowLocks=true&busyTimeout=100ms")) {
+			assertThat(impatient.answerTo(NEXT)).startsWith("40001").contains(this.first.name);
+		}
+	}
+
+	@Test
+	void valuesForCountedRowsTakeTheWholeLock() throws Exception {
+		this.first.waitsIn("update item set n = nextval('numbers')");
+		this.second.runs("commit");
+		assertThat(this.first.answer()).isEqualTo("2");
 	}
 
 }

@@ -104,10 +104,35 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Return the id after which a table continues.
 	 */
 	public long last(String schema, String table) throws SQLException {
-		String query = "SELECT max(ifnull((SELECT max(_rowid_) FROM " + schema + "." + Quoting.name(table)
+		String query = "SELECT " + lastId(schema, table);
+		return actions().asBookkeeping(table, () -> Objects.requireNonNullElse(number(query), 0L));
+	}
+
+	private static String lastId(String schema, String table) {
+		return "max(ifnull((SELECT max(_rowid_) FROM " + schema + "." + Quoting.name(table)
 				+ "), 0), ifnull((SELECT seq FROM " + schema + ".sqlite_sequence WHERE name = " + Quoting.literal(table)
 				+ " COLLATE NOCASE), 0))";
-		return actions().asBookkeeping(table, () -> Objects.requireNonNullElse(number(query), 0L));
+	}
+
+	/**
+	 * With row locks, take ids for good, without the whole lock. The caller needs no
+	 * transaction for this.
+	 * @return the first one, or {@code null} if that is not possible
+	 */
+	public @Nullable Long tryToTake(Counter counter, long count) throws SQLException {
+		if (!counter.schema().equals("main")) {
+			return null;
+		}
+		String table = counter.table();
+		return this.executor.transaction().briefWrites().tryToCommit((exchanges) -> {
+			long first = 1 + Long.parseLong(
+					exchanges
+						.column("SELECT max(" + lastId("main", table) + ", ifnull(dqlite_parked_id("
+								+ Quoting.literal(table) + "), 0))")
+						.get(0));
+			exchanges.run(setting("main", table, first + count));
+			return first;
+		}, this.deadline);
 	}
 
 	/**
@@ -133,12 +158,15 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	}
 
 	private void set(String schema, String table, long next) throws SQLException {
-		String script = "DELETE FROM %1$s.sqlite_sequence WHERE name = %2$s; "
-				+ "INSERT INTO %1$s.sqlite_sequence VALUES (%2$s, %3$s)";
-		for (SqlStatement statement : SqlParser
-			.parse(SqlParser.verbatim(script.formatted(schema, Quoting.literal(table), next - 1)))) {
+		for (SqlStatement statement : SqlParser.parse(SqlParser.verbatim(setting(schema, table, next)))) {
 			this.executor.execute(statement, Parameters.NONE, this.deadline);
 		}
+	}
+
+	private static String setting(String schema, String table, long next) {
+		String script = "DELETE FROM %1$s.sqlite_sequence WHERE name = %2$s; "
+				+ "INSERT INTO %1$s.sqlite_sequence VALUES (%2$s, %3$s)";
+		return script.formatted(schema, Quoting.literal(table), next - 1);
 	}
 
 	private @Nullable Long number(String query) throws SQLException {

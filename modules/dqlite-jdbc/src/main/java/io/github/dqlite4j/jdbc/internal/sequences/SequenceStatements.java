@@ -300,6 +300,7 @@ public final class SequenceStatements {
 	 * Release the counters when the connection is closed.
 	 */
 	public void close() {
+		this.executor.transaction().briefWrites().close();
 		if (this.counters != null) {
 			this.counters.release();
 			this.counters = null;

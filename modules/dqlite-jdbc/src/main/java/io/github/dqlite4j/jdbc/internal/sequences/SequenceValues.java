@@ -237,7 +237,23 @@ public final class SequenceValues {
 		IdentityCounters identities = new IdentityCounters(this.executor, deadline);
 		IdentityCounters.Counter counter = counter(identities, name);
 		actions().takingIds(key(counter));
-		long first = Atomically.writing(this.executor, WRITE, deadline, () -> {
+		this.executor.requireWritable(WRITE);
+		Long first = identities.tryToTake(counter, count);
+		if (first != null) {
+			this.executor.sequenceUsed();
+		}
+		else {
+			first = takeInTransaction(identities, counter, count);
+		}
+		if (count > 0) {
+			given(key(counter), new Response.Result(first + count - 1, count));
+		}
+		return new Block(first, 1);
+	}
+
+	private long takeInTransaction(IdentityCounters identities, IdentityCounters.Counter counter, long count)
+			throws SQLException {
+		return Atomically.writing(this.executor, WRITE, identities.deadline(), () -> {
 			long next = actions().asBookkeeping(counter.table(), () -> {
 				long id = identities.last(counter.schema(), counter.table()) + 1;
 				identities.restart(counter, id + count);
@@ -246,10 +262,6 @@ public final class SequenceValues {
 			actions().idsTaken(next, next + count - 1);
 			return next;
 		});
-		if (count > 0) {
-			given(key(counter), new Response.Result(first + count - 1, count));
-		}
-		return new Block(first, 1);
 	}
 
 	private static IdentityCounters.Counter counter(IdentityCounters identities, String name) throws SQLException {

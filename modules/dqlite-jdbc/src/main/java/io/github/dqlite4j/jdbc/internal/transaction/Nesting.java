@@ -481,7 +481,7 @@ public final class Nesting {
 				cause);
 	}
 
-	private Writers<Transaction> writers() {
+	Writers<Transaction> writers() {
 		return writersOfClusters.computeIfAbsent(this.sessions.cluster(), (cluster) -> new Writers<>());
 	}
 

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.transaction;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
@@ -138,6 +139,25 @@ public final class RowLocks {
 		this.outerSession = (outerOwn != null) ? outerOwn.id() : 0;
 		this.parkable = this.outer != null
 				|| areOffered() && !this.needsWhole && !this.migrating && !isNested && (mayJoin || family.isEmpty());
+	}
+
+	/**
+	 * Return the mode for a {@link BriefWrites brief write}, which belongs to the family
+	 * of this transaction, or {@code null} if that has or needs the whole lock.
+	 */
+	@Nullable LockMode briefMode(Deadline deadline) {
+		boolean writes = this.transaction.hasPermit() || this.transaction.isAside();
+		if (!areOffered() || this.needsWhole || this.migrating || writes && !this.parkable
+				|| Writers.holdsWhole(Thread.currentThread())) {
+			return null;
+		}
+		long innermost = 0;
+		for (Transaction member : writes ? List.of(this.transaction)
+				: this.transaction.nesting().writers().parkable()) {
+			Session open = member.rowLocks().makeWay(deadline) ? member.rowLocks().session : null;
+			innermost = (open != null) ? open.id() : innermost;
+		}
+		return new LockMode(LockMode.Kind.BRIEF, Duration.ZERO, innermost);
 	}
 
 	private boolean areOffered() {

@@ -76,6 +76,8 @@ public final class Transaction {
 
 	private final RowLocks rowLocks;
 
+	private final BriefWrites briefWrites;
+
 	private final Failover failover;
 
 	private final Failures failures;
@@ -121,6 +123,7 @@ public final class Transaction {
 		this.rollback = new Rollback(sessions, this);
 		this.nesting = new Nesting(sessions, this, counters, connectionLock);
 		this.rowLocks = new RowLocks(sessions, this, connectionLock);
+		this.briefWrites = new BriefWrites(sessions, this);
 	}
 
 	public Recording recording() {
@@ -144,6 +147,10 @@ public final class Transaction {
 
 	public RowLocks rowLocks() {
 		return this.rowLocks;
+	}
+
+	public BriefWrites briefWrites() {
+		return this.briefWrites;
 	}
 
 	Failover failover() {
