@@ -42,8 +42,7 @@ enum watch_level { WATCH_NOTHING, WATCH_COUNTERS, WATCH_KEYS, WATCH_CHANGES };
 /* The functions that return a code come before the change. Anything but SQLITE_OK fails the statement. */
 struct row_watcher {
 	enum watch_level level;
-	bool avoids_shortcuts; /* whether new programs delete and copy whole tables row by row */
-	uint64_t seed;         /* of the keys */
+	uint64_t seed; /* of the keys */
 	const char *appended_table;
 
 	/* The record ends with `zeros` bytes that `data` lacks. */
@@ -60,6 +59,8 @@ struct row_watcher {
 
 	/* For btree_rows_impl.h */
 	bool is_reported;
+	bool avoids_shortcuts;
+	bool has_shortcuts; /* in any prepared statement */
 	struct watched_trees *trees;
 };
 
@@ -73,6 +74,9 @@ struct connection_counts {
 
 /* No statement may be running. NULL removes the watcher, which must be done before the connection is closed. */
 void btree_rows_watch(struct sqlite3 *db, struct row_watcher *watcher);
+
+/* Sets whether the statements of a watched connection delete and copy whole tables row by row, so that this can be reported. */
+void btree_rows_avoid_shortcuts(struct sqlite3 *db, bool avoids);
 
 /* The name under which `counts` reports the counter of a table */
 uint64_t btree_rows_counter(const struct row_watcher *watcher, const char *table, int length);

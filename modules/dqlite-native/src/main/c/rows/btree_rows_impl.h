@@ -29,7 +29,22 @@ static int rowsWritePage(sqlite3 *db)
 
 static int rowsAvoidShortcuts(sqlite3 *db)
 {
-	return db->pRowWatcher != NULL && db->pRowWatcher->avoids_shortcuts && (db->mDbFlags & DBFLAG_Vacuum) == 0;
+	struct row_watcher *watcher = db->pRowWatcher;
+	if (watcher == NULL || (db->mDbFlags & DBFLAG_Vacuum) != 0) {
+		return false;
+	}
+	watcher->has_shortcuts |= !watcher->avoids_shortcuts;
+	return watcher->avoids_shortcuts;
+}
+
+void btree_rows_avoid_shortcuts(sqlite3 *db, bool avoids)
+{
+	struct row_watcher *watcher = db->pRowWatcher;
+	watcher->avoids_shortcuts = avoids;
+	if (avoids && watcher->has_shortcuts) {
+		watcher->has_shortcuts = false;
+		sqlite3ExpirePreparedStatements(db, 1);
+	}
 }
 
 static int rowsReport(struct row_watcher *watcher, struct watched_tree *tree, struct row_change change, const void *data, u32 zeros)

@@ -30,7 +30,7 @@ void client_open(struct client *client, struct database *database, bool has_row_
 			    NULL, NULL, NULL) == SQLITE_OK);
 	if (has_row_locks) {
 		assert(row_writer_open(&client->writer, client->db, &database->locks) == SQLITE_OK);
-		client->writer.watcher.avoids_shortcuts = true;
+		btree_rows_avoid_shortcuts(client->writer.db, true);
 	}
 }
 

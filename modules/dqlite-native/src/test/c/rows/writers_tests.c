@@ -171,7 +171,7 @@ TEST(writers_wait_for_all_if_their_write_is_not_logged)
 	sqlite3_create_collation(second->db, "length", SQLITE_UTF8, NULL, compare_lengths);
 	client_require(&reader, "CREATE TABLE lengths (x UNIQUE COLLATE length)");
 	database.budget.limit = 1 << 20;
-	second->writer.watcher.avoids_shortcuts = false;
+	btree_rows_avoid_shortcuts(second->writer.db, false);
 	for (size_t i = 0; i < COUNT_OF(writes); i++) {
 		munit_logf(MUNIT_LOG_INFO, "%s", writes[i]);
 		begin_with(first, "INSERT INTO t VALUES ('first')");

@@ -46,7 +46,7 @@ int handle_row_locks(struct gateway *g, struct handle *req)
 		parking->mode = request.mode;
 		parking->row_wait = request.wait;
 		parking->outer = request.outer;
-		parking->rows.watcher.avoids_shortcuts = (request.mode & ROW_LOCKS) != 0 && ((request.mode & EXCLUSIVE) == 0 || request.outer != 0);
+		btree_rows_avoid_shortcuts(parking->rows.db, (request.mode & ROW_LOCKS) != 0);
 	}
 	respond_empty(req);
 	return 0;

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.transaction;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,6 +208,25 @@ class RowLockTests {
 		SteppedClient other = client().waitsIn(add(2, 1));
 		isolated.runs("commit");
 		assertThat(other.answer()).isEqualTo("1");
+	}
+
+	@Test
+	void statementThatWasPreparedUnderTheWholeLockLocksRowsLater() throws Exception {
+		Sql.execute(this.reader, "create table draft (n int)");
+		Connection connection = begin();
+		Sql.execute(connection, add(1, 1));
+		connection.commit();
+		try (PreparedStatement clear = connection.prepareStatement("delete from draft")) {
+			Sql.rows(connection, "select id from account for update");
+			// the driver prepares a statement that recurs
+			for (int i = 0; i < 6; i++) {
+				clear.executeUpdate();
+				Sql.execute(connection, "insert into draft values (1)");
+			}
+			connection.commit();
+			assertThat(clear.executeUpdate()).isOne();
+		}
+		assertThat(client("strict=true&rowLocks=true").answerTo(add(2, 1))).isEqualTo("1");
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.PausedWork;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +19,9 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,6 +48,9 @@ class VersionCommitRowLockTests {
 	@Autowired
 	JdbcTemplate jdbc;
 
+	@Autowired
+	PlatformTransactionManager manager;
+
 	@ParameterizedTest
 	@ValueSource(strings = { "jdbc", "jpa" })
 	void eachOfTwoMethodsCommitsItsOwnRow(String how) throws Exception {
@@ -61,6 +68,21 @@ class VersionCommitRowLockTests {
 		}
 		assertThat(added("HEAD~2", "HEAD~1")).containsExactly(how + " first");
 		assertThat(added("HEAD~1", "HEAD")).containsExactly(how + " second");
+	}
+
+	@Test
+	void innerTransactionWritesAfterALateCommit() {
+		this.versions.commit("What libraries have left");
+		TransactionTemplate transactions = new TransactionTemplate(this.manager);
+		transactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		transactions.executeWithoutResult((outer) -> {
+			add("jdbc", "earlier");
+			this.editor.edit("late", () -> add("jdbc", "edited"));
+			transactions.executeWithoutResult((inner) -> add("jdbc", "audit"));
+		});
+		assertThat(added("HEAD~1", "HEAD")).containsExactly("jdbc edited");
+		assertThat(this.jdbc.queryForList("SELECT name FROM article", String.class)).contains("jdbc earlier",
+				"jdbc audit");
 	}
 
 	private void add(String how, String name) {
