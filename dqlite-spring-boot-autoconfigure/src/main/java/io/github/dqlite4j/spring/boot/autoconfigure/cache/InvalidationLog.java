@@ -9,12 +9,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,6 +54,12 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 	private final Map<String, Changes> sent = new ConcurrentHashMap<>();
 
 	private final Set<Integer> backlog = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * An eviction may be meant for a transaction of another thread. With row locks, it
+	 * overtakes that commit, so it is sent again when its condition holds.
+	 */
+	private final Map<Integer, BooleanSupplier> repeats = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean warnedOfDelay = new AtomicBoolean();
 
@@ -150,6 +158,10 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 		if (slots.isEmpty() || !this.log.isActive()) {
 			this.backlog.addAll(slots);
 			return;
+		}
+		BooleanSupplier othersHaveEnded = Writers.endOfRowHolders();
+		if (!othersHaveEnded.getAsBoolean()) {
+			slots.forEach((slot) -> this.repeats.put(slot, othersHaveEnded));
 		}
 		CompletableFuture<Boolean> told = new CompletableFuture<>();
 		Runnable write = () -> {
@@ -279,6 +291,11 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 			this.invalidations.invalidate(EVERYTHING);
 		}
 		this.invalidations.caughtUp(nanoTime);
+		this.repeats.forEach((slot, isDue) -> {
+			if (isDue.getAsBoolean() && this.repeats.remove(slot, isDue)) {
+				this.backlog.add(slot);
+			}
+		});
 		// in this order, because a sender that fails puts its slots back
 		this.log.endPendingIf(() -> !this.sender.isAlive() && this.backlog.isEmpty());
 		Deadline next = this.pause;
@@ -314,6 +331,7 @@ final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
 	}
 
 	private void sendLast() {
+		this.backlog.addAll(this.repeats.keySet());
 		sendBacklog();
 		this.sentAll = !this.sender.isAlive() && this.backlog.isEmpty() && this.writes.areDone();
 		try {

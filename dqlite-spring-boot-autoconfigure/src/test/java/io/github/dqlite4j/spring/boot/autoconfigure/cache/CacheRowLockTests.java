@@ -42,6 +42,24 @@ class CacheRowLockTests {
 	}
 
 	@Test
+	void evictionOfAWorkerIsRepeatedAfterItsCaller() {
+		String url = Instance.newDatabase();
+		try (Instance a = new Instance(url, List.of(Prices.class), PROPERTIES);
+				Instance b = new Instance(url, List.of(Prices.class), PROPERTIES)) {
+			awaitLog(a);
+			try (PausedWork caller = PausedWork.start((pause) -> a.transaction().executeWithoutResult((status) -> {
+				a.prices().write(1);
+				pause.run();
+			}))) {
+				a.prices().forget(1);
+				assertPrices(List.of(a, b), 0, 0, 0, 0);
+				caller.finish();
+			}
+			Awaiting.until("the old value is gone", Awaiting.SOON, () -> a.price(1) == 1 && b.price(1) == 1);
+		}
+	}
+
+	@Test
 	void evictionIsPartOfTheCommit() {
 		try (Instance a = new Instance(Instance.newDatabase(), List.of(Prices.class), PROPERTIES)) {
 			awaitLog(a);

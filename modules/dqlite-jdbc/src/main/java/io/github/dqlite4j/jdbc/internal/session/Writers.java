@@ -2,8 +2,10 @@ package io.github.dqlite4j.jdbc.internal.session;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,11 @@ public final class Writers<T> {
 	 */
 	private static final Map<Thread, Integer> rowHolders = new ConcurrentHashMap<>();
 
+	/**
+	 * Those transactions.
+	 */
+	private static final Set<Object> withRows = ConcurrentHashMap.newKeySet();
+
 	private final Map<Thread, T> permitted = new ConcurrentHashMap<>();
 
 	private final Map<Thread, List<T>> suspended = new ConcurrentHashMap<>();
@@ -44,6 +51,15 @@ public final class Writers<T> {
 	 */
 	public static boolean holdsWhole(Thread thread) {
 		return holders.containsKey(thread);
+	}
+
+	/**
+	 * Return a condition that holds when all transactions have ended that write with row
+	 * locks now.
+	 */
+	public static BooleanSupplier endOfRowHolders() {
+		List<Object> open = List.copyOf(withRows);
+		return () -> open.stream().noneMatch(withRows::contains);
 	}
 
 	/**
@@ -107,7 +123,12 @@ public final class Writers<T> {
 	 */
 	public Runnable permitParkable(T transaction) {
 		Thread thread = Thread.currentThread();
-		return hold(rowHolders, thread, add(this.parkable, thread, transaction));
+		Runnable removal = add(this.parkable, thread, transaction);
+		withRows.add(removal);
+		return hold(rowHolders, thread, () -> {
+			removal.run();
+			withRows.remove(removal);
+		});
 	}
 
 	/**
