@@ -22,7 +22,7 @@ class DqliteUrlTests {
 
 	private static final String KEYS = "connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode, "
 			+ "statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts, "
-			+ "groupCommit, allowedNodes, applicationName, strict, abortOnError, legacyKeyLabel, typedKeys, unicodeOrder, replay, replayLocked, verbatim, slowQueryThreshold, versions, branch, at, ssl, "
+			+ "groupCommit, allowedNodes, applicationName, strict, abortOnError, legacyKeyLabel, typedKeys, unicodeOrder, replay, replayLocked, rowLocks, verbatim, slowQueryThreshold, versions, branch, at, ssl, "
 			+ "sslRootCert, sslTrustStore, sslTrustStorePassword, sslCert, sslKey, sslKeyStore, sslKeyStorePassword, "
 			+ "sslKeyPassword, sslVerifyHostName";
 

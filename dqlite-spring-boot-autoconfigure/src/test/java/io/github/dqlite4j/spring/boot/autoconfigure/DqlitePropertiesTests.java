@@ -147,6 +147,7 @@ class DqlitePropertiesTests {
 			.containsEntry("unicode-order", options.unicodeOrder())
 			.containsEntry("replay", options.replay())
 			.containsEntry("replay-locked", options.replayLocked())
+			.containsEntry("row-locks", options.rowLocks())
 			.containsEntry("verbatim", options.verbatim())
 			.containsEntry("rewrite-batched-inserts", options.rewriteBatchedInserts())
 			.containsEntry("group-commit", options.groupCommit())
