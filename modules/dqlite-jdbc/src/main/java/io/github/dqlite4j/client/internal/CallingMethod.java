@@ -1,8 +1,8 @@
 package io.github.dqlite4j.client.internal;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,21 +22,27 @@ public record CallingMethod(String name, StackTraceElement place) {
 			+ "|io.github.dqlite4j.(client|flyway|hibernate|jdbc|liquibase|protocol|r2dbc|spring|versions))[.]");
 
 	/**
-	 * Find the method that Spring has called in its innermost transaction, or else the
+	 * Find the method that Spring has called in its outermost transaction, or else the
 	 * innermost one.
 	 * @param stack the frames, innermost first
 	 * @return {@code null} if no code of the application runs, as on a thread of R2DBC
 	 */
 	public static @Nullable CallingMethod of(StackTraceElement[] stack) {
-		List<StackTraceElement> inside = Stream.of(stack)
-			.takeWhile((frame) -> !frame.getClassName().startsWith(TRANSACTIONS))
-			.toList();
-		List<StackTraceElement> own = inside.stream().filter(CallingMethod::isOfApplication).toList();
+		List<StackTraceElement> own = new ArrayList<>();
+		int method = 0;
+		for (StackTraceElement frame : stack) {
+			if (frame.getClassName().startsWith(TRANSACTIONS)) {
+				method = Math.max(0, own.size() - 1);
+			}
+			else if (isOfApplication(frame)) {
+				own.add(frame);
+			}
+		}
 		if (own.isEmpty()) {
 			return null;
 		}
-		StackTraceElement method = own.get((inside.size() < stack.length) ? own.size() - 1 : 0);
-		return new CallingMethod(method.getClassName() + "." + method.getMethodName(), own.get(0));
+		StackTraceElement named = own.get(method);
+		return new CallingMethod(named.getClassName() + "." + named.getMethodName(), own.get(0));
 	}
 
 	private static boolean isOfApplication(StackTraceElement frame) {

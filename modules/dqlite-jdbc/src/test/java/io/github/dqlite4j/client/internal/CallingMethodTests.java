@@ -23,6 +23,15 @@ class CallingMethodTests {
 	}
 
 	@Test
+	void namesTheMethodThatHasBegunTheOuterTransaction() {
+		String interceptor = "org.springframework.transaction.interceptor.TransactionInterceptor.invoke";
+		CallingMethod method = CallingMethod
+			.of(stack("shop.Audit.log", interceptor, "shop.Orders.place", interceptor, "shop.OrderController.post"));
+		assertThat(method.name()).isEqualTo("shop.Orders.place");
+		assertThat(method.place().getMethodName()).isEqualTo("log");
+	}
+
+	@Test
 	void namesTheInnermostMethodWithoutSpring() {
 		assertThat(CallingMethod.of(stack("java.lang.Thread.sleep", "shop.Import.fetch", "shop.Import.main")).name())
 			.isEqualTo("shop.Import.fetch");
