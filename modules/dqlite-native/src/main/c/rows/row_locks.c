@@ -87,8 +87,9 @@ static bool fits_budget(const struct row_writer *writer, size_t more)
 
 static bool keep(struct row_writer *writer, const struct row_change *change, const void *data, uint32_t zeros)
 {
+	writer->is_too_large = !fits_budget(writer, change->size);
 	/* The rowids of appended rows change, so they can't be found again. */
-	if ((change->action == ROW_REMOVE && change->root == writer->appended_root) || !fits_budget(writer, change->size)) {
+	if ((change->action == ROW_REMOVE && change->root == writer->appended_root) || writer->is_too_large) {
 		return false;
 	}
 	if (change->action == ROW_APPEND) {
@@ -232,6 +233,7 @@ void row_writer_end(struct row_writer *writer)
 	writer->numbers = NULL;
 	writer->number_count = 0;
 	writer->appended_root = 0;
+	writer->is_too_large = false;
 	writer->level = writer->watcher.level = WATCH_NOTHING;
 }
 

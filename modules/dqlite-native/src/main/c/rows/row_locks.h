@@ -53,6 +53,7 @@ struct row_writer {
 	/* Of its transaction */
 	enum watch_level level;
 	bool is_parked;
+	bool is_too_large; /* for its share of the budget */
 	size_t parked_size;
 	uint32_t schema;
 	uint32_t appended_root; /* once it has appended a row, or 0 */

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 #include <uv.h>
 
 #include "hooks/clients/hang_up.h"
@@ -319,6 +320,12 @@ static const char *what_is_held(const struct leader *holder, const struct leader
 									  : "It has the whole database";
 }
 
+static const char *remedy_for_size(const struct leader *holder, const struct leader *blocked)
+{
+	const bool is_cause = holder != NULL && (holder->parking.rows.is_too_large || blocked->parking.rows.is_too_large);
+	return is_cause ? ". A transaction has changed too much for row locks: commit it in parts, or raise node.memory" : "";
+}
+
 /* A new transaction may wait behind a statement that needs the whole database. */
 static const struct leader *find_cause(struct leader *waiter, const struct leader **blocked)
 {
@@ -353,6 +360,7 @@ bool lock_queue_report(struct gateway *g, struct handle *req, int status)
 	char text[CLIENT_TEXT_SIZE];
 	if (holder == NULL) {
 		write_lock_describe(g->leader->db, text, sizeof text);
+		holder = g->leader->db->active_leader;
 	} else {
 		char client[CLIENT_NAME_SIZE * 2];
 		char statement[CLIENT_STATEMENT_SIZE];
@@ -362,6 +370,8 @@ bool lock_queue_report(struct gateway *g, struct handle *req, int status)
 			 (uv_hrtime() - holder->parking.opened_ns) / NS_PER_MILLISECOND,
 			 blocked == g->leader ? what_is_held(holder, blocked) : "It has changed rows, and an earlier statement waits for the whole database", statement);
 	}
+	const size_t length = strlen(text);
+	snprintf(text + length, sizeof text - length, "%s", remedy_for_size(holder, blocked));
 	failure(req, refusal != 0 ? refusal : SQLITE_BUSY, text);
 	return true;
 }

@@ -297,8 +297,11 @@ class RowLockTests {
 		SteppedClient small = client().runs(add(1, 1));
 		SteppedClient large = client().runs(add(2, 1));
 		large.waitsIn("insert into entry (note) select repeat('x', 1000000) from generate_series(1, 70)");
+		SteppedClient impatient = client("strict=true&rowLocks=true&busyTimeout=300ms");
+		assertThat(impatient.answerTo(add(3, 1))).startsWith("40001").contains("too much for row locks");
 		small.runs("commit");
 		assertThat(large.answer()).isEqualTo("70");
+		assertThat(impatient.runs("rollback").answerTo(add(3, 1))).contains(large.name, "too much for row locks");
 		small.waitsIn(add(1, 1));
 		large.runs("rollback");
 		assertThat(small.answer()).isEqualTo("1");
