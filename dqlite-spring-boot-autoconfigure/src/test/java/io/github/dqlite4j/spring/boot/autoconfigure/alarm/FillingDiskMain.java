@@ -4,6 +4,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.testing.Awaiting;
 import org.springframework.boot.health.contributor.Status;
 
@@ -26,6 +27,7 @@ public final class FillingDiskMain {
 		Alarm stopped = Alarm.named("DqliteFullDisk");
 		disk.names("< 0.2 * dqlite_node_disk_total_bytes");
 		Path filler = Path.of(args[0], "filler");
+		Path reserve = Path.of(args[0], "data", DiskReserve.NAME);
 		Monitored.application("node.data-dir=" + Path.of(args[0], "data")).run((application) -> {
 			Monitored.jdbc(application).execute("CREATE TABLE note (text TEXT)");
 			double total = Monitored.gauge(application, "dqlite.node.disk.total");
@@ -39,12 +41,12 @@ public final class FillingDiskMain {
 				// the first alarm comes in time
 				Monitored.jdbc(application).update("INSERT INTO note VALUES ('still running')");
 				// the node may free files of its own in between
-				Awaiting.until("the node stops", () -> {
+				Awaiting.until("the node gives up its reserve", () -> {
 					long beyondTheLimit = (long) disk.value(application) / MEBIBYTE.length - 30;
-					for (long i = 0; i < beyondTheLimit && !stopped.fires(application); i++) {
+					for (long i = 0; i < beyondTheLimit && Files.exists(reserve); i++) {
 						output.write(MEBIBYTE);
 					}
-					return stopped.fires(application);
+					return !Files.exists(reserve);
 				});
 			}
 			Monitored.awaitHealth(application, Status.DOWN, "does not respond");
