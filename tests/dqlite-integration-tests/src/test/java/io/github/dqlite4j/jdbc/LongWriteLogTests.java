@@ -53,7 +53,10 @@ class LongWriteLogTests {
 
 		@Override
 		protected void append(ILoggingEvent event) {
-			LongWriteLogTests.this.lines.add(event.getFormattedMessage());
+			// a holder that pauses is the subject of PauseLogTests
+			if (!event.getMessage().contains("pauses after a write")) {
+				LongWriteLogTests.this.lines.add(event.getFormattedMessage());
+			}
 		}
 
 	};
