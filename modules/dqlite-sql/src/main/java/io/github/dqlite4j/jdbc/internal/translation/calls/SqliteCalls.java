@@ -175,7 +175,10 @@ public final class SqliteCalls {
 	 * {@code json_array(json(a))}.
 	 */
 	private String forFunction(String function, Value value) throws SQLException {
-		if (BareNumbers.areTexts(this.context, value) && function
+		// SQLite marks the result of a JSON function, and a conversion may drop that mark
+		boolean isMarked = function.startsWith("JSON_") && value.origin().node() instanceof Expression.Call call
+				&& call.name().regionMatches(true, 0, "JSON", 0, 4);
+		if (!isMarked && BareNumbers.areTexts(this.context, value) && function
 			.matches((value == first()) ? "JSON_(ARRAY|GROUP_ARRAY|QUOTE)|MIN|MAX" : "JSON_.*|MIN|MAX")) {
 			return BareNumbers.exact(this.context, value);
 		}
