@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.development.StepCounter;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Tests how the steps of joins and lookups grow with ten times the rows. The tables
@@ -211,6 +213,7 @@ class GrowthTests {
 
 	@Test
 	void lookupsInSkewedDataDoNotGrowWithTheLeadersStatistics() throws SQLException {
+		assumeThat(InProcessNode.isDevelopment()).as("the development node measures no tables").isFalse();
 		List<String> small = skewedDatabase(12_000);
 		List<String> large = skewedDatabase(120_000);
 		try (StepCounter few = new StepCounter(withStatistics(small));

@@ -66,6 +66,10 @@ class OptionsApiTests {
 				true, true, true, null, null, null, null, false, false, Duration.ZERO, true, false, false, true, false,
 				false))
 			.isEqualTo(DqliteUrl.parse(URL + "?abortOnError=true"));
+		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
+				true, true, true, null, null, null, null, false, false, Duration.ZERO, false, false, false, true, false,
+				true, false))
+			.isEqualTo(DqliteUrl.parse(URL + "?unicodeOrder=true"));
 	}
 
 	@Test
