@@ -70,6 +70,10 @@ class OptionsApiTests {
 				true, true, true, null, null, null, null, false, false, Duration.ZERO, false, false, false, true, false,
 				true, false))
 			.isEqualTo(DqliteUrl.parse(URL + "?unicodeOrder=true"));
+		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
+				true, true, true, null, null, null, null, false, false, Duration.ZERO, false, false, false, true, false,
+				false, false, true))
+			.isEqualTo(DqliteUrl.parse(URL + "?rowLocks=true"));
 	}
 
 	@Test
