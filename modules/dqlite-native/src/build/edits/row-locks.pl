@@ -15,6 +15,13 @@ include 'src/config.h', 'rows/row_locks.h';
 change 'src/config.h', qr/(?=\tstruct memory_budget memory_budget;)/, "\tstruct row_budget row_budget;\n";
 change 'src/db.h', qr/(?=\tqueue pending_queue; )/, "\tstruct row_locks rows;\n";
 change 'src/db.c', qr/\tqueue_init\(&db->pending_queue\);\n\K/, "\trow_locks_init(&db->rows, &config->row_budget, \"vc_dqlite_event\");\n";
+change 'src/db.c', qr/(?=\t\*out = conn;)/, <<'C';
+	rv = btree_rows_add_functions(conn);
+	if (rv != SQLITE_OK) {
+		sqlite3_close(conn);
+		return rv;
+	}
+C
 change 'src/leader.c', qr/\tleader->db->leaders--;\n\K/, "\tparking_close(leader);\n";
 
 # Who gets the lock. A parked transaction needs it for each statement.
@@ -34,6 +41,7 @@ change 'src/leader.c', qr/\tS\(RUNNING, +\K(?=A\(WAITING_APPLY\))/, 'A(PREPARED)
 change 'src/leader.c', qr/\t\t\tsm_move\(&req->sm, EXEC_RUNNING\);\n\K/, "\t\t\tparking_before_run(req);\n";
 change 'src/leader.c', qr/(?=\t\t\treq->failure = req->status;\n\t\t\tswitch)/,
 	"\t\t\tif (parking_repeats(req)) {\n\t\t\t\tsm_move(&req->sm, EXEC_PREPARED);\n\t\t\t\tcontinue;\n\t\t\t}\n";
+change 'src/gateway.c', qr/(?=\t\t\/\* If the statement is still running, do not resume the)/, "\t\texec->leader->parking.has_sent_rows = true;\n";
 
 # The temporary tables of a parked transaction stay in their transaction.
 change 'src/leader.c', qr/\t\t\t\tif \(\K(?=sqlite3_txn_state\(leader->conn, NULL\) != SQLITE_TXN_WRITE\) \{)/, 'leader->parking.rows.is_parked || ';

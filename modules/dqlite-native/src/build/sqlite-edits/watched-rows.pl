@@ -15,6 +15,7 @@ static i64 rowsNewRowid(sqlite3*, BtCursor*, i64);
 static void rowsRollBackTo(Btree*, int);
 static int rowsAvoidShortcuts(sqlite3*);
 static void rowsCodeParent(Parse*, FKey*, Table*, Index*, int, int, int);
+static void rowsCodeParentRow(Parse*, Table*, int, int, int, int, int);
 static void rowsCodeLock(Parse*, Table*, int);
 static void rowsCodeMeet(Parse*, Table*, int);
 
@@ -59,7 +60,8 @@ C
 my $parent = 'rowsCodeParent(pParse, pFKey, pTab, pIdx, regTemp, nIncr';
 change 'src/fkey.c', qr/(?=      sqlite3OpenTable\(pParse, iCur, iDb, pTab, OP_OpenRead\);)/, "      $parent, 0);\n";
 change 'src/fkey.c', qr/(?=      sqlite3VdbeJumpHere\(v, iMustBeInt\);)/, "      $parent, 1);\n";
-change 'src/fkey.c', qr/(?=      sqlite3VdbeAddOp4Int\(v, OP_Found, iCur, iOk, regTemp, nCol\);)/, "      $parent, 0);\n";
+change 'src/fkey.c', qr/(?=      sqlite3VdbeAddOp4Int\(v, OP_Found, iCur, iOk, regTemp, nCol\);)/,
+	"      $parent, 0);\n      rowsCodeParentRow(pParse, pTab, iCur, regTemp, nCol, nIncr, iOk);\n";
 change 'src/fkey.c', qr/(?=      sqlite3ReleaseTempRange\(pParse, regTemp, nCol\);)/, "      $parent, 1);\n";
 change 'src/fkey.c', qr/    pWInfo = sqlite3WhereBegin\(.*\n\K/, "    if( pWInfo && nIncr>0 ) rowsCodeLock(pParse, pFKey->pFrom, pSrc->a[0].iCursor);\n";
 change 'src/upsert.c', qr/(?=  \/\* pUpsert does not own pTop->pUpsertSrc)/, "  rowsCodeLock(pParse, pTab, iDataCur);\n";

@@ -213,6 +213,15 @@ static u64 rowsKeyOfEntry(const struct row_watcher *watcher, struct watched_tree
 	return IsUniqueIndex(tree->index) ? rowsKeyOfValues(watcher, tree, rowsUnpack(tree, record, size, tree->index->nKeyCol)->aMem) : 0;
 }
 
+/* Returns the key of an entry's row, or 0 if no foreign key could use its index. */
+static u64 rowsKeyOfParent(const struct row_watcher *watcher, const Index *index, const Mem *entry)
+{
+	if (!IsUniqueIndex(index) || !HasRowid(index->pTable) || index->pPartIdxWhere != NULL || index->aColExpr != NULL) {
+		return 0;
+	}
+	return rowsKeyOfRowid(watcher, index->pTable->tnum, rowsColumn(entry->z, (u32)entry->n, index->nColumn - 1).u.i);
+}
+
 /* The caller releases the entry, also after a failure. */
 static int rowsReadEntry(sqlite3 *db, BtCursor *cursor, Mem *entry)
 {

@@ -14,22 +14,28 @@
 struct sqlite3;
 struct sqlite3_stmt;
 
-/* An extension of SQLITE_LOCKED, with which a watcher refuses a statement */
-enum { ROWS_MUST_WAIT = 6 | 102 << 8 };
+/* Extensions of SQLITE_LOCKED: a watcher has refused a statement, or one with NOWAIT has met a lock. */
+enum { ROWS_MUST_WAIT = 6 | 102 << 8, ROWS_ARE_LOCKED = 6 | 106 << 8 };
 
 enum row_action {
-	ROW_PUT,       /* a row or an entry of an index, which may replace one */
-	ROW_REMOVE,    /* the same */
-	ROW_APPEND,    /* a row of the appended table, which gets the next rowid whenever it is put back */
-	COUNTER_RAISE, /* a row of sqlite_sequence, as AUTOINCREMENT writes it. A higher value stays */
-	KEY_NEED,      /* the parent of a new child */
-	KEY_LOCK,      /* a row that must stay as it is, or a parent that must stay absent */
-	KEY_MEET,      /* a row that is about to change, or has the unique value of a new one */
+	ROW_PUT,         /* a row or an entry of an index, which may replace one */
+	ROW_REMOVE,      /* the same */
+	ROW_APPEND,      /* a row of the appended table, which gets the next rowid whenever it is put back */
+	COUNTER_RAISE,   /* a row of sqlite_sequence, as AUTOINCREMENT writes it. A higher value stays */
+	KEY_NEED,        /* the parent of a new child, or FOR KEY SHARE */
+	KEY_LOCK,        /* a row that must stay as it is, or a parent that must stay absent */
+	KEY_MEET,        /* a row that is about to change, or has the unique value of a new one */
+	KEY_SHARE,       /* FOR SHARE */
+	KEY_CLAIM,       /* FOR NO KEY UPDATE */
+	KEY_CLAIM_WHOLE, /* FOR UPDATE */
 };
 
 struct row_change {
 	uint64_t key; /* 0 if no other row can have the same values */
-	int64_t rowid;
+	union {
+		int64_t rowid;
+		uint64_t parent; /* for the removed entry of an index that a child could refer to: the key of its row, or else 0 */
+	};
 	uint32_t root;
 	uint32_t size; /* of the record */
 	uint8_t action;
@@ -47,6 +53,8 @@ struct row_watcher {
 
 	/* The record ends with `zeros` bytes that `data` lacks. */
 	int (*changes)(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros);
+	/* Whether `changes` would refuse it */
+	bool (*would_wait)(struct row_watcher *watcher, const struct row_change *change);
 	/* For a write that can't be reported, or repeated */
 	int (*writes_otherwise)(struct row_watcher *watcher);
 	/* Also for a statement that has violated a constraint, and perhaps twice */
@@ -71,6 +79,9 @@ struct connection_counts {
 	int64_t total_changes;
 	int64_t deferred_violations[2];
 };
+
+/* Gives a connection the functions of btree_locks_impl.h. It needs no watcher for them. */
+int btree_rows_add_functions(struct sqlite3 *db);
 
 /* No statement may be running. NULL removes the watcher, which must be done before the connection is closed. */
 void btree_rows_watch(struct sqlite3 *db, struct row_watcher *watcher);

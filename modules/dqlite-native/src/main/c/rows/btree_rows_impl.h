@@ -6,6 +6,7 @@
 #include "btree_rows.h"
 
 #include "btree_keys_impl.h"
+#include "btree_locks_impl.h"
 #include "btree_redo_impl.h"
 
 /* Returns the watcher if it wants to know this much about a b-tree. */
@@ -113,7 +114,10 @@ static int rowsReportDelete(sqlite3 *db, struct row_watcher *watcher, BtCursor *
 	}
 	Mem entry;
 	int rc = rowsReadEntry(db, cursor, &entry);
-	rc = rc == SQLITE_OK ? rowsReport(watcher, tree, (struct row_change){ .action = ROW_REMOVE, .size = (u32)entry.n }, entry.z, 0) : rc;
+	if (rc == SQLITE_OK) {
+		const struct row_change change = { .action = ROW_REMOVE, .size = (u32)entry.n, .parent = rowsKeyOfParent(watcher, tree->index, &entry) };
+		rc = rowsReport(watcher, tree, change, entry.z, 0);
+	}
 	sqlite3VdbeMemRelease(&entry);
 	return rc;
 }
@@ -205,6 +209,20 @@ static void rowsCodeParent(Parse *parse, FKey *key, Table *parent, Index *index,
 	if (rowsAreCoded(parse, parent) && increment > 0 && (is_deferred || !is_missing)) {
 		sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, is_missing ? KEY_LOCK : KEY_NEED, (int)(index != NULL ? index->tnum : parent->tnum), values);
 	}
+}
+
+/* Explicit locks name a row by its rowid, so a child needs that too. This seeks the parent in place of SQLite, and jumps if it exists. */
+static void rowsCodeParentRow(Parse *parse, Table *parent, int cursor, int values, int count, int increment, int if_found)
+{
+	if (!rowsAreCoded(parse, parent) || increment <= 0 || !HasRowid(parent)) {
+		return;
+	}
+	const int rowid = ++parse->nMem;
+	const int search = sqlite3VdbeAddOp4Int(parse->pVdbe, OP_NotFound, cursor, 0, values, count);
+	sqlite3VdbeAddOp2(parse->pVdbe, OP_IdxRowid, cursor, rowid);
+	sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, KEY_NEED, (int)parent->tnum, rowid);
+	sqlite3VdbeGoto(parse->pVdbe, if_found);
+	sqlite3VdbeJumpHere(parse->pVdbe, search);
 }
 
 static void rowsCodeRow(Parse *parse, Table *table, int cursor, enum row_action action)

@@ -20,14 +20,29 @@ struct held_key *key_set_find(const struct key_set *set, uint64_t key)
 	return slot != NULL && slot->key != 0 ? slot : NULL;
 }
 
+static unsigned holds_of(const struct held_key *held)
+{
+	unsigned holds = 0;
+	for (int hold = 0; hold < KEY_HOLDS; hold++) {
+		holds |= held->since[hold] != 0 ? HOLD(hold) : 0;
+	}
+	return holds;
+}
+
+void held_key_begin(struct held_key *held, unsigned holds, uint32_t place)
+{
+	for (int hold = 0; hold < KEY_HOLDS; hold++) {
+		held->since[hold] = held->since[hold] == 0 && (holds & HOLD(hold)) != 0 ? place : held->since[hold];
+	}
+}
+
 /* Keys that a rollback has released stay behind. */
 static bool grow(struct key_set *set)
 {
 	struct key_set grown = { .capacity = FIRST_CAPACITY };
 	size_t held = 0;
 	for (size_t i = 0; i < set->capacity; i++) {
-		const uint32_t *since = set->slots[i].since;
-		held += (since[KEY_WRITTEN] | since[KEY_NEEDED]) != 0;
+		held += holds_of(&set->slots[i]) != 0;
 	}
 	while (grown.capacity < 2 * held + 2) {
 		grown.capacity *= 2;
@@ -37,8 +52,7 @@ static bool grow(struct key_set *set)
 		return false;
 	}
 	for (size_t i = 0; i < set->capacity; i++) {
-		const uint32_t *since = set->slots[i].since;
-		if ((since[KEY_WRITTEN] | since[KEY_NEEDED]) != 0) {
+		if (holds_of(&set->slots[i]) != 0) {
 			*slot_for(&grown, set->slots[i].key) = set->slots[i];
 		}
 	}
@@ -59,10 +73,10 @@ struct held_key *key_set_add(struct key_set *set, uint64_t key)
 	return slot;
 }
 
-bool key_set_holds(const struct key_set *set, uint64_t key, enum key_hold hold)
+unsigned key_set_holds(const struct key_set *set, uint64_t key)
 {
 	const struct held_key *held = key_set_find(set, key);
-	return held != NULL && held->since[hold] != 0;
+	return held != NULL ? holds_of(held) : 0;
 }
 
 size_t key_set_size(const struct key_set *set)

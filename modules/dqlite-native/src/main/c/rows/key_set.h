@@ -8,11 +8,16 @@
 #include <stdint.h>
 
 enum key_hold {
-	KEY_WRITTEN, /* or locked */
-	KEY_GONE,    /* after some statement. A rollback to a savepoint may return there, so a later insert does not end this */
+	KEY_WRITTEN, /* or kept for a write */
+	KEY_GONE,    /* or claimed as if it were. A rollback to a savepoint may return there, so a later insert does not end this */
 	KEY_NEEDED,  /* by a child */
+	KEY_SHARED,
+	KEY_CLAIMED,
 	KEY_HOLDS
 };
+
+/* A set of holds has these bits. */
+#define HOLD(hold) (1u << (hold))
 
 struct held_key {
 	uint64_t key;
@@ -33,7 +38,12 @@ struct held_key *key_set_find(const struct key_set *set, uint64_t key);
 /* Returns the key's entry, which is valid until the next call, or NULL if memory is short. */
 struct held_key *key_set_add(struct key_set *set, uint64_t key);
 
-bool key_set_holds(const struct key_set *set, uint64_t key, enum key_hold hold);
+/* Returns the set of holds on a key. */
+unsigned key_set_holds(const struct key_set *set, uint64_t key);
+
+/* Begins those of some holds that it lacks. */
+void held_key_begin(struct held_key *held, unsigned holds, uint32_t place);
+
 size_t key_set_size(const struct key_set *set);
 void key_set_clear(struct key_set *set);
 

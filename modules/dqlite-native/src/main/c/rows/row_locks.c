@@ -20,7 +20,7 @@ void row_locks_init(struct row_locks *locks, struct row_budget *budget, const ch
 
 bool row_writer_blocks(const struct row_writer *holder, const struct row_wait *wait)
 {
-	return wait->kind == WAITS_FOR_ALL || (wait->kind == WAITS_FOR_KEY && key_set_holds(&holder->log.keys, wait->key, wait->hold));
+	return wait->kind == WAITS_FOR_ALL || (wait->kind == WAITS_FOR_KEY && (key_set_holds(&holder->log.keys, wait->key) & wait->holds) != 0);
 }
 
 static bool is_blocked(struct row_locks *locks, struct row_wait wait)
@@ -104,11 +104,45 @@ static bool keep(struct row_writer *writer, const struct row_change *change, con
 	return row_log_add(&writer->log, change, data, zeros);
 }
 
+/* These are the conflicts of PostgreSQL's row locks. */
+static struct row_wait wait_for(const struct row_change *change)
+{
+	const unsigned exclusive = HOLD(KEY_WRITTEN) | HOLD(KEY_CLAIMED);
+	switch (change->action) {
+		case KEY_NEED:
+			return (struct row_wait){ WAITS_FOR_KEY, change->key, HOLD(KEY_GONE) };
+		case KEY_MEET:
+			return (struct row_wait){ WAITS_FOR_KEY, change->key, HOLD(KEY_WRITTEN) };
+		case KEY_SHARE:
+			return (struct row_wait){ WAITS_FOR_KEY, change->key, exclusive };
+		case KEY_CLAIM_WHOLE:
+			return (struct row_wait){ WAITS_FOR_KEY, change->key, exclusive | HOLD(KEY_SHARED) | HOLD(KEY_NEEDED) };
+		default:
+			return (struct row_wait){ WAITS_FOR_KEY, change->key, exclusive | HOLD(KEY_SHARED) };
+	}
+}
+
+static struct row_wait wait_for_children(uint64_t key)
+{
+	return (struct row_wait){ WAITS_FOR_KEY, key, HOLD(KEY_NEEDED) };
+}
+
+static bool would_wait(struct row_watcher *watcher, const struct row_change *change)
+{
+	return is_blocked(writer_of(watcher)->locks, wait_for(change));
+}
+
+static bool may_remove_parent(const struct row_writer *writer, const struct row_change *change)
+{
+	return change->action == ROW_REMOVE && change->key != 0 &&
+	       (is_blocked(writer->locks, wait_for_children(change->key)) ||
+		(change->is_index && is_blocked(writer->locks, wait_for_children(change->parent))));
+}
+
 static int changes(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros)
 {
 	struct row_writer *writer = writer_of(watcher);
-	const enum key_hold hold = change->action == KEY_NEED ? KEY_GONE : KEY_WRITTEN;
-	const int rv = change->key != 0 ? require(writer, (struct row_wait){ WAITS_FOR_KEY, change->key, hold }) : SQLITE_OK;
+	const int rv = change->key != 0 ? require(writer, wait_for(change)) : SQLITE_OK;
 	if (rv != SQLITE_OK || change->action == KEY_MEET) {
 		return rv;
 	}
@@ -116,9 +150,9 @@ static int changes(struct row_watcher *watcher, const struct row_change *change,
 		return keep(writer, change, data, zeros) ? SQLITE_OK : writes_otherwise(watcher);
 	}
 	/* Who is never parked only has to know whether the parents of others are gone in the end. */
-	const bool is_parent = change->action <= ROW_REMOVE && change->key != 0 &&
-			       is_blocked(writer->locks, (struct row_wait){ WAITS_FOR_KEY, change->key, KEY_NEEDED });
-	const struct row_change without_record = { .key = change->key, .action = change->action };
+	const bool is_parent = may_remove_parent(writer, change) || (change->action == ROW_PUT && key_set_find(&writer->log.keys, change->key) != NULL);
+	struct row_change without_record = *change;
+	without_record.size = 0;
 	return !is_parent || row_log_add(&writer->log, &without_record, NULL, 0) ? SQLITE_OK : SQLITE_NOMEM;
 }
 
@@ -127,8 +161,9 @@ static int ends_writes(struct row_watcher *watcher)
 	struct row_writer *writer = writer_of(watcher);
 	uint32_t place = writer->log.statement;
 	int rv = require(writer, (struct row_wait){ 0 });
-	for (uint64_t key; rv == SQLITE_OK && (key = row_log_next_gone(&writer->log, &place)) != 0;) {
-		rv = require(writer, (struct row_wait){ WAITS_FOR_KEY, key, KEY_NEEDED });
+	for (const struct row_change *gone; rv == SQLITE_OK && (gone = row_log_next_gone(&writer->log, &place)) != NULL;) {
+		rv = require(writer, wait_for_children(gone->key));
+		rv = rv == SQLITE_OK && gone->is_index ? require(writer, wait_for_children(gone->parent)) : rv;
 	}
 	return rv;
 }
@@ -198,6 +233,7 @@ int row_writer_open(struct row_writer *writer, sqlite3 *db, struct row_locks *lo
 	*writer = (struct row_writer){ .watcher = { .seed = locks->seed,
 						    .appended_table = locks->appended_table,
 						    .changes = changes,
+						    .would_wait = would_wait,
 						    .writes_otherwise = writes_otherwise,
 						    .ends_writes = ends_writes,
 						    .rolls_back_to = rolls_back_to,

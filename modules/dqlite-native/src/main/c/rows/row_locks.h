@@ -35,7 +35,7 @@ struct row_locks {
 struct row_wait {
 	enum { WAITS_FOR_NOTHING, WAITS_FOR_KEY, WAITS_FOR_ALL } kind;
 	uint64_t key;
-	enum key_hold hold; /* that is in its way */
+	unsigned holds; /* that are in its way */
 };
 
 struct tree_number {

@@ -56,14 +56,30 @@ static bool make_room(struct row_log *log, size_t span)
 	return true;
 }
 
+static unsigned holds_for(enum row_action action)
+{
+	switch (action) {
+		case KEY_NEED:
+			return HOLD(KEY_NEEDED);
+		case KEY_SHARE:
+			return HOLD(KEY_SHARED);
+		case KEY_CLAIM:
+			return HOLD(KEY_CLAIMED);
+		case KEY_CLAIM_WHOLE:
+			return HOLD(KEY_CLAIMED) | HOLD(KEY_GONE);
+		default:
+			return HOLD(KEY_WRITTEN);
+	}
+}
+
 bool row_log_add(struct row_log *log, const struct row_change *change, const void *data, uint32_t zeros)
 {
-	const enum key_hold hold = change->action == KEY_NEED ? KEY_NEEDED : KEY_WRITTEN;
-	struct held_key *held = change->key != 0 ? key_set_add(&log->keys, change->key) : NULL;
+	const unsigned holds = holds_for(change->action);
 	/* Many children have one parent. */
-	if (change->action > COUNTER_RAISE && held != NULL && held->since[hold] != 0) {
+	if (change->action > COUNTER_RAISE && (key_set_holds(&log->keys, change->key) & holds) == holds) {
 		return true;
 	}
+	struct held_key *held = change->key != 0 ? key_set_add(&log->keys, change->key) : NULL;
 	if ((change->key != 0 && held == NULL) || !make_room(log, span_of(change))) {
 		return false;
 	}
@@ -74,25 +90,29 @@ bool row_log_add(struct row_log *log, const struct row_change *change, const voi
 	memset(record + change->size - zeros, 0, zeros);
 	log->length += (uint32_t)span_of(change);
 	if (held != NULL) {
-		held->since[hold] = held->since[hold] != 0 ? held->since[hold] : log->length;
+		held_key_begin(held, holds, log->length);
 		held->is_removed = change->action == ROW_REMOVE || (held->is_removed && change->action != ROW_PUT);
 	}
 	return true;
 }
 
 /* An update removes the keys of its row, and usually puts them back. */
-uint64_t row_log_next_gone(struct row_log *log, uint32_t *place)
+const struct row_change *row_log_next_gone(struct row_log *log, uint32_t *place)
 {
 	while (*place < log->length) {
 		const struct row_change *change = change_at(log, *place);
 		*place += (uint32_t)span_of(change);
 		struct held_key *held = change->action == ROW_REMOVE && change->key != 0 ? key_set_find(&log->keys, change->key) : NULL;
 		if (held != NULL && held->is_removed) {
-			held->since[KEY_GONE] = held->since[KEY_GONE] != 0 ? held->since[KEY_GONE] : *place;
-			return change->key;
+			held_key_begin(held, HOLD(KEY_GONE), *place);
+			struct held_key *row = change->is_index ? key_set_find(&log->keys, change->parent) : NULL;
+			if (row != NULL) {
+				held_key_begin(row, HOLD(KEY_GONE), *place);
+			}
+			return change;
 		}
 	}
-	return 0;
+	return NULL;
 }
 
 void row_log_roll_back_to(struct row_log *log, int savepoint)

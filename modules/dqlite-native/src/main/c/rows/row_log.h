@@ -28,8 +28,8 @@ size_t row_log_size(const struct row_log *log);
 bool row_log_begin_statement(struct row_log *log, int savepoints);
 bool row_log_add(struct row_log *log, const struct row_change *change, const void *data, uint32_t zeros);
 
-/* Returns the next key after a place that the statement has removed for good, and holds it as gone. Returns 0 at the end. */
-uint64_t row_log_next_gone(struct row_log *log, uint32_t *place);
+/* Returns the next change after a place that has removed its key for good, or NULL. It holds that key as gone, and also its parent. */
+const struct row_change *row_log_next_gone(struct row_log *log, uint32_t *place);
 
 /* Takes the number of a savepoint, as in row_watcher. */
 void row_log_roll_back_to(struct row_log *log, int savepoint);

@@ -25,6 +25,7 @@ void client_open(struct client *client, struct database *database, bool has_row_
 	client->has_row_locks = has_row_locks;
 	assert(sqlite3_open(database->path, &client->db) == SQLITE_OK);
 	sqlite3_extended_result_codes(client->db, true);
+	assert(btree_rows_add_functions(client->db) == SQLITE_OK);
 	/* Small pages split often, and a small cache spills them. */
 	assert(sqlite3_exec(client->db, "PRAGMA page_size = 512; PRAGMA journal_mode = WAL; PRAGMA foreign_keys = ON; PRAGMA cache_size = 20",
 			    NULL, NULL, NULL) == SQLITE_OK);

@@ -97,7 +97,8 @@ TEST(writers_wait_only_for_the_keys_of_others)
 		{ "INSERT INTO v VALUES (1.25)", "INSERT INTO v VALUES (1.5)", false },
 		{ "INSERT INTO v VALUES (zeroblob(2))", "INSERT INTO v VALUES (x'0000')", true },
 		{ "INSERT INTO c VALUES (9, 2)", "DELETE FROM p WHERE id = 2", true },
-		{ "INSERT INTO c VALUES (9, 2)", "UPDATE p SET id = id, code = 'z' WHERE id = 2", false },
+		{ "INSERT INTO c VALUES (9, 2)", "UPDATE p SET id = id, code = 'B' WHERE id = 2", false },
+		{ "INSERT INTO c VALUES (9, 2)", "UPDATE p SET code = 'z' WHERE id = 2", true },
 		{ "INSERT INTO c VALUES (9, 2)", "INSERT INTO c VALUES (10, 2)", false },
 		{ "DELETE FROM p WHERE id = 2", "INSERT INTO c VALUES (9, 2)", true },
 		{ "DELETE FROM c", "DELETE FROM p WHERE id = 1", true },
@@ -118,6 +119,45 @@ TEST(writers_wait_only_for_the_keys_of_others)
 		assert(!cases[i].waits || client_run(second, cases[i].next) != ROWS_MUST_WAIT);
 		client_require(first, "ROLLBACK");
 		client_require(second, "ROLLBACK");
+	}
+	close_all();
+}
+
+#define LOCK(strength) "SELECT dqlite_lock_row('" strength "', 'WAIT', 'p', 1)"
+
+TEST(explicit_locks_have_the_conflicts_of_postgresql)
+{
+	enum { FOR_KEY, SHARE, NO_KEY_UPDATE, UPDATE };
+	static const bool conflicts[4][4] = { { 0, 0, 0, 1 }, { 0, 0, 1, 1 }, { 0, 1, 1, 1 }, { 1, 1, 1, 1 } };
+	static const struct {
+		const char *sql;
+		int strength;
+	} takers[] = {
+		{ LOCK("KEY SHARE"), FOR_KEY },
+		{ "INSERT INTO by_id VALUES (1)", FOR_KEY },
+		{ "INSERT INTO by_code VALUES ('a')", FOR_KEY },
+		{ LOCK("SHARE"), SHARE },
+		{ LOCK("NO KEY UPDATE"), NO_KEY_UPDATE },
+		{ "UPDATE p SET code = code, n = 1", NO_KEY_UPDATE },
+		{ LOCK("UPDATE"), UPDATE },
+		{ "UPDATE p SET other = 'z'", UPDATE },
+	};
+	open_all("CREATE TABLE p (id INTEGER PRIMARY KEY, code UNIQUE, other UNIQUE, n); CREATE TABLE by_id (p REFERENCES p);"
+		 "CREATE TABLE by_code (p REFERENCES p (code)); INSERT INTO p VALUES (1, 'a', 'b', 0)");
+	for (size_t held = 0; held < COUNT_OF(takers); held++) {
+		for (size_t next = 0; next < COUNT_OF(takers); next++) {
+			munit_logf(MUNIT_LOG_INFO, "%s; %s", takers[held].sql, takers[next].sql);
+			begin_with(first, "INSERT INTO by_id VALUES (NULL)");
+			client_require(first, "SAVEPOINT before");
+			client_require(first, takers[held].sql);
+			client_require(second, "BEGIN");
+			const bool waits = conflicts[takers[held].strength][takers[next].strength];
+			assert(client_run(second, takers[next].sql) == (waits ? ROWS_MUST_WAIT : SQLITE_OK));
+			client_require(first, "ROLLBACK TO before");
+			client_require(second, takers[next].sql);
+			client_require(first, "ROLLBACK");
+			client_require(second, "ROLLBACK");
+		}
 	}
 	close_all();
 }

@@ -314,7 +314,7 @@ bool lock_queue_ends_transaction(int failure)
 static const char *what_is_held(const struct leader *holder, const struct leader *waiter)
 {
 	if (waiter->parking.rows.wait.kind == WAITS_FOR_KEY) {
-		return "It has changed a row or key that this statement needs";
+		return "It has changed or locked a row or key that this statement needs";
 	}
 	return parking_is_logged(holder) && !holder->parking.is_exclusive ? "It has changed rows, and this statement needs the whole database"
 									  : "It has the whole database";

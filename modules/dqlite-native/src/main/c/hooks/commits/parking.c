@@ -166,6 +166,7 @@ void parking_before_run(struct exec *exec)
 	}
 	parking->is_exclusive = lock_queue_wants_all(leader);
 	parking->has_begun = parking->is_running = true;
+	parking->has_sent_rows = false;
 	parking->loss = row_writer_begin_statement(&parking->rows) != SQLITE_OK ? SQLITE_NOMEM : SQLITE_OK;
 	/* It may have seen pending commits that never were. */
 	if (parking->lacks_pages && parking->abandonments != g->config->lock_meters.abandonments) {
@@ -242,7 +243,7 @@ bool parking_repeats(struct exec *exec)
 		return false;
 	}
 	/* Its pages may have half of the statement, and only a log can tell that from the rest. */
-	const bool can_be_undone = parking->was_alone || parking->rows.level == WATCH_CHANGES;
+	const bool can_be_undone = (parking->was_alone || parking->rows.level == WATCH_CHANGES) && !parking->has_sent_rows;
 	if (!can_be_undone || leader->close_cb != NULL || g->close_cb != NULL || g->req->cancellation_requested) {
 		lose(exec, SQLITE_LOCKED);
 		return false;

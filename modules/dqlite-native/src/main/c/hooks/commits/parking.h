@@ -52,6 +52,7 @@ struct parking {
 	bool is_running;
 	bool was_alone; /* outside a transaction */
 	bool lacks_pages;
+	bool has_sent_rows;
 	int loss;    /* the code of SQLite for which it could not be put back, or 0 */
 	int refusal; /* the failure for which it does not wait or no longer waits, or 0 */
 	struct {
