@@ -163,7 +163,8 @@ class RowLockTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "select id from account where id = 3 for update", "select pg_advisory_xact_lock(1)",
+	@ValueSource(strings = { "select 1 for update", "lock table account",
+			"with a as (delete from entry returning 1) select count(*) from a, account",
 			"alter table account add column note text", "create table other (a int)" })
 	void wholeLockWaitsForAllAndIsNotOvertaken(String sql) throws Exception {
 		SteppedClient first = client().runs(add(1, 1));
@@ -180,7 +181,7 @@ class RowLockTests {
 	void transactionThatLocksLateWaitsForAllOthers() throws Exception {
 		SteppedClient first = client().runs(add(1, 1));
 		SteppedClient second = client().runs(add(2, 1));
-		first.waitsIn("select balance from account where id = 2 for update");
+		first.waitsIn("select sum(balance) from account where id = 2 for update");
 		second.runs("commit");
 		assertThat(first.answer()).isEqualTo("[21]");
 		second.waitsIn(add(3, 1));
@@ -217,7 +218,7 @@ class RowLockTests {
 		Sql.execute(connection, add(1, 1));
 		connection.commit();
 		try (PreparedStatement clear = connection.prepareStatement("delete from draft")) {
-			Sql.rows(connection, "select id from account for update");
+			Sql.rows(connection, "select 1 for update");
 			// the driver prepares a statement that recurs
 			for (int i = 0; i < 6; i++) {
 				clear.executeUpdate();
@@ -317,7 +318,7 @@ class RowLockTests {
 		inner.commit();
 		other.runs("commit");
 		assertThat(balances()).containsExactly("10", "21", "31");
-		Sql.rows(inner, "select id from account where id = 2 for update");
+		Sql.rows(inner, "select 1 for update");
 		Sql.execute(inner, add(2, 1));
 		inner.commit();
 		outer.commit();

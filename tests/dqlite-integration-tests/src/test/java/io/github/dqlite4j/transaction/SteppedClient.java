@@ -108,7 +108,7 @@ final class SteppedClient implements AutoCloseable {
 			else if (sql.equals("rollback")) {
 				this.connection.rollback();
 			}
-			else if (sql.startsWith("select") || sql.contains(" returning ")) {
+			else if (sql.matches("select.*|with.*\\) select.*|.* returning .*")) {
 				return Sql.rows(this.connection, sql).toString();
 			}
 			else {

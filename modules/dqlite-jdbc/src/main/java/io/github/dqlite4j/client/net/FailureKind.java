@@ -100,6 +100,11 @@ public enum FailureKind {
 	 */
 	public static final int OWN_LOCK_CODE = 26886;
 
+	/**
+	 * A statement with {@code NOWAIT} has met a locked row. Its transaction goes on.
+	 */
+	public static final int ROW_IS_LOCKED_CODE = 27142;
+
 	static final int CANCELLED_CODE = 26633;
 
 	private static final int IDLE_TRANSACTION = 25865;

@@ -12,6 +12,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -132,6 +133,8 @@ public final class SqlExceptions extends SqlErrors {
 			case 3091 -> new SQLDataException(message, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST, code);
 			case 1001, 1005 -> new SQLNonTransientException(message, SqlState.PROTOCOL_VIOLATION, code);
 			case 1002 -> new SQLNonTransientException(message, NO_DATABASE, code);
+			case FailureKind.ROW_IS_LOCKED_CODE -> new SQLTransientException("NOWAIT has failed, because "
+					+ ex.getMessage() + ". Try again later, or wait for the row", SqlState.LOCK_NOT_AVAILABLE, code);
 			case 25865 -> new SQLNonTransientException(message, SqlState.IDLE_IN_TRANSACTION_SESSION_TIMEOUT, code);
 			case 26121 -> new SQLTransactionRollbackException(message, SqlState.SERIALIZATION_FAILURE, code);
 			case 26377 -> new SQLNonTransientException(message, SqlState.ADMIN_SHUTDOWN, code);
@@ -265,8 +268,8 @@ public final class SqlExceptions extends SqlErrors {
 					SqlState.SERIALIZATION_FAILURE, vendorCode(ex), visible(ex));
 			case FailureKind.DEADLOCK_CODE -> new SQLTransactionRollbackException(
 					"Deadlock detected: the transaction was rolled back, because it needed another one that waits for it"
-							+ detail(ex) + ". Repeat it. To avoid this, write rows in the same order in all "
-							+ "transactions, and take explicit locks before the first write",
+							+ detail(ex) + ". Repeat it. To avoid this, lock and write rows in the same order in all "
+							+ "transactions, and do what needs the whole database before the first write",
 					SqlState.DEADLOCK_DETECTED, vendorCode(ex), visible(ex));
 			case FailureKind.OWN_LOCK_CODE -> new SQLNonTransientException(
 					"The transaction was rolled back, because it would wait forever for another one of its thread, "

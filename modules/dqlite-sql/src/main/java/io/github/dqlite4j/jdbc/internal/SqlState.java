@@ -176,6 +176,11 @@ public final class SqlState {
 
 	public static final String OBJECT_NOT_IN_PREREQUISITE_STATE = "55000";
 
+	/**
+	 * A row is locked, and the statement has said not to wait, or not so long.
+	 */
+	public static final String LOCK_NOT_AVAILABLE = "55P03";
+
 	public static final String OBJECT_IN_USE = "55006";
 
 	public static final String QUERY_CANCELED = "57014";

@@ -42,8 +42,10 @@ public final class SqlParser {
 
 	private static final Pattern SEQUENCE = Pattern.compile("(CREATE|ALTER|DROP) SEQUENCE( |$)");
 
+	private static final Pattern ADVISORY_LOCK = Pattern.compile("(?i)pg_(try_)?advisory_xact_lock(_shared)?");
+
 	/**
-	 * Words that occur in each clause that {@link StandardSql} translates.
+	 * Words that occur in each clause of {@link StandardSql} and {@link LockingClauses}.
 	 */
 	private static final Set<String> CLAUSES = Set.of("ROW", "ROWS", "FOR", "HAVING", "CAST");
 
@@ -114,8 +116,7 @@ public final class SqlParser {
 	 * Return whether a function takes an advisory lock until its transaction ends.
 	 */
 	public static boolean isAdvisoryLock(String function) {
-		return function.equalsIgnoreCase("pg_advisory_xact_lock")
-				|| function.equalsIgnoreCase("pg_advisory_xact_lock_shared");
+		return function.regionMatches(true, 0, "pg_", 0, 3) && ADVISORY_LOCK.matcher(function).matches();
 	}
 
 	/**
@@ -381,11 +382,17 @@ public final class SqlParser {
 					|| !kind.readsTables() && !kind.countsRows() && !this.words.contains("VIEW")) {
 				return text;
 			}
-			StandardSql translation = new StandardSql(text, this.hasClauses);
-			addTrait(SqlStatement.Trait.LOCKS_ROWS, translation.isLocking());
-			addTrait(SqlStatement.Trait.ASKS_NOT_TO_WAIT, translation.asksNotToWait());
-			this.lockTimeout = translation.lockTimeout();
-			return translation.text();
+			String standard = new StandardSql(text, this.hasClauses).text();
+			if (!this.hasClauses) {
+				return standard;
+			}
+			LockingClauses locks = new LockingClauses(standard);
+			addTrait(SqlStatement.Trait.LOCKS_ROWS, locks.count() > 0);
+			addTrait(SqlStatement.Trait.ASKS_NOT_TO_WAIT, locks.asksNotToWait());
+			this.lockTimeout = locks.timeout();
+			boolean mayLockRows = kind != StatementKind.DEFINITION && !SqlParser.this.verbatim
+					&& this.words.indexOf("EXPLAIN") != 0;
+			return mayLockRows ? standard : locks.removed();
 		}
 
 		/**

@@ -96,18 +96,18 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		ASKS_CONNECTION,
 
 		/**
-		 * Had a clause such as {@code FOR UPDATE}, which the engine does not support.
+		 * Has {@link LockingClauses}. A translated or verbatim text lacks them.
 		 */
 		LOCKS_ROWS,
 
 		/**
-		 * Had {@code NOWAIT} or {@code SKIP LOCKED}, which have no effect.
+		 * Has {@code NOWAIT} or {@code SKIP LOCKED}.
 		 */
 		ASKS_NOT_TO_WAIT,
 
 		/**
-		 * Calls {@code pg_advisory_xact_lock}, for which the write lock stands in. Such a
-		 * statement also has {@link #LOCKS_ROWS}.
+		 * Calls {@code pg_advisory_xact_lock} or its like. Such a statement also has
+		 * {@link #LOCKS_ROWS}.
 		 */
 		ADVISORY_LOCK,
 
@@ -141,7 +141,13 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		/**
 		 * Is verbatim, and part of a text from {@link SqlParser#asStored}.
 		 */
-		AS_STORED
+		AS_STORED,
+
+		/**
+		 * Is a translation that names all rows and keys that it locks, so it does not
+		 * need the whole lock for them.
+		 */
+		NAMES_LOCKS
 
 	}
 

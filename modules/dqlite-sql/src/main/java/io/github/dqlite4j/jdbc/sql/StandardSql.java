@@ -1,16 +1,10 @@
 package io.github.dqlite4j.jdbc.sql;
 
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.Set;
-import java.util.regex.Pattern;
-
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the clauses of standard SQL that the engine does not parse or
- * misunderstands, and removes locking clauses, because the engine has one lock for the
- * whole database.
+ * misunderstands.
  */
 final class StandardSql {
 
@@ -27,8 +21,6 @@ final class StandardSql {
 
 	private static final Set<String> ROWS = Set.of("ROW", "ROWS");
 
-	private static final Pattern SECONDS = Pattern.compile("\\d{1,7}(\\.\\d+)?");
-
 	private final String sql;
 
 	private final SqlTokens tokens;
@@ -36,12 +28,6 @@ final class StandardSql {
 	private final StringBuilder translated = new StringBuilder();
 
 	private int copied;
-
-	private boolean locking;
-
-	private boolean asksNotToWait;
-
-	private @Nullable Duration lockTimeout;
 
 	/**
 	 * Translate a statement.
@@ -73,27 +59,6 @@ final class StandardSql {
 
 	String text() {
 		return this.translated.toString().stripTrailing();
-	}
-
-	/**
-	 * Return whether the statement had a locking clause.
-	 */
-	boolean isLocking() {
-		return this.locking;
-	}
-
-	/**
-	 * Return whether that clause had NOWAIT or SKIP LOCKED.
-	 */
-	boolean asksNotToWait() {
-		return this.asksNotToWait;
-	}
-
-	/**
-	 * Return the time of {@code FOR UPDATE WAIT seconds}, or {@code null} without it.
-	 */
-	@Nullable Duration lockTimeout() {
-		return this.lockTimeout;
 	}
 
 	private void replace(int start, int end, String replacement) {
@@ -143,10 +108,7 @@ final class StandardSql {
 	 */
 	private void next() {
 		int start = this.tokens.start();
-		if (this.tokens.skip("FOR")) {
-			lock(start);
-		}
-		else if (this.tokens.skip("OFFSET")) {
+		if (this.tokens.skip("OFFSET")) {
 			String offset = value();
 			if (rows()) {
 				limit(start, offset + ", ", "-1");
@@ -186,32 +148,6 @@ final class StandardSql {
 
 	private boolean rows() {
 		return this.tokens.skip("ROWS") || this.tokens.skip("ROW");
-	}
-
-	private void lock(int start) {
-		if (!this.tokens.skip("UPDATE") && !this.tokens.skip("SHARE") && !this.tokens.skip("NO", "KEY", "UPDATE")
-				&& !this.tokens.skip("KEY", "SHARE")) {
-			return;
-		}
-		if (this.tokens.skip("OF")) {
-			do {
-				this.tokens.takeQualifiedName();
-			}
-			while (this.tokens.skip(','));
-		}
-		if (this.tokens.skip("WAIT")) {
-			if (!SECONDS.matcher(this.tokens.text()).matches()) {
-				// the engine reports the syntax error
-				return;
-			}
-			this.lockTimeout = Duration.ofMillis(new BigDecimal(this.tokens.text()).movePointRight(3).longValue());
-			this.tokens.next();
-		}
-		else {
-			this.asksNotToWait |= this.tokens.skip("NOWAIT") || this.tokens.skip("SKIP", "LOCKED");
-		}
-		replace(start, this.tokens.previousEnd(), "");
-		this.locking = true;
 	}
 
 	/**

@@ -22,7 +22,8 @@ class StandardSqlTests {
 					select a from t fetch first row only                     | select a from t LIMIT 1
 					select a from t offset (1 + 1) row                       | select a from t LIMIT (1 + 1), -1
 					select (select b from u fetch first 1 rows only) from t  | select (select b from u LIMIT 1) from t
-					select a from t fetch first 2 rows only for update of t, u skip locked | select a from t LIMIT 2
+					select a from t fetch first 2 rows only for update of t, u skip locked | select a from t LIMIT 2 for update of t, u skip locked
+					explain select a from t for update of t, u skip locked | explain select a from t
 					update t a set a.b = 1, c = f(a.d, 2), a.e = 3 where a.f = 4 | update t AS a set b = 1, c = f(a.d, 2), e = 3 where a.f = 4
 					update main.t as a set a.b = a.c returning a.b           | update main.t as a set b = a.c returning a.b
 					UPDATE OR IGNORE "t" "a" SET b = (SELECT 1 FETCH FIRST 1 ROW ONLY) | UPDATE OR IGNORE "t" AS "a" SET b = (SELECT 1 LIMIT 1)
@@ -34,7 +35,6 @@ class StandardSqlTests {
 					select cast(cast(max(a, b) as date) as text) from t      | select cast(date(max(a, b)) as text) from t
 					select cast((select b from u fetch first row only) as time) from t | select strftime('%H:%M:%f000000', (select b from u LIMIT 1)) from t
 					create view v as select cast(a as date) from t           | create view v as select date(a) from t
-					update t set a = 1 where b in (select b from t for update skip locked) | update t set a = 1 where b in (select b from t )
 					""")
 	void isTranslated(String sql, String translated) {
 		assertThat(SqlParser.parse(sql)).map(SqlStatement::sql).map(TextCasts::replace).containsExactly(translated);

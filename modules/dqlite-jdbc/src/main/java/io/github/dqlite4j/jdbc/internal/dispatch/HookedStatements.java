@@ -201,8 +201,8 @@ public final class HookedStatements {
 		@Override
 		public void proceed(String sql) throws SQLException {
 			SqlStatement parsed = parse(sql);
-			if (this.statement.has(SqlStatement.Trait.LOCKS_ROWS)) {
-				// the text no longer has the clause
+			if (this.statement.has(SqlStatement.Trait.LOCKS_ROWS) && !parsed.has(SqlStatement.Trait.LOCKS_ROWS)) {
+				// a verbatim text no longer has the clause
 				Set<SqlStatement.Trait> traits = EnumSet.of(SqlStatement.Trait.LOCKS_ROWS);
 				traits.addAll(parsed.traits());
 				parsed = new SqlStatement(parsed.sql(), parsed.kind(), parsed.words(), parsed.pragma(),

@@ -154,7 +154,7 @@ public final class Runner {
 			runEach(text, call, results);
 			return;
 		}
-		Atomically.run(this.executor, text.stream().anyMatch(RowLocks::needsWhole), call.deadline(), () -> {
+		Atomically.run(this.executor, text.stream().anyMatch(RowLocks::writesMoreThanRows), call.deadline(), () -> {
 			runEach(text, call.from(Call.Origin.BATCH), results);
 			return true;
 		});
@@ -327,7 +327,6 @@ public final class Runner {
 	 * statement needs no savepoint
 	 */
 	Result dispatch(SqlStatement statement, Call call, @Nullable SchemaStatements outer) throws SQLException {
-		SqlLog.ignoredClauses(statement);
 		if (statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)) {
 			this.translations.checkSchemas(statement, call.deadline());
 			return WritingWith.run(this, statement, call);
@@ -376,16 +375,23 @@ public final class Runner {
 	/**
 	 * The rows of a write can't change between their count for a sequence and the write.
 	 * Values that a failed execution has taken are skipped. An advisory lock waits for
-	 * its holder in auto-commit mode too.
+	 * its holder in auto-commit mode too, and so does the lock of a row.
 	 */
 	Result bindAndSend(Translated translated, Call call) throws SQLException {
 		SequenceValues values = this.sequences.values();
-		if (translated.statement().kind().writes() && translated.translation().generation().asksDatabase()
-				|| translated.statement().has(SqlStatement.Trait.ADVISORY_LOCK)) {
-			return Atomically.writing(this.executor, translated.statement(), call.deadline(),
-					() -> send(translated, values.bind(translated, call.arguments(), call.deadline()), call));
+		SqlStatement statement = translated.statement();
+		Action<Result> sending = () -> send(translated, values.bind(translated, call.arguments(), call.deadline()),
+				call);
+		boolean namesLocks = statement.has(SqlStatement.Trait.NAMES_LOCKS);
+		if (statement.kind().writes() && translated.translation().generation().asksDatabase()
+				|| statement.has(SqlStatement.Trait.ADVISORY_LOCK) && !namesLocks) {
+			return Atomically.writing(this.executor, statement, call.deadline(), sending);
 		}
-		return send(translated, values.bind(translated, call.arguments(), call.deadline()), call);
+		if (namesLocks && !statement.kind().writes()) {
+			this.executor.requireWritable(statement);
+			return Atomically.run(this.executor, call.deadline(), sending);
+		}
+		return sending.run();
 	}
 
 	/**
@@ -470,7 +476,6 @@ public final class Runner {
 	 * @return the update counts
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
-		SqlLog.ignoredClauses(statement);
 		this.errors.wrote();
 		try {
 			return this.errors.run(statement, call.hook() != null,
@@ -485,7 +490,7 @@ public final class Runner {
 			throws SQLException {
 		this.sessions.threadUse().countStatement();
 		boolean ownTransaction = Atomically.isAlone(this.executor);
-		return Atomically.run(this.executor, RowLocks.needsWhole(statement), call.deadline(), () -> {
+		return Atomically.run(this.executor, RowLocks.writesMoreThanRows(statement), call.deadline(), () -> {
 			try {
 				return call.observe(statement, executions,
 						() -> new PreparedBatch(this, this.sequences.values(), statement, call, ownTransaction)

@@ -41,6 +41,8 @@ final class SchemaStatements implements SchemaSession {
 
 	private static final String SAVEPOINT = "dqlite4j_change";
 
+	private static final SqlStatement ANY_WRITE = SchemaNames.parse("DELETE FROM any_table").get(0);
+
 	private final Runner runner;
 
 	private final StatementExecutor executor;
@@ -127,15 +129,29 @@ final class SchemaStatements implements SchemaSession {
 
 	private void run(SqlStatement statement, SchemaChange change) throws SQLException {
 		this.inBlock = statement.words().indexOf("DO") == 0;
-		Atomically.writing(this.executor, statement, this.deadline, () -> {
-			if (this.alone) {
-				change.run(this);
-			}
-			else {
-				runInSavepoint(change);
-			}
-			return true;
+		Atomically.writing(this.executor, statement, this.deadline, () -> runAllOrNone(change));
+	}
+
+	/**
+	 * Run steps that don't need the whole lock, all or none.
+	 */
+	static void runOnRows(Runner runner, SchemaChange change, Deadline deadline) throws SQLException {
+		SchemaStatements steps = new SchemaStatements(runner, deadline);
+		steps.executor.requireWritable(ANY_WRITE);
+		Atomically.run(steps.executor, deadline, () -> {
+			steps.executor.prepareContext(ANY_WRITE, deadline);
+			return steps.runAllOrNone(change);
 		});
+	}
+
+	private boolean runAllOrNone(SchemaChange change) throws SQLException {
+		if (this.alone) {
+			change.run(this);
+		}
+		else {
+			runInSavepoint(change);
+		}
+		return true;
 	}
 
 	@Override

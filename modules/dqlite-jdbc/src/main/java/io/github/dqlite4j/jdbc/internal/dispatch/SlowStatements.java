@@ -171,9 +171,7 @@ final class SlowStatements {
 					TimeUnit.NANOSECONDS.toMillis(timed.total()), TimeUnit.NANOSECONDS.toMillis(timed.lockWaitNanos),
 					(timed.executions > 1) ? ", batch of " + timed.executions : "",
 					(timed.failure != null) ? ", failed with " + timed.failure.getSQLState() : "",
-					line(SqlTokens.withoutValues(timed.statement.sql()))
-							+ (timed.statement.has(SqlStatement.Trait.LOCKS_ROWS) ? " FOR UPDATE" : ""),
-					plan(timed));
+					line(SqlTokens.withoutValues(timed.statement.sql())), plan(timed));
 		}
 	}
 

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -62,12 +61,6 @@ final class SqlLog {
 			}
 		}
 		return null;
-	}
-
-	static void ignoredClauses(SqlStatement statement) {
-		if (statement.has(SqlStatement.Trait.ASKS_NOT_TO_WAIT)) {
-			Difference.LOCK_WAIT.appliesTo("NOWAIT or SKIP LOCKED");
-		}
 	}
 
 	static void step(String sql) {

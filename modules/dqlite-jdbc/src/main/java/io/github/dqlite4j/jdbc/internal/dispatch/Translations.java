@@ -26,6 +26,7 @@ import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
@@ -73,6 +74,8 @@ final class Translations {
 	private boolean functions;
 
 	private boolean secondFunctions;
+
+	private boolean rowLocks;
 
 	/**
 	 * Create the translations of a connection.
@@ -321,6 +324,7 @@ final class Translations {
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
 			this.secondFunctions = this.sessions.hasSecondFunctions();
+			this.rowLocks = RowLocks.areOffered(this.sessions.cluster());
 		}
 	}
 
@@ -330,7 +334,8 @@ final class Translations {
 	 */
 	private boolean hasSameFunctions() {
 		return this.functions == this.sessions.hasFunctions()
-				&& this.secondFunctions == this.sessions.hasSecondFunctions();
+				&& this.secondFunctions == this.sessions.hasSecondFunctions()
+				&& this.rowLocks == RowLocks.areOffered(this.sessions.cluster());
 	}
 
 	private Translator translator(Catalog catalog) {
@@ -338,6 +343,7 @@ final class Translations {
 		return new Translator(catalog,
 				Target.ofStatements(this.functions, Strictness.of(options.strict()))
 					.withSecondFunctions(this.secondFunctions)
+					.withRowLocks(this.rowLocks)
 					.withUnicodeOrder(options.unicodeOrder()),
 				options.declaredTypeGuard());
 	}

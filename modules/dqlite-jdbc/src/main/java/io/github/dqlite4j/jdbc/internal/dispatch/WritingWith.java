@@ -81,8 +81,28 @@ final class WritingWith {
 					"The parameter " + statement.parameterCount() + " has no value: use a PreparedStatement",
 					SqlState.WRONG_NUMBER_OF_PARAMETERS);
 		}
-		SchemaStatements.run(runner, statement, with::runSteps, call.deadline());
+		if (with.readsTablesOnce()) {
+			SchemaStatements.runOnRows(runner, with::runSteps, call.deadline());
+		}
+		else {
+			SchemaStatements.run(runner, statement, with::runSteps, call.deadline());
+		}
 		return with.result;
+	}
+
+	/**
+	 * Return whether at most one part reads stored rows. It then does not matter that
+	 * others commit between the parts.
+	 */
+	private boolean readsTablesOnce() {
+		Set<String> parts = names();
+		int readers = 0;
+		for (Step step : this.steps) {
+			boolean findsRows = step.tree instanceof Statement.Change || !parts.containsAll(step.reads);
+			readers += findsRows ? 1 : 0;
+			parts.add(step.part.name());
+		}
+		return readers <= 1;
 	}
 
 	private Step plan(WithPart part, List<WithPart> later) throws SQLException {

@@ -203,7 +203,7 @@ public final class StatementExecutor {
 		if (statement.kind() == StatementKind.RETURNING) {
 			return returning(statement, parameters, deadline, deadlines);
 		}
-		if (statement.has(SqlStatement.Trait.ADVISORY_LOCK) && this.transaction.isBegun()) {
+		if (this.transaction.isBegun() && this.transaction.rowLocks().mustLockBefore(statement)) {
 			this.beginning.lockSnapshot(deadline);
 		}
 		if (this.transaction.hasPermit()) {
@@ -221,7 +221,7 @@ public final class StatementExecutor {
 			this.recording.add(statement, statement.sql(), parameters);
 			this.recording.told(rows);
 			if (statement.has(SqlStatement.Trait.ADVISORY_LOCK)) {
-				this.transaction.nesting().setAdvisoryLock(true);
+				this.transaction.nesting().tookAdvisoryLock(statement);
 			}
 		}
 		return rows;

@@ -34,6 +34,7 @@ public final class Failures {
 	public SQLException failed(EngineException ex, Deadline deadline) {
 		SQLException refused = SqlExceptions.refused(ex, this.sessions.timeouts().busy());
 		this.transaction.recording().failed(ex);
+		this.transaction.rowLocks().failed();
 		return switch (ex.kind()) {
 			case STALE_SNAPSHOT -> this.transaction
 				.broken(SqlExceptions.restart("another transaction wrote to the database after its first read", ex));

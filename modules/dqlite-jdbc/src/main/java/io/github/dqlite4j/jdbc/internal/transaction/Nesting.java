@@ -69,6 +69,11 @@ public final class Nesting {
 	private volatile boolean advisoryLock;
 
 	/**
+	 * Whether the node knows the keys of all its advisory locks.
+	 */
+	private volatile boolean namesKeys = true;
+
+	/**
 	 * Why the transaction was lost while it was aside. Its next use reports that.
 	 */
 	private @Nullable SQLException loss;
@@ -116,13 +121,19 @@ public final class Nesting {
 				|| this.transaction.rowLocks().isInner();
 	}
 
-	public void setAdvisoryLock(boolean held) {
-		this.advisoryLock = held;
+	public void tookAdvisoryLock(SqlStatement statement) {
+		this.advisoryLock = true;
+		this.namesKeys = this.namesKeys && this.transaction.rowLocks().locksByKey(statement);
+	}
+
+	void forgetAdvisoryLocks() {
+		this.advisoryLock = false;
+		this.namesKeys = true;
 	}
 
 	/**
-	 * Refuse an advisory lock while another transaction of the thread has one. That one
-	 * would step aside, and both would hold what may be the same key.
+	 * Refuse an advisory lock while another transaction of the thread has one, unless the
+	 * node can compare their keys. Otherwise both would hold what may be the same key.
 	 */
 	public void checkAdvisoryLock(SqlStatement statement) throws SQLException {
 		if (this.forbidden || !statement.has(SqlStatement.Trait.ADVISORY_LOCK)) {
@@ -130,7 +141,8 @@ public final class Nesting {
 		}
 		Stream<Transaction> others = Stream.concat(Stream.ofNullable(writers().permitted()),
 				Stream.concat(writers().suspended().stream(), writers().parkable().stream()));
-		if (others.anyMatch((other) -> other != this.transaction && other.isUsable() && other.nesting().advisoryLock)) {
+		if (others.anyMatch((other) -> other != this.transaction && other.isUsable() && other.nesting().advisoryLock
+				&& !(other.nesting().namesKeys && statement.has(SqlStatement.Trait.NAMES_LOCKS)))) {
 			throw SqlExceptions
 				.state("Can't take an advisory lock: this thread already holds one on another connection, "
 						+ "whose transaction is suspended (REQUIRES_NEW) or was not ended. That lock covers all keys, "

@@ -7,14 +7,14 @@ import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
-import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.internal.LockMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +46,8 @@ public final class RowLocks {
 	private boolean needsWhole;
 
 	private boolean parkable;
+
+	private boolean hasFailed;
 
 	private @Nullable RowLocks outer;
 
@@ -85,6 +87,7 @@ public final class RowLocks {
 	public void reset() {
 		this.needsWhole = false;
 		this.parkable = false;
+		this.hasFailed = false;
 		this.outer = null;
 		this.outerSession = 0;
 	}
@@ -100,16 +103,40 @@ public final class RowLocks {
 	 * Note the next statement.
 	 */
 	public void note(SqlStatement statement) {
-		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock() || needsWhole(statement);
+		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock() || writesMoreThanRows(statement)
+				|| statement.has(SqlStatement.Trait.LOCKS_ROWS) && !statement.has(SqlStatement.Trait.NAMES_LOCKS);
+		if (this.needsWhole && statement.has(SqlStatement.Trait.ASKS_NOT_TO_WAIT)) {
+			Difference.LOCK_WAIT.appliesTo("NOWAIT or SKIP LOCKED");
+		}
 	}
 
 	/**
-	 * Return whether a statement locks explicitly, or writes anything but rows.
+	 * Return whether a statement needs the whole database for what it writes.
 	 */
-	public static boolean needsWhole(SqlStatement statement) {
-		boolean writesRows = statement.kind().countsRows() || statement.kind() == StatementKind.RETURNING;
-		return statement.needsWriteLock() && !writesRows || statement.has(SqlStatement.Trait.LOCKS_ROWS)
-				|| statement.has(SqlStatement.Trait.ADVISORY_LOCK);
+	public static boolean writesMoreThanRows(SqlStatement statement) {
+		return statement.kind().writes() && !statement.kind().countsRows()
+				&& statement.kind() != StatementKind.RETURNING;
+	}
+
+	void failed() {
+		this.hasFailed = true;
+	}
+
+	/**
+	 * Return whether a transaction that has begun must ask for the write lock again
+	 * before a query. It may have begun with a write that has failed, or with a snapshot.
+	 */
+	public boolean mustLockBefore(SqlStatement query) {
+		return query.has(SqlStatement.Trait.ADVISORY_LOCK) && !this.parkable
+				|| query.has(SqlStatement.Trait.LOCKS_ROWS) && this.hasFailed && this.transaction.isWriting();
+	}
+
+	/**
+	 * Return whether the node knows the keys of a statement's locks, and can tell them
+	 * from those of the other transactions of the thread.
+	 */
+	public boolean locksByKey(SqlStatement statement) {
+		return this.parkable && statement.has(SqlStatement.Trait.NAMES_LOCKS);
 	}
 
 	/**
@@ -160,19 +187,29 @@ public final class RowLocks {
 		return new LockMode(LockMode.Kind.BRIEF, Duration.ZERO, innermost);
 	}
 
+	/**
+	 * Return whether the connections to a database ask for row locks, and its leader has
+	 * them.
+	 */
+	public static boolean areOffered(Cluster cluster) {
+		return areWanted(cluster) && cluster.writeQueue().offersRowLocks();
+	}
+
+	/**
+	 * On a branch, an INSERT needs the whole database for its range of IDs, and two
+	 * transactions that ask for that after a write would deadlock.
+	 */
+	private static boolean areWanted(Cluster cluster) {
+		return cluster.options().rowLocks() && !cluster.options().database().isReserved() && !cluster.isReader();
+	}
+
 	private boolean areOffered() {
-		WriteQueue queue = this.sessions.cluster().writeQueue();
-		ConnectionOptions options = this.sessions.cluster().options();
-		// on a branch, an INSERT needs the whole database for its range of IDs, and two
-		// transactions that ask for that after a write would deadlock
-		if (!options.rowLocks() || options.database().isReserved() || this.sessions.cluster().isReader()) {
-			return false;
-		}
-		if (!queue.offersRowLocks() && queue.notesLackOfRowLocks()) {
+		Cluster cluster = this.sessions.cluster();
+		if (areWanted(cluster) && !areOffered(cluster) && cluster.writeQueue().notesLackOfRowLocks()) {
 			logger.warn("rowLocks has no effect, so one transaction writes at a time. Row locks need a leader with the "
 					+ "bundled engine of this release, and with shared-commit. This is logged once");
 		}
-		return queue.offersRowLocks();
+		return areOffered(cluster);
 	}
 
 	/**

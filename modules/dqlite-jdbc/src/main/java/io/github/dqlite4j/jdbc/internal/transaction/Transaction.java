@@ -415,7 +415,7 @@ public final class Transaction {
 		this.untold = false;
 		this.unconfirmed = null;
 		this.savepoints.clear();
-		this.nesting.setAdvisoryLock(false);
+		this.nesting.forgetAdvisoryLocks();
 		this.recording.end();
 		this.sessions.state().transactionEnded();
 		this.nesting.ended();

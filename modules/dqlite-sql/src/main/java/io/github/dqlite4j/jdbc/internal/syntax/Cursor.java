@@ -362,8 +362,8 @@ final class Cursor {
 
 	@Nullable String alias() {
 		boolean isWindow = is(0, "WINDOW") && is(2, "AS");
-		return (skip("AS") || isAtName() && !NO_ALIAS.contains(operator()) && !isWindow && !isAtOffset()) ? name()
-				: null;
+		return (skip("AS") || isAtName() && !NO_ALIAS.contains(operator()) && !isWindow && !isAtOffset()
+				&& !isAtLock()) ? name() : null;
 	}
 
 	/**
@@ -400,6 +400,10 @@ final class Cursor {
 
 	boolean isAtOffset() {
 		return is(0, "OFFSET") && (is(1, SqlToken.Type.NUMBER) || is(1, SqlToken.Type.PARAMETER));
+	}
+
+	boolean isAtLock() {
+		return is(0, "FOR") && (is(1, "UPDATE") || is(1, "SHARE") || is(1, "NO") || is(1, "KEY"));
 	}
 
 	boolean is(int ahead, SqlToken.Type type) {

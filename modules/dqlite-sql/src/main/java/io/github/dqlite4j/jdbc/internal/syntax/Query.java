@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param operators what connects the parts, such as {@code UNION ALL}
  * @param order the expressions of ORDER BY
  * @param limit the expressions of LIMIT and OFFSET
+ * @param locking its FOR UPDATE and the like
  */
 public record Query(Place place, List<CommonTable> with, List<Part> parts, List<String> operators,
-		List<Expression> order, List<Expression> limit) implements Statement {
+		List<Expression> order, List<Expression> limit, Locking locking) implements Statement {
 
 	/**
 	 * Return whether an operator other than UNION ALL connects parts.

@@ -10,6 +10,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.internal.syntax.Query.Source;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +76,40 @@ final class QueryParser {
 					first.keys(), first.rest(), order, first.readsCommonTable()));
 			parts.set(0, new Query.Values(List.of()));
 		}
+		Place sorted = this.cursor.since(startOfRows);
+		List<Locking.Clause> locks = lockingClauses();
+		int startOfLimit = this.cursor.start();
 		List<Expression> limit = limit();
+		Place limited = limit.isEmpty() ? sorted.behind() : this.cursor.since(startOfLimit);
+		locks.addAll(lockingClauses());
 		this.cursor.ascend();
-		return new Query(this.cursor.since(start), with, parts, operators, order, limit);
+		return new Query(this.cursor.since(start), with, parts, operators, order, limit,
+				new Locking(locks, sorted, limited));
+	}
+
+	private List<Locking.Clause> lockingClauses() {
+		List<Locking.Clause> clauses = new ArrayList<>();
+		while (this.cursor.isAtLock()) {
+			int start = this.cursor.take().start();
+			String strength = this.cursor.skip("UPDATE") ? "UPDATE" : this.cursor.skip("SHARE") ? "SHARE"
+					: this.cursor.skip("KEY", "SHARE") ? "KEY SHARE" : "NO KEY UPDATE";
+			Cursor.require(!strength.startsWith("NO") || this.cursor.skip("NO", "KEY", "UPDATE"));
+			List<String> tables = new ArrayList<>();
+			for (boolean more = this.cursor.skip("OF"); more; more = this.cursor.skip(',')) {
+				tables.add(this.cursor.name());
+				// other databases name a column of the table
+				while (this.cursor.skip('.')) {
+					this.cursor.name();
+				}
+			}
+			String policy = this.cursor.skip("NOWAIT") ? "NOWAIT"
+					: this.cursor.skip("SKIP", "LOCKED") ? "SKIP LOCKED" : "WAIT";
+			if (this.cursor.is(1, SqlToken.Type.NUMBER) && this.cursor.skip("WAIT")) {
+				this.cursor.take();
+			}
+			clauses.add(new Locking.Clause(this.cursor.since(start), strength, tables, policy));
+		}
+		return clauses;
 	}
 
 	private DialectClause.@Nullable DistinctOn takeDistinctOn() {

@@ -61,7 +61,8 @@ public final class EngineErrors {
 					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
 					no such function: row\\b => write (a, b) in a comparison, and json_object('a', a) for a value
 					no such function: (covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
-					no such function: pg_try_advisory => all keys share the write lock, so none can be tested: wait with pg_advisory_xact_lock and then check whether the work is done, or use @LeaderOnly
+					no such function: pg_try_advisory_xact => without rowLocks, all keys share the write lock, so none can be tested: set it, wait with pg_advisory_xact_lock, or use @LeaderOnly
+					no such function: pg_try_advisory => a lock ends with its transaction: run SELECT pg_try_advisory_xact_lock(key) in one with rowLocks, or use @LeaderOnly
 					no such function: pg_advisory => a lock ends with its transaction: run SELECT pg_advisory_xact_lock(key) in one, or use @LeaderOnly
 					no such function: pg_notify => events take the place of notifications: see docs/events.md
 					no such function: set_config => select it alone, with literals or parameters, or write SET

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,12 +27,14 @@ import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.model.Arguments;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.NamedLocks;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
 import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
 import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.sql.LockingClauses;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -111,6 +114,25 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 */
 	public Translation translate(SqlStatement written, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
+		if (!written.has(SqlStatement.Trait.LOCKS_ROWS)) {
+			return translate(written, arguments, earlier, 0);
+		}
+		LockingClauses locks = new LockingClauses(written.sql());
+		if (this.target.rowLocks() && locks.count() > 0) {
+			Translation keeping = translate(written, arguments, earlier, locks.count());
+			if (keeping.statement().has(SqlStatement.Trait.NAMES_LOCKS) && keeping.doubt() == null) {
+				return keeping;
+			}
+		}
+		return translate(written.withSql(locks.removed()), arguments, earlier, (locks.count() > 0) ? -1 : 0);
+	}
+
+	/**
+	 * Translate a statement.
+	 * @param clauses the number of its locking clauses, or -1 if they were removed
+	 */
+	private Translation translate(SqlStatement written, @Nullable Object[] arguments, @Nullable Translation earlier,
+			int clauses) throws SQLException {
 		SqlStatement statement = VerbatimDecimals.concern(written) ? withDecimals(written) : written;
 		if (isStored(statement)) {
 			DdlTranslator definitions = definitions();
@@ -137,10 +159,31 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots().all(), slots);
 		Intervals.requireNoneLeft(translated);
-		return new Translation(
-				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
-						statement.traits(), statement.lockTimeout()),
-				slots, types, context, translator.copy(), translator.keyLookups());
+		Set<SqlStatement.Trait> traits = statement.traits();
+		if (namesLocks(statement, parsed.sql(), context.locks(), clauses)) {
+			traits = EnumSet.copyOf(traits);
+			traits.add(SqlStatement.Trait.NAMES_LOCKS);
+		}
+		return new Translation(new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
+				traits, statement.lockTimeout()), slots, types, context, translator.copy(), translator.keyLookups());
+	}
+
+	/**
+	 * Return whether no lock of a statement is left to the whole lock, and otherwise
+	 * warn. Another spelling may have dropped or repeated a clause.
+	 */
+	private boolean namesLocks(SqlStatement statement, String respelled, NamedLocks locks, int clauses) {
+		if (!this.target.rowLocks() || !statement.has(SqlStatement.Trait.LOCKS_ROWS)) {
+			return false;
+		}
+		if (clauses > 0 && (locks.replacedClauses() != clauses || new LockingClauses(respelled).count() != clauses)) {
+			locks.requireWhole("A lock in a query that the driver rewrites");
+		}
+		String cause = locks.cause();
+		if (cause != null) {
+			Difference.WHOLE_LOCK.appliesTo(cause);
+		}
+		return !locks.needsWhole() && (clauses > 0 || clauses == 0 && statement.has(SqlStatement.Trait.ADVISORY_LOCK));
 	}
 
 	private SqlStatement withDecimals(SqlStatement verbatim) throws SQLException {

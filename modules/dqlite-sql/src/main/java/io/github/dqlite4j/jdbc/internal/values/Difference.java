@@ -50,7 +50,11 @@ public enum Difference {
 	COPY("A table from CREATE TABLE … AS does not limit lengths and precisions, keeps values that are not of its types, rounds a NUMERIC beyond 15 digits, and has TEXT for an enum or a CHAR(n). If you need those, use ALTER COLUMN … TYPE"),
 
 	LOCK_WAIT("The statement waits for the one write lock of the database, and then skips no rows. "
+			+ "It would with rowLocks (spring.datasource.dqlite.row-locks) and READ_COMMITTED. "
 			+ "To limit the wait, write FOR UPDATE WAIT with a number of seconds, or give JPA a lock timeout above 0"),
+
+	WHOLE_LOCK("The rows or keys can't be told, so the statement waits for all other writers, and then keeps them out. "
+			+ "Lock the rows of a table by a plain query, and give an advisory lock a number or hashtext(text)"),
 
 	TIMEOUT_SETTING("This setting has no effect. Limit a statement with setQueryTimeout or @Transactional(timeout), "
 			+ "and the wait for the write lock with busyTimeout (spring.datasource.dqlite.busy-timeout)"),

@@ -12,14 +12,15 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * schema
  * @param secondFunctions whether the engine {@linkplain Backend#hasSecondFunctions has
  * the second set of functions}; only for a statement
+ * @param rowLocks whether locks name their rows and keys; only for a statement
  */
-public record Target(Use use, Strictness strictness, boolean unicodeOrder, boolean secondFunctions) {
+public record Target(Use use, Strictness strictness, boolean unicodeOrder, boolean secondFunctions, boolean rowLocks) {
 
 	/**
 	 * Create a target that sorts texts by code point.
 	 */
 	public Target(Use use, Strictness strictness) {
-		this(use, strictness, false, use == Use.STATEMENT);
+		this(use, strictness, false, use == Use.STATEMENT, false);
 	}
 
 	/**
@@ -34,14 +35,21 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder, boole
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.strictness, option, this.secondFunctions);
+		return new Target(this.use, this.strictness, option, this.secondFunctions, this.rowLocks);
 	}
 
 	/**
 	 * Return this target for a node with or without the second set of functions.
 	 */
 	public Target withSecondFunctions(boolean offered) {
-		return new Target(this.use, this.strictness, this.unicodeOrder, offered);
+		return new Target(this.use, this.strictness, this.unicodeOrder, offered, this.rowLocks);
+	}
+
+	/**
+	 * Return this target for a connection with or without row locks.
+	 */
+	public Target withRowLocks(boolean offered) {
+		return new Target(this.use, this.strictness, this.unicodeOrder, this.secondFunctions, offered);
 	}
 
 	/**

@@ -49,6 +49,8 @@ public final class Context {
 
 	private final Findings findings = new Findings();
 
+	private final NamedLocks locks = new NamedLocks();
+
 	private final RangeChecks ranges = new RangeChecks();
 
 	private final KnownIndexes indexes = new KnownIndexes();
@@ -111,6 +113,10 @@ public final class Context {
 
 	public Findings findings() {
 		return this.findings;
+	}
+
+	public NamedLocks locks() {
+		return this.locks;
 	}
 
 	public RangeChecks ranges() {

@@ -54,7 +54,6 @@ import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -414,9 +413,10 @@ public final class Expressions {
 			}
 			return member;
 		}
-		if (SqlParser.isAdvisoryLock(call.name()) && !this.context.isDefinition() && !this.scope.isInView()) {
-			// the statement takes the write lock, which covers all keys
-			return Value.of("''", Kind.TEXT);
+		Value lock = (this.context.isDefinition() || this.scope.isInView()) ? null
+				: new AdvisoryLocks(this.context, this).translate(call);
+		if (lock != null) {
+			return lock;
 		}
 		String castType = call.castType();
 		if (castType != null) {

@@ -453,7 +453,7 @@ public final class TranslatedQuery {
 	List<String> exposeKeys() {
 		List<Relation.Output> columns = new ArrayList<>(this.relation.columns());
 		if (!hasOnePart() || !(this.query.parts().get(0) instanceof Query.Select select) || select.distinct()
-				|| !select.groups().isEmpty() || !this.relation.complete()
+				|| !select.groups().isEmpty() || !this.relation.complete() || locks()
 				|| columns.stream().map((column) -> column.name().toLowerCase(Locale.ROOT)).distinct().count() < columns
 					.size()) {
 			return List.of();
@@ -517,7 +517,12 @@ public final class TranslatedQuery {
 		for (SelectList part : this.parts) {
 			part.write(this.text, delivery);
 		}
-		return this.text.text();
+		return locks() ? new LockedRows(this.context, this.query, this.text).write(this.relation)
+				: this.text.text();
+	}
+
+	private boolean locks() {
+		return LockedRows.concerns(this.context, this.query);
 	}
 
 	/**
