@@ -6,10 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.internal.BlockedWriters;
 import io.github.dqlite4j.client.internal.CallingMethod;
+import io.github.dqlite4j.client.internal.CallingMethod.Activity;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.internal.ResponseWait;
 import io.github.dqlite4j.client.leader.LeaderSearch;
@@ -20,14 +23,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Names the method whose transaction pauses while other writers wait for it, once for
- * each method. A pause counts if the watchdog of exchanges meets it twice. Those who wait
- * may be in other processes, so the node is asked.
+ * each method. A pause counts if the watchdog of exchanges meets it twice, and if it is
+ * the application's doing. Those who wait may be in other processes, so the node is
+ * asked.
  */
 final class PauseWatch {
 
 	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.sql.lock");
 
 	private static final int MOST_NAMED = 1000;
+
+	private static final long SECOND_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private static final Set<String> named = ConcurrentHashMap.newKeySet();
 
@@ -96,7 +102,12 @@ final class PauseWatch {
 		if (!this.cluster.writeQueue().hasWaiters() && (own == null || !isWaitedFor(own, listed))) {
 			return;
 		}
-		CallingMethod caller = CallingMethod.of(exchange.thread().getStackTrace());
+		StackTraceElement[] stack = exchange.thread().getStackTrace();
+		Activity activity = CallingMethod.activity(stack);
+		if (activity == Activity.OTHER || activity == Activity.RUNS && !goesOn(exchange.thread())) {
+			return;
+		}
+		CallingMethod caller = CallingMethod.of(stack);
 		String statement = (own != null) ? own.statement() : "unknown";
 		boolean isStillPaused = connection.isIdleWhileWriting() && connection.lastWait() == exchange;
 		if (isStillPaused && named.add((caller != null) ? caller.name() : statement)) {
@@ -106,6 +117,15 @@ final class PauseWatch {
 						(caller != null) ? caller.name() : LockHolders.name(exchange.thread()),
 						(caller != null) ? ". It is at " + caller.place() : "", statement);
 		}
+	}
+
+	/**
+	 * On a busy machine, a thread may be met in the few lines between two slow calls of a
+	 * framework. So one that runs is looked at again.
+	 */
+	private static boolean goesOn(Thread thread) {
+		LockSupport.parkNanos(SECOND_LOOK_NANOS);
+		return CallingMethod.activity(thread.getStackTrace()) != Activity.OTHER;
 	}
 
 	private static boolean isWaitedFor(OpenConnection own, List<OpenConnection> listed) {

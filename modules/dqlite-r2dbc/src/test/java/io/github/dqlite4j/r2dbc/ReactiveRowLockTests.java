@@ -4,14 +4,20 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.github.dqlite4j.r2dbc.internal.LockHolders;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.PausedWork;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -73,6 +79,34 @@ class ReactiveRowLockTests {
 			.just(List.of(holders.holdsWriteLock(subscriber), holders.holdsWholeLock(subscriber))));
 		List<Boolean> afterWrite = await(inNew(insert(1).then(answers)));
 		assertThat(afterWrite).containsExactly(true, false);
+	}
+
+	@Test
+	void pauseIsLoggedWithTheLastStatement() {
+		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.sql.lock");
+		List<String> lines = new CopyOnWriteArrayList<>();
+		AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+
+			@Override
+			protected void append(ILoggingEvent event) {
+				lines.add(event.getFormattedMessage());
+			}
+
+		};
+		appender.start();
+		logger.addAppender(appender);
+		Mono<Void> update = DatabaseClient.create(this.factory).sql("update item set id = id").then();
+		await(insert(1));
+		try (PausedWork paused = pausingBetween(update, Mono.empty())) {
+			CompletableFuture<Void> waiter = inNew(update).toFuture();
+			Awaiting.until("the pause is logged", () -> lines.stream()
+				.anyMatch((line) -> line.matches(".*'dqlite-r2dbc-\\d+' pauses after a write.*update item.*")));
+			paused.finish();
+			waiter.join();
+		}
+		finally {
+			logger.detachAppender(appender);
+		}
 	}
 
 	private PausedWork pausingBetween(Mono<Void> before, Mono<Void> after) {

@@ -103,6 +103,33 @@ class PauseLogTests {
 	}
 
 	@Test
+	void holderThatCalculatesIsNamed() throws Exception {
+		FutureTask<Void> holder = start(() -> renderInvoice(node.connect("?" + PATIENT)));
+		try (SteppedClient other = new SteppedClient(node, PATIENT)) {
+			other.waitsIn(increment(2));
+			Awaiting.until("the holder is named", () -> !logged("PauseLogTests.renderInvoice pauses").isEmpty());
+			this.answered.countDown();
+			holder.get();
+		}
+	}
+
+	@Test
+	void holderThatWaitsInTheDriverIsNotNamed() throws Exception {
+		Sql.execute(node.url() + "_audit", "create table t (id int primary key, n int)", "insert into t values (1, 0)");
+		try (Connection busy = DriverManager.getConnection(node.url() + "_audit");
+				SteppedClient other = new SteppedClient(node, PATIENT)) {
+			busy.setAutoCommit(false);
+			Sql.execute(busy, increment(1));
+			FutureTask<Void> holder = start(() -> audit(node.connect("?" + PATIENT)));
+			other.waitsIn(increment(2));
+			boolean named = Awaiting.holdsWithin(SEVERAL_LOOKS, () -> !logged("Sql.execute pauses").isEmpty());
+			busy.commit();
+			holder.get();
+			assertThat(named).isFalse();
+		}
+	}
+
+	@Test
 	void olderLeaderKeepsOneLockAndThatIsSaidOnce() throws Exception {
 		try (EarlierEngineProxy proxy = EarlierEngineProxy.withoutRowLocks(node.address());
 				Connection connection = DriverManager
@@ -130,6 +157,22 @@ class PauseLogTests {
 	private Void sendMail(Connection connection) throws Exception {
 		write(connection);
 		this.answered.await();
+		connection.commit();
+		return null;
+	}
+
+	private Void renderInvoice(Connection connection) throws Exception {
+		write(connection);
+		while (this.answered.getCount() > 0) {
+			Thread.onSpinWait();
+		}
+		connection.commit();
+		return null;
+	}
+
+	private Void audit(Connection connection) throws Exception {
+		write(connection);
+		Sql.execute(node.url() + "_audit?" + PATIENT, increment(1));
 		connection.commit();
 		return null;
 	}
