@@ -86,6 +86,7 @@ class LongChainTests {
 			(#); # / n; 1125899906842624; 1125899906842624; 1
 			(#); nullif(#, 1.5); n * 1.5; null; 3.0
 			json_array(#); jsonb_set(#, '{a}', '1'); doc; [{"a":1}]; [{"a":1}]
+			json_array(#); coalesce(json_array(#) -> 0, doc); to_jsonb(doc); [{}]; [{}]
 			""")
 	void calls(String around, String step, String start, String first, String second) throws SQLException {
 		assertThat(Sql.rows(url, "select " + around.replace("#", nested(step, start)) + " from v0 order by id"))

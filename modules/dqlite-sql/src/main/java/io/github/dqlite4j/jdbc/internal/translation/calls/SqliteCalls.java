@@ -21,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
-import io.github.dqlite4j.jdbc.internal.translation.json.BareNumbers;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
@@ -170,18 +169,10 @@ public final class SqliteCalls {
 	}
 
 	/**
-	 * Return the argument of a function of SQLite, which must not take a wide decimal or
-	 * a JSON number for a text: {@code json_array(a)} becomes
-	 * {@code json_array(json(a))}.
+	 * Return the argument of a function of SQLite, which must not take a wide decimal for
+	 * a text: {@code json_array(a)} becomes {@code json_array(json(a))}.
 	 */
 	private String forFunction(String function, Value value) throws SQLException {
-		// SQLite marks the result of a JSON function, and a conversion may drop that mark
-		boolean isMarked = function.startsWith("JSON_") && value.origin().node() instanceof Expression.Call call
-				&& call.name().regionMatches(true, 0, "JSON", 0, 4);
-		if (!isMarked && BareNumbers.areTexts(this.context, value) && function
-			.matches((value == first()) ? "JSON_(ARRAY|GROUP_ARRAY|QUOTE)|MIN|MAX" : "JSON_.*|MIN|MAX")) {
-			return BareNumbers.exact(this.context, value);
-		}
 		if (!value.isWide()) {
 			return DecimalSql.loose(this.context, value);
 		}

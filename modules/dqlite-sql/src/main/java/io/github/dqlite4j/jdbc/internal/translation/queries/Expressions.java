@@ -38,6 +38,7 @@ import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.NullOrder;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonPaths;
+import io.github.dqlite4j.jdbc.internal.translation.json.NestedDocuments;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
@@ -77,6 +78,8 @@ public final class Expressions {
 
 	private final OverflowGuards overflows;
 
+	private final NestedDocuments documents;
+
 	private Map<Expression, IndexConditions> searches = Map.of();
 
 	public Expressions(Context context, Scope scope) {
@@ -88,6 +91,7 @@ public final class Expressions {
 		this.indexed = new IndexedExpressions(context, scope);
 		this.guards = new TypeGuards(context);
 		this.overflows = new OverflowGuards(context);
+		this.documents = new NestedDocuments(context);
 	}
 
 	/**
@@ -170,7 +174,8 @@ public final class Expressions {
 				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.PADDED_COLLATION));
 		Value own = inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
-		return this.scope.orDeferred(expression, this.guards.apply(expression, this.indexed.withKey(expression, own)));
+		return this.documents.apply(expression, this.scope.orDeferred(expression,
+				this.guards.apply(expression, this.indexed.withKey(expression, own))));
 	}
 
 	public Context context() {
@@ -428,6 +433,7 @@ public final class Expressions {
 		if (call.window() != null) {
 			put(text, call.window(), false);
 		}
+		this.documents.expect(call);
 		List<Value> arguments = WholeRow.isTakenBy(call) ? WholeRow.arguments(this, this.scope, call)
 				: orArrays(call.arguments());
 		return new Calls(this.context, this.scope).translate(call, arguments, text, searches(call));
