@@ -161,6 +161,33 @@ class ExplicitLockTests {
 		other.runs("rollback to s", "select id from job where id = 2 for update nowait", "commit");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "select id from job for update wait 0.05", "select id from job for update wait 0",
+			"set local lock_timeout = '50ms'; select id from job for share",
+			"set lock_timeout to 50; update job set rank = 1",
+			"select set_config('lock_timeout', '0.05s', true); select pg_advisory_xact_lock(1)" })
+	void lockTimeoutEndsTheWaitAndNotThatOfTheNextTransaction(String statements) throws Exception {
+		SteppedClient holder = client().runs("update job set rank = 0 where id = 1", "select pg_advisory_xact_lock(1)");
+		SteppedClient other = client();
+		String answer = "";
+		for (String sql : statements.split("; ")) {
+			answer = other.answerTo(sql);
+		}
+		assertThat(answer).startsWith("55P03");
+		other.runs("rollback").waitsIn("select rank from job where id = 1 for update");
+		Thread.sleep(100);
+		holder.runs("commit");
+		assertThat(other.answer()).isEqualTo("[0]");
+	}
+
+	@Test
+	void lockTimeoutOfTheSessionOutlastsACommit() throws Exception {
+		client().runs("select id from job for update");
+		SteppedClient other = client().runs("set lock_timeout = '50ms'", "set local lock_timeout = '1h'", "commit");
+		assertThat(other.answerTo("delete from job")).startsWith("55P03 The lock timeout of 50 ms");
+		assertThat(other.runs("rollback").answerTo("set lock_timeout = 'soon'")).startsWith("22023").contains("soon");
+	}
+
 	@Test
 	void lockHoldsAfterAFirstWriteHasFailed() throws Exception {
 		SteppedClient holder = client();

@@ -229,6 +229,9 @@ public final class SchemaScope {
 		if (this.dateStyle.follow(statement, parsed.tree())) {
 			this.runner.translations().forget();
 		}
+		if (LockTimeout.follow(this.runner, statement, parsed.tree(), call.deadline())) {
+			return true;
+		}
 		if (parsed.tree() instanceof Definition.SetPath set) {
 			set(set.names(), set.local(), call.deadline());
 			return true;

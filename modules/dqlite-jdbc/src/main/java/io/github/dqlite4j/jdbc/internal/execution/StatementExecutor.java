@@ -134,7 +134,7 @@ public final class StatementExecutor {
 	 */
 	public RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
 		Duration lockTimeout = statement.lockTimeout();
-		if (lockTimeout != null && !lockTimeout.equals(this.sessions.timeouts().busy())) {
+		if (lockTimeout != null && !lockTimeout.equals(this.sessions.timeouts().lock())) {
 			return queryWithLockTimeout(lockTimeout, statement, parameters, deadline);
 		}
 		prepareContext(statement, deadline);
@@ -156,13 +156,12 @@ public final class StatementExecutor {
 
 	private RowStream queryWithLockTimeout(Duration lockTimeout, SqlStatement statement, Parameters parameters,
 			Deadline deadline) throws SQLException {
-		Duration usual = this.sessions.timeouts().busy();
-		this.sessions.timeouts().setBusy(lockTimeout);
+		this.sessions.timeouts().setLockOfStatement(lockTimeout);
 		try {
 			return query(statement, parameters, deadline);
 		}
 		finally {
-			this.sessions.timeouts().setBusy(usual);
+			this.sessions.timeouts().setLockOfStatement(null);
 		}
 	}
 

@@ -1,9 +1,15 @@
 package io.github.dqlite4j.jdbc.internal.session;
 
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How long one connection waits for a response, for a leader and for other writers.
@@ -18,6 +24,21 @@ public final class Timeouts {
 
 	private Duration keptBusy;
 
+	/**
+	 * The value of {@code SET lock_timeout}: now, and after the next commit or rollback.
+	 */
+	private @Nullable Duration lock;
+
+	private @Nullable Duration lockAfterCommit;
+
+	private @Nullable Duration lockAfterRollback;
+
+	private @Nullable Duration lockOfStatement;
+
+	private @Nullable Duration keptLock;
+
+	private final boolean hasRowLocks;
+
 	private Duration waited = Duration.ZERO;
 
 	Timeouts(ConnectionOptions options) {
@@ -25,6 +46,7 @@ public final class Timeouts {
 		this.leaderTimeout = options.leaderTimeout();
 		this.busy = options.busyTimeout();
 		this.keptBusy = this.busy;
+		this.hasRowLocks = options.rowLocks();
 	}
 
 	/**
@@ -49,11 +71,50 @@ public final class Timeouts {
 	 * Return how long to wait for other writers.
 	 */
 	public Duration busy() {
-		return this.busy;
+		return Objects.requireNonNullElse(lock(), this.busy);
 	}
 
 	public void setBusy(Duration time) {
 		this.busy = time;
+	}
+
+	/**
+	 * Return the lock timeout that replaces the busy timeout, if there is one.
+	 */
+	public @Nullable Duration lock() {
+		return (this.lockOfStatement != null) ? this.lockOfStatement : this.lock;
+	}
+
+	/**
+	 * Set the time of {@code FOR UPDATE WAIT}, or remove it after its statement.
+	 */
+	public void setLockOfStatement(@Nullable Duration time) {
+		this.lockOfStatement = time;
+	}
+
+	/**
+	 * Set or remove the lock timeout. As in PostgreSQL, a rollback undoes that.
+	 * @param local whether a commit undoes it too
+	 */
+	public void setLock(@Nullable Duration time, boolean local) {
+		this.lock = time;
+		this.lockAfterCommit = local ? this.lockAfterCommit : time;
+	}
+
+	public void transactionEnded(boolean committed) {
+		this.lock = committed ? this.lockAfterCommit : this.lockAfterRollback;
+		this.lockAfterCommit = this.lock;
+		this.lockAfterRollback = this.lock;
+	}
+
+	/**
+	 * Return the exception for a statement that the engine has rejected, or that has
+	 * waited too long.
+	 */
+	public SQLException refused(EngineException ex) {
+		boolean hasWaited = ex.kind() == FailureKind.BUSY || ex.code() == FailureKind.ROW_TIMEOUT_CODE;
+		return (hasWaited && lock() != null && this.hasRowLocks) ? SqlExceptions.lockTimeout(busy(), ex)
+				: SqlExceptions.refused(ex, busy());
 	}
 
 	/**
@@ -63,7 +124,7 @@ public final class Timeouts {
 	 * @return the deadline
 	 */
 	public Deadline ofExchange(Deadline whole) {
-		return this.read.ofExchange(whole, this.busy);
+		return this.read.ofExchange(whole, busy());
 	}
 
 	/**
@@ -83,7 +144,7 @@ public final class Timeouts {
 	 * @return the deadline
 	 */
 	public Deadline ofLockWait(Deadline whole) {
-		return whole.earlier(Deadline.within(this.busy));
+		return whole.earlier(Deadline.within(busy()));
 	}
 
 	/**
@@ -98,7 +159,7 @@ public final class Timeouts {
 	 * Start to wait for the write lock on the node, and return when to give up.
 	 */
 	public Deadline beginLockWait() {
-		Deadline busy = Deadline.within(this.busy.minus(this.waited));
+		Deadline busy = Deadline.within(busy().minus(this.waited));
 		this.waited = Duration.ZERO;
 		return busy;
 	}
@@ -108,12 +169,15 @@ public final class Timeouts {
 	 */
 	void keep() {
 		this.read.keep();
+		this.keptLock = this.lockAfterRollback;
 		this.keptBusy = this.busy;
 	}
 
 	void reset() {
 		this.read.reset();
 		this.busy = this.keptBusy;
+		this.lockAfterCommit = this.keptLock;
+		transactionEnded(true);
 	}
 
 }

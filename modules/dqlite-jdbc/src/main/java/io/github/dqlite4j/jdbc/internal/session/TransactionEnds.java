@@ -50,8 +50,9 @@ public final class TransactionEnds {
 
 	/**
 	 * Tell the listeners that the open transaction has ended.
+	 * @return how
 	 */
-	public void ended() {
+	public Outcome ended() {
 		Outcome told = this.outcome;
 		Consumer<Outcome> next = this.atNext;
 		this.outcome = Outcome.ROLLED_BACK;
@@ -60,6 +61,7 @@ public final class TransactionEnds {
 		if (next != null) {
 			next.accept(told);
 		}
+		return told;
 	}
 
 	/**

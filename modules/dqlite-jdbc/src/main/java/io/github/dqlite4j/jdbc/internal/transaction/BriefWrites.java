@@ -12,7 +12,6 @@ import io.github.dqlite4j.jdbc.internal.replay.Exchanges;
 import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.session.Timeouts;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +52,7 @@ public final class BriefWrites {
 			catch (EngineException | IOException | NotRepeatableException ex) {
 				close();
 				if (ex instanceof EngineException refusal && refusal.kind() == FailureKind.BUSY) {
-					throw SqlExceptions.refused(refusal, this.sessions.timeouts().busy());
+					throw this.sessions.timeouts().refused(refusal);
 				}
 				// a kept session may be that of an earlier leader
 				if (kept == null) {

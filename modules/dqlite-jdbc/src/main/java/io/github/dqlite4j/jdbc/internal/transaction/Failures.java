@@ -32,7 +32,7 @@ public final class Failures {
 	 * @return the exception to throw
 	 */
 	public SQLException failed(EngineException ex, Deadline deadline) {
-		SQLException refused = SqlExceptions.refused(ex, this.sessions.timeouts().busy());
+		SQLException refused = this.sessions.timeouts().refused(ex);
 		this.transaction.recording().failed(ex);
 		this.transaction.rowLocks().failed();
 		return switch (ex.kind()) {

@@ -289,18 +289,18 @@ public final class Retry {
 			}
 			if (refused.kind() == FailureKind.BUSY && deadline.isOver()) {
 				SQLException timeout = SqlExceptions.timedOut(
-						"The query timeout ended while the statement waited for the write lock; nothing was executed",
+						"The query timeout ended while the statement waited for a lock; nothing was executed",
 						refused);
 				return (this.transaction.isBegun() && !commits) ? this.transaction.broken(timeout) : timeout;
 			}
 			return (this.transaction.isBegun() && !commits) ? this.transaction.failures().failed(refused, deadline)
-					: SqlExceptions.refused(refused, this.sessions.timeouts().busy());
+					: this.sessions.timeouts().refused(refused);
 		}
 		if (commits && !FailureKind.of(failure).isNotExecuted()) {
 			return SqlExceptions.outcomeUnknown(inside ? "the COMMIT" : "the write", failure);
 		}
 		if (failure instanceof EngineException ex && ex.kind() == FailureKind.ENDED_BY_NODE) {
-			SQLException ended = SqlExceptions.refused(ex, this.sessions.timeouts().busy());
+			SQLException ended = this.sessions.timeouts().refused(ex);
 			return this.transaction.isActive() ? this.transaction.broken(ended) : ended;
 		}
 		SQLException lost = lost(inside, failure, deadline);

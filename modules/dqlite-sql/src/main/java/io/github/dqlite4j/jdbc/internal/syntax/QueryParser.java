@@ -105,7 +105,7 @@ final class QueryParser {
 			String policy = this.cursor.skip("NOWAIT") ? "NOWAIT"
 					: this.cursor.skip("SKIP", "LOCKED") ? "SKIP LOCKED" : "WAIT";
 			if (this.cursor.is(1, SqlToken.Type.NUMBER) && this.cursor.skip("WAIT")) {
-				this.cursor.take();
+				policy = this.cursor.take().text().matches("[0.]+") ? "NOWAIT" : policy;
 			}
 			clauses.add(new Locking.Clause(this.cursor.since(start), strength, tables, policy));
 		}

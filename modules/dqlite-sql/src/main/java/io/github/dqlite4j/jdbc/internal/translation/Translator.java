@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -160,12 +161,15 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		String translated = Placeholders.renumbered(text.text(), context.slots().all(), slots);
 		Intervals.requireNoneLeft(translated);
 		Set<SqlStatement.Trait> traits = statement.traits();
+		Duration wait = statement.lockTimeout();
 		if (namesLocks(statement, parsed.sql(), context.locks(), clauses)) {
 			traits = EnumSet.copyOf(traits);
 			traits.add(SqlStatement.Trait.NAMES_LOCKS);
+			// that has become NOWAIT, which still waits for its turn
+			wait = Duration.ZERO.equals(wait) ? null : wait;
 		}
 		return new Translation(new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
-				traits, statement.lockTimeout()), slots, types, context, translator.copy(), translator.keyLookups());
+				traits, wait), slots, types, context, translator.copy(), translator.keyLookups());
 	}
 
 	/**
