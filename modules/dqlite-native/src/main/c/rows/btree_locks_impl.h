@@ -56,12 +56,14 @@ static void rowsLockRow(sqlite3_context *context, int count, sqlite3_value **arg
 {
 	(void)count;
 	struct row_watcher *watcher = rowsWatcherOfCall(context);
+	sqlite3 *db = sqlite3_context_db_handle(context);
 	const char *name = (const char *)sqlite3_value_text(arguments[2]);
-	const Table *table = watcher != NULL && name != NULL ? sqlite3FindTable(sqlite3_context_db_handle(context), name, "main") : NULL;
-	if (table == NULL || sqlite3_value_type(arguments[3]) == SQLITE_NULL) {
+	const Table *table = name != NULL ? sqlite3FindTable(db, name, "main") : NULL;
+	const bool is_temporary = table == NULL && name != NULL && sqlite3FindTable(db, name, "temp") != NULL;
+	if (watcher == NULL || is_temporary || sqlite3_value_type(arguments[3]) == SQLITE_NULL) {
 		return;
 	}
-	if (IsOrdinaryTable(table) && HasRowid(table)) {
+	if (table != NULL && IsOrdinaryTable(table) && HasRowid(table)) {
 		rowsLock(context, watcher, arguments, rowsKeyOfRowid(watcher, table->tnum, sqlite3_value_int64(arguments[3])));
 		return;
 	}

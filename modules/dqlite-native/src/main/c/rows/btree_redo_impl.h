@@ -21,8 +21,10 @@ static struct counter_row rowsReadCounter(const void *record, u32 size)
 
 uint32_t btree_rows_schema(sqlite3 *db)
 {
-	u32 cookie;
-	sqlite3BtreeGetMeta(db->aDb[0].pBt, BTREE_SCHEMA_VERSION, &cookie);
+	u32 cookie = 0;
+	if (sqlite3BtreeTxnState(db->aDb[0].pBt) != SQLITE_TXN_NONE) {
+		sqlite3BtreeGetMeta(db->aDb[0].pBt, BTREE_SCHEMA_VERSION, &cookie);
+	}
 	return cookie;
 }
 

@@ -101,7 +101,7 @@ bool btree_rows_is_rollback(struct sqlite3_stmt *stmt);
 struct connection_counts btree_rows_counts(struct sqlite3 *db);
 void btree_rows_set_counts(struct sqlite3 *db, const struct connection_counts *counts);
 
-/* The version of the schema. The connection must have a lock. */
+/* The version of the schema, or 0 if the transaction has not read the main database */
 uint32_t btree_rows_schema(struct sqlite3 *db);
 
 /* Drops the changed pages and the locks of the main database. The transaction, its savepoints and temporary tables stay. */

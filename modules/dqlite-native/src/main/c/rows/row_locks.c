@@ -340,7 +340,7 @@ int row_writer_put_back(struct row_writer *writer)
 	const enum watch_level level = writer->watcher.level;
 	writer->watcher.level = WATCH_NOTHING;
 	int rv = btree_rows_begin_redo(writer->db);
-	if (rv == SQLITE_OK && writer->log.length > 0 && btree_rows_schema(writer->db) != writer->schema) {
+	if (rv == SQLITE_OK && writer->schema != 0 && btree_rows_schema(writer->db) != writer->schema) {
 		rv = SQLITE_SCHEMA;
 	}
 	rv = btree_rows_end_redo(writer->db, rv == SQLITE_OK ? row_log_redo(&writer->log, writer->db) : rv);

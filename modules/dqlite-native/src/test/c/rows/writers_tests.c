@@ -123,7 +123,7 @@ TEST(writers_wait_only_for_the_keys_of_others)
 	close_all();
 }
 
-#define LOCK(strength) "SELECT dqlite_lock_row('" strength "', 'WAIT', 'p', 1)"
+#define LOCK(strength) "SELECT dqlite_lock_row('" strength "', 'WAIT', 'p', rowid) FROM p"
 
 TEST(explicit_locks_have_the_conflicts_of_postgresql)
 {

@@ -196,6 +196,17 @@ class ExplicitLockTests {
 		assertThat(client().answerTo(CLAIM)).isEqualTo("[3, 4]");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "select pg_advisory_xact_lock(1)", "select id from job where id = 1 for update" })
+	void lockHoldsAfterAWriteToATemporaryTable(String lock) throws Exception {
+		SteppedClient holder = client().runs("create temporary table own (n int)", "commit");
+		holder.runs("insert into own values (1)", lock, "select n from own for update");
+		client().runs("insert into log values (1)", "commit");
+		SteppedClient waiter = client().waitsIn(lock);
+		holder.runs("insert into log select n + 1 from own", "commit");
+		assertThat(waiter.answer()).startsWith("[");
+	}
+
 	@Test
 	void childAndLockOfItsParentWaitOnlyWithForUpdate() throws Exception {
 		SteppedClient child = client().runs("insert into job (id, queue) values (5, 'c')");
