@@ -219,6 +219,8 @@ public final class SqlParser {
 
 		private boolean hasClauses;
 
+		private boolean hasFrom;
+
 		private boolean hasReservedName;
 
 		private final Set<SqlStatement.Trait> traits = EnumSet.noneOf(SqlStatement.Trait.class);
@@ -286,6 +288,7 @@ public final class SqlParser {
 				this.words.add(word);
 			}
 			this.mentionsSequence |= word.startsWith("NEXT") || word.startsWith("CURR");
+			this.hasFrom |= word.equals("FROM");
 			this.hasClauses |= CLAUSES.contains(word);
 			this.mayListTables = word.equals("FROM")
 					|| this.mayListTables && (this.depth != 0 || !BEFORE_VALUES.contains(word));
@@ -390,7 +393,7 @@ public final class SqlParser {
 			addTrait(SqlStatement.Trait.LOCKS_ROWS, locks.count() > 0);
 			addTrait(SqlStatement.Trait.ASKS_NOT_TO_WAIT, locks.asksNotToWait());
 			this.lockTimeout = locks.timeout();
-			boolean mayLockRows = kind != StatementKind.DEFINITION && !SqlParser.this.verbatim
+			boolean mayLockRows = this.hasFrom && kind != StatementKind.DEFINITION && !SqlParser.this.verbatim
 					&& this.words.indexOf("EXPLAIN") != 0;
 			return mayLockRows ? standard : locks.removed();
 		}
