@@ -125,7 +125,7 @@ class SlowQueryLogTests {
 				.execute(this.url + "?slowQueryThreshold=100ms&busyTimeout=4s", "begin; select id from t for update")))
 				.join();
 		}
-		assertThat(line("select id from t FOR UPDATE")).containsPattern("at least [1-9]\\d{3} ms")
+		assertThat(line("select id from t for update")).containsPattern("at least [1-9]\\d{3} ms")
 			.contains("failed with");
 	}
 

@@ -177,6 +177,22 @@ class RowLockTests {
 		assertThat(late.answer()).isEqualTo("1");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "create temporary table own (id bigint)",
+			"create temp table if not exists own (id bigint primary key, made timestamp default now())",
+			"create temp table own as select id from account where id = 9" })
+	void temporaryTableIsCreatedBesideOtherWriters(String sql) throws Exception {
+		SteppedClient other = client().runs(add(1, 1));
+		SteppedClient owner = client().runs(add(2, 1), "savepoint s", sql);
+		other.runs(add(1, 1));
+		owner.runs("rollback to s", sql, "insert into own (id) values (1), (3)");
+		owner.waitsIn("update account set balance = 0 where id in (select id from own)");
+		other.runs("commit");
+		assertThat(owner.answer()).isEqualTo("2");
+		owner.runs("commit");
+		assertThat(balances()).containsExactly("0", "21", "0");
+	}
+
 	@Test
 	void transactionThatLocksLateWaitsForAllOthers() throws Exception {
 		SteppedClient first = client().runs(add(1, 1));

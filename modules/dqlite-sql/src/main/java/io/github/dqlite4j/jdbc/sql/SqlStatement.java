@@ -180,6 +180,11 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		return ReservedNames.listsColumns(this.sql);
 	}
 
+	public boolean createsTemporaryTable() {
+		return this.kind == StatementKind.DEFINITION && this.words.indexOf("CREATE") == 0
+				&& this.words.indexOf("TABLE") == 2 && this.words.get(1).startsWith("TEMP");
+	}
+
 	/**
 	 * Return the same statement with another SQL text.
 	 * @param text the SQL text

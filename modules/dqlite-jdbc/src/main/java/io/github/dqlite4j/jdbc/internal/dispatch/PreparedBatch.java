@@ -96,6 +96,7 @@ final class PreparedBatch {
 		}
 		this.sequences.inserted(generation, null);
 		this.statement = translated.statement();
+		SqlLog.ignoredClauses(this.statement, this.executor);
 		this.runner.slow().sending(this.statement, values.get(0));
 		// the write permit keeps the schema unchanged until the end
 		this.executor.prepareContext(this.statement, deadline);

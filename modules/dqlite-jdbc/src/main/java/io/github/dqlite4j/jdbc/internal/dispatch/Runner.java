@@ -531,6 +531,7 @@ public final class Runner {
 	}
 
 	void sending(SqlStatement statement) {
+		SqlLog.ignoredClauses(statement, this.executor);
 		if (this.listener != null) {
 			this.listener.accept(statement);
 		}

@@ -129,18 +129,26 @@ final class SchemaStatements implements SchemaSession {
 
 	private void run(SqlStatement statement, SchemaChange change) throws SQLException {
 		this.inBlock = statement.words().indexOf("DO") == 0;
-		Atomically.writing(this.executor, statement, this.deadline, () -> runAllOrNone(change));
+		if (statement.createsTemporaryTable()) {
+			runOnRows(change);
+		}
+		else {
+			Atomically.writing(this.executor, statement, this.deadline, () -> runAllOrNone(change));
+		}
 	}
 
 	/**
 	 * Run steps that don't need the whole lock, all or none.
 	 */
 	static void runOnRows(Runner runner, SchemaChange change, Deadline deadline) throws SQLException {
-		SchemaStatements steps = new SchemaStatements(runner, deadline);
-		steps.executor.requireWritable(ANY_WRITE);
-		Atomically.run(steps.executor, deadline, () -> {
-			steps.executor.prepareContext(ANY_WRITE, deadline);
-			return steps.runAllOrNone(change);
+		new SchemaStatements(runner, deadline).runOnRows(change);
+	}
+
+	private void runOnRows(SchemaChange change) throws SQLException {
+		this.executor.requireWritable(ANY_WRITE);
+		Atomically.run(this.executor, this.deadline, () -> {
+			this.executor.prepareContext(ANY_WRITE, this.deadline);
+			return runAllOrNone(change);
 		});
 	}
 

@@ -1,12 +1,15 @@
 package io.github.dqlite4j.jdbc.internal.dispatch;
 
+import java.sql.Connection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +64,16 @@ final class SqlLog {
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Warn if a translated statement waits for the whole lock, although it says not to.
+	 */
+	static void ignoredClauses(SqlStatement sent, StatementExecutor executor) {
+		if (sent.has(SqlStatement.Trait.ASKS_NOT_TO_WAIT)
+				&& (!sent.has(SqlStatement.Trait.NAMES_LOCKS) || executor.isolation() > Connection.TRANSACTION_READ_COMMITTED)) {
+			Difference.LOCK_WAIT.appliesTo("NOWAIT or SKIP LOCKED");
+		}
 	}
 
 	static void step(String sql) {

@@ -14,7 +14,6 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
@@ -105,9 +104,6 @@ public final class RowLocks {
 	public void note(SqlStatement statement) {
 		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock() || writesMoreThanRows(statement)
 				|| statement.has(SqlStatement.Trait.LOCKS_ROWS) && !statement.has(SqlStatement.Trait.NAMES_LOCKS);
-		if (this.needsWhole && statement.has(SqlStatement.Trait.ASKS_NOT_TO_WAIT)) {
-			Difference.LOCK_WAIT.appliesTo("NOWAIT or SKIP LOCKED");
-		}
 	}
 
 	/**
@@ -115,7 +111,7 @@ public final class RowLocks {
 	 */
 	public static boolean writesMoreThanRows(SqlStatement statement) {
 		return statement.kind().writes() && !statement.kind().countsRows()
-				&& statement.kind() != StatementKind.RETURNING;
+				&& statement.kind() != StatementKind.RETURNING && !statement.createsTemporaryTable();
 	}
 
 	void failed() {
