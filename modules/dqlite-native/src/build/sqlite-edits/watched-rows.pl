@@ -14,6 +14,8 @@ static int rowsEndWrites(sqlite3*, int);
 static i64 rowsNewRowid(sqlite3*, BtCursor*, i64);
 static void rowsRollBackTo(Btree*, int);
 static int rowsAvoidShortcuts(sqlite3*);
+static void rowsSetOldRow(Parse*, int);
+static void rowsCodeKeptKey(Parse*, FKey*, const int*, int);
 static void rowsCodeParent(Parse*, FKey*, Table*, Index*, int, int, int);
 static void rowsCodeParentRow(Parse*, Table*, int, int, int, int, int);
 static void rowsCodeLock(Parse*, Table*, int);
@@ -57,6 +59,9 @@ case OP_RowKey: {
 }
 
 C
+change 'src/update.c', 'sqlite3FkCheck(pParse, pTab, 0, regNewRowid, aXRef, chngKey);',
+	"rowsSetOldRow(pParse, regOldRowid);\n      sqlite3FkCheck(pParse, pTab, 0, regNewRowid, aXRef, chngKey);\n      rowsSetOldRow(pParse, 0);";
+change 'src/fkey.c', qr/  if\( isIgnore==0 \)\{\n\K(?=    if\( pIdx==0 \))/, "    rowsCodeKeptKey(pParse, pFKey, aiCol, regData);\n";
 my $parent = 'rowsCodeParent(pParse, pFKey, pTab, pIdx, regTemp, nIncr';
 change 'src/fkey.c', qr/(?=      sqlite3OpenTable\(pParse, iCur, iDb, pTab, OP_OpenRead\);)/, "      $parent, 0);\n";
 change 'src/fkey.c', qr/(?=      sqlite3VdbeJumpHere\(v, iMustBeInt\);)/, "      $parent, 1);\n";

@@ -69,6 +69,8 @@ struct row_watcher {
 	bool is_reported;
 	bool avoids_shortcuts;
 	bool has_shortcuts; /* in any prepared statement */
+	int old_row;        /* while the keys of an UPDATE are compiled: its registers, or 0 */
+	int kept_key;       /* the register that says whether it leaves the present foreign key as it is, or 0 */
 	struct watched_trees *trees;
 };
 

@@ -202,12 +202,55 @@ static bool rowsAreCoded(const Parse *parse, const Table *table)
 	return parse->db->pRowWatcher != NULL && table->pSchema == parse->db->aDb[0].pSchema;
 }
 
+static void rowsSetOldRow(Parse *parse, int registers)
+{
+	if (parse->db->pRowWatcher != NULL) {
+		parse->db->pRowWatcher->old_row = registers;
+	}
+}
+
+/* Whoever removes the parent of a child that keeps it will meet that child. Without an affinity, 1 and 1.0 may have different parents. */
+static void rowsCodeKeptKey(Parse *parse, FKey *key, const int *columns, int new_row)
+{
+	struct row_watcher *watcher = parse->db->pRowWatcher;
+	if (watcher == NULL) {
+		return;
+	}
+	watcher->kept_key = 0;
+	bool can_tell = watcher->old_row != 0;
+	for (int i = 0; i < key->nCol; i++) {
+		can_tell &= sqlite3TableColumnAffinity(key->pFrom, columns[i]) > SQLITE_AFF_BLOB;
+	}
+	if (!can_tell) {
+		return;
+	}
+	const int changed = sqlite3VdbeMakeLabel(parse);
+	watcher->kept_key = ++parse->nMem;
+	sqlite3VdbeAddOp2(parse->pVdbe, OP_Integer, false, watcher->kept_key);
+	for (int i = 0; i < key->nCol; i++) {
+		const int offset = 1 + sqlite3TableColumnToStorage(key->pFrom, (i16)columns[i]);
+		sqlite3VdbeAddOp3(parse->pVdbe, OP_Ne, watcher->old_row + offset, changed, new_row + offset);
+		sqlite3VdbeChangeP5(parse->pVdbe, SQLITE_JUMPIFNULL);
+	}
+	sqlite3VdbeAddOp2(parse->pVdbe, OP_Integer, true, watcher->kept_key);
+	sqlite3VdbeResolveLabel(parse->pVdbe, changed);
+}
+
+static void rowsCodeKey(Parse *parse, enum row_action action, Pgno root, int values)
+{
+	const int kept_key = parse->db->pRowWatcher->kept_key;
+	if (action == KEY_NEED && kept_key != 0) {
+		sqlite3VdbeAddOp2(parse->pVdbe, OP_If, kept_key, sqlite3VdbeCurrentAddr(parse->pVdbe) + 2);
+	}
+	sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, action, (int)root, values);
+}
+
 /* SQLite counts the violations of deferred keys, so nobody else may add the parent that one of them lacks. */
 static void rowsCodeParent(Parse *parse, FKey *key, Table *parent, Index *index, int values, int increment, int is_missing)
 {
 	const bool is_deferred = key->isDeferred || (parse->db->flags & SQLITE_DeferFKs) != 0;
 	if (rowsAreCoded(parse, parent) && increment > 0 && (is_deferred || !is_missing)) {
-		sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, is_missing ? KEY_LOCK : KEY_NEED, (int)(index != NULL ? index->tnum : parent->tnum), values);
+		rowsCodeKey(parse, is_missing ? KEY_LOCK : KEY_NEED, index != NULL ? index->tnum : parent->tnum, values);
 	}
 }
 
@@ -220,7 +263,7 @@ static void rowsCodeParentRow(Parse *parse, Table *parent, int cursor, int value
 	const int rowid = ++parse->nMem;
 	const int search = sqlite3VdbeAddOp4Int(parse->pVdbe, OP_NotFound, cursor, 0, values, count);
 	sqlite3VdbeAddOp2(parse->pVdbe, OP_IdxRowid, cursor, rowid);
-	sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, KEY_NEED, (int)parent->tnum, rowid);
+	rowsCodeKey(parse, KEY_NEED, parent->tnum, rowid);
 	sqlite3VdbeGoto(parse->pVdbe, if_found);
 	sqlite3VdbeJumpHere(parse->pVdbe, search);
 }
@@ -235,7 +278,7 @@ static void rowsCodeRow(Parse *parse, Table *table, int cursor, enum row_action 
 	for (int i = 0; i < (key != NULL ? key->nKeyCol : 1); i++) {
 		sqlite3ExprCodeGetColumnOfTable(parse->pVdbe, table, cursor, key != NULL ? key->aiColumn[i] : XN_ROWID, ++parse->nMem);
 	}
-	sqlite3VdbeAddOp3(parse->pVdbe, OP_RowKey, action, (int)table->tnum, values);
+	rowsCodeKey(parse, action, table->tnum, values);
 }
 
 static void rowsCodeLock(Parse *parse, Table *table, int cursor)

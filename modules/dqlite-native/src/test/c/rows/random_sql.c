@@ -142,7 +142,8 @@ static void add_assignment(struct random *random, char *sql)
 {
 	const char *column = columns[random_below(random, COLUMNS)];
 	if (one_in(random, 4)) {
-		return add(sql, "%s", ONE_OF(random, "n = n + 1", "id = id + 1", "id = id, code = code", "code = upper(code)", "up = id"));
+		return add(sql, "%s", ONE_OF(random, "n = n + 1", "id = id + 1", "id = id, code = code", "code = upper(code)", "up = id",
+						"up = up, up_code = up_code"));
 	}
 	add(sql, "%s = ", column);
 	add_value(random, sql, column);

@@ -101,12 +101,15 @@ TEST(writers_wait_only_for_the_keys_of_others)
 		{ "INSERT INTO c VALUES (9, 2)", "UPDATE p SET code = 'z' WHERE id = 2", true },
 		{ "INSERT INTO c VALUES (9, 2)", "INSERT INTO c VALUES (10, 2)", false },
 		{ "DELETE FROM p WHERE id = 2", "INSERT INTO c VALUES (9, 2)", true },
+		{ "UPDATE c SET p = '1'", "UPDATE p SET code = 'z' WHERE id = 1", false },
+		{ "UPDATE c SET p = 1", "DELETE FROM p WHERE id = 1", true },
+		{ "UPDATE c SET p = 2", "UPDATE p SET code = 'z' WHERE id = 2", true },
 		{ "DELETE FROM c", "DELETE FROM p WHERE id = 1", true },
 		{ "DELETE FROM c", "DELETE FROM p WHERE id = 2", false },
 		{ "INSERT INTO d VALUES (7)", "INSERT INTO p VALUES (7, 'z', 0)", true },
 		{ "INSERT INTO p VALUES (1, 'z', 0) ON CONFLICT DO UPDATE SET n = 1 WHERE 0", "DELETE FROM p WHERE code = 'a'", true },
 	};
-	open_all("CREATE TABLE p (id INTEGER PRIMARY KEY, code TEXT UNIQUE COLLATE NOCASE, n); CREATE TABLE c (id PRIMARY KEY, p REFERENCES p) WITHOUT ROWID;"
+	open_all("CREATE TABLE p (id INTEGER PRIMARY KEY, code TEXT UNIQUE COLLATE NOCASE, n); CREATE TABLE c (id PRIMARY KEY, p INT REFERENCES p) WITHOUT ROWID;"
 		 "CREATE INDEX c_p ON c (p); CREATE TABLE d (p REFERENCES p DEFERRABLE INITIALLY DEFERRED); CREATE TABLE v (v UNIQUE);"
 		 "INSERT INTO p VALUES (1, 'a', 0), (2, 'b', 0); INSERT INTO c VALUES (1, 1)");
 	for (size_t i = 0; i < COUNT_OF(cases); i++) {
