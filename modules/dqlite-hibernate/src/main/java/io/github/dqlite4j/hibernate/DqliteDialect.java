@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.hibernate.function.CastPatterns;
 import io.github.dqlite4j.hibernate.function.DqliteFunctions;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceInformationExtractor;
@@ -15,6 +16,7 @@ import io.github.dqlite4j.hibernate.internal.InetJdbcType;
 import io.github.dqlite4j.hibernate.internal.WideningTableMigrator;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import org.hibernate.HibernateException;
 import org.hibernate.boot.model.FunctionContributions;
@@ -23,6 +25,7 @@ import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.aggregate.AggregateSupport;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
+import org.hibernate.dialect.lock.spi.LockingSupport;
 import org.hibernate.dialect.sequence.SequenceSupport;
 import org.hibernate.dialect.temptable.TemporaryTableExporter;
 import org.hibernate.dialect.temptable.TemporaryTableStrategy;
@@ -69,6 +72,10 @@ public class DqliteDialect extends TextTemporalDialect {
 
 	private final boolean verbatim;
 
+	private final boolean rowLocks;
+
+	private final boolean abortOnError;
+
 	private final NullOrdering nullOrdering;
 
 	static {
@@ -81,6 +88,8 @@ public class DqliteDialect extends TextTemporalDialect {
 	public DqliteDialect() {
 		super(MINIMUM_VERSION);
 		this.verbatim = false;
+		this.rowLocks = false;
+		this.abortOnError = false;
 		this.nullOrdering = NullOrdering.SMALLEST;
 	}
 
@@ -90,7 +99,9 @@ public class DqliteDialect extends TextTemporalDialect {
 	 */
 	public DqliteDialect(DialectResolutionInfo info) {
 		super(info);
-		this.verbatim = isVerbatim(info.getDatabaseMetadata());
+		this.verbatim = isOn("verbatim", info.getDatabaseMetadata());
+		this.rowLocks = isOn("rowLocks", info.getDatabaseMetadata());
+		this.abortOnError = isOn("abortOnError", info.getDatabaseMetadata());
 		this.nullOrdering = nullOrdering(info.getDatabaseMetadata());
 	}
 
@@ -103,9 +114,9 @@ public class DqliteDialect extends TextTemporalDialect {
 		}
 	}
 
-	private static boolean isVerbatim(@Nullable DatabaseMetaData database) {
+	private static boolean isOn(String key, @Nullable DatabaseMetaData database) {
 		try {
-			return database != null && String.valueOf(database.getURL()).matches(".*[?&]verbatim=true(&.*)?");
+			return database != null && String.valueOf(database.getURL()).matches(".*[?&]" + key + "=true(&.*)?");
 		}
 		catch (SQLException ex) {
 			throw new HibernateException("The URL of the connection can't be read", ex);
@@ -128,6 +139,11 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public NullOrdering getNullOrdering() {
 		return this.nullOrdering;
+	}
+
+	@Override
+	public LockingSupport getLockingSupport() {
+		return this.rowLocks ? ROW_LOCKS : ONE_LOCK;
 	}
 
 	@Override
@@ -243,6 +259,20 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public SQLExceptionConversionDelegate buildSQLExceptionConversionDelegate() {
 		return DqliteExceptionConversion.INSTANCE;
+	}
+
+	/**
+	 * Tell failed row locks that end their transaction. JPA reports those as
+	 * {@code PessimisticLockException}, and the others as {@code LockTimeoutException}.
+	 */
+	@Override
+	public boolean causesRollback(SQLException failure) {
+		String state = failure.getSQLState();
+		if (SqlState.LOCK_NOT_AVAILABLE.equals(state)) {
+			boolean hasWaited = failure.getErrorCode() != FailureKind.ROW_IS_LOCKED_CODE;
+			return hasWaited || this.abortOnError;
+		}
+		return SqlState.DEADLOCK_DETECTED.equals(state);
 	}
 
 	@Override

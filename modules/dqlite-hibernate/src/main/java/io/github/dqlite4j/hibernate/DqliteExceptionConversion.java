@@ -10,6 +10,7 @@ import org.hibernate.exception.ConstraintViolationException;
 import org.hibernate.exception.ConstraintViolationException.ConstraintKind;
 import org.hibernate.exception.JDBCConnectionException;
 import org.hibernate.exception.LockAcquisitionException;
+import org.hibernate.exception.LockTimeoutException;
 import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
 import org.hibernate.internal.util.JdbcExceptionHelper;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ final class DqliteExceptionConversion implements SQLExceptionConversionDelegate 
 			case SqlState.CHECK_VIOLATION -> violation(sqlException, message, sql, ConstraintKind.CHECK);
 			case SqlState.SERIALIZATION_FAILURE, SqlState.DEADLOCK_DETECTED ->
 				new LockAcquisitionException(message, sqlException, sql);
+			case SqlState.LOCK_NOT_AVAILABLE -> new LockTimeoutException(message, sqlException, sql);
 			// the only exceptions of Hibernate that Spring regards as transient are those
 			// of locks and timeouts, and a timeout does not end the transaction
 			case SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,

@@ -11,6 +11,7 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
 import org.hibernate.dialect.LobMergeStrategy;
 import org.hibernate.dialect.NationalizationSupport;
+import org.hibernate.dialect.RowLockStrategy;
 import org.hibernate.dialect.lock.PessimisticLockStyle;
 import org.hibernate.dialect.lock.internal.LockingSupportSimple;
 import org.hibernate.dialect.lock.spi.ConnectionLockTimeoutStrategy;
@@ -25,16 +26,25 @@ import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
 /**
  * The capabilities of SQLite.
  * <p>
- * Pessimistic locks use {@code for update}. The driver then acquires the write lock of
- * the database before it reads the rows. A lock timeout is part of the clause, because
- * Hibernate would not restore a setting of the connection after a failure. {@code NOWAIT}
- * and {@code SKIP LOCKED} only make the driver warn: they would fail whenever anybody
- * writes any row.
+ * Pessimistic locks have the clauses of Hibernate's dialect for PostgreSQL. With
+ * {@code rowLocks}, the driver locks those rows. Otherwise it acquires the write lock of
+ * the database before it reads them. A lock timeout is part of the clause, because
+ * Hibernate would not restore a setting of the connection after a failure.
  */
 abstract class SqliteCapabilities extends Dialect {
 
-	private static final LockingSupport LOCKING = new LockingSupportSimple(PessimisticLockStyle.CLAUSE,
-			LockTimeoutType.NONE, OuterJoinLockingType.FULL, ConnectionLockTimeoutStrategy.NONE);
+	/**
+	 * As on PostgreSQL, Hibernate first reads an outer join, and then locks its rows.
+	 */
+	static final LockingSupport ROW_LOCKS = locking(OuterJoinLockingType.UNSUPPORTED);
+
+	/**
+	 * The write lock covers outer joins too. Taking it after the query would let other
+	 * writers in between.
+	 */
+	static final LockingSupport ONE_LOCK = locking(OuterJoinLockingType.FULL);
+
+	private static final String FOR_SHARE = " for share";
 
 	private static final int PARAMETER_LIMIT = 32_766;
 
@@ -101,24 +111,73 @@ abstract class SqliteCapabilities extends Dialect {
 		return LimitOffsetLimitHandler.INSTANCE;
 	}
 
+	private static LockingSupport locking(OuterJoinLockingType outerJoins) {
+		return new LockingSupportSimple(PessimisticLockStyle.CLAUSE, RowLockStrategy.TABLE, LockTimeoutType.QUERY,
+				outerJoins, ConnectionLockTimeoutStrategy.NONE);
+	}
+
 	@Override
-	public LockingSupport getLockingSupport() {
-		return LOCKING;
+	public String getForUpdateString() {
+		return " for no key update";
+	}
+
+	@Override
+	public String getForUpdateString(String aliases) {
+		return getForUpdateString() + " of " + aliases;
+	}
+
+	@Override
+	public String getForUpdateString(Timeout timeout) {
+		return getWriteLockString(timeout);
+	}
+
+	@Override
+	public String getForUpdateNowaitString() {
+		return " for update nowait";
+	}
+
+	@Override
+	public String getForUpdateNowaitString(String aliases) {
+		return " for update of " + aliases + " nowait";
+	}
+
+	@Override
+	public String getForUpdateSkipLockedString() {
+		return " for update skip locked";
+	}
+
+	@Override
+	public String getForUpdateSkipLockedString(String aliases) {
+		return " for update of " + aliases + " skip locked";
 	}
 
 	@Override
 	public String getWriteLockString(Timeout timeout) {
-		int millis = timeout.milliseconds();
-		return getForUpdateString() + switch (millis) {
-			case Timeouts.NO_WAIT_MILLI -> " nowait";
-			case Timeouts.SKIP_LOCKED_MILLI -> " skip locked";
-			default -> (millis > 0) ? " wait " + BigDecimal.valueOf(millis, 3).toPlainString() : "";
-		};
+		return getForUpdateString() + waiting(timeout);
+	}
+
+	@Override
+	public String getWriteLockString(String aliases, Timeout timeout) {
+		return getForUpdateString(aliases) + waiting(timeout);
 	}
 
 	@Override
 	public String getReadLockString(Timeout timeout) {
-		return getWriteLockString(timeout);
+		return FOR_SHARE + waiting(timeout);
+	}
+
+	@Override
+	public String getReadLockString(String aliases, Timeout timeout) {
+		return FOR_SHARE + " of " + aliases + waiting(timeout);
+	}
+
+	private static String waiting(Timeout timeout) {
+		int millis = timeout.milliseconds();
+		return switch (millis) {
+			case Timeouts.NO_WAIT_MILLI -> " nowait";
+			case Timeouts.SKIP_LOCKED_MILLI -> " skip locked";
+			default -> (millis > 0) ? " wait " + BigDecimal.valueOf(millis, 3).toPlainString() : "";
+		};
 	}
 
 	@Override

@@ -78,6 +78,20 @@ class LockingTests {
 	}
 
 	@Test
+	void locksBeforeItReadsAnOuterJoin(TestDatabase database) {
+		SessionFactory factory = staff(database);
+		assertThat(
+				Logged.by("org.hibernate.SQL",
+						() -> factory.inTransaction((session) -> session
+							.createQuery("from Employee e left join fetch e.team", Employee.class)
+							.setLockMode(LockModeType.PESSIMISTIC_WRITE)
+							.list())))
+			.singleElement()
+			.asString()
+			.contains(" for no key update");
+	}
+
+	@Test
 	void pessimisticLockPreventsLostUpdates(TestDatabase database) throws Exception {
 		SessionFactory factory = staff(database);
 		ExecutorService executor = Executors.newFixedThreadPool(4);

@@ -21,8 +21,11 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
+import jakarta.persistence.LockModeType;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.QueryHint;
+import jakarta.persistence.Timeout;
 import jakarta.persistence.Version;
 import org.hibernate.exception.ConstraintViolationException;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +51,10 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.dao.PessimisticLockingFailureException;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.QueryHints;
+import org.springframework.data.jpa.repository.support.JpaRepositoryFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
@@ -226,6 +233,35 @@ class JpaRowLockTests {
 		assertThat(sold()).containsExactly(1, 1, 0);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 20 })
+	void lockThatIsNotAvailableFailsWithSpringsException(int millis) {
+		try (PausedWork holder = PausedWork.start((pause) -> this.shop.run(() -> this.shop.lock(1, -1), pause))) {
+			assertThatExceptionOfType(CannotAcquireLockException.class).isThrownBy(() -> this.shop.lock(1, millis));
+			String clause = (millis == 0) ? "nowait" : "wait " + millis / 1000.0;
+			assertThatExceptionOfType(PessimisticLockingFailureException.class)
+				.isThrownBy(() -> this.jdbc.queryForList("select id from stock for update " + clause))
+				.havingCause()
+				.isInstanceOfSatisfying(SQLException.class, (ex) -> assertThat(ex.getSQLState()).isEqualTo("55P03"));
+			this.shop.buy(2, () -> assertThat(sold()).containsExactly(0, 1, 0));
+			holder.finish();
+		}
+	}
+
+	@Test
+	void repositoryTakesTheFirstRowThatIsFree(@Autowired EntityManager entities) {
+		Stocks stocks = new JpaRepositoryFactory(entities).getRepository(Stocks.class);
+		Runnable take = () -> stocks.findFirstBySoldOrderById(0).sold++;
+		try (PausedWork first = PausedWork.start((pause) -> this.shop.run(take, pause));
+				PausedWork second = PausedWork.start((pause) -> this.shop.run(take, pause))) {
+			this.shop.run(take);
+			assertThat(sold()).containsExactly(0, 0, 1);
+			first.finish();
+			second.finish();
+		}
+		assertThat(sold()).containsExactly(1, 1, 1);
+	}
+
 	private Runnable sale(int id) {
 		return () -> this.shop.sell(id);
 	}
@@ -283,6 +319,10 @@ class JpaRowLockTests {
 			return this.entities.find(Stock.class, id);
 		}
 
+		public void lock(int id, int millis) {
+			this.entities.find(Stock.class, id, LockModeType.PESSIMISTIC_WRITE, Timeout.ms(millis));
+		}
+
 		public void sell(int id) {
 			load(id).sold++;
 			this.entities.flush();
@@ -296,6 +336,14 @@ class JpaRowLockTests {
 		public void runAlone(Runnable work) {
 			work.run();
 		}
+
+	}
+
+	interface Stocks extends JpaRepository<Stock, Integer> {
+
+		@Lock(LockModeType.PESSIMISTIC_WRITE)
+		@QueryHints(@QueryHint(name = "jakarta.persistence.lock.timeout", value = "-2"))
+		Stock findFirstBySoldOrderById(int sold);
 
 	}
 
