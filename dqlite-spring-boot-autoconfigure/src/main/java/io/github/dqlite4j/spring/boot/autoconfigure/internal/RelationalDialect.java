@@ -1,13 +1,14 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.internal;
 
 import org.springframework.data.relational.core.dialect.AbstractDialect;
-import org.springframework.data.relational.core.dialect.AnsiDialect;
 import org.springframework.data.relational.core.dialect.InsertRenderContext;
 import org.springframework.data.relational.core.dialect.InsertRenderContexts;
 import org.springframework.data.relational.core.dialect.LockClause;
 import org.springframework.data.relational.core.sql.IdentifierProcessing;
 import org.springframework.data.relational.core.sql.IdentifierProcessing.LetterCasing;
 import org.springframework.data.relational.core.sql.IdentifierProcessing.Quoting;
+import org.springframework.data.relational.core.sql.LockMode;
+import org.springframework.data.relational.core.sql.LockOptions;
 import org.springframework.data.relational.core.sql.SqlIdentifier;
 import org.springframework.util.ClassUtils;
 
@@ -45,7 +46,7 @@ public abstract class RelationalDialect extends AbstractDialect {
 
 	@Override
 	public LockClause lock() {
-		return AnsiDialect.INSTANCE.lock();
+		return new FirstTableLock();
 	}
 
 	/**
@@ -61,6 +62,33 @@ public abstract class RelationalDialect extends AbstractDialect {
 	 */
 	protected static String nextValueQuery(SqlIdentifier sequence) {
 		return "SELECT NEXT VALUE FOR " + sequence.toSql(IDENTIFIERS);
+	}
+
+	/**
+	 * As on PostgreSQL, {@code @Lock} locks the root of an aggregate, and not the parts
+	 * that are joined to it.
+	 */
+	private static final class FirstTableLock implements LockClause {
+
+		@Override
+		public String getLock(LockOptions options) {
+			String strength = (options.getLockMode() == LockMode.PESSIMISTIC_READ) ? "FOR SHARE" : "FOR UPDATE";
+			// OF takes no schema
+			return options.getFrom()
+				.getTables()
+				.stream()
+				.limit(1)
+				.flatMap((table) -> table.getReferenceName().stream())
+				.reduce((schema, name) -> name)
+				.map((name) -> strength + " OF " + name.toSql(IDENTIFIERS))
+				.orElse(strength);
+		}
+
+		@Override
+		public Position getClausePosition() {
+			return Position.AFTER_ORDER_BY;
+		}
+
 	}
 
 }
