@@ -14,9 +14,12 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.PausedWork;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.R2dbcException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -31,6 +34,7 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import static io.github.dqlite4j.r2dbc.Database.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -70,6 +74,43 @@ class ReactiveRowLockTests {
 				.isInstanceOf(PessimisticLockingFailureException.class);
 		}
 		assertThat(this.database.ids()).containsExactly(1L, 2L);
+	}
+
+	@Test
+	void workersSkipEachOthersRows() throws SQLException {
+		await(insert(1).then(insert(2)).then(insert(3)));
+		String next = "select id from item order by id limit 1 for update skip locked";
+		try (PausedWork first = pausingBetween(run(next), run("delete from item where id = 1"));
+				PausedWork second = pausingBetween(run(next), run("delete from item where id = 2"))) {
+			await(inNew(run("delete from item where id = (" + next + ")")));
+			assertThat(this.database.ids()).containsExactly(1L, 2L);
+			first.finish();
+			second.finish();
+		}
+		assertThat(this.database.ids()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "nowait", "wait 0.02" })
+	void lockThatIsNotAvailableFailsWithSpringsException(String clause) {
+		await(insert(1));
+		try (PausedWork holder = pausingBetween(run("select id from item for share"), Mono.empty())) {
+			await(inNew(run("select id from item for share")));
+			assertThatExceptionOfType(PessimisticLockingFailureException.class)
+				.isThrownBy(() -> await(inNew(run("select id from item for update " + clause))))
+				.havingCause()
+				.isInstanceOfSatisfying(R2dbcException.class, (ex) -> assertThat(ex.getSqlState()).isEqualTo("55P03"));
+			holder.finish();
+		}
+	}
+
+	@Test
+	void advisoryLocksGoByTheirKey() throws SQLException {
+		try (PausedWork holder = pausingBetween(insert(1).then(run("select pg_advisory_xact_lock(1)")), insert(3))) {
+			await(inNew(insert(2).then(run("select pg_advisory_xact_lock(2)"))));
+			assertThat(this.database.ids()).containsExactly(2L);
+			holder.finish();
+		}
 	}
 
 	@Test
@@ -122,7 +163,11 @@ class ReactiveRowLockTests {
 	}
 
 	private Mono<Void> insert(int id) {
-		return DatabaseClient.create(this.factory).sql("insert into item (id) values (" + id + ")").then();
+		return run("insert into item (id) values (" + id + ")");
+	}
+
+	private Mono<Void> run(String sql) {
+		return DatabaseClient.create(this.factory).sql(sql).then();
 	}
 
 }
