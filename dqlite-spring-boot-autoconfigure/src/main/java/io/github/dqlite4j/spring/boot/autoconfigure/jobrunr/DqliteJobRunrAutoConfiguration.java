@@ -6,6 +6,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
+import io.github.dqlite4j.spring.boot.autoconfigure.jobrunr.internal.SkipLockedStorageProvider;
 import org.jobrunr.jobs.mappers.JobMapper;
 import org.jobrunr.spring.autoconfigure.JobRunrProperties;
 import org.jobrunr.spring.autoconfigure.storage.JobRunrSqlStorageAutoConfiguration;
@@ -13,6 +14,7 @@ import org.jobrunr.storage.StorageProvider;
 import org.jobrunr.storage.StorageProviderUtils.DatabaseOptions;
 import org.jobrunr.storage.sql.common.SqlStorageProviderFactory;
 import org.jobrunr.storage.sql.sqlite.SqLiteStorageProvider;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -54,10 +56,20 @@ public final class DqliteJobRunrAutoConfiguration {
 		DatabaseOptions options = database.isSkipCreate() ? DatabaseOptions.SKIP_CREATE : DatabaseOptions.CREATE;
 		String url = JdbcUtils.extractDatabaseMetaData(dataSource, DatabaseMetaData::getURL);
 		StorageProvider provider = DqliteUrl.accepts(url)
-				? new SqLiteStorageProvider(dataSource, database.getTablePrefix(), options)
+				? forDqlite(url, dataSource, database.getTablePrefix(), options)
 				: SqlStorageProviderFactory.using(dataSource, database.getTablePrefix(), options);
 		provider.setJobMapper(jobMapper);
 		return provider;
+	}
+
+	/**
+	 * The storage for SQLite refuses a prefix.
+	 */
+	private static StorageProvider forDqlite(String url, DataSource dataSource, @Nullable String prefix,
+			DatabaseOptions options) {
+		return (url.matches(".*[?&]rowLocks=true(&.*)?") && !StringUtils.hasLength(prefix))
+				? new SkipLockedStorageProvider(dataSource, options)
+				: new SqLiteStorageProvider(dataSource, prefix, options);
 	}
 
 }
