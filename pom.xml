@@ -93,6 +93,7 @@
 		<jline.version>4.7.1</jline.version>
 		<!-- the newest that runs on Java 17 -->
 		<jooq.version>3.19.40</jooq.version>
+		<db-scheduler.version>16.12.0</db-scheduler.version>
 		<jobrunr.version>8.7.0</jobrunr.version>
 		<shedlock.version>7.10.1</shedlock.version>
 		<archunit.version>1.5.1</archunit.version>

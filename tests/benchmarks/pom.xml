@@ -82,6 +82,29 @@
 				</exclusion>
 			</exclusions>
 		</dependency>
+		<!-- for -Pqueues; without their starters, which would configure the application of -Ppostgresql -->
+		<dependency>
+			<groupId>org.jobrunr</groupId>
+			<artifactId>jobrunr</artifactId>
+			<version>${jobrunr.version}</version>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.github.kagkarlsson</groupId>
+			<artifactId>db-scheduler</artifactId>
+			<version>${db-scheduler.version}</version>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.quartz-scheduler</groupId>
+			<artifactId>quartz</artifactId>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.integration</groupId>
+			<artifactId>spring-integration-jdbc</artifactId>
+			<scope>provided</scope>
+		</dependency>
 		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-context-support</artifactId>
@@ -260,7 +283,41 @@
 								</goals>
 								<configuration>
 									<executable>java</executable>
-									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.RowLockCheck ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh</commandlineArgs>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.RowLockCheck ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pqueues: the job queues of libraries, on dqlite and on PostgreSQL -->
+			<id>queues</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>runtime</scope>
+				</dependency>
+			</dependencies>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-queue-comparison</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<!-- Spring and the libraries are provided -->
+									<classpathScope>test</classpathScope>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.QueueComparison ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

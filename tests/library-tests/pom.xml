@@ -24,7 +24,6 @@
 		<p6spy-spring-boot.version>2.0.0</p6spy-spring-boot.version>
 		<spring-ai.version>2.0.2</spring-ai.version>
 		<spring-modulith.version>2.1.1</spring-modulith.version>
-		<db-scheduler.version>16.12.0</db-scheduler.version>
 	</properties>
 
 	<dependencies>

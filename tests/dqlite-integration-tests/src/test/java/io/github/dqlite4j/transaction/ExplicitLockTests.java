@@ -233,19 +233,20 @@ class ExplicitLockTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-			select pg_advisory_xact_lock(1)                                            | 1                | 2
-			select pg_advisory_xact_lock(1, 2)                                         | 1, 2             | 2, 1
-			select pg_advisory_xact_lock('7')                                          | 7.0              | 0, 7
-			select pg_advisory_xact_lock_shared(hashtext('a')::bigint)                 | hashtext('a')    | hashtext('b')
-			select pg_advisory_xact_lock(1, abs(hashtext(concat('j', 1))))            | 1, abs(hashtext('j1')) | 1, 1
-			select pg_advisory_xact_lock(hashtextextended('a', 0))                     | hashtextextended('a', 0) | 1
-			select pg_advisory_xact_lock(id) from job where id < 3                     | 2                | 3
-			select 1 from (select pg_advisory_xact_lock(5)) as l                       | 5                | 6
-			select 1 from pg_advisory_xact_lock(5)                                     | 5                | 6
-			with l as (select pg_advisory_xact_lock(5)) insert into log select 9 from l | 5               | 6
-			select pg_try_advisory_xact_lock(5)                                        | 5                | 6
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			textBlock = """
+					select pg_advisory_xact_lock(1)                                            | 1                | 2
+					select pg_advisory_xact_lock(1, 2)                                         | 1, 2             | 2, 1
+					select pg_advisory_xact_lock('7')                                          | 7.0              | 0, 7
+					select pg_advisory_xact_lock_shared(hashtext('a')::bigint)                 | hashtext('a')    | hashtext('b')
+					select pg_advisory_xact_lock(1, abs(hashtext(concat('j', 1))))            | 1, abs(hashtext('j1')) | 1, 1
+					select pg_advisory_xact_lock(hashtextextended('a', 0))                     | hashtextextended('a', 0) | 1
+					select pg_advisory_xact_lock(id) from job where id < 3                     | 2                | 3
+					select 1 from (select pg_advisory_xact_lock(5)) as l                       | 5                | 6
+					select 1 from pg_advisory_xact_lock(5)                                     | 5                | 6
+					with l as (select pg_advisory_xact_lock(5)) insert into log select 9 from l | 5               | 6
+					select pg_try_advisory_xact_lock(5)                                        | 5                | 6
+					""")
 	void advisoryLockGoesByItsKey(String sql, String same, String other) throws Exception {
 		SteppedClient holder = client().runs("insert into log values (1)");
 		SteppedClient second = client().runs("insert into log values (2)");

@@ -132,8 +132,9 @@ public final class SqlExceptions extends SqlErrors {
 			case 3091 -> new SQLDataException(message, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST, code);
 			case 1001, 1005 -> new SQLNonTransientException(message, SqlState.PROTOCOL_VIOLATION, code);
 			case 1002 -> new SQLNonTransientException(message, NO_DATABASE, code);
-			case FailureKind.ROW_IS_LOCKED_CODE -> new SQLTransactionRollbackException("NOWAIT has failed, because "
-					+ ex.getMessage() + ". Try again later, or wait for the row", SqlState.LOCK_NOT_AVAILABLE, code);
+			case FailureKind.ROW_IS_LOCKED_CODE -> new SQLTransactionRollbackException(
+					"NOWAIT has failed, because " + ex.getMessage() + ". Try again later, or wait for the row",
+					SqlState.LOCK_NOT_AVAILABLE, code);
 			case 25865 -> new SQLNonTransientException(message, SqlState.IDLE_IN_TRANSACTION_SESSION_TIMEOUT, code);
 			case 26121 -> new SQLTransactionRollbackException(message, SqlState.SERIALIZATION_FAILURE, code);
 			case 26377 -> new SQLNonTransientException(message, SqlState.ADMIN_SHUTDOWN, code);
@@ -283,9 +284,10 @@ public final class SqlExceptions extends SqlErrors {
 	 * Return the exception for a statement that has waited for as long as it wanted to.
 	 */
 	public static SQLException lockTimeout(Duration timeout, EngineException ex) {
-		return new SQLTransactionRollbackException("The lock timeout of " + timeout.toMillis() + " ms has passed"
-				+ detail(ex) + ". Roll back and try again later, or wait for longer", SqlState.LOCK_NOT_AVAILABLE,
-				vendorCode(ex), visible(ex));
+		return new SQLTransactionRollbackException(
+				"The lock timeout of " + timeout.toMillis() + " ms has passed" + detail(ex)
+						+ ". Roll back and try again later, or wait for longer",
+				SqlState.LOCK_NOT_AVAILABLE, vendorCode(ex), visible(ex));
 	}
 
 	/**

@@ -58,13 +58,15 @@ final class LockTimeout {
 
 	private static @Nullable Duration time(String text) throws SQLException {
 		Matcher time = TIME.matcher(text.equalsIgnoreCase("DEFAULT") ? "0" : text);
-		long millis = time.matches() ? new BigDecimal(time.group(1))
-			.multiply(BigDecimal.valueOf(MILLIS.getOrDefault(time.group(2), 1L)))
-			.setScale(0, RoundingMode.HALF_UP)
-			.longValue() : -1;
+		long millis = time.matches()
+				? new BigDecimal(time.group(1)).multiply(BigDecimal.valueOf(MILLIS.getOrDefault(time.group(2), 1L)))
+					.setScale(0, RoundingMode.HALF_UP)
+					.longValue()
+				: -1;
 		if (millis < 0 || millis > Integer.MAX_VALUE) {
-			throw SqlExceptions.data("lock_timeout can't be '" + text + "': write milliseconds, or a time such as '2s', "
-					+ "of at most 24 days", SqlState.INVALID_PARAMETER_VALUE);
+			throw SqlExceptions.data("lock_timeout can't be '" + text
+					+ "': write milliseconds, or a time such as '2s', " + "of at most 24 days",
+					SqlState.INVALID_PARAMETER_VALUE);
 		}
 		return (millis > 0) ? Duration.ofMillis(millis) : null;
 	}

@@ -289,8 +289,7 @@ public final class Retry {
 			}
 			if (refused.kind() == FailureKind.BUSY && deadline.isOver()) {
 				SQLException timeout = SqlExceptions.timedOut(
-						"The query timeout ended while the statement waited for a lock; nothing was executed",
-						refused);
+						"The query timeout ended while the statement waited for a lock; nothing was executed", refused);
 				return (this.transaction.isBegun() && !commits) ? this.transaction.broken(timeout) : timeout;
 			}
 			return (this.transaction.isBegun() && !commits) ? this.transaction.failures().failed(refused, deadline)

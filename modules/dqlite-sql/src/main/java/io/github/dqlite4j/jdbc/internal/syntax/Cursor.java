@@ -362,8 +362,8 @@ final class Cursor {
 
 	@Nullable String alias() {
 		boolean isWindow = is(0, "WINDOW") && is(2, "AS");
-		return (skip("AS") || isAtName() && !NO_ALIAS.contains(operator()) && !isWindow && !isAtOffset()
-				&& !isAtLock()) ? name() : null;
+		return (skip("AS") || isAtName() && !NO_ALIAS.contains(operator()) && !isWindow && !isAtOffset() && !isAtLock())
+				? name() : null;
 	}
 
 	/**

@@ -168,8 +168,9 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 			// that has become NOWAIT, which still waits for its turn
 			wait = Duration.ZERO.equals(wait) ? null : wait;
 		}
-		return new Translation(new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
-				traits, wait), slots, types, context, translator.copy(), translator.keyLookups());
+		return new Translation(
+				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(), traits, wait),
+				slots, types, context, translator.copy(), translator.keyLookups());
 	}
 
 	/**

@@ -52,8 +52,8 @@ record AdvisoryLocks(Context context, Expressions expressions) {
 			this.context.locks().requireWhole("An advisory lock whose key the driver can't calculate");
 			return tries ? Value.of("1", Kind.BOOLEAN) : Value.of("''", Kind.TEXT);
 		}
-		String lock = "dqlite_lock_key('%s', '%s', %s)".formatted(
-				call.name().endsWith("_SHARED") ? "SHARE" : "UPDATE", tries ? "SKIP LOCKED" : "WAIT", keys);
+		String lock = "dqlite_lock_key('%s', '%s', %s)".formatted(call.name().endsWith("_SHARED") ? "SHARE" : "UPDATE",
+				tries ? "SKIP LOCKED" : "WAIT", keys);
 		return tries ? Value.of(lock, Kind.BOOLEAN) : Value.of("substr(" + lock + ", 2)", Kind.TEXT);
 	}
 

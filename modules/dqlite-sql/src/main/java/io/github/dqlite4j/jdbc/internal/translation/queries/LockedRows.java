@@ -59,8 +59,7 @@ final class LockedRows {
 	static boolean concerns(Context context, Query query) {
 		return !query.locking().clauses().isEmpty() || context.target().rowLocks() && query.parts()
 			.stream()
-			.anyMatch((part) -> part instanceof Query.Select select
-					&& items(select).anyMatch(AdvisoryLocks::occurIn)
+			.anyMatch((part) -> part instanceof Query.Select select && items(select).anyMatch(AdvisoryLocks::occurIn)
 					&& !(context.sequences().isMain(query) && select.from().sources().isEmpty()));
 	}
 

@@ -517,8 +517,7 @@ public final class TranslatedQuery {
 		for (SelectList part : this.parts) {
 			part.write(this.text, delivery);
 		}
-		return locks() ? new LockedRows(this.context, this.query, this.text).write(this.relation)
-				: this.text.text();
+		return locks() ? new LockedRows(this.context, this.query, this.text).write(this.relation) : this.text.text();
 	}
 
 	private boolean locks() {

@@ -1,0 +1,21 @@
+package io.github.dqlite4j.benchmarks;
+
+/**
+ * The contenders of the benchmarks of row locks.
+ */
+enum Locking {
+
+	ONE_LOCK, ROW_LOCKS, POSTGRESQL;
+
+	private static final String KEY = "&rowLocks=true";
+
+	/**
+	 * Return the URL for a client.
+	 * @param process the index of the process that it stands for
+	 */
+	String url(Servers dqlite, Servers postgresql, int process) {
+		String url = ((this == POSTGRESQL) ? postgresql : dqlite).url(Route.DIRECT, process).replace(KEY, "");
+		return (this == ROW_LOCKS) ? url + KEY : url;
+	}
+
+}
