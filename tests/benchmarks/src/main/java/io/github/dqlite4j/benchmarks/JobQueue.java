@@ -36,7 +36,6 @@ import org.quartz.impl.jdbcjobstore.PostgreSQLDelegate;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.integration.jdbc.store.JdbcChannelMessageStore;
-import org.springframework.integration.jdbc.store.channel.MySqlChannelMessageStoreQueryProvider;
 import org.springframework.integration.jdbc.store.channel.PostgresChannelMessageStoreQueryProvider;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -171,8 +170,7 @@ enum JobQueue {
 		@Override
 		Instance open(DataSource pool, Locking locking, QueueComparison.Mails mails) {
 			JdbcChannelMessageStore store = new JdbcChannelMessageStore(pool);
-			store.setChannelMessageStoreQueryProvider((locking == Locking.POSTGRESQL)
-					? new PostgresChannelMessageStoreQueryProvider() : new MySqlChannelMessageStoreQueryProvider());
+			store.setChannelMessageStoreQueryProvider(new PostgresChannelMessageStoreQueryProvider());
 			store.afterPropertiesSet();
 			return polling(pool, mails, (id) -> store.addMessageToGroup("mails", new GenericMessage<>(id)), () -> {
 				Message<?> message = store.pollMessageFromGroup("mails");

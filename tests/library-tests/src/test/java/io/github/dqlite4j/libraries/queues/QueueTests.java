@@ -34,13 +34,16 @@ import org.quartz.JobExecutionContext;
 import org.quartz.Scheduler;
 import org.quartz.TriggerBuilder;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.integration.channel.QueueChannel;
 import org.springframework.integration.jdbc.store.JdbcChannelMessageStore;
+import org.springframework.integration.jdbc.store.channel.ChannelMessageStoreQueryProvider;
 import org.springframework.integration.jdbc.store.channel.MySqlChannelMessageStoreQueryProvider;
+import org.springframework.integration.jdbc.store.channel.PostgresChannelMessageStoreQueryProvider;
 import org.springframework.integration.store.MessageGroupQueue;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.messaging.support.GenericMessage;
@@ -126,8 +129,13 @@ class QueueTests {
 				TriggerBuilder.newTrigger().build())));
 	}
 
-	@Test
-	void springIntegration(@Autowired QueueChannel outgoing) {
+	@ParameterizedTest
+	@ValueSource(classes = { PostgresChannelMessageStoreQueryProvider.class, MySqlChannelMessageStoreQueryProvider.class })
+	void springIntegration(Class<? extends ChannelMessageStoreQueryProvider> queries, @Autowired DataSource dataSource) {
+		JdbcChannelMessageStore store = new JdbcChannelMessageStore(dataSource);
+		store.setChannelMessageStoreQueryProvider(BeanUtils.instantiateClass(queries));
+		store.afterPropertiesSet();
+		QueueChannel outgoing = new QueueChannel(new MessageGroupQueue(store, "outgoing"));
 		poll((recipient) -> outgoing.send(new GenericMessage<>(recipient)),
 				() -> Optional.ofNullable(outgoing.receive(0))
 					.ifPresent((message) -> this.mails.send((String) message.getPayload())));
@@ -194,18 +202,6 @@ class QueueTests {
 				}
 
 			};
-		}
-
-		@Bean
-		JdbcChannelMessageStore store(DataSource dataSource) {
-			JdbcChannelMessageStore store = new JdbcChannelMessageStore(dataSource);
-			store.setChannelMessageStoreQueryProvider(new MySqlChannelMessageStoreQueryProvider());
-			return store;
-		}
-
-		@Bean
-		QueueChannel outgoing(JdbcChannelMessageStore store) {
-			return new QueueChannel(new MessageGroupQueue(store, "outgoing"));
 		}
 
 	}
