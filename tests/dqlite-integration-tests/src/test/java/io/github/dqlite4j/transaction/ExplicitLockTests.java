@@ -82,6 +82,7 @@ class ExplicitLockTests {
 					delete from job where id in (select id from job order by id limit 2 for update skip locked) | 1 2  |
 					with n as (select id from job order by id limit 1 for update skip locked) update job set done = true from n where n.id = job.id | 1 |
 					with n as (update job set done = true where id in (select min(id) from (select id from job for update skip locked limit 1) j) returning id) select id from n | 1 |
+					with x as (select id from job order by id limit 1 for update skip locked), u as (update job set done = true where id in (select id from x) returning id) select id from u | 1 |
 					insert into log select id from job where id > 2 for share on conflict do nothing         | 3 4     |
 					""")
 	void locksTheRowsThatPostgreSqlLocks(String sql, String jobs, String queues) throws Exception {
@@ -224,7 +225,7 @@ class ExplicitLockTests {
 			"select distinct queue from job for update", "select id from job union select 1 for update",
 			"select * from (select id from job where id = 1) j for update",
 			"select distinct on (queue) id from job for update", "select 1 for update",
-			"select pg_advisory_xact_lock(own_hash('a'))" })
+			"select pg_advisory_xact_lock(own_hash('a'))", "select 1 from (values (pg_advisory_xact_lock(1))) v" })
 	void lockOfUnknownRowsKeepsAllWritersOut(String sql) throws Exception {
 		SteppedClient holder = client().runs(sql);
 		SteppedClient other = client().waitsIn("insert into log values (1)");

@@ -91,15 +91,16 @@ final class WritingWith {
 	}
 
 	/**
-	 * Return whether at most one part reads stored rows. It then does not matter that
-	 * others commit between the parts.
+	 * Return whether at most one part reads stored rows that it does not lock. It then
+	 * does not matter that others commit between the parts.
 	 */
 	private boolean readsTablesOnce() {
 		Set<String> parts = names();
 		int readers = 0;
 		for (Step step : this.steps) {
 			boolean findsRows = step.tree instanceof Statement.Change || !parts.containsAll(step.reads);
-			readers += findsRows ? 1 : 0;
+			boolean locksThem = step.tree instanceof Query query && !query.locking().clauses().isEmpty();
+			readers += (findsRows && !locksThem) ? 1 : 0;
 			parts.add(step.part.name());
 		}
 		return readers <= 1;

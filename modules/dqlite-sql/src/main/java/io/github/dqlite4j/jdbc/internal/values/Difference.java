@@ -50,7 +50,7 @@ public enum Difference {
 	COPY("A table from CREATE TABLE … AS does not limit lengths and precisions, keeps values that are not of its types, rounds a NUMERIC beyond 15 digits, and has TEXT for an enum or a CHAR(n). If you need those, use ALTER COLUMN … TYPE"),
 
 	LOCK_WAIT("The statement waits for the one write lock of the database, and then skips no rows. "
-			+ "It would with rowLocks (spring.datasource.dqlite.row-locks) and READ_COMMITTED. "
+			+ "Only row locks avoid that: they need rowLocks (spring.datasource.dqlite.row-locks), READ_COMMITTED and a plain query. "
 			+ "To limit the wait, write FOR UPDATE WAIT with a number of seconds, or give JPA a lock timeout above 0"),
 
 	WHOLE_LOCK("The rows or keys can't be told, so the statement waits for all other writers, and then keeps them out. "

@@ -59,12 +59,19 @@ final class LockedRows {
 	static boolean concerns(Context context, Query query) {
 		return !query.locking().clauses().isEmpty() || context.target().rowLocks() && query.parts()
 			.stream()
-			.anyMatch((part) -> part instanceof Query.Select select && items(select).anyMatch(AdvisoryLocks::occurIn)
-					&& !(context.sequences().isMain(query) && select.from().sources().isEmpty()));
+			.filter((part) -> !(context.sequences().isMain(query) && readsNoRows(part)))
+			.flatMap(LockedRows::items)
+			.anyMatch(AdvisoryLocks::occurIn);
 	}
 
-	private static Stream<Expression> items(Query.Select select) {
-		return select.items().stream().map(Query.Item::expression).filter(Objects::nonNull);
+	private static boolean readsNoRows(Query.Part part) {
+		return !(part instanceof Query.Select select) || select.from().sources().isEmpty();
+	}
+
+	private static Stream<Expression> items(Query.Part part) {
+		return (part instanceof Query.Select select)
+				? select.items().stream().map(Query.Item::expression).filter(Objects::nonNull)
+				: ((Query.Values) part).rows().stream().flatMap((row) -> row.items().stream());
 	}
 
 	/**
@@ -119,11 +126,11 @@ final class LockedRows {
 	 * @return what keeps the rows from being told, or {@code null}
 	 */
 	private @Nullable String findRows() throws SQLException {
-		if (this.query.locking().clauses().isEmpty()) {
-			return null;
-		}
 		if (this.query.parts().size() > 1 || !(this.query.parts().get(0) instanceof Query.Select select)) {
 			return "UNION, INTERSECT, EXCEPT or VALUES";
+		}
+		if (this.query.locking().clauses().isEmpty()) {
+			return null;
 		}
 		if (combinesRows(select)) {
 			return "DISTINCT, GROUP BY, an aggregate or a window";
