@@ -76,6 +76,11 @@ class GrowthTests {
 			x left join b on <b> = <x>
 			b where <b> = <value>""";
 
+	private static final String RIGHT_JOINS_OF_EACH_KEY = """
+			a full join b on <a> = <b>
+			x right join b on <b> = <x>
+			a full join x on <a> = <x>""";
+
 	private static final String LOOKUPS_OF_EACH_KEY = """
 			x where <x> = <value>
 			a join x on <a> = <x> where a.id = 7
@@ -131,6 +136,24 @@ class GrowthTests {
 			with p as (select date_trunc('day', made) d from a group by 1), q as (select date_trunc('day', made) d from b group by 1) select * from (select d from p union select d from q) k left join p on p.d = k.d left join q on q.d = k.d
 			select d, count(b.*) from generate_series(timestamp '2020-01-01', (select max(made) from a), interval '1 day') d left join b on made::date = d::date group by d
 			select d, count(*) from generate_series(timestamp '2020-01-01', (select max(made) from a), interval '1 day') d join b on made::date = d::date group by d
+			a full join b on a.shop = b.shop and a.made = b.made
+			a full join b on (a.paid, a.n) = (b.paid, b.n + 1000)
+			a full join b on a.n = b.n and a.paid and b.shop = 1 where a.id is null or b.id is null
+			a full join b on nullif(a.shop, 0) = nullif(b.shop, 0) and a.n = b.n
+			a full join b on b.day = a.day + 1
+			a right join b on a.n = b.n where b.batch > 1
+			a full join b on a.n = b.n where b.batch > 1
+			a full join x on x.made::date = a.day
+			a join x on x.id = a.id right join b on b.n = x.n left join x y on y.id = b.id
+			a full join b on a.n = b.n full join b c on c.n = coalesce(a.n, b.n)
+			a full join (select * from x) y on a.n = y.n
+			select * from a full join b on a.n = b.n order by a.id limit 3
+			select * from a full join b using (shop, made)
+			select n, count(*) from a right join b using (n) group by n order by n
+			(select n, sum(price) from a group by n) p full join (select n, count(*) from b group by n) q using (n)
+			with p as (select date_trunc('day', made) d, count(*) c from a group by 1), q as (select date_trunc('day', made) d, count(*) c from b group by 1) select * from p full join q on p.d = q.d
+			select d, count(id) from b right join generate_series(timestamp '2020-01-01', (select max(made) from a), interval '1 day') d on date_trunc('day', made) = d group by d
+			select d, id from generate_series(timestamp '2020-01-01', (select max(made) from a), interval '1 day') d full join b on made::date = d
 			update a set n = b.n from b where a.made = b.made
 			delete from a using b where a.made = b.made
 			delete from a where exists (select 1 from a o where lower(o.name) = lower(a.name) and o.id < a.id)""";
@@ -143,6 +166,9 @@ class GrowthTests {
 			few join b on few.made = b.made where b.batch = 3
 			few join b on few.made = b.made where b.id in (select id from few)
 			few left join b on few.made = b.made and b.batch = 3
+			few right join b on few.n = b.n where b.batch = 3
+			b full join few on few.n = b.n where b.id = 7
+			(select b.id from b full join few on few.n = b.n) v where v.id = 7
 			few left join b on few.made = b.made where b.batch = 3
 			few left join b on few.made = b.made and b.batch = few.batch
 			few left join b on few.made = b.made and b.id > few.id - 2 and b.id < few.id + 2
@@ -196,7 +222,9 @@ class GrowthTests {
 		AnswerTests.enterZone("@America/Chicago");
 		try (StepCounter small = database(ROWS, analyzed); StepCounter large = database(10 * ROWS, analyzed)) {
 			List<String> faults = new ArrayList<>();
-			List<String> joins = statements(JOINS_OF_EACH_KEY, JOINS);
+			List<String> joins = new ArrayList<>(statements(JOINS_OF_EACH_KEY, JOINS));
+			// long decimals are equal by a collation, and get no key
+			statements(RIGHT_JOINS_OF_EACH_KEY, "").stream().filter((sql) -> !sql.contains("b.wide")).forEach(joins::add);
 			for (String sql : Stream.concat(joins.stream(), statements(LOOKUPS_OF_EACH_KEY, LOOKUPS).stream())
 				.toList()) {
 				long steps = small.count(sql, strict, Long.MAX_VALUE);

@@ -75,6 +75,27 @@ class JoinKeyTests {
 			select d, count(id) from generate_series(date '2024-03-01', date '2024-03-03', interval '1 day') d left join b on {made::date = d::date} group by d
 			with t as (select date_trunc('day', made) d, sum(price) s from a group by 1) select * from t join t u on {t.d = u.d}
 			with recursive r(d) as (select date '2024-02-29' union select b.day from b join r on {b.day = r.d + 1}) select * from r
+			select a.id, b.id from a right join b on {a.made = b.made} and a.paid
+			select a.id, b.id from a full join b on {a.made = b.made} and b.paid
+			select * from a full outer join b on {a.seen = b.made}
+			select b.*, a.id from a right outer join b on({b.name = a.code}) where b.kind <> 'day'
+			select a.id, b.id from a full join b on {a.price = b.price} and {a.kind = b.kind} and a.id <> ?[long 1] and b.id <> ?[long 2]
+			select a.id, b.id from a full join b on {(a.day, a.paid) = (b.day - 1, b.paid)} where a.id is null or b.id is null
+			select a.id, b.id from a full join b on {coalesce(a.name, 'ab') = lower(b.name)}
+			select a.id, b.id from a full join b on {a.opens = b.opens} and false
+			select * from a full join v on {a.made = v.at}
+			select * from odd p full join odd q on {p.made = q.made}
+			select p.id, b.id from (select * from a where id > ?[long 9]) p full join b on {p.day = b.day}
+			select a.id, q.id from a full join (select * from b where id > ?[long 9]) q on {a.day = q.day}
+			select a.id, n from a full join (select made as m, count(*) n from b group by made limit 9) on {made = m}
+			select a.id, b.id, c.id from a full join b on {a.name = b.code} full join a c on {c.name = coalesce(b.name, a.code)} and c.paid
+			select a.id, b.id, c.id from a full join b on {a.name = b.code} right join a c on {c.price = b.price}
+			select a.id, b.id, c.id from a full join b on {a.name = b.code} left join a c on {c.made = b.made}
+			select a.id, b.id, c.id from a full join b on {a.name = b.code} join a c on c.id = coalesce(a.id, b.id)
+			select a.id, b.id, c.id from a join a c using (kind) full join b on {a.made = b.made} and c.paid
+			select distinct on (b.id) a.id, b.id from a full join b on {a.made = b.made} order by b.id, a.id desc
+			select a.id, jsonb_object_keys(b.doc) from a right join b on {a.made = b.made} and a.id = 2 where b.price = 2
+			with t as (select date_trunc('day', made) d, sum(price) s from a group by 1) select * from t full join t u on {t.d = u.d + interval '1 day'}
 			update a set price = 9 from b where {a.made = b.made} and b.paid returning a.id
 			delete from a using b where {a.made = b.made} and a.id > b.id
 			delete from a where exists (select 1 from a o where {lower(o.name) = lower(a.name)} and o.id < a.id) returning id""";
@@ -82,8 +103,19 @@ class JoinKeyTests {
 	private static final String OTHERS = """
 			select a.id, b.id from a join b on {a.doc = b.doc}
 			select a.id, b.id from a left join b on {a.made = b.made} and 9 / (5 - b.id) > 2
-			select a.id, b.id from a right join b on {a.made = b.made} and a.paid
-			select a.id, b.id from a full join b on {a.made = b.made} and b.paid
+			select a.id, b.id from a full join b on {a.made = b.made} and a.id < b.id
+			select a.id, b.id from a full join b on {a.nick = b.name}
+			select a.id, b.id from a full join b on {a.name = b.nick}
+			select a.id, b.id from a full join b on {a.wide = b.price}
+			select a.id, b.id from a full join b on {a.doc = b.doc}
+			select a.id, b.id from a full join b on {a.made is not distinct from b.made}
+			select a.id, b.id from a full join b on {a.name = b.price}
+			select a.id, b.id from a full join b on {a.made = b.made} where a.id = 1
+			select a.id, count(b.*) from a full join b on {a.made = b.made} group by a.id
+			select a.rowid, b.rowid from a full join b on {a.made = b.made}
+			select p.id, b.id from (select * from a order by id limit 2) p full join b on {p.made = b.made}
+			select id, (select count(*) from (select made from b where b.id < a.id) p full join b on {p.made = b.made}) from a
+			select * from (a join odd on odd.made = a.made) full join b on {a.made = b.made}
 			select a.id, b.id, c.id from a join b on {a.made = b.made} right join a c on c.id = b.id + 1 where b.paid is null
 			select a.id, b.id from a join b on {a.made = b.made} or a.id = 5
 			select a.id, b.id from a left join b on {lower(b.name) = a.nick}

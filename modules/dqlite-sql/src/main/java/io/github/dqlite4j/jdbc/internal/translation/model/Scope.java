@@ -51,6 +51,12 @@ public final class Scope {
 	 */
 	private Map<Expression, ? extends UnaryOperator<String>> deferred = Map.of();
 
+	/**
+	 * By position, the SQL for those columns of a source that USING has merged, if the
+	 * engine will not see that USING.
+	 */
+	private final Map<Object, Map<Integer, String>> merged = new IdentityHashMap<>(0);
+
 	private List<Value> results = List.of();
 
 	private boolean withKeys;
@@ -163,6 +169,19 @@ public final class Scope {
 				: value(column);
 	}
 
+	/**
+	 * Note what the name of a column means where it stands without a table.
+	 */
+	public void merge(Binding.Column column, String sql) {
+		this.merged.computeIfAbsent(Objects.requireNonNull(column.table().source()), (source) -> new HashMap<>())
+			.put(column.index(), sql);
+	}
+
+	private @Nullable String merged(Binding.Column column) {
+		return this.merged.isEmpty() ? null
+				: this.merged.getOrDefault(column.table().source(), Map.of()).get(column.index());
+	}
+
 	public @Nullable Relation defined(Query.CommonTable table) {
 		return this.relations.get(table);
 	}
@@ -192,6 +211,10 @@ public final class Scope {
 	public @Nullable Value value(Expression.Name name, Binding binding) {
 		String qualifier = name.qualifier();
 		if (binding instanceof Binding.Column column) {
+			String either = (qualifier == null) ? merged(column) : null;
+			if (either != null) {
+				return value(column).withSql(either);
+			}
 			return value(column, (this.names.isReturned(qualifier) || column.isCalledByLabel(name))
 					? Quoting.identifier(column.name()) : name.place().text());
 		}
@@ -238,10 +261,11 @@ public final class Scope {
 	 */
 	public Relation star(@Nullable String table) {
 		JoinedTables.Star star = this.names.star(table);
-		return new Relation(star.columns()
-			.stream()
-			.map((column) -> new Relation.Output(column.name(), value(column), 1, output(column).label()))
-			.toList(), star.complete());
+		return new Relation(star.columns().stream().map((column) -> {
+			String either = (table == null) ? merged(column) : null;
+			return new Relation.Output(column.name(), (either != null) ? value(column).withSql(either) : value(column),
+					1, output(column).label());
+		}).toList(), star.complete());
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -112,6 +113,57 @@ public final class JoinKeys {
 				text.wrap(place, (on) -> tests.getValue() + on);
 			}
 		}
+		keys.putRightJoins(text);
+	}
+
+	private void putRightJoins(Splice text) throws SQLException {
+		for (int table = 1; table < this.graph.sources().size(); table++) {
+			if (!this.graph.source(table).join().keepsRight()) {
+				continue;
+			}
+			for (Query.Select select : this.context.analysis().clauses(Query.Select.class)) {
+				if (select.from() == this.from) {
+					new RightJoinKeys(this.context, this.scope, select, this.graph, table).put(text, this);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Return an equality between a table and others, or {@code null} unless its forms
+	 * alone decide on it, and can be calculated for all rows.
+	 */
+	@Nullable Match match(Condition condition, Equality equality, int table) throws SQLException {
+		boolean exchanged = equality.one().table() == table;
+		if (!joins(condition, equality) || !exchanged && equality.other().table() != table) {
+			return null;
+		}
+		Splice forms = forms(condition);
+		Side left = qualified(side(exchanged ? equality.other() : equality.one(), forms));
+		Side right = qualified(side(exchanged ? equality.one() : equality.other(), forms));
+		boolean padded = Stream.of(left, right).allMatch(JoinKeys::isPlainText)
+				&& Stream.of(left, right).anyMatch((side) -> PrintedSql.has(side.form(), "RTRIM"));
+		if (!areOfOneType(left.value(), right.value()) || Stream.of(left, right)
+			.anyMatch((side) -> !padded && isCollated(side) || mayFail(side) || passesResultOn(side) || side.value().is(Kind.JSON)
+					|| side.value().is(Value.Form.JSON_PART))) {
+			return null;
+		}
+		return new Match(unchecked(condition, left), unchecked(condition, right),
+				"(" + left.form() + ") = (" + right.form() + ")", padded);
+	}
+
+	private static boolean isPlainText(Side side) {
+		Binding.Column column = side.operand().column();
+		return column != null && column.facts().collation() == null && side.value().is(Kind.TEXT);
+	}
+
+	/**
+	 * A column of USING has one name in both tables.
+	 */
+	private static Side qualified(Side side) {
+		Operand operand = side.operand();
+		return (operand.node() != null) ? side
+				: new Side(operand, side.value(), MergedColumns.qualified(Objects.requireNonNull(operand.column())));
 	}
 
 	private boolean joins(Condition condition, Equality equality) {
@@ -298,9 +350,22 @@ public final class JoinKeys {
 	}
 
 	/**
+	 * The sides of an equality without their checks of range, and the test that has them.
+	 *
+	 * @param padded whether it ignores blanks at the end
+	 */
+	record Match(Side left, Side right, String test, boolean padded) {
+
+		String key(Side side) {
+			return this.padded ? "rtrim(" + side.value().sql() + ")" : side.key();
+		}
+
+	}
+
+	/**
 	 * An operand with its translation, and the SQL by which it is compared.
 	 */
-	private record Side(Operand operand, Value value, String form) {
+	record Side(Operand operand, Value value, String form) {
 
 		int table() {
 			return this.operand.table();

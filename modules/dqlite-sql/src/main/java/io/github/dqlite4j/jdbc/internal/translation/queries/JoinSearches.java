@@ -158,7 +158,7 @@ final class JoinSearches {
 		return false;
 	}
 
-	private static boolean isNullTest(Condition condition) {
+	static boolean isNullTest(Condition condition) {
 		return condition.test() instanceof Expression.Binary binary && binary.operator().equals("IS")
 				&& binary.right() instanceof Expression.Literal literal
 				&& literal.kind() == Expression.Literal.Kind.NULL;
@@ -283,6 +283,21 @@ final class JoinSearches {
 			for (Query.Part part : query.parts()) {
 				if (part instanceof Query.Select select && ((select.from() == from)
 						? givesOrder(table, firstBy(query, select)) : searchesThrough(query, select, table, from))) {
+					return true;
+				}
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Like {@link #servesQuery}, only for the queries that read this one.
+	 */
+	boolean isSearchedThrough(int table, Query.From from) throws SQLException {
+		for (Query query : this.context.analysis().clauses(Query.class)) {
+			for (Query.Part part : query.parts()) {
+				if (part instanceof Query.Select select && select.from() != from
+						&& searchesThrough(query, select, table, from)) {
 					return true;
 				}
 			}

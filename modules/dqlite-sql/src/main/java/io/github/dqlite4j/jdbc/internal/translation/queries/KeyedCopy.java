@@ -1,10 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.translation.queries;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyedCopy {
 
 	private static final Set<String> ROW_IDS = Set.of("ROWID", "_ROWID_", "OID", "CTID");
+
+	private static final String APART = " LIMIT -1 OFFSET 0)";
 
 	private final Context context;
 
@@ -67,9 +69,17 @@ final class KeyedCopy {
 	 * Return whether the statement means the same with the copy.
 	 */
 	boolean isPossible() {
+		boolean star = this.items.stream().anyMatch((item) -> item.expression() == null);
+		return this.graph.sources().stream().skip(star ? 0 : this.table).noneMatch((each) -> each.join().keepsRight())
+				&& canStandIn();
+	}
+
+	/**
+	 * Like {@link #isPossible()}, for a caller that sees to RIGHT JOIN and FULL JOIN.
+	 */
+	boolean canStandIn() {
 		Analysis analysis = this.context.analysis();
-		return this.graph.sources().stream().skip(this.table).noneMatch((each) -> each.join().keepsRight())
-				&& analysis.of(this.source).row().fields().size() < Limits.COLUMNS / 2
+		return analysis.of(this.source).row().fields().size() < Limits.COLUMNS / 2
 				&& this.items.stream().allMatch((item) -> item.expression() != null || canList(item.name()))
 				&& analysis.expressions().stream().noneMatch(this::needsStoredTable) && !hasIndexHint()
 				&& !seesOwnChanges() && !(analysis.hasWholeRow() && hasNaturalJoin());
@@ -83,7 +93,7 @@ final class KeyedCopy {
 		List<Query.Source> sources = this.graph.sources();
 		return this.scope.star(star).complete() && areDistinct(sources.stream().map(Query.Source::aliasOrName))
 				&& sources.stream()
-					.allMatch((each) -> !each.aliasOrName().isEmpty() && !each.join().keepsRight() && areDistinct(
+					.allMatch((each) -> !each.aliasOrName().isEmpty() && areDistinct(
 							this.context.analysis().of(each).row().fields().stream().map(RowType.Field::name)));
 	}
 
@@ -143,14 +153,23 @@ final class KeyedCopy {
 	}
 
 	void put(Splice text, DeferredTests deferred) throws SQLException {
-		StringJoiner where = new StringJoiner(" AND ", " WHERE ", "").setEmptyValue("");
+		List<String> filters = new ArrayList<>();
 		for (Condition condition : this.graph.conditions()) {
 			Expression test = condition.test();
 			String early = (test != null && this.graph.filters(condition, this.table)) ? deferred.early(test) : null;
 			if (early != null) {
-				where.add("(" + early + ")");
+				filters.add("(" + early + ")");
 			}
 		}
+		put(text, filters, "");
+	}
+
+	/**
+	 * Put the copy in the place of its table.
+	 * @param further columns that are calculated from the keys, each behind a comma
+	 */
+	void put(Splice text, List<String> filters, String further) throws SQLException {
+		String where = filters.isEmpty() ? "" : " WHERE " + String.join(" AND ", filters);
 		Place place = this.source.place();
 		Table stored = this.context.analysis().of(this.source).row().table();
 		if (this.context.analysis().hasWholeRow() && stored != null && stored.hasRowid()
@@ -160,8 +179,11 @@ final class KeyedCopy {
 		}
 		String name = this.source.aliasOrName().isEmpty() ? "" : " AS " + Quoting.identifier(this.source.aliasOrName());
 		boolean aliased = this.source.alias() != null;
-		text.wrap(place, (rows) -> "(SELECT " + columns(stored) + this.added + " FROM " + rows + (aliased ? name : "")
-				+ where + " LIMIT -1 OFFSET 0)" + (aliased ? "" : name));
+		text.wrap(place, (rows) -> {
+			String copy = "(SELECT " + columns(stored) + this.added + " FROM " + rows + (aliased ? name : "") + where
+					+ APART;
+			return (further.isEmpty() ? copy : "(SELECT *" + further + " FROM " + copy + APART) + (aliased ? "" : name);
+		});
 		this.scope.expectKeys();
 	}
 
