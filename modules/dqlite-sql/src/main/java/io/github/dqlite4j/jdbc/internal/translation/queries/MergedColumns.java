@@ -19,8 +19,9 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 /**
  * Keeps the columns of USING where {@link RightJoinKeys} joins with ON instead. After
  * {@code a FULL JOIN b USING (n)}, the name {@code n} becomes
- * {@code (SELECT b.n WHERE a.n ISNULL UNION ALL SELECT a.n)}. Unlike {@code coalesce},
- * that has the affinity of the column, by which {@code n = '7'} holds.
+ * {@code (SELECT b.n WHERE a.n ISNULL UNION ALL SELECT a.n COLLATE BINARY)}. Unlike
+ * {@code coalesce}, that has the affinity of the column, by which {@code n = '7'} holds.
+ * The collation only hides the declared type, which the values of {@code b} may exceed.
  */
 final class MergedColumns {
 
@@ -90,7 +91,8 @@ final class MergedColumns {
 	}
 
 	/**
-	 * In {@code SELECT a.n … ORDER BY n}, the engine would find no alias, and two columns.
+	 * In {@code SELECT a.n … ORDER BY n}, the engine would find no alias, and two
+	 * columns.
 	 */
 	private boolean isOnlyLabel(String shared) {
 		List<Expression.Name> names = this.select.items()
@@ -122,7 +124,8 @@ final class MergedColumns {
 			String left = qualified(shared.left().get(0));
 			String right = qualified(shared.right());
 			this.scope.merge(shared.left().get(0), this.source.join().words().contains("FULL")
-					? "(SELECT " + right + " WHERE " + left + " ISNULL UNION ALL SELECT " + left + ")" : right);
+					? "(SELECT " + right + " WHERE " + left + " ISNULL UNION ALL SELECT " + left + " COLLATE BINARY)"
+					: right);
 		}
 	}
 

@@ -108,8 +108,9 @@ final class RepeatedTables {
 
 	private boolean ignoresOrder(Query query) {
 		return query.limit().isEmpty() && !this.analysis.of(query).traits().contains(Trait.VOLATILE)
-				&& query.parts().stream().allMatch((part) -> !(part instanceof Query.Select select)
-						|| ignoresOrder(select));
+				&& query.parts()
+					.stream()
+					.allMatch((part) -> !(part instanceof Query.Select select) || ignoresOrder(select));
 	}
 
 	private boolean ignoresOrder(Query.Select select) {

@@ -193,7 +193,8 @@ final class RightJoinKeys {
 		// for the spellings of a folded text
 		boolean stored = this.context.analysis().of(this.source).row().table() != null;
 		for (Match match : this.matches) {
-			if (stored && !CaseFolding.isFolded(match.right().value()) && this.searches.isIndexed(match.right().operand())
+			if (stored && !CaseFolding.isFolded(match.right().value())
+					&& this.searches.isIndexed(match.right().operand())
 					|| this.searches.isOfOneRow(match.right().operand())
 					|| this.searches.isOfOneRow(match.left().operand())) {
 				return true;
@@ -206,8 +207,8 @@ final class RightJoinKeys {
 				}
 			}
 			// filters on both sides make it an inner join, and move into a query
-			if (this.searches.isSearchedThrough(each, this.select.from()) || !stored
-					&& !laterFilters(each).isEmpty() && !laterFilters(this.table).isEmpty()) {
+			if (this.searches.isSearchedThrough(each, this.select.from())
+					|| !stored && !laterFilters(each).isEmpty() && !laterFilters(this.table).isEmpty()) {
 				return true;
 			}
 		}
