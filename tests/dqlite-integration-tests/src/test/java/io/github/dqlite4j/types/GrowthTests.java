@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -224,7 +225,9 @@ class GrowthTests {
 			List<String> faults = new ArrayList<>();
 			List<String> joins = new ArrayList<>(statements(JOINS_OF_EACH_KEY, JOINS));
 			// long decimals are equal by a collation, and get no key
-			statements(RIGHT_JOINS_OF_EACH_KEY, "").stream().filter((sql) -> !sql.contains("b.wide")).forEach(joins::add);
+			statements(RIGHT_JOINS_OF_EACH_KEY, "").stream()
+				.filter((sql) -> !sql.contains("b.wide"))
+				.forEach(joins::add);
 			for (String sql : Stream.concat(joins.stream(), statements(LOOKUPS_OF_EACH_KEY, LOOKUPS).stream())
 				.toList()) {
 				long steps = small.count(sql, strict, Long.MAX_VALUE);
@@ -236,6 +239,22 @@ class GrowthTests {
 				}
 			}
 			assertThat(String.join("\n", faults)).as("seed %s", SEED).isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "date_trunc('day', made)", "date_trunc('month', made)" })
+	void aCalendarOfInstantsCostsLittleMoreForARowThanOneOfDates(String period) throws SQLException {
+		AnswerTests.enterZone("@America/Chicago");
+		String join = "select count(id) from generate_series(date '2019-12-01', date '2019-12-09', interval '1 day') d left join b on ";
+		try (StepCounter small = database(ROWS, false); StepCounter large = database(10 * ROWS, false)) {
+			long[] steps = new long[2];
+			List<String> tests = List.of("made::date = d::date", period + " = d");
+			for (int i = 0; i < steps.length; i++) {
+				steps[i] = large.count(join + tests.get(i), true, Long.MAX_VALUE)
+						- small.count(join + tests.get(i), true, Long.MAX_VALUE);
+			}
+			assertThat(steps[1]).isLessThan(steps[0] * 6 / 5);
 		}
 	}
 

@@ -96,6 +96,15 @@ class JoinKeyTests {
 			select distinct on (b.id) a.id, b.id from a full join b on {a.made = b.made} order by b.id, a.id desc
 			select a.id, jsonb_object_keys(b.doc) from a right join b on {a.made = b.made} and a.id = 2 where b.price = 2
 			with t as (select date_trunc('day', made) d, sum(price) s from a group by 1) select * from t full join t u on {t.d = u.d + interval '1 day'}
+			select d, id from generate_series(date '2024-02-29', date '2024-03-03', interval '12 hours') d left join b on {date_trunc('day', made) = d}
+			select d, id from generate_series(timestamp '2024-02-29', timestamp '2024-03-03', interval '12 hours') d left join b on {d = date_trunc('day', seen)}
+			select d, id from generate_series(timestamp '2024-02-29', timestamp '2024-03-03', interval '12 hours') d left join b on {date_trunc('MONTH', made) = d}
+			select d, id from generate_series(date '2023-12-31', date '2024-01-02', interval '1 day') d left join b on {date_trunc('year', seen) = d}
+			select d, id from generate_series(date '2024-02-29', date '2024-03-03', interval '1 day') d left join b on {seen::date is not distinct from d}
+			select d, id from (select distinct made as d from a) p left join b on {made::date = d}
+			select d, id from (select distinct day as d from a) p left join b on {date_trunc('day', seen) = d}
+			select a.id, b.id from a join b on {date_trunc('day', a.made) = date_trunc('day', b.seen)}
+			select a.id, b.id from a join b on {a.made::date = date_trunc('month', b.seen)}
 			update a set price = 9 from b where {a.made = b.made} and b.paid returning a.id
 			delete from a using b where {a.made = b.made} and a.id > b.id
 			delete from a where exists (select 1 from a o where {lower(o.name) = lower(a.name)} and o.id < a.id) returning id""";

@@ -78,6 +78,15 @@ final class DeferredTests {
 	}
 
 	/**
+	 * Leave out the test of a join that its key decides alone.
+	 */
+	void omit(Condition join) {
+		if (join.test() != null) {
+			this.tests.put(join.test(), new Deferred(join, null, null));
+		}
+	}
+
+	/**
 	 * These have no form that can't fail. Calls are left out: few of them fail, and a
 	 * test that waits no longer narrows its table.
 	 */
@@ -128,10 +137,13 @@ final class DeferredTests {
 	}
 
 	private record Deferred(Condition condition, @Nullable String early,
-			String match) implements UnaryOperator<String> {
+			@Nullable String match) implements UnaryOperator<String> {
 
 		@Override
 		public String apply(String test) {
+			if (this.match == null) {
+				return "1";
+			}
 			return "(" + ((this.early != null) ? this.early + " AND " : "") + "CASE WHEN " + this.match + " THEN "
 					+ test + " END)";
 		}

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * The written test stays, with the conditions that it has for the indexes of {@code a}.
+ * Only {@link TruncatedKeys} take its place.
  */
 public final class JoinKeys {
 
@@ -144,8 +145,8 @@ public final class JoinKeys {
 		boolean padded = Stream.of(left, right).allMatch(JoinKeys::isPlainText)
 				&& Stream.of(left, right).anyMatch((side) -> PrintedSql.has(side.form(), "RTRIM"));
 		if (!areOfOneType(left.value(), right.value()) || Stream.of(left, right)
-			.anyMatch((side) -> !padded && isCollated(side) || mayFail(side) || passesResultOn(side) || side.value().is(Kind.JSON)
-					|| side.value().is(Value.Form.JSON_PART))) {
+			.anyMatch((side) -> !padded && isCollated(side) || mayFail(side) || passesResultOn(side)
+					|| side.value().is(Kind.JSON) || side.value().is(Value.Form.JSON_PART))) {
 			return null;
 		}
 		return new Match(unchecked(condition, left), unchecked(condition, right),
@@ -224,7 +225,14 @@ public final class JoinKeys {
 	private void add(Condition condition, Side copied, Side seeking) throws SQLException {
 		Side keyed = unchecked(condition, copied);
 		Side other = unchecked(condition, seeking);
-		String match = other.key() + " " + condition.operator() + " " + keyed.key();
+		List<String> keys = new TruncatedKeys(this.context, this.scope, this.searches).of(other, keyed);
+		if (keys == null) {
+			keys = List.of(other.key(), keyed.key());
+		}
+		else if (condition.operator().equals("=") && condition.equalities().size() == 1) {
+			this.deferred.omit(condition);
+		}
+		String match = keys.get(0) + " " + condition.operator() + " " + keys.get(1);
 		this.deferred.add(keyed.table(), condition, match);
 		if (other.table() != JoinGraph.OUTSIDE) {
 			this.deferred.add(other.table(), condition, match);
@@ -234,7 +242,7 @@ public final class JoinKeys {
 		Expression filter = condition.filter();
 		if (filter != null) {
 			this.added.merge(filter,
-					" " + other.key() + " " + condition.operator() + " " + copy.addKey(keyed.key()) + " AND ",
+					" " + keys.get(0) + " " + condition.operator() + " " + copy.addKey(keys.get(1)) + " AND ",
 					String::concat);
 		}
 	}

@@ -197,7 +197,7 @@ final class JoinSearches {
 			.allMatch((each) -> each == condition || each.outerJoin() != JoinGraph.INNER || isNullTest(each));
 	}
 
-	private static boolean isUnique(Operand operand) {
+	static boolean isUnique(Operand operand) {
 		Binding.Column column = operand.column();
 		Table table = (column != null) ? column.table().row().table() : null;
 		return column != null && table != null && table.keys().contains(List.of(column.name()));
