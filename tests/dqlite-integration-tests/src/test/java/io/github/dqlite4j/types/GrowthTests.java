@@ -258,6 +258,18 @@ class GrowthTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "btrim", "ltrim", "rtrim" })
+	void longRunsOfBytesAreNotCutOneByOne(String function) throws SQLException {
+		// each such step copies the whole value
+		String sql = "select " + function + "(data, '\\x00ff'::bytea) from t where id = ";
+		try (StepCounter counter = new StepCounter(List.of("create table t (id integer primary key, data bytea)",
+				"insert into t select column1, unhex(replace(hex(zeroblob(column1)), '00', '00ff')) from (values (500), (5000))"))) {
+			long limit = 2 * counter.count(sql + 500, true, Long.MAX_VALUE);
+			assertThat(counter.count(sql + 5000, true, limit)).isLessThan(limit);
+		}
+	}
+
 	@Test
 	void lookupsInSkewedDataDoNotGrowWithTheLeadersStatistics() throws SQLException {
 		assumeThat(InProcessNode.isDevelopment()).as("the development node measures no tables").isFalse();

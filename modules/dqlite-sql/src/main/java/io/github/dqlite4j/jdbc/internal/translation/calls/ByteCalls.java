@@ -17,6 +17,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class ByteCalls {
 
+	/**
+	 * Each step of a cut copies the value. After this many, the engine's {@code trim}
+	 * takes over, which takes about as long as they do to set up.
+	 */
+	private static final int MOST_STEPS = 32;
+
+	/**
+	 * The bytes to cut, as characters for {@code trim}. That can't cut 00, so 0B stands
+	 * in for it. In ascending order, no two bytes form one character of UTF-8. Of a long
+	 * list, each of the 256 bytes is looked up instead.
+	 */
+	private static final String CHARACTERS = "(WITH RECURSIVE dqlite_byte(n) AS (SELECT 1 UNION ALL "
+			+ "SELECT n + 1 FROM dqlite_byte WHERE n < min(length(dqlite_right), 256)) "
+			+ "SELECT group_concat(iif(b = x'00', x'0b', b), '' ORDER BY b) FROM (SELECT iif(length(dqlite_right) > 256, "
+			+ "unhex(printf('%02x', n - 1)), substr(dqlite_right, n, 1)) AS b FROM dqlite_byte) "
+			+ "WHERE instr(dqlite_right, b))";
+
+	/**
+	 * The value as a text of the same length. If 00 is cut, it becomes 0B, and a 0B that
+	 * must stay becomes 00. {@code replace} finds 00 only as an escape of JSON. The
+	 * engine writes those in lower case, so the second exchange does not undo the first.
+	 */
+	private static final String TEXT = "iif(instr(dqlite_right, x'00'), replace(replace(replace("
+			+ "json_quote(CAST(dqlite_left AS TEXT)), '\\\\', '\\u005C'), '\\u0000', '\\u000B'), '\\u000b', "
+			+ "iif(instr(dqlite_right, x'0b'), '\\u000B', '\\u0000')) ->> '$', CAST(dqlite_left AS TEXT))";
+
 	private ByteCalls() {
 	}
 
@@ -41,13 +67,28 @@ final class ByteCalls {
 			return null;
 		}
 		String cuts = "(instr(dqlite_right, substr(dqlite_left, %s, 1)) > 0)";
+		boolean limited = context.backend().hasSecondFunctions();
+		String rest = "substr(dqlite_left, max(a), min(z) - max(a) + 1)";
 		String query = ("(WITH RECURSIVE dqlite_cut(a, z) AS (SELECT 1, length(dqlite_left) UNION ALL "
-				+ "SELECT a + %1$s, z - 1 + %1$s FROM dqlite_cut WHERE a <= z AND (%1$s OR %2$s)) "
-				+ "SELECT ifnull(substr(dqlite_left, max(a), min(z) - max(a) + 1), x'') FROM dqlite_cut)")
+				+ "SELECT a + %1$s, z - 1 + %1$s FROM dqlite_cut WHERE a <= z AND (%1$s OR %2$s)%3$s) "
+				+ "SELECT ifnull(%4$s, x'') FROM dqlite_cut)")
 			.formatted(name.equals("RTRIM") ? "0" : cuts.formatted("a"),
-					name.equals("LTRIM") ? "0" : cuts.formatted("z"));
+					name.equals("LTRIM") ? "0" : cuts.formatted("z"), limited ? " LIMIT " + MOST_STEPS : "",
+					limited ? "iif(count(*) < " + MOST_STEPS + ", " + rest + ", " + asText(name) + ")" : rest);
 		return Value.of(JsonSql.test(bytes(context, arguments.get(0)), bytes(context, arguments.get(1)), query),
 				Kind.BYTEA);
+	}
+
+	/**
+	 * Return the SQL that trims a text in place of the bytes, to learn where they are
+	 * cut.
+	 */
+	private static String asText(String name) {
+		String kept = "octet_length(%s(dqlite_text, dqlite_characters))";
+		return "(SELECT substr(dqlite_left, a + 1, max(z - a, 0)) FROM (SELECT "
+				+ (name.equals("RTRIM") ? "0" : "length(dqlite_left) - " + kept.formatted("ltrim")) + " AS a, "
+				+ (name.equals("LTRIM") ? "length(dqlite_left)" : kept.formatted("rtrim")) + " AS z FROM (SELECT "
+				+ TEXT + " AS dqlite_text, " + CHARACTERS + " AS dqlite_characters)))";
 	}
 
 	private static String bytes(Context context, Value value) throws SQLException {
