@@ -78,11 +78,11 @@ final class DeferredTests {
 	}
 
 	/**
-	 * Leave out the test of a join that its key decides alone.
+	 * Replace the test of a join by that of its key, which decides alone.
 	 */
-	void omit(Condition join) {
+	void replace(Condition join, String lookup) {
 		if (join.test() != null) {
-			this.tests.put(join.test(), new Deferred(join, null, null));
+			this.tests.put(join.test(), new Deferred(join, lookup, null));
 		}
 	}
 
@@ -142,7 +142,7 @@ final class DeferredTests {
 		@Override
 		public String apply(String test) {
 			if (this.match == null) {
-				return "1";
+				return "(" + this.early + ")";
 			}
 			return "(" + ((this.early != null) ? this.early + " AND " : "") + "CASE WHEN " + this.match + " THEN "
 					+ test + " END)";

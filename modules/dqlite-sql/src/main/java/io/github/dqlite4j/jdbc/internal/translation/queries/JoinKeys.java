@@ -226,12 +226,8 @@ public final class JoinKeys {
 		Side keyed = unchecked(condition, copied);
 		Side other = unchecked(condition, seeking);
 		List<String> keys = new TruncatedKeys(this.context, this.scope, this.searches).of(other, keyed);
-		if (keys == null) {
-			keys = List.of(other.key(), keyed.key());
-		}
-		else if (condition.operator().equals("=") && condition.equalities().size() == 1) {
-			this.deferred.omit(condition);
-		}
+		boolean decides = keys != null && condition.operator().equals("=") && condition.equalities().size() == 1;
+		keys = (keys != null) ? keys : List.of(other.key(), keyed.key());
 		String match = keys.get(0) + " " + condition.operator() + " " + keys.get(1);
 		this.deferred.add(keyed.table(), condition, match);
 		if (other.table() != JoinGraph.OUTSIDE) {
@@ -241,9 +237,13 @@ public final class JoinKeys {
 		this.seekers.putIfAbsent(keyed.table(), other.operand().tables());
 		Expression filter = condition.filter();
 		if (filter != null) {
-			this.added.merge(filter,
-					" " + keys.get(0) + " " + condition.operator() + " " + copy.addKey(keys.get(1)) + " AND ",
-					String::concat);
+			String lookup = keys.get(0) + " " + condition.operator() + " " + copy.addKey(keys.get(1));
+			if (decides) {
+				this.deferred.replace(condition, lookup);
+			}
+			else {
+				this.added.merge(filter, " " + lookup + " AND ", String::concat);
+			}
 		}
 	}
 
