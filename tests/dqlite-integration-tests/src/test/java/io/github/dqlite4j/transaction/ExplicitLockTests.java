@@ -176,7 +176,6 @@ class ExplicitLockTests {
 		}
 		assertThat(answer).startsWith("55P03");
 		other.runs("rollback").waitsIn("select rank from job where id = 1 for update");
-		Thread.sleep(100);
 		holder.runs("commit");
 		assertThat(other.answer()).isEqualTo("[0]");
 	}

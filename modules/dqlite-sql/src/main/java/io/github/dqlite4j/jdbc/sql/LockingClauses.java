@@ -66,6 +66,9 @@ public final class LockingClauses {
 		return true;
 	}
 
+	/**
+	 * Return their number.
+	 */
 	public int count() {
 		return this.count;
 	}

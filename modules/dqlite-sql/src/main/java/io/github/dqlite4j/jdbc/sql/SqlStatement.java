@@ -180,6 +180,9 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		return ReservedNames.listsColumns(this.sql);
 	}
 
+	/**
+	 * Return whether the statement is a CREATE TEMPORARY TABLE.
+	 */
 	public boolean createsTemporaryTable() {
 		return this.kind == StatementKind.DEFINITION && this.words.indexOf("CREATE") == 0
 				&& this.words.indexOf("TABLE") == 2 && this.words.get(1).startsWith("TEMP");
