@@ -94,7 +94,7 @@ public final class ChaosMain {
 				}
 			}
 		}
-		return options.setup().rowLocks() ? scenarios.stream().map(Scenario::withParents).toList() : scenarios;
+		return options.setup().rowLocks() ? scenarios.stream().map(Scenario::withRowLockWorkloads).toList() : scenarios;
 	}
 
 }

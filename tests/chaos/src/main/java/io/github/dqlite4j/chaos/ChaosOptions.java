@@ -56,11 +56,11 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		values.put("--topologies", names(EnumSet.complementOf(EnumSet.of(Topology.SOAK)).toArray(Topology[]::new)));
 		values.put("--nodes", "3,5");
 		values.put("--transfers", "0");
-		Stream.of("--strict", "--secret", "--archive", "--small-pools").forEach((flag) -> values.put(flag, "true"));
+		Stream.of("--strict", "--secret", "--archive", "--small-pools", "--row-locks")
+			.forEach((flag) -> values.put(flag, "true"));
 		values.put("--memory", Integer.toString(Setup.RECOMMENDED.megabytes()));
 		values.put("--pause-millis", "");
 		values.put("--data", "0");
-		values.put("--row-locks", "false");
 		values.put("--patience", "1");
 		values.put("--write-path", WritePath.USUAL.name());
 		Iterator<String> words = Arrays.asList(args).iterator();

@@ -41,9 +41,9 @@ final class Report {
 		report.outcomes();
 		report.counts("exceptions, each attempt counted", results.exceptions());
 		report.counts("failovers", results.failovers());
-		if (!results.overlaps().isEmpty()) {
-			report.counts("other writers that stayed open during a commit of parents", results.overlaps());
-		}
+		results.overlaps()
+			.forEach((workload, counts) -> report
+				.counts("other writers that stayed open during a commit of " + workload, counts));
 		report.usage();
 		report.violations();
 		return report.text.toString();

@@ -28,7 +28,7 @@ final class Results {
 
 	private final Map<String, Long> failovers = new TreeMap<>();
 
-	private final Map<Integer, Long> overlaps = new TreeMap<>();
+	private final Map<String, Map<Integer, Long>> overlaps = new LinkedHashMap<>();
 
 	private final List<Violation> violations = new ArrayList<>();
 
@@ -92,14 +92,16 @@ final class Results {
 		counts.forEach((outcome, count) -> sums.merge(outcome, count, Long::sum));
 	}
 
-	void addOverlaps(Map<Integer, Long> counts) {
-		counts.forEach((others, count) -> this.overlaps.merge(others, count, Long::sum));
+	void addOverlaps(String workload, Map<Integer, Long> counts) {
+		counts.forEach((others, count) -> this.overlaps.computeIfAbsent(workload, (name) -> new TreeMap<>())
+			.merge(others, count, Long::sum));
 	}
 
 	/**
-	 * Return the number of commits by the number of other writers that stayed open.
+	 * Return the number of commits of each workload by the number of other writers that
+	 * stayed open.
 	 */
-	Map<Integer, Long> overlaps() {
+	Map<String, Map<Integer, Long>> overlaps() {
 		return this.overlaps;
 	}
 

@@ -120,7 +120,7 @@ final class Round {
 			nemesis.noteCrashes("after all faults");
 			this.results.addFaults(nemesis.counts(), nemesis.withSlowDisks(), cluster.transfers());
 			runs.forEach((run) -> this.results.addOutcomes(run.name(), run.outcomes()));
-			runs.forEach((run) -> this.results.addOverlaps(run.overlaps()));
+			runs.forEach((run) -> this.results.addOverlaps(run.name(), run.overlaps()));
 			runs.stream().flatMap(WorkloadRun::failovers).forEach(this.incidents::failovers);
 			runs.forEach(WorkloadRun::close);
 		}

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.chaos;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -10,8 +11,10 @@ import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.workload.AppendWorkload;
 import io.github.dqlite4j.chaos.workload.BankWorkload;
+import io.github.dqlite4j.chaos.workload.LocksWorkload;
 import io.github.dqlite4j.chaos.workload.NestedWorkload;
 import io.github.dqlite4j.chaos.workload.ParentsWorkload;
+import io.github.dqlite4j.chaos.workload.QueueWorkload;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
 import io.github.dqlite4j.chaos.workload.ShopWorkload;
 import io.github.dqlite4j.chaos.workload.VersionsWorkload;
@@ -120,15 +123,17 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	}
 
 	/**
-	 * Return this scenario with the workload for row locks, unless its clients never
-	 * retry.
+	 * Return this scenario with the workloads for row locks. Beside clients that never
+	 * retry, these are only the ones with explicit locks.
 	 */
-	Scenario withParents() {
-		List<Supplier<Workload>> all = Stream
-			.concat(this.workloads.stream(), Stream.<Supplier<Workload>>of(ParentsWorkload::new))
-			.toList();
-		return checksErrors() ? this
-				: new Scenario(this.topology, this.size, all, this.faults, this.duration, this.sharedCommit);
+	Scenario withRowLockWorkloads() {
+		List<Supplier<Workload>> all = new ArrayList<>(this.workloads);
+		if (!checksErrors()) {
+			all.add(ParentsWorkload::new);
+		}
+		all.add(QueueWorkload::new);
+		all.add(LocksWorkload::new);
+		return new Scenario(this.topology, this.size, all, this.faults, this.duration, this.sharedCommit);
 	}
 
 	Scenario with(SharedCommit sharedCommit) {

@@ -38,27 +38,34 @@ class ChaosTests {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
 		ChaosRun run = new ChaosRun(setup(), seed, Path.of("target", "chaos"));
 		run.round(scenario(Topology.PLAIN, FaultKind.KILL, FaultKind.STOP, FaultKind.TRANSFER, FaultKind.SLOW_QUERY,
-				FaultKind.KILLED_READER, FaultKind.MEMBERSHIP));
+				FaultKind.KILLED_READER, FaultKind.MEMBERSHIP)
+			.withRowLockWorkloads());
 		Results results = run.round(scenario(Topology.PROXIED, FaultKind.PARTITION, FaultKind.SLEEPING_LEADER,
-				FaultKind.PAUSE, FaultKind.KILL, FaultKind.SLOW_DISK));
+				FaultKind.PAUSE, FaultKind.KILL, FaultKind.SLOW_DISK)
+			.withRowLockWorkloads());
 		String report = Report.of(results, seed, LoadedEngine.version());
 		logger.info("{}{}", System.lineSeparator(), report);
 		assertThat(results.violations()).as(report).isEmpty();
-		assertThat(results.outcomes()).containsOnlyKeys("set", "bank", "list-append", "versions", "nested");
+		assertThat(results.outcomes()).containsOnlyKeys("set", "bank", "list-append", "versions", "nested", "parents",
+				"queue", "locks");
 		for (Map<Outcome, Long> outcomes : results.outcomes().values()) {
 			assertThat(outcomes).as(report).containsKey(Outcome.OK);
 		}
+		assertThat(results.overlaps()).as(report)
+			.containsOnlyKeys("parents", "queue", "locks")
+			.allSatisfy((workload, counts) -> assertThat(counts.keySet()).anyMatch((others) -> others > 0));
+		assertThat(results.overlaps().get("parents").keySet()).as(report).anyMatch((others) -> others > 1);
 	}
 
 	@Test
-	void parkedTransactionsKeepRowsIndexesAndKeys() throws Exception {
+	void noDataIsLostWithoutRowLocks() throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
-		Results results = new ChaosRun(setup().withRowLocks(true), seed, Path.of("target", "chaos", "row-locks"))
-			.round(scenario(Topology.PLAIN, FaultKind.KILL, FaultKind.STOP, FaultKind.TRANSFER).withParents());
+		Results results = new ChaosRun(setup().withRowLocks(false), seed, Path.of("target", "chaos", "whole-lock"))
+			.round(scenario(Topology.PLAIN, FaultKind.KILL, FaultKind.STOP, FaultKind.TRANSFER));
 		String report = Report.of(results, seed, LoadedEngine.version());
 		logger.info("{}{}", System.lineSeparator(), report);
 		assertThat(results.violations()).as(report).isEmpty();
-		assertThat(results.overlaps().keySet()).as(report).anyMatch((others) -> others > 1);
+		assertThat(results.acknowledged()).as(report).isPositive();
 	}
 
 	@Test
@@ -101,6 +108,7 @@ class ChaosTests {
 	private static Setup setup() {
 		// sanitized JVMs are too slow for TLS, of which the engine sees nothing
 		return (MemoryLimit.ENFORCED ? Setup.RECOMMENDED : new Setup(true, null, true, 512, true, 20, 1))
+			.withRowLocks(true)
 			.onBusyMachine();
 	}
 

@@ -47,6 +47,11 @@ public enum Anomaly {
 	/** A read has missed what was acknowledged, or read by others, before it began. */
 	STALE_READ,
 
+	/**
+	 * Two transactions were inside one lock at the same time, and both have committed.
+	 */
+	TWO_HOLDERS,
+
 	/** Members have different data at the end of a round. */
 	DIVERGED,
 

@@ -32,7 +32,8 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	/**
 	 * What the README recommends for production.
 	 */
-	public static final Setup RECOMMENDED = new Setup(true, ClusterSecret.generate(), true, 512, true, 20, 1);
+	public static final Setup RECOMMENDED = new Setup(true, ClusterSecret.generate(), true, 512, true, 20, 1)
+		.withRowLocks(true);
 
 	/**
 	 * Create a setup whose nodes write as usual.

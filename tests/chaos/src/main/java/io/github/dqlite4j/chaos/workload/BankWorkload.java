@@ -118,8 +118,11 @@ public final class BankWorkload implements Workload {
 	}
 
 	private static boolean run(Connection connection, Transfer transfer, Runnable pause) throws SQLException {
-		long payer = balance(connection, transfer.from(), LOCKING);
-		long payee = balance(connection, transfer.to(), LOCKING);
+		// all lock in the same order, so that 40P01 is a violation
+		long lower = balance(connection, Math.min(transfer.from(), transfer.to()), LOCKING);
+		long higher = balance(connection, Math.max(transfer.from(), transfer.to()), LOCKING);
+		long payer = (transfer.from() < transfer.to()) ? lower : higher;
+		long payee = (transfer.from() < transfer.to()) ? higher : lower;
 		if (payer < transfer.amount()) {
 			return false;
 		}

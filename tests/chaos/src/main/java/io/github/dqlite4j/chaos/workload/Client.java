@@ -103,9 +103,11 @@ public final class Client {
 	 * Run a transaction once, inside one that locks rows. It borrows from the spare pool,
 	 * because outer transactions may have all other connections.
 	 * @param work the content of the transaction
+	 * @param commits whether to commit it, or to roll it back
 	 */
-	<T> Attempt<T> attemptInside(Work<T> work) {
-		return attempt(Mode.READ_COMMITTED, work, true, this.setup.rowLocks());
+	<T> Attempt<T> attemptInside(Work<T> work, boolean commits) {
+		Attempt<T> attempt = attempt(Mode.READ_COMMITTED, work, commits, this.setup.rowLocks());
+		return commits ? attempt : rolledBack(attempt);
 	}
 
 	/**
@@ -114,7 +116,10 @@ public final class Client {
 	 * @param work the content of the transaction
 	 */
 	<T> Attempt<T> attemptAndRollBack(Mode mode, Work<T> work) {
-		Attempt<T> attempt = attempt(mode, work, false, false);
+		return rolledBack(attempt(mode, work, false, false));
+	}
+
+	private static <T> Attempt<T> rolledBack(Attempt<T> attempt) {
 		Outcome outcome = (attempt.outcome() == Outcome.OK) ? Outcome.ROLLED_BACK : Outcome.FAILED;
 		return new Attempt<>(attempt.start(), attempt.end(), outcome, attempt.value(), attempt.failure());
 	}

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.chaos.workload;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ public final class NestedWorkload implements Workload {
 		boolean writesFirst = random.nextBoolean();
 		Work<Long> work = (connection) -> {
 			try (Statement statement = connection.createStatement()) {
-				long value = numbers(connection, counter.query() + " FOR UPDATE").get(0);
+				long value = Numbers.run(connection, counter.query() + " FOR UPDATE").get(0);
 				if (writesFirst) {
 					statement.executeUpdate(insert);
 				}
@@ -71,8 +70,15 @@ public final class NestedWorkload implements Workload {
 				return value;
 			}
 		};
-		Attempt<Long> attempt = (random.nextInt(10) == 0) ? client.attemptAndRollBack(Mode.READ_COMMITTED, work)
-				: client.attempt(Mode.READ_COMMITTED, work);
+		boolean commits = random.nextInt(10) > 0;
+		Attempt<Long> attempt;
+		if (counter == this.inner) {
+			attempt = client.attemptInside(work, commits);
+		}
+		else {
+			attempt = commits ? client.attempt(Mode.READ_COMMITTED, work)
+					: client.attemptAndRollBack(Mode.READ_COMMITTED, work);
+		}
 		counter.history()
 			.add(new Operation<>(client.toString(), attempt.start(), attempt.end(), attempt.outcome(),
 					new SetInsert(List.of(receipt))));
@@ -85,16 +91,6 @@ public final class NestedWorkload implements Workload {
 			violations.addAll(client.lookUp(counter::check).require());
 		}
 		return violations;
-	}
-
-	private static List<Long> numbers(Connection connection, String query) throws SQLException {
-		List<Long> numbers = new ArrayList<>();
-		try (Statement statement = connection.createStatement(); ResultSet rows = statement.executeQuery(query)) {
-			while (rows.next()) {
-				numbers.add(rows.getLong(1));
-			}
-		}
-		return numbers;
 	}
 
 	/**
@@ -112,9 +108,9 @@ public final class NestedWorkload implements Workload {
 		}
 
 		List<Violation> check(Connection connection) throws SQLException {
-			List<Long> receipts = numbers(connection, "SELECT value FROM " + this.name + "_receipt");
+			List<Long> receipts = Numbers.run(connection, "SELECT value FROM " + this.name + "_receipt");
 			List<Violation> violations = new ArrayList<>(SetChecker.check(this.history.operations(), receipts));
-			long value = numbers(connection, query()).get(0);
+			long value = Numbers.run(connection, query()).get(0);
 			if (value != receipts.size()) {
 				violations.add(new Violation((value < receipts.size()) ? Anomaly.LOST : Anomaly.DOUBLED,
 						"the " + this.name + " counter is " + value + " after " + receipts.size() + " increments"));

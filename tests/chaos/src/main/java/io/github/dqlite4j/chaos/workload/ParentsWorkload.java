@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -37,13 +36,7 @@ public final class ParentsWorkload implements Workload {
 
 	private static final int MOST_WRITES = 5;
 
-	/**
-	 * Each transaction with the whole lock waits for all others, which leaves none
-	 * parked.
-	 */
-	private static final long NANOS_BETWEEN_WHOLE_LOCKS = TimeUnit.SECONDS.toNanos(1);
-
-	private volatile long lastWholeLock = System.nanoTime();
+	private final WholeLockPace pace = new WholeLockPace();
 
 	private final AtomicLong lastToken = new AtomicLong();
 
@@ -80,14 +73,7 @@ public final class ParentsWorkload implements Workload {
 
 	@Override
 	public void step(Client client, Random random) {
-		if (client.locksRows(Mode.READ_COMMITTED)) {
-			transact(client, random);
-		}
-		else if (System.nanoTime() - this.lastWholeLock > NANOS_BETWEEN_WHOLE_LOCKS) {
-			this.lastWholeLock = System.nanoTime();
-			transact(client, random);
-			this.lastWholeLock = System.nanoTime();
-		}
+		this.pace.run(client, () -> transact(client, random));
 	}
 
 	private void transact(Client client, Random random) {
@@ -183,7 +169,7 @@ public final class ParentsWorkload implements Workload {
 			int choice = this.random.nextInt(20);
 			if (choice == 0) {
 				Writer inner = new Writer(this.client, this.random);
-				inner.record(this.client.attemptInside(inner::onlyReceipt));
+				inner.record(this.client.attemptInside(inner::onlyReceipt, true));
 			}
 			else if (choice < 10) {
 				this.effects.addAll(statements(connection).safeWrite());
