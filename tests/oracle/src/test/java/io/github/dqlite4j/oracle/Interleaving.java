@@ -28,13 +28,21 @@ final class Interleaving implements AutoCloseable {
 
 	static final String WAITS = "waits";
 
-	private static final String[] SCHEMA = { "drop table if exists tag", "drop table if exists part",
-			"drop table if exists item", "create table item (id int primary key, code int, n int check (n < 90))",
+	/**
+	 * A scenario may create the tables {@code other} and {@code other_child}, and the
+	 * view {@code cheap}.
+	 */
+	private static final String[] SCHEMA = { "drop view if exists cheap", "drop table if exists other_child",
+			"drop table if exists other", "drop table if exists job", "drop table if exists tag",
+			"drop table if exists part", "drop table if exists item",
+			"create table item (id int primary key, code int, n int check (n < 90))",
 			"create unique index one_code on item (code) where code > 0", "create index by_n on item (n)",
 			"create table part (id int primary key, item int references item on delete cascade, n int)",
 			"create table tag (item int references item, name int, primary key (item, name))",
-			"insert into item values (1, 1, 10), (2, 2, 20), (3, 3, 30)",
-			"insert into part values (1, 1, 0), (2, 2, 0)" };
+			"create table job (id bigint primary key, due int, rank int, worker int)",
+			"create index by_due on job (due)", "insert into item values (1, 1, 10), (2, 2, 20), (3, 3, 30)",
+			"insert into part values (1, 1, 0), (2, 2, 0)",
+			"insert into job values (1, 30, 2, null), (2, 10, 4, null), (3, 20, 1, null), (4, 40, 3, null)" };
 
 	private final List<Connection> connections = new ArrayList<>();
 
@@ -111,7 +119,7 @@ final class Interleaving implements AutoCloseable {
 
 	List<String> committedRows() throws SQLException {
 		List<String> rows = new ArrayList<>();
-		for (String table : List.of("item", "part", "tag")) {
+		for (String table : List.of("item", "part", "tag", "job")) {
 			rows.add(table + " " + Sql.rows(this.observer, "select * from " + table + " order by 1, 2"));
 		}
 		if (this.administration != null) {
@@ -159,7 +167,11 @@ final class Interleaving implements AutoCloseable {
 				case "commit" -> connection.commit();
 				case "rollback" -> connection.rollback();
 				default -> {
-					return (sql.startsWith("select") || sql.contains(" returning "))
+					if (sql.startsWith("select pg_advisory")) {
+						// only PostgreSQL has the type void
+						return "locked " + Sql.rows(connection, sql).size();
+					}
+					return (sql.startsWith("select") || sql.startsWith("with") || sql.contains(" returning "))
 							? Sql.rows(connection, sql).toString() : "count " + statement.executeUpdate(sql);
 				}
 			}

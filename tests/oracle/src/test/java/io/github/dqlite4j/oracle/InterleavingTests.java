@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.testing.SharedNode;
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +18,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,6 +59,32 @@ class InterleavingTests {
 			"delete from tag where item = ? and name = 1", "select * from item order by id",
 			"select id from item where n > ?0 order by id", "select * from part order by id");
 
+	/**
+	 * Histories with an even seed take half of their steps from here. {@code $lock}
+	 * becomes a locking clause.
+	 */
+	private static final List<String> LOCKS = List.of("commit", "commit", "commit",
+			"select n from item where id = ? $lock", "select n from item where id = ? $lock",
+			"select id from item where code = ? $lock", "select id from item where n > ?0 order by id $lock",
+			"select id from item order by n desc, id limit 1 $lock", "select n from part where id = ? $lock",
+			"select name from tag where item = ? and name = 1 $lock",
+			"select p.id, i.n from part p join item i on i.id = p.item where p.id = ? $lock",
+			"select p.id, i.n from part p join item i on i.id = p.item where p.id = ? for update of i",
+			"select i.n, p.id from item i left join part p on p.item = i.id where i.id = ? order by 2 for share of i",
+			"select id from job where worker is null order by due limit ? for update skip locked",
+			"select id from job where worker is null order by rank limit 1 offset 1 $lock",
+			"update job set worker = ? where id = (select id from job where worker is null order by rank limit 1 "
+					+ "for update skip locked) returning id",
+			"with next as (select id from job order by due limit 1 for update skip locked) "
+					+ "delete from job where id in (select id from next) returning id",
+			"update job set worker = null where id = ?", "select pg_advisory_xact_lock(? % 2)",
+			"select pg_advisory_xact_lock_shared(? % 2)", "select pg_advisory_xact_lock(0, ? % 2)");
+
+	private static final List<String> STRENGTHS = List.of("for key share", "for share", "for no key update",
+			"for update");
+
+	private static final List<String> POLICIES = List.of("", " nowait", " skip locked");
+
 	private static PostgreSql server;
 
 	private static Interleaving ours;
@@ -83,12 +113,77 @@ class InterleavingTests {
 	@ParameterizedTest(name = "{0}")
 	@CsvFileSource(resources = "/interleavings.txt", delimiter = '|')
 	void knownScenariosEndAsListed(String name, String expected, String steps) throws Exception {
-		begin();
-		String outcome = SAME;
-		for (String step : steps.split("; *")) {
-			outcome = outcome.equals(SAME) ? step(step.charAt(0) - 'A', step.substring(2)) : outcome;
+		assertThat(run(steps)).as(this::told).isEqualTo(expected);
+	}
+
+	@ParameterizedTest(name = "{0}; {1}")
+	@MethodSource
+	void locksAndWritesOfOneRowConflictAsInPostgreSql(String first, String second) throws Exception {
+		assertThat(run("A " + first + "; B " + second + "; A commit; B commit")).as(this::told).isEqualTo(SAME);
+	}
+
+	static Stream<Arguments> locksAndWritesOfOneRowConflictAsInPostgreSql() {
+		List<String> locks = STRENGTHS.stream()
+			.map((strength) -> "select n from item where id = 3 " + strength)
+			.toList();
+		List<String> writes = List.of("update item set n = n + 1 where id = 3", "update item set id = 9 where id = 3",
+				"delete from item where id = 3");
+		List<String> firsts = new ArrayList<>(writes);
+		firsts.add("insert into part values (3, 3, 0)");
+		firsts.addAll(locks);
+		List<String> seconds = new ArrayList<>(writes);
+		seconds.add("insert into part values (4, 3, 0)");
+		locks.forEach((lock) -> POLICIES.forEach((policy) -> seconds.add(lock + policy)));
+		return firsts.stream().flatMap((first) -> seconds.stream().map((second) -> Arguments.of(first, second)));
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			id uuid primary key                 | id    | '00000000-0000-0000-0000-00000000000?'
+			id text primary key                 | id    | 'key ?'
+			id varchar(9) not null unique       | id    | 'key ?'
+			id bigserial primary key            | id    | ?
+			id numeric(9, 2) primary key        | id    | ?.5
+			id date primary key                 | id    | '2020-01-0?'
+			a int, b text, primary key (a, b)   | a, b  | 1, 'key ?'
+			a int, b int, primary key (b, a)    | b, a  | ?, 1
+			""")
+	void rowsAreLockedWhateverTheirKey(String definition, String key, String value) throws Exception {
+		String columns = definition.replaceAll(",? primary key( \\(.*)?| not null unique", "").replace("serial", "int");
+		String steps = """
+				A create table other (n int, $definition); \
+				A create table other_child ($columns, foreign key ($key) references other ($key)); \
+				A insert into other (n, $key) values (1, $1), (2, $2), (3, $3); A commit; \
+				A select n from other where ($key) = ($1) for update; \
+				B select n from other order by n limit 1 for no key update skip locked; \
+				C select n from other order by n for share skip locked; \
+				C select n from other order by n for key share skip locked; \
+				C insert into other_child ($key) values ($2); C insert into other_child ($key) values ($1); \
+				A update other set n = 4 where ($key) = ($1); A commit; C commit; \
+				A select n from other where ($key) = ($2) for update; B update other set n = 5 where n = 2; B commit; \
+				B delete from other where ($key) = ($2); A commit\
+				""".replace("$definition", definition).replace("$columns", columns).replace("$key", key);
+		for (String row : List.of("1", "2", "3")) {
+			steps = steps.replace("$" + row, value.replace("?", row));
 		}
-		assertThat(outcome).as(this::told).isEqualTo(expected);
+		assertThat(run(steps)).as(this::told).isEqualTo(SAME);
+		assertThat(this.answers).as(this::told).containsExactly("ended", "error 23503", "ended");
+	}
+
+	/**
+	 * Run steps until the first difference.
+	 */
+	private String run(String steps) throws Exception {
+		begin();
+		for (String step : steps.split("; *")) {
+			int transaction = step.charAt(0) - 'A';
+			assertThat(waits(this.answers, transaction)).as("%s%nstill waits before %s", told(), step).isFalse();
+			String outcome = step(transaction, step.substring(2));
+			if (!outcome.equals(SAME)) {
+				return outcome;
+			}
+		}
+		return SAME;
 	}
 
 	/**
@@ -102,7 +197,7 @@ class InterleavingTests {
 			begin();
 			String outcome = SAME;
 			for (int i = 0; i < STEPS && outcome.equals(SAME); i++) {
-				outcome = step(freeTransaction(random), statement(random));
+				outcome = step(freeTransaction(random), statement(seed, random));
 			}
 			assertThat(outcome).as("seed %d%n%s", seed, told()).isIn(SAME, LONGER_WAIT, RUNS_AGAIN, EARLIER_FAILURE);
 			outcomes.merge(outcome, 1, Integer::sum);
@@ -123,7 +218,7 @@ class InterleavingTests {
 			Map<Integer, String> sent = new TreeMap<>();
 			for (int i = 0; i < 2 * STEPS; i++) {
 				int transaction = freeTransaction(random);
-				sent.put(transaction, statement(random));
+				sent.put(transaction, statement(seed, random));
 				this.answers = ours.step(transaction, sent.get(transaction));
 				this.history.add((char) ('A' + transaction) + " " + sent.get(transaction) + ": " + this.answers);
 				for (int answered : answeredOf(sent.keySet())) {
@@ -168,12 +263,19 @@ class InterleavingTests {
 		return free[random.nextInt(free.length)];
 	}
 
-	private static String statement(Random random) {
-		String sql = STATEMENTS.get(random.nextInt(STATEMENTS.size()));
+	private static String statement(long seed, Random random) {
+		String sql = pick((seed % 2 == 0 && random.nextBoolean()) ? LOCKS : STATEMENTS, random);
+		if (sql.contains("$lock")) {
+			sql = sql.replace("$lock", pick(STRENGTHS, random) + (random.nextBoolean() ? pick(POLICIES, random) : ""));
+		}
 		while (sql.contains("?")) {
 			sql = sql.replaceFirst("\\?", Integer.toString(1 + random.nextInt(5)));
 		}
 		return sql;
+	}
+
+	private static String pick(List<String> choices, Random random) {
+		return choices.get(random.nextInt(choices.size()));
 	}
 
 	private void begin() throws Exception {
