@@ -65,15 +65,21 @@ public final class ProxiedCluster implements AutoCloseable {
 	 * Isolate a node from clients and from the other nodes.
 	 */
 	public void isolate(NodeProcess node) {
-		int index = this.cluster.indexOf(node);
-		for (int i = 0; i < this.proxies.size(); i++) {
-			if (i == index) {
-				this.proxies.get(i).cut();
-			}
-			else {
-				this.proxies.get(i).cutFrom(id(index));
-			}
-		}
+		proxyOf(node).cut();
+		hideFromOthers(node);
+	}
+
+	/**
+	 * Isolate a node from the other nodes, while clients still reach it.
+	 */
+	public void isolateFromNodes(NodeProcess node) {
+		proxyOf(node).cutFrom((peer) -> peer != 0);
+		hideFromOthers(node);
+	}
+
+	private void hideFromOthers(NodeProcess node) {
+		long id = id(this.cluster.indexOf(node));
+		this.cluster.others(node).forEach((other) -> proxyOf(other).cutFrom(id));
 	}
 
 	/**
