@@ -3,6 +3,8 @@ package io.github.dqlite4j.oracle;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -42,6 +44,12 @@ class InterleavingTests {
 
 	private static final String EARLIER_FAILURE = "we fail without a wait";
 
+	private static final String EARLIER_DEADLOCK = "we find a deadlock earlier";
+
+	private static final String NO_WAIT_TO_SKIP = "we skip without a wait";
+
+	private static final String SHARER_PASSES = "a sharer passes a waiter";
+
 	private static final String LONGER_WAIT = "we wait longer";
 
 	/**
@@ -78,7 +86,8 @@ class InterleavingTests {
 			"with next as (select id from job order by due limit 1 for update skip locked) "
 					+ "delete from job where id in (select id from next) returning id",
 			"update job set worker = null where id = ?", "select pg_advisory_xact_lock(? % 2)",
-			"select pg_advisory_xact_lock_shared(? % 2)", "select pg_advisory_xact_lock(0, ? % 2)");
+			"select pg_advisory_xact_lock_shared(? % 2)", "select pg_advisory_xact_lock(0, ? % 2)",
+			"select 1 where pg_try_advisory_xact_lock(2 + ? % 2)");
 
 	private static final List<String> STRENGTHS = List.of("for key share", "for share", "for no key update",
 			"for update");
@@ -92,6 +101,11 @@ class InterleavingTests {
 	private static Interleaving oracle;
 
 	private final List<String> history = new ArrayList<>();
+
+	/**
+	 * The open transactions that wait, or have waited.
+	 */
+	private final Set<Integer> waiters = new HashSet<>();
 
 	private List<String> answers;
 
@@ -199,7 +213,8 @@ class InterleavingTests {
 			for (int i = 0; i < STEPS && outcome.equals(SAME); i++) {
 				outcome = step(freeTransaction(random), statement(seed, random));
 			}
-			assertThat(outcome).as("seed %d%n%s", seed, told()).isIn(SAME, LONGER_WAIT, RUNS_AGAIN, EARLIER_FAILURE);
+			assertThat(outcome).as("seed %d%n%s", seed, told())
+				.isIn(SAME, LONGER_WAIT, RUNS_AGAIN, EARLIER_FAILURE, EARLIER_DEADLOCK, NO_WAIT_TO_SKIP, SHARER_PASSES);
 			outcomes.merge(outcome, 1, Integer::sum);
 		}
 		LoggerFactory.getLogger(InterleavingTests.class).warn("Interleavings: {}", outcomes);
@@ -213,44 +228,60 @@ class InterleavingTests {
 	@Test
 	void eachOfOurHistoriesIsOneOfPostgreSql() throws Exception {
 		for (long seed : seeds()) {
-			Random random = new Random(seed);
-			begin();
-			Map<Integer, String> sent = new TreeMap<>();
-			for (int i = 0; i < 2 * STEPS; i++) {
-				int transaction = freeTransaction(random);
-				sent.put(transaction, statement(seed, random));
-				this.answers = ours.step(transaction, sent.get(transaction));
-				this.history.add((char) ('A' + transaction) + " " + sent.get(transaction) + ": " + this.answers);
-				for (int answered : answeredOf(sent.keySet())) {
-					repeatOnPostgreSql(seed, answered, sent.remove(answered));
-				}
-			}
-			assertThat(ours.committedRows()).as(this::told).isEqualTo(oracle.committedRows());
+			repeatHistory(seed);
 		}
 	}
 
+	private void repeatHistory(long seed) throws Exception {
+		Random random = new Random(seed);
+		begin();
+		Map<Integer, String> sent = new LinkedHashMap<>();
+		for (int i = 0; i < 2 * STEPS; i++) {
+			int transaction = freeTransaction(random);
+			sent.put(transaction, statement(seed, random));
+			this.answers = ours.step(transaction, sent.get(transaction));
+			this.history.add((char) ('A' + transaction) + " " + sent.get(transaction) + ": " + this.answers);
+			for (int answered : answeredOf(sent.keySet(), transaction)) {
+				if (!repeatOnPostgreSql(seed, answered, sent.remove(answered))) {
+					return;
+				}
+			}
+		}
+		assertThat(ours.committedRows()).as(this::told).isEqualTo(oracle.committedRows());
+	}
+
 	/**
-	 * Those come first that have ended their transactions, and so let the others go on.
+	 * Those come first that have ended their transactions, and so let the others go on in
+	 * the order of their arrival.
 	 */
-	private List<Integer> answeredOf(Set<Integer> transactions) {
+	private List<Integer> answeredOf(Set<Integer> transactions, int last) {
 		return transactions.stream()
 			.filter((one) -> !waits(this.answers, one))
-			.sorted(Comparator.comparing((Integer one) -> !this.answers.get(one).equals("ended"))
+			.sorted(Comparator.comparing((Integer one) -> one != last)
 				.thenComparing((one) -> !this.answers.get(one).startsWith("error")))
 			.toList();
 	}
 
-	private void repeatOnPostgreSql(long seed, int transaction, String sql) {
+	/**
+	 * Return whether the history can go on. Despite {@code SKIP LOCKED}, PostgreSQL's
+	 * {@code FOR KEY SHARE} waits for a row that another transaction has first updated,
+	 * and then locked more strongly.
+	 */
+	private boolean repeatOnPostgreSql(long seed, int transaction, String sql) {
 		String answer = this.answers.get(transaction);
 		if (answer.equals("error 40P01")) {
 			oracle.answerAtOnce(transaction, "rollback");
-			return;
+			return true;
 		}
 		String expected = oracle.answerAtOnce(transaction, sql);
-		boolean failsEarlier = isViolation(answer) && expected.equals("error 55P03");
-		assertThat(failsEarlier || answer.equals(expected))
+		boolean hasToWait = expected.equals("error 55P03");
+		if (hasToWait && sql.endsWith("for key share skip locked")) {
+			return false;
+		}
+		assertThat((hasToWait && isViolation(answer)) || answer.equals(expected))
 			.as("seed %d%n%s%nPostgreSQL answers %s to %s", seed, told(), expected, sql)
 			.isTrue();
+		return true;
 	}
 
 	private static long[] seeds() {
@@ -282,16 +313,21 @@ class InterleavingTests {
 		ours.reset();
 		oracle.reset();
 		this.history.clear();
+		this.waiters.clear();
 		this.answers = Collections.nCopies(Interleaving.TRANSACTIONS, "");
 	}
 
 	private String step(int transaction, String sql) throws Exception {
-		boolean hasWaiter = this.answers.contains(Interleaving.WAITS);
+		boolean hasWaiter = !this.waiters.isEmpty();
 		List<String> expected = oracle.step(transaction, sql);
 		List<String> actual = ours.step(transaction, sql);
 		this.answers = actual;
 		this.history.add((char) ('A' + transaction) + " " + sql + ": " + actual);
 		if (actual.equals(expected)) {
+			this.waiters.removeIf((one) -> actual.get(one).matches("ended|error.*"));
+			if (waits(actual, transaction)) {
+				this.waiters.add(transaction);
+			}
 			assertThat(ours.committedRows()).as(this::told).isEqualTo(oracle.committedRows());
 			return SAME;
 		}
@@ -299,8 +335,17 @@ class InterleavingTests {
 		int[] differing = IntStream.range(0, Interleaving.TRANSACTIONS)
 			.filter((one) -> !actual.get(one).equals(expected.get(one)))
 			.toArray();
-		if (IntStream.of(differing).allMatch((one) -> waits(actual, one))) {
+		if (IntStream.of(differing).allMatch((one) -> waits(actual, one)) && (hasWaiter || !sql.startsWith("select"))) {
 			return LONGER_WAIT;
+		}
+		if (sql.endsWith(" skip locked") && waits(expected, transaction)) {
+			return NO_WAIT_TO_SKIP;
+		}
+		if (sql.startsWith("select pg_advisory_xact_lock_shared") && hasWaiter && waits(expected, transaction)) {
+			return SHARER_PASSES;
+		}
+		if (actual.get(transaction).equals("error 40P01") && waits(expected, transaction)) {
+			return EARLIER_DEADLOCK;
 		}
 		if (isViolation(actual.get(transaction))
 				&& (waits(expected, transaction) || expected.contains("error 40P01"))) {
