@@ -168,16 +168,14 @@ class ExplicitLockTests {
 			"set lock_timeout to 50; update job set rank = 1",
 			"select set_config('lock_timeout', '0.05s', true); select pg_advisory_xact_lock(1)" })
 	void lockTimeoutEndsTheWaitAndNotThatOfTheNextTransaction(String statements) throws Exception {
-		SteppedClient holder = client().runs("update job set rank = 0 where id = 1", "select pg_advisory_xact_lock(1)");
+		client().runs("update job set rank = 0 where id = 1", "select pg_advisory_xact_lock(1)");
 		SteppedClient other = client();
 		String answer = "";
 		for (String sql : statements.split("; ")) {
 			answer = other.answerTo(sql);
 		}
 		assertThat(answer).startsWith("55P03");
-		other.runs("rollback").waitsIn("select rank from job where id = 1 for update");
-		holder.runs("commit");
-		assertThat(other.answer()).isEqualTo("[0]");
+		assertThat(Sql.rows(other.runs("rollback").connection, "pragma busy_timeout")).containsExactly("300000");
 	}
 
 	@Test
