@@ -29,4 +29,11 @@ public final class DqliteBatchAutoConfiguration {
 		return new WriteLockBeanPostProcessor(dataSource);
 	}
 
+	@Bean
+	@ConditionalOnMissingBean(annotation = BatchDataSource.class)
+	static CreateIsolationBeanPostProcessor dqliteBatchIsolationBeanPostProcessor(
+			ObjectProvider<DqliteConnectionDetails> details) {
+		return new CreateIsolationBeanPostProcessor(details);
+	}
+
 }

@@ -1,7 +1,12 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.batch;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +14,7 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.batch.core.repository.JobRepository;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -16,8 +22,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * execution. Spring Batch acquires a Java lock first and then writes. With parallel
  * steps, this could cause a deadlock: one step holds the Java lock and waits for the
  * write lock, while another one, whose chunk has already written, does the opposite.
+ * <p>
+ * With row locks, it takes a shared advisory lock, which keeps no other step out. That
+ * still waits before the Java lock if somebody has or awaits the whole lock, and it is
+ * the write lock where the leader has no row locks.
  */
 final class WriteLockBeanPostProcessor implements BeanPostProcessor, MethodInterceptor {
+
+	private static final String WRITE_LOCK = "SELECT 1 FOR UPDATE";
+
+	private static final String SHARED_LOCK = "SELECT pg_advisory_xact_lock_shared(hashtext('dqlite4j.batch'))";
 
 	private final ObjectProvider<DataSource> dataSource;
 
@@ -37,9 +51,17 @@ final class WriteLockBeanPostProcessor implements BeanPostProcessor, MethodInter
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		if (invocation.getMethod().getName().startsWith("update")) {
-			new JdbcTemplate(this.dataSource.getObject()).execute("SELECT 1 FOR UPDATE");
+			new JdbcTemplate(this.dataSource.getObject()).execute((ConnectionCallback<Boolean>) this::lock);
 		}
 		return invocation.proceed();
+	}
+
+	private boolean lock(Connection connection) throws SQLException {
+		boolean rowLocks = connection.isWrapperFor(DqliteConnection.class)
+				&& connection.unwrap(DqliteConnection.class).options().rowLocks();
+		try (Statement statement = connection.createStatement()) {
+			return statement.execute(rowLocks ? SHARED_LOCK : WRITE_LOCK);
+		}
 	}
 
 }
