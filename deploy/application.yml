@@ -3,5 +3,6 @@
 spring.datasource.dqlite:
   strict: true
   abort-on-error: true
+  row-locks: true
   secret: ${DQLITE_SECRET}
   nodes: dqlite-0.dqlite:9001,dqlite-1.dqlite:9001,dqlite-2.dqlite:9001 # the addresses in --join

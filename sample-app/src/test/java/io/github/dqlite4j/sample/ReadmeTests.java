@@ -92,6 +92,7 @@ class ReadmeTests {
 		DqliteProperties properties = bind(read("sample-app/src/main/resources/application.yml"));
 		assertThat(properties.getStrict()).isTrue();
 		assertThat(properties.getAbortOnError()).isTrue();
+		assertThat(properties.getRowLocks()).isTrue();
 	}
 
 	@Test

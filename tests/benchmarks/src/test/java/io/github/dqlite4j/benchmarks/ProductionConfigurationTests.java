@@ -38,8 +38,16 @@ class ProductionConfigurationTests {
 		String url = Database.url("127.0.0.1:9001") + this.setup.urlKeys();
 		ConnectionOptions client = DqliteUrl.parse(url);
 		assertThat(ProductionConfiguration.read(CHECKLIST)).containsEntry("strict", String.valueOf(client.strict()))
-			.containsEntry("abort-on-error", String.valueOf(client.abortOnError()));
+			.containsEntry("abort-on-error", String.valueOf(client.abortOnError()))
+			.containsEntry("row-locks", String.valueOf(client.rowLocks()));
 		assertThat(Setup.secretFor(url)).isNotNull().isEqualTo(this.setup.secret());
+	}
+
+	@Test
+	void contenderWithOneLockDiffersInNothingElse() {
+		String url = Database.url("127.0.0.1:9001");
+		assertThat(DqliteUrl.parse(url + this.setup.withOneLock().urlKeys() + "&rowLocks=true"))
+			.isEqualTo(DqliteUrl.parse(url + this.setup.urlKeys()));
 	}
 
 }

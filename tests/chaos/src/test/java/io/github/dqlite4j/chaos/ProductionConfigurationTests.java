@@ -29,8 +29,8 @@ class ProductionConfigurationTests {
 		expected.keySet().removeAll(List.of("node.address", "node.data-dir"));
 		assertThat(expected.remove("node.join")).isEqualTo(options.sizes().get(0) + " members");
 		Map<String, String> settings = Map.of("strict", String.valueOf(client.strict()), "abort-on-error",
-				String.valueOf(client.abortOnError()), "secret", setup.password(), "node.archive",
-				setup.archive() ? "a directory" : "");
+				String.valueOf(client.abortOnError()), "row-locks", String.valueOf(client.rowLocks()), "secret",
+				setup.password(), "node.archive", setup.archive() ? "a directory" : "");
 		assertThat(ProductionConfiguration.comparable(settings)).isEqualTo(expected);
 	}
 

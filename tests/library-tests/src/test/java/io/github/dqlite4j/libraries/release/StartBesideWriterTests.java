@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEvents;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterWide;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -34,13 +37,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * An instance in the production configuration joins, and later starts again, while
- * another one holds the write lock. The busy timeout is longer than the test, so nothing
- * of the start may ask for the lock.
+ * another one holds the whole lock. The busy timeout is longer than the test, so nothing
+ * of the start may write. Beside a holder of rows, it can write at once.
  */
 @Tag("slow")
 class StartBesideWriterTests {
@@ -73,18 +77,25 @@ class StartBesideWriterTests {
 				Connection writer = running.getBean(DataSource.class).getConnection()) {
 			writer.setClientInfo(DqliteConnection.MAY_IDLE, "true");
 			writer.setAutoCommit(false);
-			Sql.execute(writer, "insert into ticket values (1)");
+			Sql.execute(writer, "select 1 for update");
+			Sql.execute(writer, "insert into ticket values (-1)");
 			for (int round = 0; round < 2; round++) {
-				CompletableFuture<Long> tickets = CompletableFuture.supplyAsync(() -> {
-					try (ConfigurableApplicationContext started = start(library, second, "second")) {
-						return started.getBean(Tickets.class).count();
-					}
-				}, (task) -> new Thread(task).start());
-				assertThat(tickets.get(100, TimeUnit.SECONDS)).isZero();
+				assertThat(onSecondInstance(library, second, Tickets::count)).isZero();
 			}
+			writer.commit();
+			Sql.execute(writer, "insert into ticket values (-2)");
+			assertThat(onSecondInstance(library, second, Tickets::sell)).isPositive();
 			writer.commit();
 			assertThat(Sql.rows(writer, "select count(*) from spring_session, int_lock")).containsExactly("0");
 		}
+	}
+
+	private long onSecondInstance(String library, String address, ToLongFunction<Tickets> work) throws Exception {
+		return CompletableFuture.supplyAsync(() -> {
+			try (ConfigurableApplicationContext started = start(library, address, "second")) {
+				return work.applyAsLong(started.getBean(Tickets.class));
+			}
+		}, (task) -> new Thread(task).start()).get(100, TimeUnit.SECONDS);
 	}
 
 	private ConfigurableApplicationContext start(String library, String address, String name) {
@@ -95,7 +106,7 @@ class StartBesideWriterTests {
 		return SpringApplication.run(Application.class,
 				"--libraries=hibernate,jpa,cache,session,integration,tomcat,servlet,jackson," + library,
 				"--server.address=127.0.0.1", "--server.port=0", dqlite + "strict=true", dqlite + "abort-on-error=true",
-				dqlite + "secret=" + this.secret, dqlite + "node.address=" + address,
+				dqlite + "row-locks=true", dqlite + "secret=" + this.secret, dqlite + "node.address=" + address,
 				dqlite + "node.join=" + this.first, dqlite + "node.data-dir=" + this.directory.resolve(name),
 				dqlite + "node.disk-reserve=0", dqlite + "node.archive=file:" + this.directory.resolve("archive"),
 				dqlite + "versions.enabled=true", dqlite + "cache.enabled=true", dqlite + "busy-timeout=9m",
@@ -112,8 +123,8 @@ class StartBesideWriterTests {
 	static class Application {
 
 		@Bean
-		Tickets tickets(JdbcTemplate jdbc) {
-			return new Tickets(jdbc);
+		Tickets tickets(JdbcTemplate jdbc, ClusterEvents events) {
+			return new Tickets(jdbc, events);
 		}
 
 	}
@@ -122,8 +133,21 @@ class StartBesideWriterTests {
 
 		private final JdbcTemplate jdbc;
 
-		Tickets(JdbcTemplate jdbc) {
+		private final ClusterEvents events;
+
+		Tickets(JdbcTemplate jdbc, ClusterEvents events) {
 			this.jdbc = jdbc;
+			this.events = events;
+		}
+
+		@Transactional
+		@CacheEvict(cacheNames = "tickets", allEntries = true)
+		public long sell() {
+			long id = this.jdbc
+				.queryForList("insert into ticket values (nextval('ticket_seq')) returning id", Long.class)
+				.get(0);
+			this.events.publish(new Sold(id));
+			return id;
 		}
 
 		@Cacheable("tickets")

@@ -68,8 +68,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Kills the leader under an application without retries, in the recommended
- * configuration: strict, with a secret, an archive and Boot's pool. A kill takes seconds,
- * so each transaction covers several features.
+ * configuration: strict, with row locks, a secret, an archive and Boot's pool. A kill
+ * takes seconds, so each transaction covers several features.
  */
 @Tag("slow")
 @Timeout(600)
@@ -116,7 +116,8 @@ class UnnoticedFailoverTests {
 			.properties(
 					"spring.datasource.url=jdbc:dqlite://" + hosts + "/" + database
 							+ "?allowedNodes=&leaderTimeout=4m&busyTimeout=4m",
-					"spring.datasource.dqlite.strict=true", "spring.datasource.dqlite.secret=" + SECRET.text(),
+					"spring.datasource.dqlite.strict=true", "spring.datasource.dqlite.row-locks=true",
+					"spring.datasource.dqlite.secret=" + SECRET.text(),
 					"spring.datasource.dqlite.versions.enabled=" + versions,
 					"spring.flyway.locations=classpath:db/replay", "spring.jpa.properties.hibernate.jdbc.batch_size=25")
 			.run();
