@@ -4,8 +4,6 @@ import java.math.BigDecimal;
 import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.persistence.EntityManager;
@@ -50,12 +48,6 @@ class Catalogue {
 		try (Stream<Product> all = this.products.streamAllBy()) {
 			return all.peek(this.entities::detach).map(Product::getPrice).reduce(BigDecimal.ZERO, BigDecimal::add);
 		}
-	}
-
-	public void updatePrices(Supplier<Map<String, BigDecimal>> supplier) {
-		Map<String, BigDecimal> prices = supplier.get(); // takes long
-		this.transactions.executeWithoutResult((status) -> this.products.findByNameIn(prices.keySet())
-			.forEach((product) -> product.setPrice(prices.get(product.getName()))));
 	}
 
 	public void addAll(List<Product> many) {

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,8 +95,6 @@ class PersistenceGuideTests {
 		assertThat(this.products.count()).isEqualTo(1200);
 		this.catalogue.raise("product 7", new BigDecimal("0.25"));
 		assertThat(this.catalogue.total()).isEqualByComparingTo("12000.25");
-		this.catalogue.updatePrices(() -> Map.of("product 7", BigDecimal.ONE, "missing", BigDecimal.ONE));
-		assertThat(this.catalogue.total()).isEqualByComparingTo("11991");
 		assertThat(this.catalogue.names()).hasSize(1200).isSorted();
 		assertThat(this.catalogue.firstNames()).containsExactly("product 0", "product 1");
 	}

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.guide;
 
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,8 +16,6 @@ interface ProductRepository extends JpaRepository<Product, Long> {
 
 	@Lock(LockModeType.PESSIMISTIC_WRITE)
 	Optional<Product> findByName(String name);
-
-	List<Product> findByNameIn(Collection<String> names);
 
 	Window<Product> findFirst2ByListedTrueOrderByNameAscIdAsc(ScrollPosition position);
 
