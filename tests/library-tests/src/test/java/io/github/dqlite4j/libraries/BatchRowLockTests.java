@@ -5,16 +5,19 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +123,19 @@ class BatchRowLockTests {
 		assertThat(this.repository.getJobInstanceCount(name)).isOne();
 	}
 
+	@Test
+	void jobsThatAreCreatedAtOnceGetTheirOwnIds() throws Exception {
+		List<Future<?>> creators = new ArrayList<>();
+		for (int i = 0; i < 6; i++) {
+			creators.add(this.threads.submit(() -> {
+				for (int job = 0; job < 50; job++) {
+					this.repository.createJobInstance(UUID.randomUUID().toString(), new JobParameters());
+				}
+			}));
+		}
+		assertThat(creators).allSatisfy((creator) -> assertThat(creator).succeedsWithin(2, TimeUnit.MINUTES));
+	}
+
 	/**
 	 * The step that has not written must not wait for the database with the Java lock of
 	 * the repository, which the other one needs for its commit.
@@ -129,23 +145,28 @@ class BatchRowLockTests {
 		AtomicInteger arrivals = new AtomicInteger();
 		CyclicBarrier begun = new CyclicBarrier(2);
 		CountDownLatch locked = new CountDownLatch(1);
-		CountDownLatch ending = new CountDownLatch(1);
+		CompletableFuture<Thread> other = new CompletableFuture<>();
 		assertCompletes(job(2, (contribution, context) -> {
 			begun.await(30, TimeUnit.SECONDS);
 			if (arrivals.getAndIncrement() == 0) {
 				this.jdbc.execute("SELECT 1 FOR UPDATE");
 				count();
 				locked.countDown();
-				ending.await(30, TimeUnit.SECONDS);
-				// lets the other step reach the repository
-				Thread.sleep(300);
+				Thread ending = other.get(30, TimeUnit.SECONDS);
+				Awaiting.until("the other step writes or locks", () -> isExecuting(ending));
 			}
 			else {
 				locked.await(30, TimeUnit.SECONDS);
-				ending.countDown();
+				other.complete(Thread.currentThread());
 			}
 			return RepeatStatus.FINISHED;
 		}));
+	}
+
+	private static boolean isExecuting(Thread thread) {
+		return Stream.of(thread.getStackTrace())
+			.anyMatch((frame) -> frame.getClassName().startsWith("io.github.dqlite4j.jdbc.Dqlite")
+					&& frame.getMethodName().matches("execute(Update)?"));
 	}
 
 	private Connection pausedWriter() throws SQLException {

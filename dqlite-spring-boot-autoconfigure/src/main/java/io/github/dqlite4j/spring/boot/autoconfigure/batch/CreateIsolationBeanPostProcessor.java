@@ -9,9 +9,8 @@ import org.springframework.transaction.annotation.Isolation;
 /**
  * With row locks, lets the job repository create executions with {@code READ_COMMITTED},
  * unless the application has chosen a level. Its default, {@code SERIALIZABLE}, would
- * take the whole lock at the start of each job and step. That level guards nothing here:
- * a unique key refuses a second instance of a job, and Spring Batch checks for a running
- * execution in an earlier transaction.
+ * take the whole lock at the start of each job and step.
+ * {@link WriteLockBeanPostProcessor} keeps creations apart instead.
  */
 final class CreateIsolationBeanPostProcessor implements BeanPostProcessor {
 

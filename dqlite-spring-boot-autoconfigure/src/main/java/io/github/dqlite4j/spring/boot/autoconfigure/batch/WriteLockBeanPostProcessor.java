@@ -26,12 +26,18 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * With row locks, it takes a shared advisory lock, which keeps no other step out. That
  * still waits before the Java lock if somebody has or awaits the whole lock, and it is
  * the write lock where the leader has no row locks.
+ * <p>
+ * With row locks, those who create an execution take turns. Spring's incrementer for
+ * SQLite inserts a row and reads {@code max(rowid)}, which could be the ID of another's
+ * commit.
  */
 final class WriteLockBeanPostProcessor implements BeanPostProcessor, MethodInterceptor {
 
 	private static final String WRITE_LOCK = "SELECT 1 FOR UPDATE";
 
 	private static final String SHARED_LOCK = "SELECT pg_advisory_xact_lock_shared(hashtext('dqlite4j.batch'))";
+
+	private static final String ID_LOCK = "SELECT pg_advisory_xact_lock(hashtext('dqlite4j.batch.ids'))";
 
 	private final ObjectProvider<DataSource> dataSource;
 
@@ -50,17 +56,30 @@ final class WriteLockBeanPostProcessor implements BeanPostProcessor, MethodInter
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		if (invocation.getMethod().getName().startsWith("update")) {
-			new JdbcTemplate(this.dataSource.getObject()).execute((ConnectionCallback<Boolean>) this::lock);
+		String method = invocation.getMethod().getName();
+		if (method.startsWith("update")) {
+			withConnection((connection) -> execute(connection, hasRowLocks(connection) ? SHARED_LOCK : WRITE_LOCK));
+		}
+		else if (method.startsWith("create")) {
+			withConnection((connection) -> hasRowLocks(connection)
+					&& connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED
+					&& execute(connection, ID_LOCK));
 		}
 		return invocation.proceed();
 	}
 
-	private boolean lock(Connection connection) throws SQLException {
-		boolean rowLocks = connection.isWrapperFor(DqliteConnection.class)
+	private void withConnection(ConnectionCallback<Boolean> work) {
+		new JdbcTemplate(this.dataSource.getObject()).execute(work);
+	}
+
+	private static boolean hasRowLocks(Connection connection) throws SQLException {
+		return connection.isWrapperFor(DqliteConnection.class)
 				&& connection.unwrap(DqliteConnection.class).options().rowLocks();
+	}
+
+	private static boolean execute(Connection connection, String sql) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			return statement.execute(rowLocks ? SHARED_LOCK : WRITE_LOCK);
+			return statement.execute(sql);
 		}
 	}
 
