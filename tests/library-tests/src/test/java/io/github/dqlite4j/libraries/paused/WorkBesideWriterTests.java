@@ -24,6 +24,8 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
+import jakarta.persistence.Inheritance;
+import jakarta.persistence.InheritanceType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +108,11 @@ class WorkBesideWriterTests {
 			this.entities.persist(new Part());
 			this.entities.flush();
 		}));
+	}
+
+	@Test
+	void entitiesWithSeveralTablesAreDeletedInBulk() {
+		assertRuns(afterAWrite(() -> this.entities.createQuery("delete from Car where seats = 9").executeUpdate()));
 	}
 
 	@Test
@@ -192,12 +199,20 @@ class WorkBesideWriterTests {
 	record Noted(long id) {
 	}
 
-	@Entity(name = "Car")
-	static class Car {
+	@Entity(name = "Vehicle")
+	@Inheritance(strategy = InheritanceType.JOINED)
+	static class Vehicle {
 
 		@Id
 		@GeneratedValue
 		private @Nullable Long id;
+
+	}
+
+	@Entity(name = "Car")
+	static class Car extends Vehicle {
+
+		private int seats;
 
 	}
 
