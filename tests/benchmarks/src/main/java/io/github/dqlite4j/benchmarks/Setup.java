@@ -17,25 +17,12 @@ import org.jspecify.annotations.Nullable;
  * embedded in the JVM of its clients
  * @param recommended whether dqlite has the configuration for production, and PostgreSQL
  * has TLS and archives its WAL
- * @param rowLocks whether dqlite's clients lock rows, and not the whole database
  */
-record Setup(boolean single, boolean recommended, boolean rowLocks) {
+record Setup(boolean single, boolean recommended) {
 
 	static final Setup PLAIN_CLUSTER = new Setup(false, false);
 
 	private static final String RECOMMENDED_KEYS = "&strict=true&abortOnError=true";
-
-	Setup(boolean single, boolean recommended) {
-		this(single, recommended, recommended);
-	}
-
-	/**
-	 * Return this setup without {@code rowLocks} in its URLs, so that each client can
-	 * choose.
-	 */
-	Setup withOneLock() {
-		return new Setup(this.single, this.recommended, false);
-	}
 
 	/**
 	 * Return the secret for a dqlite URL that ends with {@link #urlKeys()}.
@@ -63,7 +50,7 @@ record Setup(boolean single, boolean recommended, boolean rowLocks) {
 	}
 
 	String urlKeys() {
-		return (this.recommended ? RECOMMENDED_KEYS : "") + (this.rowLocks ? "&rowLocks=true" : "");
+		return this.recommended ? RECOMMENDED_KEYS + "&rowLocks=true" : "";
 	}
 
 	int servers() {
@@ -90,7 +77,7 @@ record Setup(boolean single, boolean recommended, boolean rowLocks) {
 		Map<String, String> properties = new LinkedHashMap<>();
 		properties.put("strict", Boolean.toString(this.recommended));
 		properties.put("abort-on-error", Boolean.toString(this.recommended));
-		if (this.rowLocks) {
+		if (this.recommended) {
 			properties.put("row-locks", "true");
 		}
 		if (secret() != null) {

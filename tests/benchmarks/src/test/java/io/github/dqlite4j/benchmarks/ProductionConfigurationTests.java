@@ -43,11 +43,4 @@ class ProductionConfigurationTests {
 		assertThat(Setup.secretFor(url)).isNotNull().isEqualTo(this.setup.secret());
 	}
 
-	@Test
-	void contenderWithOneLockDiffersInNothingElse() {
-		String url = Database.url("127.0.0.1:9001");
-		assertThat(DqliteUrl.parse(url + this.setup.withOneLock().urlKeys() + "&rowLocks=true"))
-			.isEqualTo(DqliteUrl.parse(url + this.setup.urlKeys()));
-	}
-
 }
