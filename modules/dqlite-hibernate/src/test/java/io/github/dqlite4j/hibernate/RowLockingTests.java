@@ -252,7 +252,8 @@ class RowLockingTests {
 			return sql;
 		};
 		return database.build(schemaAction,
-				Map.of("hibernate.connection.url", url, "hibernate.session_factory.statement_inspector", inspector),
+				Map.of("hibernate.connection.url", url, "hibernate.session_factory.statement_inspector", inspector,
+						"hibernate.jdbc.batch_size", 50),
 				Team.class, Employee.class, Vehicle.class, Truck.class);
 	}
 
