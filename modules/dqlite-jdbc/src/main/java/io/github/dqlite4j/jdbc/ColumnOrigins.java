@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumns;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -41,7 +42,7 @@ final class ColumnOrigins {
 	 * @param received whether all rows were received
 	 * @return the table column of each column; {@code null} for an expression, or if it
 	 * can't be determined
-	 * @throws SQLException if asking for them ends nodes
+	 * @throws SQLException if asking for them ends nodes, or the transaction
 	 */
 	List<@Nullable CatalogColumn> find(String sql, List<String> columnNames, boolean received) throws SQLException {
 		Result result = new Result(sql, columnNames, this.connection.runner().sessions().schemaChanges(),
@@ -54,11 +55,13 @@ final class ColumnOrigins {
 		if (!this.supported) {
 			return unknown;
 		}
+		Transaction transaction = this.connection.runner().executor().transaction();
+		boolean wasUsable = transaction.isUsable();
 		try {
 			columns = read(sql, received);
 		}
 		catch (SQLException ex) {
-			if (SqlExceptions.ENDS_NODES.equals(ex.getSQLState())) {
+			if (SqlExceptions.ENDS_NODES.equals(ex.getSQLState()) || wasUsable && !transaction.isUsable()) {
 				throw ex;
 			}
 			// the next statement reports a lost connection

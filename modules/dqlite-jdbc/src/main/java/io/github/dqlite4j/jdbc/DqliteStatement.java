@@ -23,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.dispatch.PendingWrites;
 import io.github.dqlite4j.jdbc.internal.dispatch.Result;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
+import io.github.dqlite4j.jdbc.sql.LockingClauses;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -132,12 +133,17 @@ public class DqliteStatement implements Statement, BatchEntries, DqliteWrapper {
 				this.connection.runner().runEntry(statements, call, this.results);
 			}
 			else {
-				this.connection.runner().run(statements, call, this.results);
+				this.connection.runner().run(withMaxRows(statements), call, this.results);
 			}
 		}
 		finally {
 			leave(outermost);
 		}
+	}
+
+	private List<SqlStatement> withMaxRows(List<SqlStatement> statements) {
+		return (this.maxRows == 0 || !this.connection.options().rowLocks()) ? statements
+				: statements.stream().map((statement) -> LockingClauses.limited(statement, this.maxRows)).toList();
 	}
 
 	final Call call(Call.Origin origin, @Nullable Object[] arguments) {

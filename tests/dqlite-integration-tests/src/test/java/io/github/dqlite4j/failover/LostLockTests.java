@@ -1,7 +1,9 @@
 package io.github.dqlite4j.failover;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * A row lock or an advisory lock never lets two in, although it ends with its leader or
@@ -99,6 +102,21 @@ class LostLockTests extends ReplayCluster {
 			assertThat(await(holder.startCommit())).as("%s", holder).isEqualTo("40001");
 		}
 		assertThat(stored("SELECT worker FROM done")).isEmpty();
+	}
+
+	/**
+	 * The driver asks for the types of a result when the first value needs them.
+	 */
+	@Test
+	void holderIsToldWhileItReadsTheLockedRow() throws Exception {
+		try (Statement statement = new Worker("reader", "").own.createStatement();
+				ResultSet row = statement.executeQuery(CLAIM)) {
+			changeLeader();
+			assertThat(row.next()).isTrue();
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> row.getObject(1))
+				.extracting(SQLException::getSQLState)
+				.isEqualTo("40001");
+		}
 	}
 
 	@ParameterizedTest

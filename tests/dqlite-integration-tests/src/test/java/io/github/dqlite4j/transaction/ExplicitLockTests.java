@@ -138,6 +138,15 @@ class ExplicitLockTests {
 	}
 
 	@Test
+	void queryLocksNoMoreRowsThanItsStatementMayReturn() throws Exception {
+		try (Statement statement = client().connection.createStatement()) {
+			statement.setMaxRows(1);
+			statement.executeQuery("select id from job order by id for update skip locked").close();
+			assertThat(client().answerTo(CLAIM)).isEqualTo("[2, 3]");
+		}
+	}
+
+	@Test
 	void waiterSeesTheNewState() throws Exception {
 		SteppedClient holder = client().runs("select id from job where id < 3 for update");
 		SteppedClient waiter = client().waitsIn("select id, rank from job where not done and id < 3 for update");

@@ -67,6 +67,26 @@ public final class LockingClauses {
 	}
 
 	/**
+	 * Return a statement that locks no more rows than its caller will read.
+	 * @param maxRows that number, or 0 for all
+	 */
+	public static SqlStatement limited(SqlStatement statement, long maxRows) {
+		if (maxRows == 0 || statement.kind() != StatementKind.QUERY || !statement.has(SqlStatement.Trait.LOCKS_ROWS)) {
+			return statement;
+		}
+		boolean locks = false;
+		for (SqlTokens tokens = new SqlTokens(statement.sql()); !tokens.isAtEnd(); tokens.skipOne()) {
+			if (tokens.isAt("LIMIT") || tokens.isAt("OFFSET")) {
+				return statement;
+			}
+			locks |= tokens.isAt("FOR");
+		}
+		return !locks ? statement
+				: new SqlStatement(statement.sql() + " LIMIT " + maxRows, statement.kind(), statement.words(), null,
+						statement.parameterCount(), statement.traits(), statement.lockTimeout(), statement.qualified());
+	}
+
+	/**
 	 * Return their number.
 	 */
 	public int count() {
