@@ -10,11 +10,14 @@ enum Locking {
 	private static final String KEY = "&rowLocks=true";
 
 	/**
-	 * Return the URL for a client.
+	 * Return the URL for a client. It has the default busy timeout, so that a long wait
+	 * fails as in an application.
 	 * @param process the index of the process that it stands for
 	 */
 	String url(Servers dqlite, Servers postgresql, int process) {
-		String url = ((this == POSTGRESQL) ? postgresql : dqlite).url(Route.DIRECT, process).replace(KEY, "");
+		String url = ((this == POSTGRESQL) ? postgresql : dqlite).url(Route.DIRECT, process)
+			.replace(KEY, "")
+			.replaceFirst("busyTimeout=\\w+&", "");
 		return (this == ROW_LOCKS) ? url + KEY : url;
 	}
 
