@@ -251,9 +251,9 @@ class RowLockingTests {
 			this.statements.add(sql);
 			return sql;
 		};
-		return database.build(schemaAction,
-				Map.of("hibernate.connection.url", url, "hibernate.session_factory.statement_inspector", inspector,
-						"hibernate.jdbc.batch_size", 50),
+		return database.build(
+				schemaAction, Map.of("hibernate.connection.url", url, "hibernate.session_factory.statement_inspector",
+						inspector, "hibernate.jdbc.batch_size", 50),
 				Team.class, Employee.class, Vehicle.class, Truck.class);
 	}
 

@@ -70,8 +70,8 @@ final class SqlLog {
 	 * Warn if a translated statement waits for the whole lock, although it says not to.
 	 */
 	static void ignoredClauses(SqlStatement sent, StatementExecutor executor) {
-		if (sent.has(SqlStatement.Trait.ASKS_NOT_TO_WAIT)
-				&& (!sent.has(SqlStatement.Trait.NAMES_LOCKS) || executor.isolation() > Connection.TRANSACTION_READ_COMMITTED)) {
+		if (sent.has(SqlStatement.Trait.ASKS_NOT_TO_WAIT) && (!sent.has(SqlStatement.Trait.NAMES_LOCKS)
+				|| executor.isolation() > Connection.TRANSACTION_READ_COMMITTED)) {
 			Difference.LOCK_WAIT.appliesTo("NOWAIT or SKIP LOCKED");
 		}
 	}
