@@ -1,5 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
+import java.io.PrintStream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,6 +13,8 @@ import java.util.concurrent.locks.LockSupport;
  * repeated.
  */
 final class CommittingLoad implements Load {
+
+	private static final PrintStream ERRORS = System.err;
 
 	private final Work work;
 
@@ -50,7 +53,7 @@ final class CommittingLoad implements Load {
 		}
 		catch (SQLException ex) {
 			if (this.failures.getAndIncrement() == 0) {
-				System.err.println("The first failure of a load: " + ex);
+				ERRORS.println("The first failure of a load: " + ex);
 			}
 			connection.rollback();
 		}

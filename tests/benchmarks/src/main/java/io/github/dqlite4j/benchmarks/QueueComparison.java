@@ -1,5 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +28,10 @@ import org.springframework.transaction.support.TransactionTemplate;
  * locks, and with PostgreSQL.
  */
 public final class QueueComparison {
+
+	private static final PrintStream OUT = System.out;
+
+	private static final PrintStream ERRORS = System.err;
 
 	private static final Duration JOB = Duration.ofMillis(100);
 
@@ -63,7 +68,7 @@ public final class QueueComparison {
 		Setup setup = new Setup(false, true);
 		try (Servers dqlite = new Servers(Peer.JDBC, setup, Duration.ZERO, args[0], Map.of());
 				Servers postgresql = new Servers(Peer.POSTGRESQL, setup, Duration.ZERO, args[0], Map.of())) {
-			System.out.print(Report.line("queue", "one lock", "row locks", "PostgreSQL", "row locks ÷ PostgreSQL"));
+			OUT.print(Report.line("queue", "one lock", "row locks", "PostgreSQL", "row locks ÷ PostgreSQL"));
 			for (JobQueue queue : queues) {
 				new QueueComparison(dqlite, postgresql).compare(queue);
 			}
@@ -83,7 +88,7 @@ public final class QueueComparison {
 		Progress whole = run(queue, Locking.ONE_LOCK, FEW_JOBS);
 		Progress rows = run(queue, Locking.ROW_LOCKS, JOBS);
 		Progress theirs = run(queue, Locking.POSTGRESQL, JOBS);
-		System.out.printf(Locale.ROOT, "| %s | %s | %s | %s | %.2f |%n", queue.title(), whole, rows, theirs,
+		OUT.printf(Locale.ROOT, "| %s | %s | %s | %s | %.2f |%n", queue.title(), whole, rows, theirs,
 				rows.perSecond() / theirs.perSecond());
 	}
 
@@ -163,7 +168,7 @@ public final class QueueComparison {
 
 		void failed(RuntimeException failure) {
 			if (this.progress.failures.isEmpty()) {
-				System.err.println("The first failure of a queue: " + failure);
+				ERRORS.println("The first failure of a queue: " + failure);
 			}
 			this.progress.failures.add(failure);
 		}

@@ -130,8 +130,10 @@ class QueueTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { PostgresChannelMessageStoreQueryProvider.class, MySqlChannelMessageStoreQueryProvider.class })
-	void springIntegration(Class<? extends ChannelMessageStoreQueryProvider> queries, @Autowired DataSource dataSource) {
+	@ValueSource(
+			classes = { PostgresChannelMessageStoreQueryProvider.class, MySqlChannelMessageStoreQueryProvider.class })
+	void springIntegration(Class<? extends ChannelMessageStoreQueryProvider> queries,
+			@Autowired DataSource dataSource) {
 		JdbcChannelMessageStore store = new JdbcChannelMessageStore(dataSource);
 		store.setChannelMessageStoreQueryProvider(BeanUtils.instantiateClass(queries));
 		store.afterPropertiesSet();
