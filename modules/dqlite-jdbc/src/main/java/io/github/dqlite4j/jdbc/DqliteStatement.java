@@ -23,7 +23,6 @@ import io.github.dqlite4j.jdbc.internal.dispatch.PendingWrites;
 import io.github.dqlite4j.jdbc.internal.dispatch.Result;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
-import io.github.dqlite4j.jdbc.sql.LockingClauses;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -143,7 +142,7 @@ public class DqliteStatement implements Statement, BatchEntries, DqliteWrapper {
 
 	private List<SqlStatement> withMaxRows(List<SqlStatement> statements) {
 		return (this.maxRows == 0 || !this.connection.options().rowLocks()) ? statements
-				: statements.stream().map((statement) -> LockingClauses.limited(statement, this.maxRows)).toList();
+				: statements.stream().map((statement) -> statement.lockingAtMost(this.maxRows)).toList();
 	}
 
 	final Call call(Call.Origin origin, @Nullable Object[] arguments) {

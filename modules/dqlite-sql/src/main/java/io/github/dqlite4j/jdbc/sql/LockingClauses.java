@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The clauses of a statement that lock rows, such as {@code FOR UPDATE}. The engine
  * parses none of them.
  */
-public final class LockingClauses {
+final class LockingClauses {
 
 	private static final Pattern SECONDS = Pattern.compile("\\d{1,7}(\\.\\d+)?");
 
@@ -25,7 +25,7 @@ public final class LockingClauses {
 	/**
 	 * Find the clauses of one statement.
 	 */
-	public LockingClauses(String sql) {
+	LockingClauses(String sql) {
 		SqlTokens tokens = new SqlTokens(sql);
 		int copied = 0;
 		while (!tokens.isAtEnd()) {
@@ -67,36 +67,27 @@ public final class LockingClauses {
 	}
 
 	/**
-	 * Return a statement that locks no more rows than its caller will read.
-	 * @param maxRows that number, or 0 for all
+	 * Return whether the outermost query of a text has a clause, and no limit.
 	 */
-	public static SqlStatement limited(SqlStatement statement, long maxRows) {
-		if (maxRows == 0 || statement.kind() != StatementKind.QUERY || !statement.has(SqlStatement.Trait.LOCKS_ROWS)) {
-			return statement;
-		}
+	static boolean lockAllRows(String sql) {
 		boolean locks = false;
-		for (SqlTokens tokens = new SqlTokens(statement.sql()); !tokens.isAtEnd(); tokens.skipOne()) {
+		for (SqlTokens tokens = new SqlTokens(sql); !tokens.isAtEnd(); tokens.skipOne()) {
 			if (tokens.isAt("LIMIT") || tokens.isAt("OFFSET")) {
-				return statement;
+				return false;
 			}
 			locks |= tokens.isAt("FOR");
 		}
-		return !locks ? statement
-				: new SqlStatement(statement.sql() + " LIMIT " + maxRows, statement.kind(), statement.words(), null,
-						statement.parameterCount(), statement.traits(), statement.lockTimeout(), statement.qualified());
+		return locks;
 	}
 
-	/**
-	 * Return their number.
-	 */
-	public int count() {
+	int count() {
 		return this.count;
 	}
 
 	/**
 	 * Return the statement without them.
 	 */
-	public String removed() {
+	String removed() {
 		return this.rest.toString().stripTrailing();
 	}
 

@@ -96,7 +96,8 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		ASKS_CONNECTION,
 
 		/**
-		 * Has {@link LockingClauses}. A translated or verbatim text lacks them.
+		 * Has a clause such as {@code FOR UPDATE}. Its text only keeps that until it is
+		 * translated, and only if it may lock rows.
 		 */
 		LOCKS_ROWS,
 
@@ -186,6 +187,30 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	public boolean createsTemporaryTable() {
 		return this.kind == StatementKind.DEFINITION && this.words.indexOf("CREATE") == 0
 				&& this.words.indexOf("TABLE") == 2 && this.words.get(1).startsWith("TEMP");
+	}
+
+	/**
+	 * Return the number of clauses such as {@code FOR UPDATE} in its text.
+	 */
+	public int lockingClauses() {
+		return new LockingClauses(this.sql).count();
+	}
+
+	/**
+	 * Return the statement without those clauses. It then needs the whole lock.
+	 */
+	public SqlStatement withoutLockingClauses() {
+		return withSql(new LockingClauses(this.sql).removed());
+	}
+
+	/**
+	 * Return a query that locks no more rows than its caller will read.
+	 */
+	public SqlStatement lockingAtMost(long rows) {
+		return (this.kind == StatementKind.QUERY && has(Trait.LOCKS_ROWS) && LockingClauses.lockAllRows(this.sql))
+				? new SqlStatement(this.sql + " LIMIT " + rows, this.kind, this.words, this.pragma, this.parameterCount,
+						this.traits, this.lockTimeout, this.qualified)
+				: this;
 	}
 
 	/**

@@ -35,7 +35,6 @@ import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
 import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import io.github.dqlite4j.jdbc.sql.LockingClauses;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -118,14 +117,14 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		if (!written.has(SqlStatement.Trait.LOCKS_ROWS)) {
 			return translate(written, arguments, earlier, 0);
 		}
-		LockingClauses locks = new LockingClauses(written.sql());
-		if (this.target.rowLocks() && locks.count() > 0) {
-			Translation keeping = translate(written, arguments, earlier, locks.count());
+		int clauses = written.lockingClauses();
+		if (this.target.rowLocks() && clauses > 0) {
+			Translation keeping = translate(written, arguments, earlier, clauses);
 			if (keeping.statement().has(SqlStatement.Trait.NAMES_LOCKS) && keeping.doubt() == null) {
 				return keeping;
 			}
 		}
-		return translate(written.withSql(locks.removed()), arguments, earlier, (locks.count() > 0) ? -1 : 0);
+		return translate(written.withoutLockingClauses(), arguments, earlier, (clauses > 0) ? -1 : 0);
 	}
 
 	/**
@@ -162,7 +161,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		Intervals.requireNoneLeft(translated);
 		Set<SqlStatement.Trait> traits = statement.traits();
 		Duration wait = statement.lockTimeout();
-		if (namesLocks(statement, parsed.sql(), context.locks(), clauses)) {
+		if (namesLocks(statement.withSql(parsed.sql()), context.locks(), clauses)) {
 			traits = EnumSet.copyOf(traits);
 			traits.add(SqlStatement.Trait.NAMES_LOCKS);
 			// that has become NOWAIT, which still waits for its turn
@@ -177,11 +176,11 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 * Return whether no lock of a statement is left to the whole lock, and otherwise
 	 * warn. Another spelling may have dropped or repeated a clause.
 	 */
-	private boolean namesLocks(SqlStatement statement, String respelled, NamedLocks locks, int clauses) {
+	private boolean namesLocks(SqlStatement statement, NamedLocks locks, int clauses) {
 		if (!this.target.rowLocks() || !statement.has(SqlStatement.Trait.LOCKS_ROWS)) {
 			return false;
 		}
-		if (clauses > 0 && (locks.replacedClauses() != clauses || new LockingClauses(respelled).count() != clauses)) {
+		if (clauses > 0 && (locks.replacedClauses() != clauses || statement.lockingClauses() != clauses)) {
 			locks.requireWhole("A lock in a query that the driver rewrites");
 		}
 		String cause = locks.cause();
