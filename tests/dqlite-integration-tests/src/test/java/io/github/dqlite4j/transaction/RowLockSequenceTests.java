@@ -57,7 +57,7 @@ class RowLockSequenceTests {
 
 	@Test
 	void serialColumnPassesOneWhoWaitsForItsTransaction() throws Exception {
-		this.second.runs("commit").waitsIn("select id from item for update");
+		this.second.runs("commit").waitsIn("select distinct id from item order by id for update");
 		assertThat(this.first.answerTo(NEXT)).isEqualTo("[3]");
 		this.first.runs("commit");
 		assertThat(this.second.answer()).isEqualTo("[1, 2]");
@@ -74,7 +74,7 @@ class RowLockSequenceTests {
 	@Test
 	void serialColumnTimesOutBehindTheWholeLock() throws Exception {
 		this.second.runs("commit");
-		this.first.runs("select id from item for update");
+		this.first.runs("lock table item");
 		try (SteppedClient impatient = new SteppedClient(node, "rowLocks=true&busyTimeout=100ms")) {
 			assertThat(impatient.answerTo(NEXT)).startsWith("40001").contains(this.first.name);
 		}
