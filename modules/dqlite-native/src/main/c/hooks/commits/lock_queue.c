@@ -80,7 +80,10 @@ bool lock_queue_admits(const struct exec *exec)
 
 void lock_queue_arrive(struct exec *exec)
 {
-	exec->place.arrived_ns = exec->place.arrived_ns != 0 ? exec->place.arrived_ns : uv_hrtime();
+	if (exec->place.arrived_ns == 0) {
+		exec->place.arrived_ns = uv_hrtime();
+		parking_statement_arrived(exec->leader, exec->place.arrived_ns);
+	}
 	exec->leader->parking.is_rollback = btree_rows_is_rollback(exec->stmt);
 }
 

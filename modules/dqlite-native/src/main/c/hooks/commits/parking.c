@@ -15,10 +15,13 @@
 /* A client that is near and busy sends its next statement within this time. */
 #define PATIENCE MILLISECONDS(1)
 
+/* Putting back is not worth a wait if it takes less than this. */
+#define CHEAP (PATIENCE / 10)
+
 /* One that never pauses keeps the lock for so long. */
 #define TURN MILLISECONDS(10)
 
-enum { USUAL_NS_PER_BYTE = 10, MEASURED_BYTES = 64 * 1024, TURN_PER_PUT_BACK = 4 };
+enum { USUAL_NS_PER_BYTE = 10, MEASURED_BYTES = 64 * 1024, TURN_PER_PUT_BACK = 2 };
 
 static struct gateway *gateway_of(const struct leader *leader)
 {
@@ -96,6 +99,10 @@ static uint64_t time_to_park(const struct leader *holder)
 {
 	const struct parking *parking = &holder->parking;
 	const uint64_t cost = (uint64_t)(parking->put_back_ns_per_byte * parking->rows.log.length);
+	/* A client that has paused here in its last transaction will do so again. */
+	if (cost < CHEAP && (parking->usual_pauses & parking->last_statement) != 0) {
+		return 0;
+	}
 	const uint64_t after_pause = parking->idle_since_ns + (cost > PATIENCE ? cost : PATIENCE);
 	const uint64_t after_turn = holder->db->lock.held_since_ns + (TURN_PER_PUT_BACK * cost > TURN ? TURN_PER_PUT_BACK * cost : TURN);
 	return after_pause < after_turn ? after_pause : after_turn;
@@ -144,6 +151,13 @@ static enum watch_level level_at_first_write(const struct leader *leader)
 		return WATCH_CHANGES;
 	}
 	return parking_first(leader->db) != NULL ? WATCH_KEYS : WATCH_COUNTERS;
+}
+
+void parking_statement_arrived(struct leader *leader, uint64_t now_ns)
+{
+	struct parking *parking = &leader->parking;
+	parking->pauses |= now_ns - parking->idle_since_ns > PATIENCE ? parking->last_statement : 0;
+	parking->last_statement = parking->is_open ? parking->last_statement << 1 : 1;
 }
 
 void parking_before_run(struct exec *exec)
@@ -265,6 +279,8 @@ bool parking_repeats(struct exec *exec)
 static void end_transaction(struct parking *parking)
 {
 	row_writer_end(&parking->rows);
+	parking->usual_pauses = parking->is_open ? parking->pauses : parking->usual_pauses;
+	parking->pauses = parking->last_statement = 0;
 	parking->is_open = parking->is_exclusive = false;
 	parking->family = parking->last_wanted_ns = 0;
 }

@@ -35,11 +35,14 @@ struct parking {
 	uint64_t outer;    /* the session whose transaction waits for this one, because they have one thread, or 0 */
 	struct raft_timer timer;
 	double put_back_ns_per_byte;
+	uint64_t usual_pauses; /* those of its last transaction */
 
 	/* Of its transaction */
 	bool is_open;      /* It has had the lock for a whole statement, with ROW_LOCKS. */
 	bool is_exclusive;
 	uint64_t family;   /* which it shares with its outer and inner ones, or 0 */
+	uint64_t pauses;         /* a bit for each of its first statements, set if its client has paused after that */
+	uint64_t last_statement; /* the bit of that, or 0 */
 	uint64_t abandonments;
 	uint64_t opened_ns;
 	uint64_t idle_since_ns;
@@ -83,6 +86,9 @@ void parking_free_lock(struct db *db);
 
 /* The same, and then gives a free lock to the next writer. `at_once` says that Raft is not the caller. */
 void parking_offer_lock(struct db *db, bool at_once);
+
+/* When a statement has been compiled */
+void parking_statement_arrived(struct leader *leader, uint64_t now_ns);
 
 /* Before any statement runs */
 void parking_before_run(struct exec *exec);
