@@ -23,7 +23,7 @@ class ProductionConfigurationTests {
 	void defaultRunHasIt() throws IOException {
 		ChaosOptions options = ChaosOptions.parse(new String[0], 1);
 		Setup setup = options.setup();
-		ConnectionOptions client = DqliteUrl.parse(setup.url(List.of("127.0.0.1:9001"), "app"));
+		ConnectionOptions client = DqliteUrl.parse(setup.url(List.of("127.0.0.1:9001"), "app") + setup.lockOption());
 		Map<String, String> expected = ProductionConfiguration.read(Path.of("../../docs/production.md"));
 		// the topology of each round chooses these
 		expected.keySet().removeAll(List.of("node.address", "node.data-dir"));
