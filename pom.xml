@@ -49,6 +49,7 @@
 		<module>modules/dqlite-flyway</module>
 		<module>modules/dqlite-liquibase</module>
 		<module>modules/dqlite-r2dbc</module>
+		<module>modules/dqlite-spring</module>
 		<module>dqlite-spring-boot-autoconfigure</module>
 		<module>dqlite-spring-boot-starter</module>
 		<module>sample-app</module>
@@ -157,6 +158,11 @@
 				<groupId>org.jooq</groupId>
 				<artifactId>jooq</artifactId>
 				<version>${jooq.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.jobrunr</groupId>
+				<artifactId>jobrunr</artifactId>
+				<version>${jobrunr.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>org.jobrunr</groupId>

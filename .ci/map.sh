@@ -52,6 +52,7 @@ map_source() {
 		modules/dqlite-jdbc/*) subject=client ;;
 		modules/dqlite-native/*) subject=engine ;;
 		modules/dqlite-node/*) subject=node ;;
+		modules/dqlite-spring/*) subject=spring ;;
 		# these two modules have no tests of their own
 		modules/dqlite-development-node/*) subject=development-node ;;
 		dqlite-spring-boot-starter/*) subject='module sample-app' ;;
@@ -61,16 +62,17 @@ map_source() {
 	case $subject in
 		sql) affected+=' integration-sql oracle-tests postgresql compatibility-tests versions hibernate flyway liquibase' ;;
 		jdbc) affected+=' integration-sql development-node compatibility-tests r2dbc hibernate' ;;
-		transactions | client) affected+=' integration integration-sql development-node alone r2dbc autoconfigure chaos upgrade' ;;
+		transactions | client) affected+=' integration integration-sql development-node alone r2dbc spring autoconfigure chaos upgrade' ;;
 		engine)
 			affected+=' integration integration-engine integration-sql alone node chaos upgrade'
 			affected+=' engine-units engine-suite sanitized-tests sanitized-chaos statements musl old-glibc'
 			;;
 		node) affected+=' integration integration-engine chaos upgrade tool s3' ;;
 		development-node) affected+=' integration compatibility-tests' ;;
+		spring) affected+=' autoconfigure boot-4.0 library-tests reactive-tests sample alerts tutorial' ;;
 		*/dqlite-versions) affected+=' integration-sql postgresql upgrade tutorial' ;;
 		*/dqlite-hibernate) affected+=' autoconfigure boot-4.0 oracle-tests' ;;
-		*/dqlite-flyway) affected+=' autoconfigure boot-4.0' ;;
+		*/dqlite-flyway) affected+=' spring autoconfigure boot-4.0' ;;
 		*/dqlite-liquibase) affected+=' boot-4.0 library-tests' ;;
 		*/dqlite-r2dbc) affected+=' reactive-tests' ;;
 		*/dqlite-tool) affected+=' tutorial' ;;

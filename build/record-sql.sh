@@ -13,7 +13,7 @@ root=$PWD work=$PWD/target/released-sql/$commit recorder=$PWD/tests/compatibilit
 [ -e "$recorder/target/cp.txt" ] || { echo "First run the Maven command at the top of $0." >&2; exit 2; }
 engine=$root/modules/dqlite-native/target/classes
 java=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g)
-products=(dqlite-{sql,jdbc,node,development-node,versions,hibernate,flyway,liquibase,r2dbc,s3,spring-boot-autoconfigure,test-support})
+products=(dqlite-{sql,jdbc,node,development-node,versions,hibernate,flyway,liquibase,r2dbc,s3,spring,spring-boot-autoconfigure,test-support})
 tested=(scripts dqlite-{integration-tests,flyway,liquibase,hibernate,versions,r2dbc,tool,spring-boot-autoconfigure})
 tested+=(oracle {library,reactive}-tests sample-app)
 [ $# = 1 ] || tested=("${@:2}")

@@ -40,6 +40,10 @@ tests_of() {
 			echo 'dqlite-integration-tests all **/engine/*Tests,**/guard/*Tests,**/functions/*Tests'
 			;;
 		node) echo 'dqlite-node all' ;;
+		spring)
+			echo 'dqlite-spring quick'
+			echo 'dqlite-spring-boot-autoconfigure quick'
+			;;
 		development-node)
 			echo 'dqlite-integration-tests quick **/development/*Tests'
 			echo 'dqlite-integration-tests@development-node all'

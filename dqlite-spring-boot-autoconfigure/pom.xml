@@ -26,6 +26,10 @@
 		</dependency>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-spring</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-node</artifactId>
 			<optional>true</optional>
 		</dependency>

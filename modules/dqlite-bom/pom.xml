@@ -87,6 +87,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.github.dqlite4j</groupId>
+				<artifactId>dqlite-spring</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.github.dqlite4j</groupId>
 				<artifactId>dqlite-spring-boot-autoconfigure</artifactId>
 				<version>${project.version}</version>
 			</dependency>

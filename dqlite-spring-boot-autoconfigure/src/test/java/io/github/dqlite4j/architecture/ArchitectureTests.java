@@ -44,6 +44,8 @@ class ArchitectureTests {
 
 	private static final String BASE = "io.github.dqlite4j.";
 
+	private static final String SPRING_LIBRARY = BASE + "spring.internal..";
+
 	private static final String AUTO_CONFIGURE = BASE + "spring.boot.autoconfigure..";
 
 	private static final JavaClasses production = new ClassFileImporter()
@@ -57,7 +59,8 @@ class ArchitectureTests {
 	@CsvSource({ "protocol, ''", "client, protocol internal", "jdbc, protocol internal client", "node, protocol client",
 			"development, protocol client.internal node jdbc", "hibernate, protocol client jdbc",
 			"flyway, protocol client jdbc", "liquibase, protocol client jdbc", "versions, protocol client jdbc",
-			"r2dbc, protocol client jdbc", "s3, node.archive" })
+			"r2dbc, protocol client jdbc", "s3, node.archive",
+			"spring.internal, protocol client jdbc node versions r2dbc" })
 	void layersOnlyUseLowerLayers(String layer, String below) {
 		String[] allowed = Stream.of((layer + " " + below).split(" "))
 			.map((name) -> BASE + name + "..")
@@ -73,19 +76,44 @@ class ArchitectureTests {
 		Set<String> packages = production.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
 		assertThat(packages).contains(BASE + "protocol", BASE + "client", BASE + "jdbc", BASE + "node",
 				BASE + "development", BASE + "hibernate", BASE + "flyway", BASE + "liquibase", BASE + "versions",
-				BASE + "r2dbc", BASE + "spring.boot.autoconfigure");
+				BASE + "r2dbc", BASE + "spring.internal.cache", BASE + "spring.boot.autoconfigure");
 	}
 
 	@Test
-	void onlyTheAutoConfigurationUsesSpring() {
+	void onlyTheTwoModulesForSpringUseIt() {
 		check(noClasses().that()
-			.resideOutsideOfPackage(AUTO_CONFIGURE)
+			.resideOutsideOfPackages(SPRING_LIBRARY, AUTO_CONFIGURE)
 			// a service that only Spring loads
 			.and()
 			.doNotHaveSimpleName("DqliteBindMarkersProvider")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.springframework.."));
+	}
+
+	/**
+	 * The library gets its settings and collaborators from the auto-configuration.
+	 */
+	@Test
+	void springLibraryHasNoAutoConfiguration() {
+		check(noClasses().that()
+			.resideInAPackage(SPRING_LIBRARY)
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("..autoconfigure..", "org.springframework.boot.context.properties..",
+					"org.springframework.context.annotation..", "org.springframework.stereotype.."));
+	}
+
+	/**
+	 * The module path refuses a package that is in two jars.
+	 */
+	@Test
+	void eachPackageForSpringIsInItsOwnModule() {
+		assertThat(production).filteredOn((type) -> type.getName().startsWith(BASE + "spring."))
+			.isNotEmpty()
+			.allSatisfy((type) -> assertThat(type.getSource().orElseThrow().getUri().toString())
+				.contains(resideInAPackage(SPRING_LIBRARY).test(type) ? "/dqlite-spring/"
+						: "/dqlite-spring-boot-autoconfigure/"));
 	}
 
 	@Test

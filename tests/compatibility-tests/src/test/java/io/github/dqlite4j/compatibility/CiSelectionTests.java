@@ -121,7 +121,7 @@ class CiSelectionTests {
 			modules/dqlite-native/src/test/suite/left-out, engine-suite
 			modules/dqlite-native/src/test/c/support/disk.c, engine-units
 			modules/dqlite-jdbc/src/test/java/ATests.java, driver api-calls
-			modules/dqlite-flyway/src/main/A.java, autoconfigure boot-4.0 flyway api-calls
+			modules/dqlite-flyway/src/main/A.java, spring autoconfigure boot-4.0 flyway api-calls
 			sample-app/src/main/resources/static/index.html, readme sample browser alerts tutorial
 			tests/dqlite-integration-tests/src/test/resources/answers/a.sql, integration-sql
 			tests/dqlite-integration-tests/src/test/java/io/failover/ATests.java, integration api-calls
@@ -129,6 +129,14 @@ class CiSelectionTests {
 	void runsTheJobsOfTheSubjectThatHasChanged(String path, String jobs) throws Exception {
 		assertThat(String.join(" ", run("write " + path + "; commit; list")).split(" "))
 			.containsExactlyInAnyOrder(jobs.split(" "));
+	}
+
+	@Test
+	void libraryForSpringIsAlsoTestedInApplications() throws Exception {
+		assertThat(run("write modules/dqlite-spring/pom.xml; commit; list")).containsExactlyInAnyOrder("spring",
+				"autoconfigure", "boot-4.0", "library-tests", "reactive-tests", "sample", "alerts", "tutorial");
+		assertThat(run("write modules/dqlite-spring/pom.xml; bash build/test-change.sh --list"))
+			.containsExactlyInAnyOrder("dqlite-spring quick", "dqlite-spring-boot-autoconfigure quick");
 	}
 
 	@ParameterizedTest

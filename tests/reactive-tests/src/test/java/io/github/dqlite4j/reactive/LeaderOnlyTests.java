@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.LeaderOnly;
 import io.github.dqlite4j.spring.boot.autoconfigure.r2dbc.DqliteR2dbcAutoConfiguration;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -18,10 +18,12 @@ import io.github.dqlite4j.spring.boot.autoconfigure.BundleTls.Use;
 import io.github.dqlite4j.spring.boot.autoconfigure.DatabaseSelection.Kind;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.JpaProviders;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.TypedValuesBindHandler;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SparePools;
+import io.github.dqlite4j.spring.internal.data.TransientBeginFailures;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
+import io.github.dqlite4j.spring.internal.node.QuorumWait;
+import io.github.dqlite4j.spring.internal.pool.spare.SparePools;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

@@ -7,8 +7,8 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.JpaProviders;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPools;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
 import jakarta.persistence.spi.PersistenceProvider;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import org.slf4j.Logger;

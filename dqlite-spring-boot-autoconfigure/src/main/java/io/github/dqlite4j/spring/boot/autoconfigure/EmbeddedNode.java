@@ -10,7 +10,9 @@ import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.ArchivingNode;
+import io.github.dqlite4j.spring.internal.node.ArchivingNode;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
+import io.github.dqlite4j.spring.internal.node.NodeStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

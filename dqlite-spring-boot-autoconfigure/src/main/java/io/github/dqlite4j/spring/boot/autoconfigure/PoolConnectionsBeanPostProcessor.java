@@ -6,12 +6,13 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPools;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.HiddenOptions;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
+import io.github.dqlite4j.spring.internal.pool.HiddenOptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;

@@ -1,8 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPools;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.Ordered;

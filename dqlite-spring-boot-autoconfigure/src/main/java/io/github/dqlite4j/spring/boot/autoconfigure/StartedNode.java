@@ -5,6 +5,7 @@ import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.node.internal.archive.NodeStore;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.node.supervisor.SupervisedState;
+import io.github.dqlite4j.spring.internal.node.NodeStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeOnDisk;
+import io.github.dqlite4j.spring.internal.node.NodeStatus;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

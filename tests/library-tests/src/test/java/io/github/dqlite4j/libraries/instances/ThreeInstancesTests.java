@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.protocol.NodeRole;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.JavaProcess;

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEvents;
-import io.github.dqlite4j.spring.boot.autoconfigure.instances.internal.PerInstanceItem;
+import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
+import io.github.dqlite4j.spring.internal.instances.PerInstanceItem;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.JavaProcess;

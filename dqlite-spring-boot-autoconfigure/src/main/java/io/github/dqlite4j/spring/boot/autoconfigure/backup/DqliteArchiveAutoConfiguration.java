@@ -2,7 +2,9 @@ package io.github.dqlite4j.spring.boot.autoconfigure.backup;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.ArchivingNode;
+import io.github.dqlite4j.spring.internal.backup.ArchiveHealthIndicator;
+import io.github.dqlite4j.spring.internal.backup.ArchiveMetrics;
+import io.github.dqlite4j.spring.internal.node.ArchivingNode;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -13,7 +13,11 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
+import io.github.dqlite4j.spring.internal.backup.BackupDirectory;
+import io.github.dqlite4j.spring.internal.backup.BackupScheduler;
+import io.github.dqlite4j.spring.internal.backup.LeaderBackupSource;
+import io.github.dqlite4j.spring.internal.backup.StoredBackup;
+import io.github.dqlite4j.spring.internal.node.QuorumWait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,7 +117,7 @@ record LostClusterCheck(ObjectProvider<DqliteProperties> properties, ObjectProvi
 		if (backups.isEmpty() || source.hasTables(database)) {
 			return;
 		}
-		ScheduledBackup.Survey survey = source.survey();
+		BackupScheduler.Survey survey = source.survey();
 		String identity = survey.cluster();
 		if (identity != null && backups.stream().anyMatch((backup) -> identity.equals(backup.cluster()))) {
 			return;
@@ -136,7 +140,7 @@ record LostClusterCheck(ObjectProvider<DqliteProperties> properties, ObjectProvi
 					.formatted(commands(nodes, files), BEGIN_EMPTY));
 	}
 
-	private static boolean isFilled(LeaderBackupSource source, ScheduledBackup.Survey survey, String database) {
+	private static boolean isFilled(LeaderBackupSource source, BackupScheduler.Survey survey, String database) {
 		try {
 			return survey.databases().contains(database) && source.hasTables(database);
 		}

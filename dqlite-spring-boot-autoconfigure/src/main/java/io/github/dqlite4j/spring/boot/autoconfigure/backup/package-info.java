@@ -1,5 +1,5 @@
 /**
- * Scheduled backups.
+ * Auto-configuration of scheduled backups and the archive.
  */
 @NullMarked
 package io.github.dqlite4j.spring.boot.autoconfigure.backup;

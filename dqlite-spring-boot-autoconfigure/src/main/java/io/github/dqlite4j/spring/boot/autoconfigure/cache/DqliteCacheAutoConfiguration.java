@@ -7,8 +7,15 @@ import java.util.Set;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.DqliteEventsAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.BranchMergedEvent;
+import io.github.dqlite4j.spring.internal.cache.CacheBeanPostProcessor;
+import io.github.dqlite4j.spring.internal.cache.Callers;
+import io.github.dqlite4j.spring.internal.cache.ClusterCache;
+import io.github.dqlite4j.spring.internal.cache.ClusterCaches;
+import io.github.dqlite4j.spring.internal.cache.InvalidationLog;
+import io.github.dqlite4j.spring.internal.cache.Invalidations;
+import io.github.dqlite4j.spring.internal.cache.Slots;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.versions.Versions;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import jakarta.servlet.Filter;
@@ -44,7 +51,12 @@ public final class DqliteCacheAutoConfiguration {
 
 	@Bean
 	static CacheBeanPostProcessor dqliteCacheBeanPostProcessor(ConfigurableListableBeanFactory beans) {
-		return new CacheBeanPostProcessor(beans);
+		return new CacheBeanPostProcessor(beans, DqliteCacheAutoConfiguration::refusal);
+	}
+
+	private static DqliteConfigurationException refusal(String what, String remedy) {
+		return new DqliteConfigurationException(
+				DqliteProperties.PREFIX + ".cache.enabled does not work with " + what + ".", remedy);
 	}
 
 	@Bean
@@ -110,7 +122,7 @@ public final class DqliteCacheAutoConfiguration {
 			@SuppressWarnings({ "unchecked", "NullAway" }) // LambdaSafe has raw types
 			public @Nullable MeterBinder getMeterBinder(ClusterCache view,
 					Iterable<io.micrometer.core.instrument.Tag> tags) {
-				Cache cache = view.store().cache();
+				Cache cache = view.local();
 				return LambdaSafe
 					.callbacks(CacheMeterBinderProvider.class, this.providers.orderedStream().toList(), cache)
 					.invokeAnd((provider) -> Optional.ofNullable(provider.getMeterBinder(cache, tags)))

@@ -1,9 +1,5 @@
 /**
- * Keeps local caches right on all instances. {@code CacheBeanPostProcessor} hands the
- * application a {@code ClusterCache} for each of its caches. Puts and evictions wait in
- * the {@code Changes} of their transaction, and {@code InvalidationLog} carries them to
- * the other instances. A value is served while its entry in {@code Stamps} is no older
- * than the {@code Invalidations} of its key.
+ * Auto-configuration of caches that stay right on all instances.
  */
 @NullMarked
 package io.github.dqlite4j.spring.boot.autoconfigure.cache;

@@ -3,8 +3,14 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SparePools;
+import io.github.dqlite4j.spring.internal.cluster.ClusterMetrics;
+import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.internal.cluster.FailoverMetrics;
+import io.github.dqlite4j.spring.internal.cluster.NodeMetrics;
+import io.github.dqlite4j.spring.internal.cluster.WriteMetrics;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
+import io.github.dqlite4j.spring.internal.pool.spare.SparePools;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.aop.Advisor;
@@ -58,7 +64,8 @@ public final class DqliteClusterAutoConfiguration {
 		ClusterMonitor dqliteClusterMonitor(ObjectProvider<ClusterObserver> observer,
 				ApplicationEventPublisher publisher, ConfigurableListableBeanFactory beans,
 				DqliteProperties properties) {
-			return new ClusterMonitor(observer, publisher, () -> isUsed(beans), properties.getMonitorInterval());
+			return new ClusterMonitor(observer, new ClusterEventPublisher(publisher), () -> isUsed(beans),
+					properties.getMonitorInterval());
 		}
 
 		@Bean

@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,8 @@ package io.github.dqlite4j.spring.boot.autoconfigure.data;
 import java.sql.SQLType;
 import java.util.Collection;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.RelationalDialect;
+import io.github.dqlite4j.spring.internal.data.RelationalDialect;
+import io.github.dqlite4j.spring.internal.data.ValueConverters;
 
 import org.springframework.data.jdbc.core.dialect.JdbcArrayColumns;
 import org.springframework.data.jdbc.core.dialect.JdbcDialect;

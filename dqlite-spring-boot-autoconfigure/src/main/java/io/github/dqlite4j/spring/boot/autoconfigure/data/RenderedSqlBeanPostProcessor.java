@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.InjectedBeans;
+import io.github.dqlite4j.spring.internal.data.RenderedSqlJdbcTemplate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,9 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.diagnostics;
 
+import io.github.dqlite4j.spring.internal.node.QuorumWait;
+
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
-
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 
 /**
  * Replaces the stack trace of a start that SIGTERM has ended while it waited for the

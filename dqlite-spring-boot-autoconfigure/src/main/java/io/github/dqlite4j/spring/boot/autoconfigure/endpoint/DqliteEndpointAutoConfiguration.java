@@ -1,11 +1,11 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.endpoint;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.instances.internal.PerInstanceCheck;
+import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.internal.instances.PerInstanceCheck;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

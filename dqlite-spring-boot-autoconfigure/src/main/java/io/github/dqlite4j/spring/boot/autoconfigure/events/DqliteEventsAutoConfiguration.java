@@ -9,11 +9,15 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.r2dbc.internal.JdbcAccess;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.OpenTransactions;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.ReactiveEventLog;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
+import io.github.dqlite4j.spring.internal.eventlog.OpenTransactions;
+import io.github.dqlite4j.spring.internal.eventlog.ReactiveEventLog;
+import io.github.dqlite4j.spring.internal.events.EventCodec;
+import io.github.dqlite4j.spring.internal.events.EventCounts;
+import io.github.dqlite4j.spring.internal.events.EventDispatcher;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.r2dbc.spi.ConnectionFactory;
@@ -37,6 +41,7 @@ import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.util.ClassUtils;
 
 /**
  * Auto-configuration of events for all instances. The beans do nothing until an event is
@@ -113,7 +118,13 @@ public final class DqliteEventsAutoConfiguration {
 
 	@Bean
 	EventCodec dqliteEventCodec(EventTypes types, ApplicationContext context) {
-		return new EventCodec(types, context.getClassLoader());
+		if (!types.isEmpty()
+				&& !ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", context.getClassLoader())) {
+			throw new DqliteConfigurationException(
+					"The application declares a @ClusterWide record, but Jackson 3 is not on the class path.",
+					"Add the dependency org.springframework.boot:spring-boot-starter-jackson.");
+		}
+		return new EventCodec(types);
 	}
 
 	@Bean
@@ -124,7 +135,7 @@ public final class DqliteEventsAutoConfiguration {
 	@Bean
 	EventDispatcher dqliteEventDispatcher(ApplicationContext context, EventLog log, EventTypes types, EventCodec codec,
 			EventCounts counts) {
-		EventDispatcher dispatcher = new EventDispatcher(context, codec, counts);
+		EventDispatcher dispatcher = new EventDispatcher(context, codec, counts, ClusterEventsMissed::new);
 		if (!types.isEmpty()) {
 			dispatcher.subscribeTo(log);
 		}
@@ -132,8 +143,8 @@ public final class DqliteEventsAutoConfiguration {
 	}
 
 	@Bean
-	EventListeners.LocalPublicationGuard dqliteLocalPublicationGuard(EventTypes types) {
-		return new EventListeners.LocalPublicationGuard(types);
+	LocalPublicationGuard dqliteLocalPublicationGuard(EventTypes types) {
+		return new LocalPublicationGuard(types);
 	}
 
 	@Bean

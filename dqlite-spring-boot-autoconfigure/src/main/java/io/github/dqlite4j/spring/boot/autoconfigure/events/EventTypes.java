@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
+import io.github.dqlite4j.spring.internal.events.DeclaredEvents;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -23,7 +24,7 @@ import org.springframework.util.ClassUtils;
 /**
  * The records that the application has declared as events, with their names.
  */
-final class EventTypes {
+final class EventTypes implements DeclaredEvents {
 
 	private final Map<String, Class<?>> types = new HashMap<>();
 
@@ -62,7 +63,8 @@ final class EventTypes {
 		this.names.put(type, name);
 	}
 
-	boolean isEmpty() {
+	@Override
+	public boolean isEmpty() {
 		return this.types.isEmpty();
 	}
 
@@ -70,11 +72,13 @@ final class EventTypes {
 		return this.names.containsKey(type);
 	}
 
-	@Nullable Class<?> find(String name) {
+	@Override
+	public @Nullable Class<?> find(String name) {
 		return this.types.get(name);
 	}
 
-	String nameOf(Class<?> type) {
+	@Override
+	public String nameOf(Class<?> type) {
 		String name = this.names.get(type);
 		if (name == null) {
 			throw new IllegalArgumentException(type.getName()

@@ -1,7 +1,6 @@
 /**
- * Events for all instances of an application. {@code ClusterEvents} appends a record to
- * the log in {@code internal}, as the JSON of {@code EventJson}. On each instance,
- * {@code EventDispatcher} hands it to the listeners.
+ * Events for all instances of an application: what it declares and calls, and their auto-
+ * configuration.
  */
 @NullMarked
 package io.github.dqlite4j.spring.boot.autoconfigure.events;

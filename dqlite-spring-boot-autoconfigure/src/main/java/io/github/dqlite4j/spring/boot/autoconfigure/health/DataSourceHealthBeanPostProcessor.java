@@ -4,9 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPools;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.internal.health.LeaderFirstHealthIndicator;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
+
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;

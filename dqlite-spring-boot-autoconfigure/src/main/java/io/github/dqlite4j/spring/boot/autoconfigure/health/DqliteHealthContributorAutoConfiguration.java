@@ -1,10 +1,12 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
-import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.internal.health.DqliteHealthIndicator;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
+import io.github.dqlite4j.spring.internal.node.NodeStatus;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

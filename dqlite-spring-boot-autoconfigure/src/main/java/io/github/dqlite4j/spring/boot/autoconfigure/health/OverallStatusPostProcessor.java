@@ -3,7 +3,9 @@ package io.github.dqlite4j.spring.boot.autoconfigure.health;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.spring.internal.health.CommitCheck;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;

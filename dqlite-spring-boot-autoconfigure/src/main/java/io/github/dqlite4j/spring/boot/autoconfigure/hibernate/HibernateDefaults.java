@@ -6,8 +6,9 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.hibernate.DqliteDialect;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPools;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;

@@ -6,7 +6,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
-import io.github.dqlite4j.spring.boot.autoconfigure.jobrunr.internal.SkipLockedStorageProvider;
+import io.github.dqlite4j.spring.internal.libraries.SkipLockedStorageProvider;
 import org.jobrunr.jobs.mappers.JobMapper;
 import org.jobrunr.spring.autoconfigure.JobRunrProperties;
 import org.jobrunr.spring.autoconfigure.storage.JobRunrSqlStorageAutoConfiguration;
@@ -15,6 +15,7 @@ import org.jobrunr.storage.StorageProviderUtils.DatabaseOptions;
 import org.jobrunr.storage.sql.common.SqlStorageProviderFactory;
 import org.jobrunr.storage.sql.sqlite.SqLiteStorageProvider;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -6,6 +6,7 @@ import io.github.dqlite4j.r2dbc.DqliteConnectionFactoryProvider;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
+import io.github.dqlite4j.spring.internal.data.ExactLikeBeanPostProcessor;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.spi.ConnectionFactory;
 import liquibase.integration.spring.SpringLiquibase;

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import io.github.dqlite4j.jdbc.type.TemporalText;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.RelationalDialect;
+import io.github.dqlite4j.spring.internal.data.RelationalDialect;
 
 import org.springframework.data.convert.ConverterBuilder;
 import org.springframework.data.r2dbc.dialect.R2dbcDialect;

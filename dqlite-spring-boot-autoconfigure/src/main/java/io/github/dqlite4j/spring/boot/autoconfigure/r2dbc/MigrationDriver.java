@@ -10,7 +10,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.DelegatingDriver;
+import io.github.dqlite4j.spring.internal.pool.DelegatingDriver;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,8 +9,9 @@ import java.util.function.Function;
 
 import io.github.dqlite4j.r2dbc.internal.LockHolders;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.InjectedBeans;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans;
-import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SpareLoans.Part;
+import io.github.dqlite4j.spring.internal.pool.spare.ReactiveLender;
+import io.github.dqlite4j.spring.internal.pool.spare.SpareLoans;
+import io.github.dqlite4j.spring.internal.pool.spare.SpareLoans.Part;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.pool.ConnectionPoolConfiguration;
 import io.r2dbc.pool.PoolingConnectionFactoryProvider;

@@ -1,9 +1,11 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.shedlock;
 
+import io.github.dqlite4j.spring.internal.libraries.LeaderTimeStorage;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 import net.javacrumbs.shedlock.support.StorageAccessor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.BeansException;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;

@@ -5,6 +5,12 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteVersionsProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.R2dbcVersionsConfiguration.OwnConnections;
+import io.github.dqlite4j.spring.internal.versions.BranchFilter;
+import io.github.dqlite4j.spring.internal.versions.BranchSelector;
+import io.github.dqlite4j.spring.internal.versions.LiquibaseCommit;
+import io.github.dqlite4j.spring.internal.versions.MigrationCommit;
+import io.github.dqlite4j.spring.internal.versions.ReactiveBranchRefusal;
+import io.github.dqlite4j.spring.internal.versions.VersionedDataSourceBeanPostProcessor;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Versions;
 import liquibase.integration.spring.SpringLiquibase;
@@ -77,6 +83,10 @@ public final class DqliteVersionsAutoConfiguration {
 			.union((Pointcut) new AnnotationMatchingPointcut(VersionCommit.class, true));
 		return new DefaultPointcutAdvisor(pointcut, new VersionCommitInterceptor(versions,
 				SingletonSupplier.of(() -> Author.parse(properties.getObject().getVersions().getAuthor()))));
+	}
+
+	private static BranchSelector selector(DqliteVersionsProperties settings) {
+		return new BranchSelector(settings.getBranchHeader(), settings.getBranchParameter());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -162,7 +172,10 @@ public final class DqliteVersionsAutoConfiguration {
 				DqliteProperties properties) {
 			DqliteVersionsProperties settings = properties.getVersions();
 			FilterRegistrationBean<BranchFilter> filter = new FilterRegistrationBean<>(
-					new BranchFilter(versions, settings));
+					new BranchFilter((branch) -> versions.getObject().execute((current) -> {
+						current.connect(branch, null).close();
+						return true;
+					}), selector(settings)));
 			filter.setOrder(0);
 			filter.setEnabled(settings.getBranchHeader() != null || settings.getBranchParameter() != null);
 			return filter;
@@ -176,7 +189,7 @@ public final class DqliteVersionsAutoConfiguration {
 
 		@Bean
 		ReactiveBranchRefusal dqliteBranchRefusal(DqliteProperties properties) {
-			return new ReactiveBranchRefusal(properties.getVersions());
+			return new ReactiveBranchRefusal(selector(properties.getVersions()));
 		}
 
 	}

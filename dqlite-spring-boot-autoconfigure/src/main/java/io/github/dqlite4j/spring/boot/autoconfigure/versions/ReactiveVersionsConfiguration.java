@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 
 import io.github.dqlite4j.r2dbc.internal.JdbcAccess;
+import io.github.dqlite4j.spring.internal.versions.ConnectionFactoryRouting;
 import io.github.dqlite4j.versions.Author;
 import io.r2dbc.spi.ConnectionFactory;
 import reactor.core.publisher.Mono;

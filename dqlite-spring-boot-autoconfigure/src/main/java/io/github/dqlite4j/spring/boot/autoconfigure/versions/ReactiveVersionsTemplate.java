@@ -4,8 +4,9 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.r2dbc.internal.JdbcAccess;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
-import io.github.dqlite4j.spring.boot.autoconfigure.versions.ConnectionFactoryRouting.Selection;
+import io.github.dqlite4j.spring.internal.versions.ConnectionFactoryRouting;
+import io.github.dqlite4j.spring.internal.versions.ConnectionFactoryRouting.Selection;
+import io.github.dqlite4j.spring.internal.versions.SelectedVersion;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeOptions;

@@ -3,7 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 import java.util.UUID;
 
 import io.github.dqlite4j.client.DataVersion;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
+import io.github.dqlite4j.spring.internal.versions.SelectedVersion;
 import io.github.dqlite4j.versions.Author;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.DataVersion;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
+import io.github.dqlite4j.spring.internal.versions.SelectedVersion;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeOptions;

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.tls.PemCertificates;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Sql;

@@ -3,13 +3,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.alarm;
 import java.nio.file.Path;
 import java.util.List;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
-
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.DqliteNode;
@@ -22,6 +15,13 @@ import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpointAutoConfiguration;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

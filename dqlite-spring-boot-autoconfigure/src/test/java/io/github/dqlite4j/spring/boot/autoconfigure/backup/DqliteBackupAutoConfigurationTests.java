@@ -1,14 +1,10 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.backup;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
-import java.time.Clock;
-import java.util.List;
 import java.util.Objects;
 
 import javax.sql.DataSource;
@@ -17,22 +13,19 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
-import io.github.dqlite4j.development.DevelopmentNode;
-import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.RunningNode;
-import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.spring.internal.backup.IntegrityCheck;
+import io.github.dqlite4j.spring.internal.backup.LeaderBackupSource;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -43,10 +36,10 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for {@link DqliteBackupAutoConfiguration}, on the real engine.
@@ -72,6 +65,12 @@ class DqliteBackupAutoConfigurationTests {
 	void isDisabledByDefault() {
 		this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=10.0.0.1")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ScheduledBackup.class));
+	}
+
+	@Test
+	void loggerHasTheReleasedName() {
+		assertThat(ReflectionTestUtils.getField(ScheduledBackup.class, "logger"))
+			.isSameAs(LoggerFactory.getLogger(ScheduledBackup.class));
 	}
 
 	@Test
@@ -174,72 +173,11 @@ class DqliteBackupAutoConfigurationTests {
 		embedded().run((context) -> assertThat(context).hasNotFailed());
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void prunesItsOwnBackupsAfterARestartAndNoOthers(boolean development) throws Exception {
-		Path backups = Files.createDirectory(this.directory.resolve("backup"));
-		Path foreign = backups.resolve("app-20200101T000000Z.db");
-		Path old = backups.resolve("app-20200102T000000Z.db");
-		for (Path file : List.of(foreign, old)) {
-			try (RunningNode node = start(development, file.equals(old) ? "data" : "other")) {
-				Sql.execute("jdbc:dqlite://" + node.address() + "/app", "CREATE TABLE note (text TEXT)");
-				source(node).copyTo("app", file);
-			}
-		}
-		try (RunningNode node = start(development, "data")) {
-			ScheduledBackup backup = new ScheduledBackup(BackupSchedule.parse("1h"), new BackupDirectory(backups), 1,
-					source(node), Clock.systemUTC(), false);
-			backup.tick();
-			assertThat(backup.status().lastFile()).exists();
-			assertThat(old).doesNotExist();
-			assertThat(foreign).exists();
-			assertThat(backup.status().problem()).contains("from another cluster");
-		}
-	}
-
-	private RunningNode start(boolean development, String name) throws IOException {
-		Path data = this.directory.resolve(name);
-		return development ? DevelopmentNode.start(data) : DqliteNode.builder(data).diskReserve(0).start();
-	}
-
-	private static LeaderBackupSource source(RunningNode node) {
-		return new LeaderBackupSource(new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app")),
-				() -> true, BackupListener.NONE);
-	}
-
 	@Test
 	void rejectsAUrlAsTheDirectory() {
 		embedded().withPropertyValues("spring.datasource.dqlite.backup.directory=s3://bucket/app")
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.hasMessageContaining("is a URL with the scheme 's3'"));
-	}
-
-	@Test
-	void rejectsADamagedBackup() throws Exception {
-		Path file = this.directory.resolve("damaged.db");
-		try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-				Statement statement = connection.createStatement()) {
-			statement.execute("CREATE TABLE note (text TEXT)");
-			statement.execute("CREATE INDEX note_text ON note (text)");
-			statement.execute("INSERT INTO note VALUES ('a'), ('b')");
-			statement.execute("PRAGMA writable_schema=1");
-			statement.execute("UPDATE sqlite_schema SET sql='CREATE INDEX note_text ON note (text DESC)'"
-					+ " WHERE name='note_text'");
-		}
-		assertThatIOException().isThrownBy(() -> new IntegrityCheck(null).complete(new DatabaseName("app"), file))
-			.withMessageContaining("is damaged");
-	}
-
-	@Test
-	void keepsABackupWithRowsThatSqliteObjectsTo() throws Exception {
-		Path file = this.directory.resolve("sound.db");
-		try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-				Statement statement = connection.createStatement()) {
-			statement.execute("CREATE TABLE note (text TEXT)");
-			statement.execute("CREATE VIRTUAL TABLE words USING fts4(content=note, text)");
-			statement.execute("INSERT INTO note VALUES ('not indexed')");
-		}
-		assertThatNoException().isThrownBy(() -> new IntegrityCheck(null).complete(new DatabaseName("app"), file));
 	}
 
 	@Test

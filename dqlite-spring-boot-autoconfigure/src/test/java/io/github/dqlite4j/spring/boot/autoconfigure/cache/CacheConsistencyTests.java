@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;

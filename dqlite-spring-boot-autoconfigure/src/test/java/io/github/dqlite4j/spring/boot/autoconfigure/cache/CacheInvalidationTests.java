@@ -6,7 +6,11 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.cache.Callers;
+import io.github.dqlite4j.spring.internal.cache.ClusterCaches;
+import io.github.dqlite4j.spring.internal.cache.InvalidationLog;
+import io.github.dqlite4j.spring.internal.cache.Slots;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

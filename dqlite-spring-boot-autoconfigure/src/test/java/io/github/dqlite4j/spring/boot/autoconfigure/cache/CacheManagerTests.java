@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.persistence.Entity;

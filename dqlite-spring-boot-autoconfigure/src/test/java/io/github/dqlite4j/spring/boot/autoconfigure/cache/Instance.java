@@ -11,8 +11,8 @@ import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.DqliteEventsAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoConfiguration;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 
 import org.springframework.boot.WebApplicationType;

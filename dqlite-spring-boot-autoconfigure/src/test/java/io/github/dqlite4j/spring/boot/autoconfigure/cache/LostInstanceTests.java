@@ -3,7 +3,8 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cache;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.cache.Slots;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;

@@ -7,6 +7,8 @@ import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.spring.internal.cache.Callers;
+import io.github.dqlite4j.spring.internal.cache.ClusterCaches;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AutoClose;

@@ -22,7 +22,7 @@ import io.github.dqlite4j.client.internal.ReaderTable;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Relay;

@@ -8,10 +8,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;

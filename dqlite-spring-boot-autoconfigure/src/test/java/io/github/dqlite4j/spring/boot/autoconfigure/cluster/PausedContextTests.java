@@ -1,11 +1,13 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
+import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration;

@@ -14,11 +14,13 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
+import io.github.dqlite4j.spring.internal.node.NodeStatus;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.util.OSInfo;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -28,7 +30,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.sqlite.util.OSInfo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

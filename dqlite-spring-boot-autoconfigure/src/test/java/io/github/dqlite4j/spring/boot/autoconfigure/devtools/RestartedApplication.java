@@ -3,8 +3,9 @@ package io.github.dqlite4j.spring.boot.autoconfigure.devtools;
 import java.io.PrintStream;
 import java.util.List;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.LeaderChangedEvent;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
+
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;

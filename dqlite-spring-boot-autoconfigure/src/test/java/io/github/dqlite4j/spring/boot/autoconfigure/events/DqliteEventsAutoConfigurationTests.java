@@ -2,7 +2,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.events;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +12,8 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.example.events.PriceApplication;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
+import io.github.dqlite4j.spring.internal.events.EventDispatcher;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.SharedNode;
@@ -41,8 +41,6 @@ import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
-import org.springframework.transaction.event.TransactionPhase;
-import org.springframework.transaction.event.TransactionalApplicationListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -89,19 +87,6 @@ class DqliteEventsAutoConfigurationTests {
 			.withUserConfiguration(Declaring.class)
 			.run((context) -> assertThat(context).getFailure()
 				.hasStackTraceContaining("Jackson 3 is not on the class path"));
-	}
-
-	@Test
-	void listenerThatWaitsForACommitIsCalled() {
-		this.runner.run((context) -> {
-			List<Object> heard = new ArrayList<>();
-			for (TransactionPhase phase : List.of(TransactionPhase.AFTER_COMMIT, TransactionPhase.AFTER_ROLLBACK)) {
-				context.addApplicationListener(
-						TransactionalApplicationListener.forPayload(phase, (event) -> heard.add(phase + " " + event)));
-			}
-			new EventListeners(context, heard::add).deliver("paid");
-			assertThat(heard).containsExactly("AFTER_COMMIT paid");
-		});
 	}
 
 	@Test

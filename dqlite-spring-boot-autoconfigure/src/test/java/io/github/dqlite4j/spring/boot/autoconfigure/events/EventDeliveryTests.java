@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.SharedNode;
 import org.junit.jupiter.api.AutoClose;

@@ -10,8 +10,8 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.internal.EventTable;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsTemplate;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
 import liquibase.database.Database;

@@ -5,7 +5,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
-import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.SharedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.DataSourceBuilder;
@@ -238,7 +239,7 @@ class PoolFailoverTests {
 			.values()
 			.stream()
 			.flatMap(Arrays::stream)
-			.anyMatch((frame) -> frame.getClassName().equals(HikariConnectionPool.class.getName()));
+			.anyMatch((frame) -> frame.getClassName().endsWith(".pool.HikariConnectionPool"));
 	}
 
 	/**

@@ -10,6 +10,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
+import io.github.dqlite4j.spring.internal.pool.HiddenOptions;
 import io.github.dqlite4j.testing.SharedNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -195,7 +198,8 @@ class SparePoolTests {
 			pool.setJdbcUrl(this.url);
 			pool.setMaximumPoolSize(3);
 			pool.setConnectionTimeout(0);
-			try (HikariDataSource copy = (HikariDataSource) new HikariConnectionPool(pool).copy().pool();
+			ConnectionPool.Bounded adapter = (ConnectionPool.Bounded) ConnectionPools.of(pool);
+			try (HikariDataSource copy = (HikariDataSource) adapter.copy().pool();
 					Connection connection = copy.getConnection()) {
 				assertThat(rows(connection, "select * from note")).isEmpty();
 				assertThat(copy.getMaximumPoolSize()).isEqualTo(3);

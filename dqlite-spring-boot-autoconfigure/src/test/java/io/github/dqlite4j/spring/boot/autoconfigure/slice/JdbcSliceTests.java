@@ -2,8 +2,9 @@ package io.github.dqlite4j.spring.boot.autoconfigure.slice;
 
 import java.nio.file.Path;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;

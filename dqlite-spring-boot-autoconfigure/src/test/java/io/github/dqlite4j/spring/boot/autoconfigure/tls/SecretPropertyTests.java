@@ -10,7 +10,7 @@ import io.github.dqlite4j.client.internal.ReaderTable;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

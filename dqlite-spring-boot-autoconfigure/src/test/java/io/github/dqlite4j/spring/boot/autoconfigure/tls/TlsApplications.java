@@ -9,13 +9,14 @@ import java.util.Objects;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
+import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.internal.cluster.ClusterState;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;

@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.spring.internal.versions.VersionedDataSource;
 import io.github.dqlite4j.versions.Versions;
 import org.junit.jupiter.api.Test;
 

@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsEndpoint.BranchDescriptor;
+import io.github.dqlite4j.spring.internal.versions.VersionedDataSource;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Branch;
 import io.github.dqlite4j.versions.Commit;

@@ -5,9 +5,18 @@ import java.util.List;
 
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.LeaderOnly;
+import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
+import io.github.dqlite4j.spring.internal.instances.CacheDetector;
+import io.github.dqlite4j.spring.internal.instances.Detector;
+import io.github.dqlite4j.spring.internal.instances.HibernateCacheDetector;
+import io.github.dqlite4j.spring.internal.instances.PerInstanceCheck;
+import io.github.dqlite4j.spring.internal.instances.ScheduledTaskDetector;
+import io.github.dqlite4j.spring.internal.instances.ServletSessionDetector;
+import io.github.dqlite4j.spring.internal.instances.StompBrokerDetector;
+import io.github.dqlite4j.spring.internal.instances.WebFluxSessionDetector;
+import io.github.dqlite4j.spring.internal.node.LocalNode;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -30,8 +39,8 @@ public final class DqliteInstancesAutoConfiguration {
 	PerInstanceCheck dqlitePerInstanceCheck(ConfigurableListableBeanFactory beans, Environment environment,
 			DqliteProperties properties, ObjectProvider<Detector> optional) {
 		boolean hasNode = beans.getBeanNamesForType(LocalNode.class, true, false).length > 0;
-		List<Detector> detectors = new ArrayList<>(
-				List.of(new ScheduledTaskDetector(hasNode), new CacheDetector(environment), new StompBrokerDetector()));
+		List<Detector> detectors = new ArrayList<>(List.of(new ScheduledTaskDetector(hasNode, LeaderOnly.class),
+				new CacheDetector(environment), new StompBrokerDetector()));
 		optional.forEach(detectors::add);
 		return new PerInstanceCheck(beans, detectors, SettingText.entries(properties.getPerInstance()), hasNode);
 	}

@@ -1,7 +1,5 @@
 /**
- * Tells an application which of its parts assume a single instance. After each round of
- * the cluster monitor, {@code PerInstanceCheck} asks {@code InstanceCount} whether there
- * are several, runs each {@code Detector}, and logs what is new.
+ * Auto-configuration of the check for parts that assume a single instance.
  */
 @NullMarked
 package io.github.dqlite4j.spring.boot.autoconfigure.instances.internal;

@@ -5,6 +5,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.internal.libraries.AppliedScripts;
 
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.BeanCreationException;

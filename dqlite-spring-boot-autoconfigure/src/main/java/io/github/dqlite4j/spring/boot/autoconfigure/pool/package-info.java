@@ -1,7 +1,0 @@
-/**
- * Adapters for the connection pools that Boot supports.
- */
-@NullMarked
-package io.github.dqlite4j.spring.boot.autoconfigure.pool;
-
-import org.jspecify.annotations.NullMarked;
