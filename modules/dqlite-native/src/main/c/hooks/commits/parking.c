@@ -12,11 +12,11 @@
 
 #define MILLISECONDS(n) ((uint64_t)(n) * 1000 * 1000)
 
-/* A client that is near and busy sends its next statement within this time. */
+/* Others wait for so long if the holder was not expected to pause. */
 #define PATIENCE MILLISECONDS(1)
 
-/* Putting back is not worth a wait if it takes less than this. */
-#define CHEAP (PATIENCE / 10)
+/* Less is not worth parking. A client in the same process needs less for its next statement, and one across a network mostly more. */
+#define SHORTEST_PAUSE (PATIENCE / 5)
 
 /* One that never pauses keeps the lock for so long. */
 #define TURN MILLISECONDS(10)
@@ -94,13 +94,18 @@ bool parking_give_up_lock(struct leader *holder)
 	return true;
 }
 
+static uint64_t time_to_put_back(const struct parking *parking)
+{
+	return (uint64_t)(parking->put_back_ns_per_byte * parking->rows.log.length);
+}
+
 /* Putting back takes no longer than the pause before it, or than a part of the time with the lock. So its sum grows only with the work. */
 static uint64_t time_to_park(const struct leader *holder)
 {
 	const struct parking *parking = &holder->parking;
-	const uint64_t cost = (uint64_t)(parking->put_back_ns_per_byte * parking->rows.log.length);
-	/* A client that has paused here in its last transaction will do so again. */
-	if (cost < CHEAP && (parking->usual_pauses & parking->last_statement) != 0) {
+	const uint64_t cost = time_to_put_back(parking);
+	/* A client that has paused here the last time will do so again. */
+	if (cost < PATIENCE && (parking->pauses & parking->last_statement) != 0) {
 		return 0;
 	}
 	const uint64_t after_pause = parking->idle_since_ns + (cost > PATIENCE ? cost : PATIENCE);
@@ -156,8 +161,10 @@ static enum watch_level level_at_first_write(const struct leader *leader)
 void parking_statement_arrived(struct leader *leader, uint64_t now_ns)
 {
 	struct parking *parking = &leader->parking;
-	parking->pauses |= now_ns - parking->idle_since_ns > PATIENCE ? parking->last_statement : 0;
-	parking->last_statement = parking->is_open ? parking->last_statement << 1 : 1;
+	const uint64_t last = parking->last_statement;
+	const bool has_paused = now_ns - parking->idle_since_ns > SHORTEST_PAUSE + time_to_put_back(parking);
+	parking->pauses = has_paused ? parking->pauses | last : parking->pauses & ~last;
+	parking->last_statement = !parking->is_open ? 1 : last << 1 != 0 ? last << 1 : last;
 }
 
 void parking_before_run(struct exec *exec)
@@ -279,8 +286,7 @@ bool parking_repeats(struct exec *exec)
 static void end_transaction(struct parking *parking)
 {
 	row_writer_end(&parking->rows);
-	parking->usual_pauses = parking->is_open ? parking->pauses : parking->usual_pauses;
-	parking->pauses = parking->last_statement = 0;
+	parking->last_statement = 0;
 	parking->is_open = parking->is_exclusive = false;
 	parking->family = parking->last_wanted_ns = 0;
 }

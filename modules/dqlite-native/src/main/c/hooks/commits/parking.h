@@ -35,14 +35,13 @@ struct parking {
 	uint64_t outer;    /* the session whose transaction waits for this one, because they have one thread, or 0 */
 	struct raft_timer timer;
 	double put_back_ns_per_byte;
-	uint64_t usual_pauses; /* those of its last transaction */
+	uint64_t pauses; /* a bit for the first, second … statement of a transaction, set if its client has last paused after that */
 
 	/* Of its transaction */
 	bool is_open;      /* It has had the lock for a whole statement, with ROW_LOCKS. */
 	bool is_exclusive;
 	uint64_t family;   /* which it shares with its outer and inner ones, or 0 */
-	uint64_t pauses;         /* a bit for each of its first statements, set if its client has paused after that */
-	uint64_t last_statement; /* the bit of that, or 0 */
+	uint64_t last_statement; /* its bit among the pauses, or 0. All from the 64th on share one. */
 	uint64_t abandonments;
 	uint64_t opened_ns;
 	uint64_t idle_since_ns;
