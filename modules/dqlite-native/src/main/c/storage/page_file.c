@@ -285,20 +285,42 @@ static int read_checked(int fd, slot_ref ref, void *page)
 	return error == 0 && ref_to(slot_of(ref), page) != ref ? EBADMSG : error;
 }
 
+/* Returns how many it has read. A file system that refuses the flag is like one that has nothing in its cache. */
+static unsigned read_without_waiting(const struct page_file *file, slot_ref first, unsigned count, void *pages)
+{
+	const struct iovec target = { pages, (size_t)count * SLOT_SIZE };
+	const long bytes = syscall(SYS_preadv2, (long)file->fd, &target, 1L, offset_of(slot_of(first)), 0L, (long)WITHOUT_WAITING);
+	return bytes > 0 ? (unsigned)(bytes / SLOT_SIZE) : 0;
+}
+
 int page_file_read(struct page_file *file, slot_ref ref, void *page, bool may_wait)
 {
 	CHECK_RULE(10, !page_file_is_locked(file));
 	if (!may_wait) {
-		/* A file system that refuses the flag is like one that has nothing in its cache. */
-		const struct iovec target = { page, SLOT_SIZE };
-		const long count = syscall(SYS_preadv2, (long)file->fd, &target, 1L, offset_of(slot_of(ref)), 0L, (long)WITHOUT_WAITING);
-		return count == SLOT_SIZE && ref_to(slot_of(ref), page) == ref ? 0 : EAGAIN;
+		return read_without_waiting(file, ref, 1, page) == 1 && ref_to(slot_of(ref), page) == ref ? 0 : EAGAIN;
 	}
 	const int error = read_checked(file->fd, ref, page);
 	if (error != 0) {
 		note_damage(file, ref, error);
 	}
 	return error;
+}
+
+void page_file_fill_window(struct page_file *file, slot_ref ref, unsigned count, struct slot_window *window)
+{
+	CHECK_RULE(10, !page_file_is_locked(file));
+	window->first = slot_of(ref);
+	window->count = read_without_waiting(file, ref, count, window->pages);
+}
+
+bool slot_window_has(const struct slot_window *window, slot_ref ref)
+{
+	return slot_of(ref) - window->first < window->count;
+}
+
+bool slot_window_take(const struct slot_window *window, slot_ref ref, void *page)
+{
+	return slot_window_has(window, ref) && ref_to(slot_of(ref), memcpy(page, window->pages[slot_of(ref) - window->first], SLOT_SIZE)) == ref;
 }
 
 void page_file_read_ahead(struct page_file *file, const slot_ref refs[], unsigned count)

@@ -23,6 +23,15 @@
 /* In place of a number of users. A slot that has had too many to count stays in use until the next start. */
 enum { COUNTLESS = 0xfffe, HOLE = 0xffff };
 
+enum { WINDOW_SLOTS = 16 };
+
+/* Adjoining slots as one call has read them. They may be free by now, or damaged, so each is checked when it is taken. */
+struct slot_window {
+	uint32_t first;
+	uint32_t count;
+	uint8_t pages[WINDOW_SLOTS][SLOT_SIZE];
+};
+
 struct page_file_meters {
 	uint64_t used_bytes;  /* of slots that have users */
 	uint64_t cache_bytes; /* of pages in the cache */
@@ -101,6 +110,14 @@ int page_file_sync(struct page_file *file, unsigned failed_syncs);
 
 /* Reads a slot from the file, and notes if it is damaged. Unless it may wait for the disk, it can fail with EAGAIN. */
 int page_file_read(struct page_file *file, slot_ref ref, void *page, bool may_wait);
+
+/* Reads so many slots from this one on, as far as that needs no wait for the disk. */
+void page_file_fill_window(struct page_file *file, slot_ref ref, unsigned count, struct slot_window *window);
+
+bool slot_window_has(const struct slot_window *window, slot_ref ref);
+
+/* Returns false unless the window has the slot with the right content. */
+bool slot_window_take(const struct slot_window *window, slot_ref ref, void *page);
 
 /* Asks the system to read these slots in the background. */
 void page_file_read_ahead(struct page_file *file, const slot_ref refs[], unsigned count);

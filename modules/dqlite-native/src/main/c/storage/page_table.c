@@ -338,27 +338,49 @@ static const void *in_memory(const struct page_table *table, uint32_t number, bo
 	return entry == 0 ? zeros : slot_cache_get(&table->file->cache, entry, counts_as_use);
 }
 
+/* How many pages from this one on follow each other in the file, as far as a window goes */
+static unsigned adjoining_pages(const struct page_table *table, uint32_t number)
+{
+	const uint32_t first = slot_of(entry_of(table, number));
+	unsigned count = 1;
+	while (count < WINDOW_SLOTS && slot_of(page_table_slot(table, number + count)) == first + count) {
+		count++;
+	}
+	return count;
+}
+
 int page_table_read(const struct page_table *table, uint32_t number, void *content, enum page_read how)
 {
+	return page_table_read_through(table, number, content, how, NULL);
+}
+
+int page_table_read_through(const struct page_table *table, uint32_t number, void *content, enum page_read how, struct slot_window *window)
+{
 	struct page_file *file = table->file;
+	const bool is_use = (how & (READ_ONCE | READ_IN_PASSING)) == 0;
 	page_file_lock(file);
 	const slot_ref ref = entry_of(table, number);
-	const void *known = in_memory(table, number, how != READ_ONCE);
+	const void *known = in_memory(table, number, is_use);
 	if (known != NULL) {
 		memcpy(content, known, table->page_size);
 		file->hits += how != READ_ONCE;
 	} else {
 		page_file_borrow(file, ref);
 	}
+	const unsigned run = known == NULL && window != NULL && !slot_window_has(window, ref) ? adjoining_pages(table, number) : 0;
 	page_file_unlock(file);
 	if (known != NULL) {
 		return 0;
 	}
-	const int error = page_file_read(file, ref, content, how != READ_IF_QUICK);
+	if (run > 1) {
+		page_file_fill_window(file, ref, run, window);
+	}
+	const bool is_taken = window != NULL && slot_window_take(window, ref, content);
+	const int error = is_taken ? 0 : page_file_read(file, ref, content, (how & (READ_AFTER_ALL | READ_ONCE)) != 0);
 	page_file_lock(file);
 	if (error == 0 && how != READ_ONCE) {
 		file->misses++;
-		slot_cache_put(&file->cache, ref, content, true);
+		slot_cache_put(&file->cache, ref, content, is_use);
 	}
 	page_file_give_back(file, ref);
 	page_file_unlock(file);

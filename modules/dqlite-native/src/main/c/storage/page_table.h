@@ -94,10 +94,14 @@ enum page_read {
 	READ_IF_QUICK, /* fails with EAGAIN where it would wait for the disk */
 	READ_AFTER_ALL,
 	READ_ONCE, /* for work on all pages, which leaves the cache as it is */
+	READ_IN_PASSING = 4, /* added to one of the first two: the page only takes free room in the cache, and does not count as used */
 };
 
 /* Returns 0 or an errno. */
 int page_table_read(const struct page_table *table, uint32_t number, void *content, enum page_read how);
+
+/* The same, but takes the slots of the next pages along if it needs the file. The window may be NULL. */
+int page_table_read_through(const struct page_table *table, uint32_t number, void *content, enum page_read how, struct slot_window *window);
 
 /* Has the system read up to a chunk's number of pages in the background. */
 void page_table_read_ahead(const struct page_table *table, uint32_t first, uint32_t count);

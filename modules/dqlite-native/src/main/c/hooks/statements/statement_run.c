@@ -113,6 +113,7 @@ uint64_t statement_run_leave(struct gateway *g)
 	struct statement_run *run = &g->client.run;
 	current = NULL;
 	memory_account_use(NULL);
+	page_scan_pause(&run->scan);
 	if (run->slow) {
 		run->slow = false;
 		atomic_fetch_sub(&slow_queries, 1);
@@ -138,6 +139,11 @@ bool statement_run_refuses_compilation(void)
 bool statement_run_is_on_loop(void)
 {
 	return current != NULL && current->client.run.place != ON_THREAD;
+}
+
+struct page_scan *statement_run_scan(void)
+{
+	return current != NULL && current->client.run.place == ON_THREAD ? &current->client.run.scan : NULL;
 }
 
 bool statement_run_is_of_reader(void)
@@ -178,6 +184,7 @@ void statement_run_reset(struct statement_run *run)
 {
 	memory_account_settle(&run->memory);
 	run->nanoseconds = 0;
+	run->scan = (struct page_scan){ 0 };
 	run->file_error = 0;
 	run->first_error[0] = '\0';
 }

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "statement_memory.h"
+#include "storage/page_scan.h"
 
 struct gateway;
 
@@ -18,6 +19,7 @@ enum run_place { ON_THREAD, QUERY_ON_LOOP, WRITE_ON_LOOP };
 struct statement_run {
 	struct memory_account memory;
 	uint64_t nanoseconds; /* of the parts that have ended */
+	struct page_scan scan;
 	bool holds_write_lock;
 	char first_error[160]; /* of its program, or empty */
 	int file_error; /* the errno with which a temporary file has failed, or 0 */
@@ -46,6 +48,9 @@ bool statement_run_refuses_compilation(void);
 
 /* Whether this thread is that of Raft, in a quick statement */
 bool statement_run_is_on_loop(void);
+
+/* Returns NULL unless this thread runs a statement, and is not that of Raft. */
+struct page_scan *statement_run_scan(void);
 
 /* Whether this thread runs a statement with a reader's token */
 bool statement_run_is_of_reader(void);
