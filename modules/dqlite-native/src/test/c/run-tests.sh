@@ -53,7 +53,7 @@ lay_out_sources
 		printf '%s\n' "$tests"/node/*.c "$tests/parsers/inputs.c" "$tests/support/tests.c" | compile objects "$own-cc" $warnings
 		(cd "$work/objects" && "$own-cc" -o program ./*.o libdqlite4j.so '-Wl,-rpath,$ORIGIN')
 	else
-		{ tested_files && find "$tests/support" "$tests/storage" "$tests/parsers" "$tests/rows" -name '*.c'; } | compile objects "$own-cc" $flags $warnings
+		{ tested_files && find "$tests/support" "$tests/storage" "$tests/parsers" "$tests/rows" "$tests/sqlite" -name '*.c'; } | compile objects "$own-cc" $flags $warnings
 		link_program objects "$own-cc" $flags $(wrapped_calls) "-Wl,--disable-new-dtags,-rpath,$(dirname "$("$own-cc" -print-file-name=libasan.so)")"
 	fi
 }

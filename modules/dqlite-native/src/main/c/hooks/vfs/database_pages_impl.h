@@ -40,6 +40,14 @@ static void database_pages_checkpoint(struct vfsDatabase *d)
 	database_pages_publish_size(d);
 }
 
+/* Between its two calls, SQLite only reads a page of the WAL to write it. The checkpoint has all locks, so nobody else reads. */
+static void database_pages_note_copying(struct vfsMainFile *f, bool has_begun)
+{
+	if (f->exclMask == VFS__CHECKPOINT_MASK) {
+		f->database->wal.is_merged = has_begun;
+	}
+}
+
 /* Apart from checkpoints, SQLite only writes the first page of a new database. */
 static int database_pages_write(struct vfsMainFile *f, uint32_t number, uint32_t page_size, const void *content)
 {
