@@ -14,8 +14,8 @@ enum Locking {
 	 * fails as in an application.
 	 * @param process the index of the process that it stands for
 	 */
-	String url(Servers dqlite, Servers postgresql, int process) {
-		String url = ((this == POSTGRESQL) ? postgresql : dqlite).url(Route.DIRECT, process)
+	String url(Servers dqlite, Servers postgresql, Route route, int process) {
+		String url = ((this == POSTGRESQL) ? postgresql : dqlite).url(route, process)
 			.replace(KEY, "")
 			.replaceFirst("busyTimeout=\\w+&", "");
 		return (this == ROW_LOCKS) ? url + KEY : url;

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -40,8 +39,7 @@ record Meter(String title, Counters counters, Function<Measurement, Double> unit
 				.stream()
 				.mapToLong((counter) -> counter.getValue() - before.getOrDefault(counter.getKey(), 0L))
 				.sum();
-			return String.format(Locale.ROOT, "%,.1f",
-					growth / this.unit.apply(Objects.requireNonNull(totals.get(peer))));
+			return growth / this.unit.apply(Objects.requireNonNull(totals.get(peer)));
 		};
 	}
 
@@ -61,7 +59,7 @@ record Meter(String title, Counters counters, Function<Measurement, Double> unit
 	@FunctionalInterface
 	interface Reading {
 
-		String cell(Map<Peer, Measurement> totals) throws IOException;
+		double value(Map<Peer, Measurement> totals) throws IOException;
 
 	}
 

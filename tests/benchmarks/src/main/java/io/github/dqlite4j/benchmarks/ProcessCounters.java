@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -88,6 +89,9 @@ final class ProcessCounters {
 						nanos.put(thread.toString(), number(FIRST, readUnlessEnded(thread.resolve("schedstat"))));
 					}
 				}
+			}
+			catch (NoSuchFileException ex) {
+				// the process has ended
 			}
 		}
 		return nanos;

@@ -124,7 +124,7 @@ public final class QueueComparison {
 
 	private HikariDataSource pool(Locking locking, int process) {
 		HikariDataSource pool = new HikariDataSource();
-		pool.setJdbcUrl(locking.url(this.dqlite, this.postgresql, process));
+		pool.setJdbcUrl(locking.url(this.dqlite, this.postgresql, Route.DIRECT, process));
 		pool.setPassword(Servers.password(pool.getJdbcUrl()));
 		return pool;
 	}

@@ -23,6 +23,10 @@ public final class ReplicatedComparison {
 
 	private static final int STATEMENT_SLICES = 10;
 
+	private static final int CALM_ROUNDS = 2;
+
+	private static final double CALM_PERCENT = 5;
+
 	private final String script;
 
 	private final Turns turns;
@@ -113,23 +117,30 @@ public final class ReplicatedComparison {
 					: List.of(Meter.ofBytes("KB to disk, at most", (peer) -> servers.of(peer).counters().bytesToDisk()),
 							Meter.ofBytes("KB between servers", (peer) -> servers.of(peer).counters().bytesBetween()));
 			this.out.printf("%n%n%s", Report.loadHeader(meters, this.options.peers()));
-			// with a secret, the JVMs of the nodes have code to compile too
-			try (Each<Load> loads = open(TransactionWorkload.SAVE_16, setup, servers)) {
-				round(TransactionWorkload.SAVE_16, loads, this.options.warmUp().dividedBy(5));
-			}
-			boolean hibernateIsWarm = false;
 			for (TransactionWorkload workload : workloads) {
-				Duration warmUp = this.options.duration();
-				if (workload.usesHibernate() && !hibernateIsWarm) {
-					// one JVM, where the stack has three
-					warmUp = this.options.warmUp().dividedBy(3);
-					hibernateIsWarm = true;
-				}
 				try (Each<Load> loads = open(workload, setup, servers)) {
-					measure(workload, loads, warmUp, meters);
+					warmUp(workload, loads);
+					measure(workload, loads, meters);
 				}
 			}
 			check(setup, servers);
+		}
+	}
+
+	/**
+	 * Run a load until the JVMs of its clients and nodes have nearly stopped compiling.
+	 * On few cores, their compilers would slow down only dqlite, and differently in each
+	 * run.
+	 */
+	private void warmUp(Load.Shape shape, Each<Load> loads) throws IOException, SQLException, InterruptedException {
+		ProcessCounters jvms = new ProcessCounters(List.of(ProcessHandle.current().pid()));
+		Meter compilers = Meter.ofCpu("compilers", (peer) -> jvms.compilerNanos());
+		Peer peer = this.options.peers().get(0);
+		long end = System.nanoTime() + this.options.warmUp().toNanos();
+		for (int calmRounds = 0; calmRounds < CALM_ROUNDS && System.nanoTime() < end;) {
+			Meter.Reading reading = compilers.start(peer);
+			double percent = reading.value(round(shape, loads, this.options.duration()));
+			calmRounds += (percent < CALM_PERCENT) ? 1 : 0;
 		}
 	}
 
@@ -157,7 +168,8 @@ public final class ReplicatedComparison {
 			}
 			for (StackWorkload workload : this.options.stack()) {
 				try (Each<Load> loads = open(workload, applications)) {
-					measure(workload, loads, this.options.duration(), meters);
+					round(workload, loads, this.options.duration());
+					measure(workload, loads, meters);
 				}
 			}
 			check(setup, applications);
@@ -180,11 +192,10 @@ public final class ReplicatedComparison {
 	}
 
 	/**
-	 * Run a warm-up and all rounds of a load, and print its row.
+	 * Run all rounds of a load, and print its row.
 	 */
-	private void measure(Load.Shape shape, Each<Load> loads, Duration warmUp, List<Meter> meters)
+	private void measure(Load.Shape shape, Each<Load> loads, List<Meter> meters)
 			throws IOException, SQLException, InterruptedException {
-		round(shape, loads, warmUp);
 		List<Meter.Reading> readings = new ArrayList<>();
 		for (Peer peer : this.options.peers()) {
 			for (Meter meter : meters) {
@@ -201,7 +212,7 @@ public final class ReplicatedComparison {
 		}
 		List<String> metered = new ArrayList<>();
 		for (Meter.Reading reading : readings) {
-			metered.add(reading.cell(totals));
+			metered.add(String.format(Locale.ROOT, "%,.1f", reading.value(totals)));
 		}
 		this.out.print(Report.ofLoad(results, shape, metered));
 	}

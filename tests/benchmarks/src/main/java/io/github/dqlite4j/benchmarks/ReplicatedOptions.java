@@ -33,7 +33,8 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			usage: ReplicatedComparison SCRIPT [options]
 			  --workloads A,B        workloads to run, or groups of them (default: all)
 			                         transactions: save_1, save_16, identity_16, tpcb_16, save_far, tpcb_far, save_relay,
-			                           flush_16, flush_far, identity_1, select_1, select_16, text_batch_insert, text_batch_update
+			                           flush_16, flush_far, identity_1, select_1, select_16, text_batch_insert, text_batch_update,
+			                           save_distant, tpcb_distant, hot_16, hot_far
 			                         stack: http_mixed, http_save
 			                         statements: point_select, read_only_transaction, range_select, autocommit_insert,
 			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
@@ -44,7 +45,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			  --jit-level NUMBER     TieredStopAtLevel of the applications, 1 or 4 (default: 4)
 			  --rounds NUMBER        number of rounds (default: 3)
 			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
-			  --warm-up SECONDS      warm-up of the stack; flushes get a third, new servers a fifth (default: 75)
+			  --warm-up SECONDS      warm-up of the stack, and the longest one of each other load (default: 75)
 			  --scale FRACTION       fraction of the default number of statements, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)

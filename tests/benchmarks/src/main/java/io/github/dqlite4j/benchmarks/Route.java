@@ -11,6 +11,8 @@ enum Route {
 
 	FAR(Duration.ofNanos(500_000)),
 
+	DISTANT(Duration.ofMillis(2)),
+
 	/**
 	 * Through a relay without a delay that leaves acknowledgements to the kernel.
 	 */

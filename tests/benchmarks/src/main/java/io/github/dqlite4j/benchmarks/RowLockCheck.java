@@ -84,7 +84,7 @@ public final class RowLockCheck {
 		try (Servers dqlite = new Servers(Peer.JDBC, setup, Duration.ZERO, args[0], Map.of());
 				Servers postgresql = new Servers(Peer.POSTGRESQL, setup, Duration.ZERO, args[0], Map.of())) {
 			RowLockCheck check = new RowLockCheck(dqlite, postgresql);
-			check.takeTurns(check.prepare(Transaction.TPC_B), CLIENTS, Duration.ZERO, ROUNDS);
+			check.takeTurns(Route.DIRECT, check.prepare(Transaction.TPC_B), CLIENTS, Duration.ZERO, ROUNDS);
 			for (String table : tables) {
 				switch (table) {
 					case "costs" -> check.printCosts();
@@ -100,15 +100,17 @@ public final class RowLockCheck {
 	private void printCosts() throws SQLException, InterruptedException {
 		this.out.printf("%n%s", Report.line("work", "clients", "one lock /s", "row locks /s", "PostgreSQL /s",
 				"row locks ÷ one lock", "row locks ÷ PostgreSQL"));
-		printCost("save", Transaction.SAVE, 1);
-		printCost("save", Transaction.SAVE, CLIENTS);
-		printCost("save with an identity column", Transaction.SAVE_WITH_IDENTITY, CLIENTS);
-		printCost("TPC-B-like", Transaction.TPC_B, CLIENTS);
+		printCost("save", Transaction.SAVE, 1, Route.DIRECT);
+		printCost("save", Transaction.SAVE, CLIENTS, Route.DIRECT);
+		printCost("TPC-B-like", Transaction.TPC_B, CLIENTS, Route.DIRECT);
+		printCost("TPC-B-like, far", Transaction.TPC_B, CLIENTS, Route.FAR);
+		printCost("one hot row", Transaction.HOT_ROW, CLIENTS, Route.DIRECT);
+		printCost("one hot row, far", Transaction.HOT_ROW, CLIENTS, Route.FAR);
 	}
 
-	private void printCost(String title, Transaction transaction, int clients)
+	private void printCost(String title, Transaction transaction, int clients, Route route)
 			throws SQLException, InterruptedException {
-		List<Score> scores = takeTurns(prepare(transaction), clients, Duration.ZERO, ROUNDS);
+		List<Score> scores = takeTurns(route, prepare(transaction), clients, Duration.ZERO, ROUNDS);
 		if (scores.stream().anyMatch((score) -> score.failures() > 0)) {
 			throw new IllegalStateException("Transactions of '" + title + "' have failed: " + scores);
 		}
@@ -121,9 +123,10 @@ public final class RowLockCheck {
 		this.out.printf("%n%s",
 				Report.line("work", "clients", "one lock", "row locks", "PostgreSQL", "row locks ÷ PostgreSQL"));
 		printWait("save, pause 20 ms, commit", CLIENTS,
-				takeTurns(prepare(Transaction.SAVE), CLIENTS, Duration.ofMillis(20), 3));
+				takeTurns(Route.DIRECT, prepare(Transaction.SAVE), CLIENTS, Duration.ofMillis(20), 3));
 		Work save = prepare(Transaction.SAVE);
-		printWait("save, pause 200 ms, commit", CLIENTS, takeTurns(save, CLIENTS, Duration.ofMillis(200), 1));
+		printWait("save, pause 200 ms, commit", CLIENTS,
+				takeTurns(Route.DIRECT, save, CLIENTS, Duration.ofMillis(200), 1));
 		printWait("a queue with `SKIP LOCKED`, jobs of 100 ms", WORKERS, workOffJobs());
 		printWait("short writers beside an import", WORKERS, besideLongTransaction(save, IMPORTED_ROWS));
 		printWait("short writers beside a stuck transaction", WORKERS, besideLongTransaction(save, 1));
@@ -135,13 +138,13 @@ public final class RowLockCheck {
 	}
 
 	private List<Score> workOffJobs() throws SQLException, InterruptedException {
-		List<String> urls = List.of(url(Locking.ONE_LOCK, 0), url(Locking.POSTGRESQL, 0));
+		List<String> urls = List.of(url(Locking.ONE_LOCK), url(Locking.POSTGRESQL));
 		for (String url : urls) {
 			try (Connection connection = Servers.connect(url)) {
 				Sql.execute(connection, JOBS);
 			}
 		}
-		List<Score> scores = takeTurns(RowLockCheck::takeJob, WORKERS, Duration.ofMillis(100), 2);
+		List<Score> scores = takeTurns(Route.DIRECT, RowLockCheck::takeJob, WORKERS, Duration.ofMillis(100), 2);
 		for (String url : urls) {
 			try (Connection connection = Servers.connect(url)) {
 				if (Sql.number(connection, "SELECT max(runs) FROM job") != 1) {
@@ -169,11 +172,11 @@ public final class RowLockCheck {
 	/**
 	 * Return a score for each {@link Locking}.
 	 */
-	private List<Score> takeTurns(Work work, int clients, Duration pause, int rounds)
+	private List<Score> takeTurns(Route route, Work work, int clients, Duration pause, int rounds)
 			throws SQLException, InterruptedException {
-		try (CommittingLoad whole = load(Locking.ONE_LOCK, work, clients, pause);
-				CommittingLoad rows = load(Locking.ROW_LOCKS, work, clients, pause);
-				CommittingLoad theirs = load(Locking.POSTGRESQL, work, clients, pause)) {
+		try (CommittingLoad whole = load(Locking.ONE_LOCK, route, work, clients, pause);
+				CommittingLoad rows = load(Locking.ROW_LOCKS, route, work, clients, pause);
+				CommittingLoad theirs = load(Locking.POSTGRESQL, route, work, clients, pause)) {
 			List<CommittingLoad> loads = List.of(whole, rows, theirs);
 			Duration slice = SLICE.plus(pause.multipliedBy(10));
 			double[][] speeds = new double[loads.size()][rounds];
@@ -211,8 +214,7 @@ public final class RowLockCheck {
 		};
 		List<Score> scores = new ArrayList<>();
 		for (Locking locking : Locking.values()) {
-			try (CommittingLoad large = load(locking, slowly, 1, Duration.ZERO);
-					CommittingLoad small = load(locking, save, WORKERS, Duration.ZERO)) {
+			try (CommittingLoad large = load(locking, slowly, 1); CommittingLoad small = load(locking, save, WORKERS)) {
 				Measurement measurement = beside(large, small, WORKERS, BETWEEN_SHORT_WRITES);
 				scores.add(new Score(new double[] { commitsPerSecond(measurement, small.failures()) },
 						small.failures() + large.failures(), measurement.latencies()));
@@ -239,8 +241,8 @@ public final class RowLockCheck {
 				save.execute(connection);
 			}
 		};
-		try (CommittingLoad large = load(Locking.ROW_LOCKS, all, 1, Duration.ZERO);
-				CommittingLoad small = load(Locking.ROW_LOCKS, save, writers, Duration.ZERO)) {
+		try (CommittingLoad large = load(Locking.ROW_LOCKS, all, 1);
+				CommittingLoad small = load(Locking.ROW_LOCKS, save, writers)) {
 			Measurement measurement = beside(large, small, writers, Duration.ZERO);
 			large.verify();
 			small.verify();
@@ -284,25 +286,31 @@ public final class RowLockCheck {
 	 */
 	private Work prepare(Transaction transaction) throws SQLException {
 		for (Locking locking : List.of(Locking.ONE_LOCK, Locking.POSTGRESQL)) {
-			try (Connection connection = Servers.connect(url(locking, 0))) {
+			try (Connection connection = Servers.connect(url(locking))) {
 				transaction.createTables(connection);
 			}
 		}
 		return (connection) -> transaction.execute(connection, this.ids.incrementAndGet());
 	}
 
-	private CommittingLoad load(Locking locking, Work work, int clients, Duration pause) throws SQLException {
+	private CommittingLoad load(Locking locking, Work work, int clients) throws SQLException {
+		return load(locking, Route.DIRECT, work, clients, Duration.ZERO);
+	}
+
+	private CommittingLoad load(Locking locking, Route route, Work work, int clients, Duration pause)
+			throws SQLException {
 		List<Connection> connections = new ArrayList<>();
 		for (int client = 0; client < clients; client++) {
-			Connection connection = Servers.connect(url(locking, client % PROCESSES));
+			Connection connection = Servers
+				.connect(locking.url(this.dqlite, this.postgresql, route, client % PROCESSES));
 			connection.setAutoCommit(false);
 			connections.add(connection);
 		}
 		return new CommittingLoad(work, pause, connections);
 	}
 
-	private String url(Locking locking, int process) {
-		return locking.url(this.dqlite, this.postgresql, process);
+	private String url(Locking locking) {
+		return locking.url(this.dqlite, this.postgresql, Route.DIRECT, 0);
 	}
 
 	/**

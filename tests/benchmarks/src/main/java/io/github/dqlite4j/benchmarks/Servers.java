@@ -169,6 +169,25 @@ final class Servers implements Deployment {
 	}
 
 	/**
+	 * Write the files of all servers to the disk, and take them out of the system's
+	 * cache.
+	 */
+	void emptySystemCache() throws IOException, InterruptedException {
+		List<String> command = new ArrayList<>(List.of("find"));
+		if (this.peer == Peer.POSTGRESQL) {
+			this.pids.forEach((pid) -> command.add("/proc/" + pid + "/cwd/base"));
+		}
+		else {
+			command.add(this.directory.toString());
+		}
+		command.addAll(List.of("-ignore_readdir_race", "-type", "f", "-size", "+1M", "-exec", "dd", "if=/dev/null",
+				"of={}", "oflag=nocache", "conv=nocreat,notrunc,fdatasync", "count=0", "status=none", ";"));
+		if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
+			throw new IOException("The cache could not be emptied by " + command);
+		}
+	}
+
+	/**
 	 * Return the counters of the servers that have their own processes.
 	 */
 	ProcessCounters counters() {

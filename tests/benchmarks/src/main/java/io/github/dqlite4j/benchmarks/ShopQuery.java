@@ -41,6 +41,10 @@ record ShopQuery(String kind, String label, String sql, List<Object> parameters)
 					"""
 							select d::date, count(id) from generate_series(date '2025-01-01', date '2025-01-31', interval '1 day') d
 							left join orders on made::date = d::date group by 1 order by 1"""),
+			of("join", "the same, by `date_trunc('day', made) = d`",
+					"""
+							select d, count(id) from generate_series(timestamp '2025-01-01', timestamp '2025-01-31', interval '1 day') d
+							left join orders on date_trunc('day', made) = d group by 1 order by 1"""),
 			of("status", "`status = ? order by made desc limit 20`",
 					"select id from orders where status = ? order by made desc limit 20", "done"),
 			of("status", "`status = ?` and one month of `made`",

@@ -87,6 +87,23 @@ enum Transaction {
 			return amount;
 		}
 
+	},
+
+	/**
+	 * Adds to the one row that all clients change.
+	 */
+	HOT_ROW(new Totals("visit", List.of("counter.balance")), """
+			DROP TABLE IF EXISTS visit;
+			CREATE TABLE visit (id INTEGER PRIMARY KEY);
+			""" + balances("counter", 1)) {
+
+		@Override
+		int execute(Connection connection, int id) throws SQLException {
+			update(connection, "UPDATE counter SET balance = balance + 1 WHERE id = 1");
+			update(connection, "INSERT INTO visit (id) VALUES (?)", id);
+			return 1;
+		}
+
 	};
 
 	static final int TEAMS = 1_000;

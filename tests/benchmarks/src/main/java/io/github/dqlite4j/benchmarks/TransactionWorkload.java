@@ -29,6 +29,14 @@ enum TransactionWorkload implements Load.Shape {
 
 	TPCB_FAR("TPC-B-like, far", Transaction.TPC_B, 16, Route.FAR),
 
+	SAVE_DISTANT("save, distant", Transaction.SAVE, 16, Route.DISTANT),
+
+	TPCB_DISTANT("TPC-B-like, distant", Transaction.TPC_B, 16, Route.DISTANT),
+
+	HOT_16("one hot row", Transaction.HOT_ROW, 16, Route.DIRECT),
+
+	HOT_FAR("one hot row, far", Transaction.HOT_ROW, 16, Route.FAR),
+
 	SAVE_RELAY("save through a plain TCP relay", Transaction.SAVE, 1, Route.PORT_FORWARD),
 
 	FLUSH_16("JPA, five entities", FlushLoad::new, 16, Route.DIRECT),
