@@ -30,6 +30,13 @@ class LayerTests {
 	private static final String INTERNAL = BASE + "jdbc.internal";
 
 	/**
+	 * The packages inside the definitions, from the lowest to the highest.
+	 */
+	private static final List<String> DEFINITIONS = List.of("steps", "clauses", "model", "changes", "schemas",
+			"sequences", "indexes", "types", "constraints", "pgcatalog", "rebuild", "create", "alter", "commands",
+			"routines", "drop");
+
+	/**
 	 * The packages inside the translation, from the lowest to the highest.
 	 */
 	private static final List<String> RULES = List.of("backend", "model", "dialect", "access", "numbers", "verbatim",
@@ -41,20 +48,24 @@ class LayerTests {
 	 */
 	private static final List<String> LAYERS = Stream
 		.of(Stream.of(INTERNAL, INTERNAL + ".text", BASE + "internal.catalog", BASE + "jdbc.type", BASE + "jdbc.sql"),
-				Stream.of("values", "syntax", "schema", "script", "functions", "definitions", "analysis")
-					.map((name) -> INTERNAL + "." + name),
+				Stream.of("values", "syntax", "schema", "script", "functions").map((name) -> INTERNAL + "." + name),
+				DEFINITIONS.stream().map((name) -> INTERNAL + ".definitions." + name),
+				Stream.of(INTERNAL + ".definitions", INTERNAL + ".analysis"),
 				RULES.stream().map((name) -> INTERNAL + ".translation." + name), Stream.of(INTERNAL + ".translation"))
 		.flatMap((names) -> names)
 		.toList();
 
 	@ArchTest
+	void eachPackageIsALayer(JavaClasses classes) {
+		assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
+			.containsExactlyInAnyOrderElementsOf(LAYERS);
+	}
+
+	@ArchTest
 	void eachLayerOnlyUsesLowerOnes(JavaClasses classes) {
-		assertThat(classes.stream().map(LayerTests::layerOf).distinct()).containsExactlyInAnyOrderElementsOf(LAYERS);
 		assertThat(classes.stream()
 			.flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
-			.filter((use) -> LAYERS.indexOf(layerOf(use.getTargetClass())) > LAYERS
-				.indexOf(layerOf(use.getOriginClass()))))
-			.isEmpty();
+			.filter((use) -> layerOf(use.getTargetClass()) > layerOf(use.getOriginClass()))).isEmpty();
 	}
 
 	@ArchTest
@@ -88,11 +99,8 @@ class LayerTests {
 			.containsExactly("EngineErrors.java");
 	}
 
-	/**
-	 * The packages inside {@code definitions} count as one.
-	 */
-	private static String layerOf(JavaClass type) {
-		return type.getPackageName().replaceFirst("(?<=\\.definitions)\\..*", "");
+	private static int layerOf(JavaClass type) {
+		return LAYERS.indexOf(type.getPackageName());
 	}
 
 }

@@ -119,7 +119,7 @@ class DoubtTests {
 	@Test
 	void theCollationOfALanguageIsWarnedOf() throws SQLException {
 		Logger collations = (Logger) LoggerFactory
-			.getLogger("io.github.dqlite4j.jdbc.internal.definitions.create.Collations");
+			.getLogger("io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations");
 		collations.addAppender(this.log);
 		try {
 			Sql.execute(cluster + "collated",

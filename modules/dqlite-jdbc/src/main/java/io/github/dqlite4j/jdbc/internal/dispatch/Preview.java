@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;

@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaCommands;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaPlacement;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;

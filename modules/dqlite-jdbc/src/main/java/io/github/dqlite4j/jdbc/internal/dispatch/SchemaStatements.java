@@ -10,10 +10,10 @@ import java.util.Set;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.Selection;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Selection;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.execution.Translated;

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;

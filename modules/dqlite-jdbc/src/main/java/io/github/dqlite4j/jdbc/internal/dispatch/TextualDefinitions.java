@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.dispatch;
 import java.sql.SQLException;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.definitions.alter.StoredCalculations;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.StoredCalculations;
 import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;

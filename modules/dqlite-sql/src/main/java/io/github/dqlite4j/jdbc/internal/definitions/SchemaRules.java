@@ -1,27 +1,29 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
-import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.definitions.alter.AlterTable;
+import io.github.dqlite4j.jdbc.internal.definitions.alter.IndexActions;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.Renaming;
+import io.github.dqlite4j.jdbc.internal.definitions.commands.OtherCommands;
+import io.github.dqlite4j.jdbc.internal.definitions.commands.Settings;
 import io.github.dqlite4j.jdbc.internal.definitions.create.CreateTable;
 import io.github.dqlite4j.jdbc.internal.definitions.create.CreatedCollations;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
 import io.github.dqlite4j.jdbc.internal.definitions.drop.Truncate;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.CreateIndex;
-import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexActions;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.DoBlock;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.Triggers;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.types.EnumTypes;
 import io.github.dqlite4j.jdbc.internal.definitions.types.Extensions;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -33,15 +35,6 @@ import org.jspecify.annotations.Nullable;
  * Finds the steps for the tree of a statement about the schema.
  */
 public final class SchemaRules {
-
-	/**
-	 * A database has no users and no comments, and an enum is a text. So these have no
-	 * effect.
-	 */
-	private static final Set<String> WITHOUT_EFFECT = Set.of("GRANT", "REVOKE", "RESET", "CLUSTER", "COMMENT ON",
-			"FLUSH PRIVILEGES", "UNLOCK TABLES", "ALTER DEFAULT PRIVILEGES", "CREATE STATISTICS", "OWNER TO",
-			"CREATE USER", "ALTER USER", "DROP USER", "CREATE ROLE", "ALTER ROLE", "DROP ROLE", "CREATE DATABASE",
-			"ALTER SCHEMA", "ALTER INDEX with options", "CREATE CAST WITH INOUT");
 
 	private SchemaRules() {
 	}
@@ -138,7 +131,8 @@ public final class SchemaRules {
 		if (tree instanceof Definition.Do block) {
 			return DoBlock.plan(block);
 		}
-		return (tree instanceof Definition.Other other) ? other(other.command(), sql) : EnumTypes.plan(tree);
+		return (tree instanceof Definition.Other other) ? OtherCommands.plan(other.command(), sql)
+				: EnumTypes.plan(tree);
 	}
 
 	private static @Nullable SchemaChange drop(Definition.Drop drop) {
@@ -153,31 +147,6 @@ public final class SchemaRules {
 			case "TYPE", "DOMAIN" -> (session) -> new EnumTypes(session).drop(drop);
 			default -> (session) -> new Triggers(session).dropFunctions(drop);
 		};
-	}
-
-	private static SchemaChange other(String command, String sql) throws SQLException {
-		if (WITHOUT_EFFECT.contains(command)) {
-			return SchemaChange.NOTHING;
-		}
-		return switch (command) {
-			// takes the write lock of the whole database
-			case "LOCK" -> (session) -> session.query("SELECT 1 FOR UPDATE");
-			case "DROP DATABASE" -> (session) -> requireEmpty(session, sql);
-			default -> throw Refusals.of(command, sql);
-		};
-	}
-
-	/**
-	 * It is not known whether the name means this database.
-	 */
-	private static void requireEmpty(SchemaSession session, String sql) throws SQLException {
-		if (!new StoredSchema(session)
-			.objects("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' "
-					+ "AND name NOT GLOB 'dqlite_*' AND name NOT IN ('flyway_schema_history', 'vc_dqlite_event')")
-			.isEmpty()) {
-			throw Refusals.unsupported(Place.shown(sql) + " on a connection whose database has tables",
-					"connect to the database that is meant, and use DROP TABLE for each of its tables");
-		}
 	}
 
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
-import io.github.dqlite4j.jdbc.internal.definitions.StoredStatements;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
-import io.github.dqlite4j.jdbc.internal.definitions.alter.SchemaText;
+import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;

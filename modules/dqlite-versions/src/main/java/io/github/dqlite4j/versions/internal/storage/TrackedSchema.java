@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.definitions.alter.TableEdit;
+import io.github.dqlite4j.jdbc.internal.definitions.rebuild.TableEdit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -12,11 +12,9 @@ import java.util.regex.Pattern;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
@@ -26,7 +24,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
@@ -382,9 +381,9 @@ final class ColumnActions {
 	static void setDefault(TableAlteration alteration, String name, @Nullable Expression value) throws SQLException {
 		ColumnDraft column = alteration.column(name);
 		Identities.release(alteration, column);
-		Defaults.warnOfLabel(column.name(), value,
-				EnumColumn.labels(Objects.requireNonNull(TableDefinition.Item.parse(column.toString()).column())),
-				SchemaLookup.of(alteration.session()));
+		SchemaLookup.of(alteration.session())
+			.warnOfLabel(column.name(), value,
+					EnumColumn.labels(Objects.requireNonNull(TableDefinition.Item.parse(column.toString()).column())));
 		Clause clause = (value == null) ? null
 				: alteration
 					.translateColumn(column, TypeConversion.plainType(column) + " DEFAULT " + value.place().text())

@@ -13,7 +13,6 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
-import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexActions;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
@@ -21,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
@@ -107,7 +105,7 @@ public final class ConstraintActions {
 
 	static void requireNoPrimaryKey(TableAlteration alteration) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
-		if (key != null && !Identities.isProvisional(key)) {
+		if (key != null && !key.isProvisional()) {
 			throw SqlErrors.syntax("The table " + alteration.name() + " already has a primary key ("
 					+ String.join(", ", key.columns()) + "). Drop that first", SqlState.INVALID_TABLE_DEFINITION);
 		}
@@ -268,7 +266,7 @@ public final class ConstraintActions {
 	 */
 	private static @Nullable Clause underOtherName(TableAlteration alteration, String name) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
-		return (key != null && !Identities.isProvisional(key) && (key.name().isEmpty() || key.name().endsWith("_pkey"))
+		return (key != null && !key.isProvisional() && (key.name().isEmpty() || key.name().endsWith("_pkey"))
 				&& name.replaceFirst("\\d+$", "")
 					.equalsIgnoreCase(ConstraintNames.choose(alteration.draft(), key, List.of()))) ? key : null;
 	}
@@ -288,7 +286,7 @@ public final class ConstraintActions {
 				draft.column(name).setNotNull();
 			}
 			if (draft.column(clause.columns().get(0)).isIdentity()) {
-				Identities.makeProvisional(clause);
+				clause.makeProvisional();
 				alteration.finallyRun(Identities::moveToSequence);
 				alteration.needsNewDefinition();
 				return;

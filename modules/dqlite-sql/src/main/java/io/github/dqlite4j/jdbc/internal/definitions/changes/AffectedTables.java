@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.definitions.drop.DropTables;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -49,7 +48,7 @@ public record AffectedTables(List<String> tables, Map<String, String> renamedCol
 					takesValues(alter.actions()));
 		}
 		if (tree instanceof Definition.Drop drop && drop.object().equals("TABLE")) {
-			return new AffectedTables(lasting(DropTables.of(drop).names()), Map.of(), true);
+			return new AffectedTables(lasting(ObjectName.droppedBy(drop)), Map.of(), true);
 		}
 		return new AffectedTables(
 				(tree instanceof Definition.RenameTables rename) ? lasting(ObjectName.of(rename.tables())) : List.of(),

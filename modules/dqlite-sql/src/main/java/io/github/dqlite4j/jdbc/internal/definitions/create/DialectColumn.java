@@ -11,7 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.CurrentTime;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
@@ -83,11 +87,6 @@ final class DialectColumn {
 		this.type = column.type();
 	}
 
-	static boolean isText(TypeName type) {
-		CatalogType listed = CatalogType.named(type.name());
-		return listed != null && listed.isCharacter() && listed != CatalogType.JSON;
-	}
-
 	String translate() throws SQLException {
 		this.edits.quote(this.column.identifier());
 		if (!this.type.place().isEmpty()) {
@@ -98,8 +97,8 @@ final class DialectColumn {
 			translate(clause);
 			DialectConstraint.options(clause, this.edits, this.refers);
 		}
-		if (!this.column.has(Constraint.Kind.COLLATE)
-				&& (IGNORING_CASE.contains(this.type.name()) || this.table.ignoresCase() && isText(this.type))) {
+		if (!this.column.has(Constraint.Kind.COLLATE) && (IGNORING_CASE.contains(this.type.name())
+				|| this.table.ignoresCase() && Collations.isText(this.type))) {
 			this.added.add(0, Collations.IGNORING_CASE);
 		}
 		if (this.sequenceOptions != null) {
@@ -126,7 +125,7 @@ final class DialectColumn {
 		String custom = customName();
 		List<String> labels = (custom != null) ? this.table.surroundings().labels(custom) : this.type.labels();
 		if (labels != null && (custom != null || !labels.isEmpty())) {
-			Defaults.warnOfLabel(this.name, this.column.defaultValue(), labels, this.table.surroundings());
+			this.table.surroundings().warnOfLabel(this.name, this.column.defaultValue(), labels);
 			this.added.add(EnumColumn.check((custom != null) ? custom : this.name, this.name, labels));
 			return EnumColumn.type(custom);
 		}
@@ -321,7 +320,7 @@ final class DialectColumn {
 		}
 		if (!value.place().isEmpty()) {
 			String stored = Defaults.stored(value, this.type);
-			if (Defaults.isBareWord(stored) && !isText(this.type) && !this.type.place().isEmpty()) {
+			if (Defaults.isBareWord(stored) && !Collations.isText(this.type) && !this.type.place().isEmpty()) {
 				Difference.WORD_AS_DEFAULT.appliesTo(this.table.name() + "." + this.name);
 			}
 			this.edits.replace(value.place(), stored);

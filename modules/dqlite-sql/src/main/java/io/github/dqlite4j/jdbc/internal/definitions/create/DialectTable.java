@@ -4,7 +4,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions.create;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 

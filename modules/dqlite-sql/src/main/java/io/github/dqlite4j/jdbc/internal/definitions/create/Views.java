@@ -11,14 +11,15 @@ import java.util.TreeSet;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.StoredCalculations;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.StoredCalculations;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -89,7 +90,7 @@ public final class Views {
 			boolean comesLater = (reason.startsWith("no such table") || reason.startsWith("no such column"))
 					&& !DialectAdvice.isIn(reason) && !CatalogViews.mayBeAsked(reason);
 			SchemaObject view = new StoredSchema(session).named(new ObjectName("", name));
-			if (!comesLater && !(session.isStrict() && view != null && isReadable(session, view))) {
+			if (!comesLater && !(session.isStrict() && view != null && new StoredSchema(session).isReadable(view))) {
 				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);
 			}
 			logger.warn("{}. It is created all the same", message);
@@ -193,7 +194,7 @@ public final class Views {
 		Map<String, List<String>> columns = new TreeMap<>();
 		for (SchemaObject view : new StoredSchema(session).viewsOf(name)) {
 			if (!view.name().startsWith("dolt_") && !view.name().startsWith("vc_")
-					&& !view.name().equalsIgnoreCase(name) && isReadable(session, view)) {
+					&& !view.name().equalsIgnoreCase(name) && new StoredSchema(session).isReadable(view)) {
 				columns.put(view.name(), session.texts("SELECT name FROM pragma_table_info(?)", view.name()));
 			}
 		}
@@ -208,7 +209,7 @@ public final class Views {
 		for (SchemaObject view : new StoredSchema(session).objects("type = 'view'")) {
 			if (!dropped.contains(view.name())
 					&& dropped.stream().anyMatch((each) -> StoredSchema.selectsFrom(view, each))
-					&& !isReadable(session, view)) {
+					&& !new StoredSchema(session).isReadable(view)) {
 				if (!cascades) {
 					throw SqlErrors.syntax(
 							"The view \"" + view.name() + "\" depends on a view that would be "
@@ -247,16 +248,6 @@ public final class Views {
 			session.executeStored(List.of(broken.drop()));
 			alterBesideBroken(catalog, table, action);
 			session.executeStored(List.of(broken.create()));
-		}
-	}
-
-	public static boolean isReadable(SchemaSession session, SchemaObject view) throws SQLException {
-		try {
-			session.rows("SELECT 1 FROM pragma_table_info(?)", view.name());
-			return true;
-		}
-		catch (SQLSyntaxErrorException ex) {
-			return false;
 		}
 	}
 

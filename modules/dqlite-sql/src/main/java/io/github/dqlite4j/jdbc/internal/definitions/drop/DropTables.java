@@ -8,8 +8,6 @@ import java.util.Set;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.TableAlteration;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ChildRows;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
@@ -20,6 +18,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,11 +45,7 @@ public record DropTables(List<ObjectName> names, boolean ifExists, boolean casca
 	 * @return the statement, or {@code null} if it is malformed
 	 */
 	public static DropTables of(Definition.Drop drop) {
-		List<ObjectName> names = drop.names()
-			.stream()
-			.map((name) -> drop.temporary() ? new ObjectName("temp", name.text()) : ObjectName.of(name))
-			.toList();
-		return new DropTables(names, drop.conditional(), drop.cascades());
+		return new DropTables(ObjectName.droppedBy(drop), drop.conditional(), drop.cascades());
 	}
 
 	@Override

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.SchemaText;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ChildRows;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;

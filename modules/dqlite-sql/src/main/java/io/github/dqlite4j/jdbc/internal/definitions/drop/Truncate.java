@@ -7,15 +7,15 @@ import java.util.List;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.Triggers;
-import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.Counters;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 
 /**
  * A TRUNCATE. As in other databases, it fires no trigger for rows and performs no ON
@@ -53,7 +53,7 @@ public record Truncate(List<ObjectName> names, boolean restarts,
 		family.remove(this);
 		session.executeStored(restore);
 		for (StoredTable table : this.restarts ? family.tables() : List.<StoredTable>of()) {
-			Identities.reset(session, table);
+			Counters.reset(session, table);
 		}
 	}
 

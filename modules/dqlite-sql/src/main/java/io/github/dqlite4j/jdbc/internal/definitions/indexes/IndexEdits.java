@@ -7,10 +7,10 @@ import java.util.List;
 
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
-import io.github.dqlite4j.jdbc.internal.definitions.StoredStatements;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.SchemaText;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;

@@ -1,7 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.definitions.indexes;
 
-import io.github.dqlite4j.jdbc.internal.definitions.create.Collations;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Edits;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;

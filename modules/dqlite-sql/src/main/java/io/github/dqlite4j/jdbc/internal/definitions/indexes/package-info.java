@@ -1,7 +1,7 @@
 /**
- * Creates, renames and drops indexes. {@link CreateIndex} and {@link IndexActions} are
- * the entries. Afterwards, {@link SortIndexes} adjusts the second indexes by which
- * decimals and enums are sorted.
+ * Creates and replaces indexes. {@link CreateIndex} and {@link IndexEdits} are the
+ * entries. Afterwards, {@link SortIndexes} adjusts the second indexes by which decimals
+ * and enums are sorted.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: the cases in {@code definitions}, and
  * {@code IndexUseTests}.

@@ -21,6 +21,12 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  */
 public final class Clause {
 
+	/**
+	 * The name of a primary key that is only there to count. A dump declares an identity
+	 * long before it declares the key.
+	 */
+	private static final String PROVISIONAL = "until a primary key is added";
+
 	private Constraint node;
 
 	private String name;
@@ -148,6 +154,18 @@ public final class Clause {
 		Place main = this.node.main();
 		this.node = this.node.reference().columns().isEmpty() ? of(columns().get(0), main.text() + timing).node
 				: ofTable(main.text() + timing).node;
+	}
+
+	public boolean isProvisional() {
+		return this.name.equals(PROVISIONAL);
+	}
+
+	/**
+	 * Keep a counting column without its being the primary key, until the statement ends
+	 * or adds a key.
+	 */
+	public void makeProvisional() {
+		rename(PROVISIONAL);
 	}
 
 	/**

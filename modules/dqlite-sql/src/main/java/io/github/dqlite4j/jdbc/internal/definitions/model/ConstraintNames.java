@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
-import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,7 @@ public final class ConstraintNames {
 		List<String> taken = new ArrayList<>(draft.clauses().stream().map(Clause::name).toList());
 		Map<Clause, String> names = new LinkedHashMap<>();
 		for (Clause clause : draft.clauses()) {
-			if (clause.isOfEnum() || Identities.isProvisional(clause)) {
+			if (clause.isOfEnum() || clause.isProvisional()) {
 				continue;
 			}
 			if (!clause.name().isEmpty()) {

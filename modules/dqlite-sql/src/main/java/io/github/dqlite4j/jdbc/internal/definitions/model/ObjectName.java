@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
@@ -40,6 +41,16 @@ public record ObjectName(String schema, String text) {
 
 	public static String list(List<String> names) {
 		return names.stream().map(Quoting::identifier).collect(Collectors.joining(", "));
+	}
+
+	/**
+	 * Return the tables of a DROP TABLE.
+	 */
+	public static List<ObjectName> droppedBy(Definition.Drop drop) {
+		return drop.names()
+			.stream()
+			.map((name) -> drop.temporary() ? new ObjectName("temp", name.text()) : of(name))
+			.toList();
 	}
 
 	public boolean isIn(String other) {

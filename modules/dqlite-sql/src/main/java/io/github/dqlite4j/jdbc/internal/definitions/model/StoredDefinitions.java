@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 

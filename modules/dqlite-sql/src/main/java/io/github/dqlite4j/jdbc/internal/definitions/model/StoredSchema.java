@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.definitions.model;
 
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -160,6 +161,19 @@ public record StoredSchema(SchemaSession session) {
 	 */
 	public record Content(boolean hasRows, long nextId) {
 
+	}
+
+	/**
+	 * Return whether the engine can run the query of a view.
+	 */
+	public boolean isReadable(SchemaObject view) throws SQLException {
+		try {
+			this.session.rows("SELECT 1 FROM pragma_table_info(?)", view.name());
+			return true;
+		}
+		catch (SQLSyntaxErrorException ex) {
+			return false;
+		}
 	}
 
 }

@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
@@ -28,7 +26,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.routines.TriggerOrigin;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TriggerOrigin;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.types.Extensions;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
@@ -287,7 +286,7 @@ final class CatalogContent {
 	}
 
 	private void addDerivedColumns(Owner table, SchemaObject view) throws SQLException {
-		if (Views.isReadable(this.session, view)) {
+		if (new StoredSchema(this.session).isReadable(view)) {
 			for (List<String> row : this.session.rows("SELECT name, cid + 1, type FROM pragma_table_info(?)",
 					view.name())) {
 				addColumn(table, row.get(0), Integer.parseInt(row.get(1)), row.get(2), false, false);

@@ -13,12 +13,12 @@ import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.commands.OtherCommands;
 import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.DdlTarget;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -279,7 +279,7 @@ public final class DoBlock {
 			if (step instanceof Routine.Sql sql) {
 				for (SqlStatement statement : SchemaNames.parse(sql.text())) {
 					if (!(StatementParser.read(statement.sql()).tree() instanceof Definition.Other other)
-							|| SchemaRules.plan(other, statement) != SchemaChange.NOTHING) {
+							|| OtherCommands.plan(other.command(), statement.sql()) != SchemaChange.NOTHING) {
 						return true;
 					}
 				}

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.Selection;
 import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Selection;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Routine;

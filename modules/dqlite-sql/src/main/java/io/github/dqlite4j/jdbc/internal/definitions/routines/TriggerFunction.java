@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.create.CurrentTime;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.CurrentTime;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -23,10 +23,6 @@ import org.jspecify.annotations.Nullable;
  * It may ask for the operation, and whether the row or a column changes.
  */
 public final class TriggerFunction {
-
-	public static final String REMEDY = "there are no stored functions, except trigger functions that only raise errors, or only set a column to the "
-			+ "current time. Move the code into the application, or into a trigger: CREATE TRIGGER name AFTER UPDATE ON "
-			+ "table BEGIN statement; END";
 
 	private static final Set<String> DIFFERS = Set.of("IS NOT", "<>");
 
@@ -56,7 +52,7 @@ public final class TriggerFunction {
 
 	private SQLException refused(Place code) {
 		return Refusals.unsupported("The function " + this.name + ", with the code " + Place.shown(code.text()) + ",",
-				REMEDY);
+				Refusals.NO_FUNCTIONS);
 	}
 
 	/**

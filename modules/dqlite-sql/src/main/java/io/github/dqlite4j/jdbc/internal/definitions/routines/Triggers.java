@@ -13,14 +13,15 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TriggerOrigin;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;
@@ -65,7 +66,7 @@ public final class Triggers {
 		String name = function.head().name().text();
 		String body = function.body();
 		if (body == null) {
-			throw Refusals.unsupported("The function " + name, TriggerFunction.REMEDY);
+			throw Refusals.unsupported("The function " + name, Refusals.NO_FUNCTIONS);
 		}
 		if (!RaisingTrigger.accepts(Routine.parse(body))) {
 			TriggerFunction.read(name, body);
@@ -108,7 +109,7 @@ public final class Triggers {
 		String definition = this.functions.find(name);
 		if (definition == null) {
 			throw SqlErrors.syntax(
-					"There is no function \"" + name + "\". " + DialectAdvice.sentence(TriggerFunction.REMEDY),
+					"There is no function \"" + name + "\". " + DialectAdvice.sentence(Refusals.NO_FUNCTIONS),
 					SqlState.UNDEFINED_FUNCTION);
 		}
 		return Objects.requireNonNull(((Definition.CreateFunction) StatementParser.parse(definition)).body());

@@ -4,8 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.Selection;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Selection;
 import io.github.dqlite4j.jdbc.internal.definitions.types.EnumTypes;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Member;

@@ -8,13 +8,13 @@ import java.util.Objects;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
@@ -201,7 +201,7 @@ public final class OwnedSequences {
 	 * Drop the sequence of a column that no longer uses it, if its table owns it and no
 	 * other column uses it.
 	 */
-	static void columnDropped(SchemaSession session, String table, String sequence) throws SQLException {
+	public static void columnDropped(SchemaSession session, String table, String sequence) throws SQLException {
 		if (ownedBy(session, table).stream().anyMatch(sequence::equalsIgnoreCase)
 				&& uses(session, sequence).isEmpty()) {
 			drop(session, sequence, true);

@@ -1,6 +1,6 @@
 /**
- * Ties sequences to identity columns and tables. {@link Identities} is the entry for a
- * column, and {@link OwnedSequences} then lets its sequence follow the table.
+ * Ties sequences and counters to tables. {@link OwnedSequences} is the entry, and lets a
+ * sequence follow its table. {@link Counters} sets the next id of a table.
  * <p>
  * Tests, in {@code dqlite-integration-tests}: the package {@code sequence}, and the cases
  * in {@code alter}.

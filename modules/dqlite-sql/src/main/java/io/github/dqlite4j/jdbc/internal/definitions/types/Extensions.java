@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.definitions.Refusals;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;

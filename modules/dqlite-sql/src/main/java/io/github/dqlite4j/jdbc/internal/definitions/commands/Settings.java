@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions;
+package io.github.dqlite4j.jdbc.internal.definitions.commands;
 
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
@@ -10,6 +10,9 @@ import java.util.Set;
 
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -19,7 +22,7 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
  * Runs SET. There are no such settings, so one is accepted if it can't affect data, or
  * asks for what the driver does anyway.
  */
-final class Settings {
+public final class Settings {
 
 	private static final Set<String> WITHOUT_EFFECT = Set.of("SEARCH_PATH", "SCHEMA", "SCHEMA_SEARCH_PATH",
 			"CHECK_FUNCTION_BODIES", "XMLOPTION", "CLIENT_MIN_MESSAGES", "ROW_SECURITY", "DEFAULT_TABLESPACE",
@@ -40,11 +43,11 @@ final class Settings {
 	private Settings() {
 	}
 
-	static SchemaChange plan(Definition.SetConstraints constraints) {
+	public static SchemaChange plan(Definition.SetConstraints constraints) {
 		return constraints.deferred() ? Settings::deferKeys : Settings::requireValidKeys;
 	}
 
-	static SchemaChange plan(Definition.Settings settings) throws SQLException {
+	public static SchemaChange plan(Definition.Settings settings) throws SQLException {
 		SchemaChange change = SchemaChange.NOTHING;
 		for (Definition.Setting setting : settings.settings()) {
 			SchemaChange next = plan(setting.name(), setting.written(), setting.value());

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions;
+package io.github.dqlite4j.jdbc.internal.definitions.steps;
 
 import java.sql.SQLException;
 import java.util.List;

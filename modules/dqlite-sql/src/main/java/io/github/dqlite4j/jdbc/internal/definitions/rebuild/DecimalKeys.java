@@ -1,10 +1,9 @@
-package io.github.dqlite4j.jdbc.internal.definitions.indexes;
+package io.github.dqlite4j.jdbc.internal.definitions.rebuild;
 
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.jdbc.internal.definitions.alter.Rebuild;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.sequences;
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -6,15 +6,13 @@ import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.TableAlteration;
-import io.github.dqlite4j.jdbc.internal.definitions.create.Defaults;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
-import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -30,48 +28,9 @@ import org.jspecify.annotations.Nullable;
  * In a table {@code n} with another key, {@code no serial} becomes
  * {@code no integer NOT NULL DEFAULT (nextval('n_no_seq'))}.
  */
-public final class Identities {
-
-	/**
-	 * The name of a primary key that is only there to count. A dump declares an identity
-	 * long before it declares the key.
-	 */
-	private static final String PROVISIONAL = "until a primary key is added";
+final class Identities {
 
 	private Identities() {
-	}
-
-	public static boolean isProvisional(Clause clause) {
-		return clause.name().equals(PROVISIONAL);
-	}
-
-	/**
-	 * Let the counter of a table continue with an id, unless it is beyond it.
-	 */
-	public static void raise(SchemaSession session, StoredTable table, long next) throws SQLException {
-		if (next > 1) {
-			String counters = table.schema() + ".sqlite_sequence";
-			String name = Quoting.literal(table.name());
-			session
-				.executeStored(List.of("DELETE FROM " + counters + " WHERE name = " + name + " AND seq < " + (next - 1),
-						"INSERT INTO " + counters + " SELECT " + name + ", " + (next - 1)
-								+ " WHERE NOT EXISTS (SELECT 1 FROM " + counters + " WHERE name = " + name + ")"));
-		}
-	}
-
-	/**
-	 * Let the ids of an empty table start again.
-	 */
-	public static void reset(SchemaSession session, StoredTable table) throws SQLException {
-		TableDefinition definition = table.definition();
-		if (definition.hasCounter()) {
-			session.executeStored(List.of("DELETE FROM " + table.schema() + ".sqlite_sequence WHERE name = "
-					+ Quoting.literal(table.name())));
-			raise(session, table, StoredIdentity.firstId(definition));
-		}
-		for (String sequence : OwnedSequences.ownedBy(session, table.name())) {
-			session.execute("ALTER SEQUENCE " + Quoting.name(sequence) + " RESTART");
-		}
 	}
 
 	/**
@@ -105,7 +64,7 @@ public final class Identities {
 	/**
 	 * Drop the sequence of a column that no longer uses it, if the table owns it.
 	 */
-	public static void dropSequence(TableAlteration alteration, ColumnDraft column) throws SQLException {
+	static void dropSequence(TableAlteration alteration, ColumnDraft column) throws SQLException {
 		String sequence = sequenceOf(column);
 		if (sequence != null) {
 			OwnedSequences.columnDropped(alteration.session(), alteration.name(), sequence);
@@ -116,7 +75,7 @@ public final class Identities {
 	 * Let a column generate its values.
 	 * @param clause such as {@code GENERATED ALWAYS AS IDENTITY (START WITH 5)}
 	 */
-	public static void add(TableAlteration alteration, String name, String clause) throws SQLException {
+	static void add(TableAlteration alteration, String name, String clause) throws SQLException {
 		remove(alteration, name);
 		ColumnDraft column = alteration.column(name);
 		if (SqlType.declared(column.type()).kind() != SqlType.Kind.INTEGER) {
@@ -142,12 +101,15 @@ public final class Identities {
 	 * Make a column the counting key of its table, which has no other.
 	 * @param translated the column as CREATE TABLE would store it
 	 */
-	public static void count(TableDraft draft, ColumnDraft column, ColumnDraft translated) {
+	static void count(TableDraft draft, ColumnDraft column, ColumnDraft translated) {
 		Clause old = draft.primaryKey();
 		Clause key = Clause.of(column.name(), "PRIMARY KEY AUTOINCREMENT");
-		key.rename((old != null) ? old.name() : PROVISIONAL);
 		if (old != null) {
+			key.rename(old.name());
 			draft.remove(old);
+		}
+		else {
+			key.makeProvisional();
 		}
 		column.takeType(translated);
 		column.set(Kind.DEFAULT, null);
@@ -158,7 +120,7 @@ public final class Identities {
 	 * Let the new sequence of a column, if it has one, start behind the values that the
 	 * rows have.
 	 */
-	public static void passRows(TableAlteration alteration, ColumnDraft column) {
+	static void passRows(TableAlteration alteration, ColumnDraft column) {
 		String sequence = sequenceOf(column);
 		if (sequence != null) {
 			alteration.afterwards((session) -> {
@@ -174,7 +136,7 @@ public final class Identities {
 	/**
 	 * Run MySQL's {@code AUTO_INCREMENT = next}, which never goes below the rows.
 	 */
-	public static void raise(TableAlteration alteration, long next) throws SQLException {
+	static void raise(TableAlteration alteration, long next) throws SQLException {
 		alteration.apply();
 		for (ColumnDraft column : alteration.draft().columns()) {
 			if (generator(alteration, column) != null) {
@@ -189,7 +151,7 @@ public final class Identities {
 	 * Change the options of an identity.
 	 * @param options those of ALTER SEQUENCE, behind a space; empty for none
 	 */
-	public static void alter(TableAlteration alteration, String name, String options) throws SQLException {
+	static void alter(TableAlteration alteration, String name, String options) throws SQLException {
 		ColumnDraft column = alteration.column(name);
 		String sequence = generator(alteration, column);
 		if (sequence == null) {
@@ -205,7 +167,7 @@ public final class Identities {
 	/**
 	 * Stop generating the values of a column, and drop its own sequence.
 	 */
-	public static void remove(TableAlteration alteration, String name) throws SQLException {
+	static void remove(TableAlteration alteration, String name) throws SQLException {
 		ColumnDraft column = alteration.column(name);
 		String sequence = sequenceOf(column);
 		drop(alteration, column);
@@ -221,7 +183,7 @@ public final class Identities {
 	 * Take the engine's counter from a serial column whose default changes. As in
 	 * PostgreSQL, a sequence of its name stays.
 	 */
-	public static void release(TableAlteration alteration, ColumnDraft column) throws SQLException {
+	static void release(TableAlteration alteration, ColumnDraft column) throws SQLException {
 		if (column.isIdentity()) {
 			alteration.session()
 				.execute("CREATE SEQUENCE IF NOT EXISTS " + Quoting.name(sequenceName(alteration.name(), column))
@@ -234,14 +196,14 @@ public final class Identities {
 	/**
 	 * Take the engine's counter from a column, if it has one.
 	 */
-	public static void drop(TableAlteration alteration, ColumnDraft column) throws SQLException {
+	static void drop(TableAlteration alteration, ColumnDraft column) throws SQLException {
 		Clause key = column.clause(Kind.PRIMARY_KEY);
 		if (key != null && column.isIdentity()) {
 			// an INTEGER key would still get values
 			column.setType("BIGINT");
 			column.setNotNull();
 			key.dropCounter();
-			if (isProvisional(key)) {
+			if (key.isProvisional()) {
 				alteration.draft().remove(key);
 			}
 			alteration.needsNewDefinition();
@@ -249,19 +211,11 @@ public final class Identities {
 	}
 
 	/**
-	 * Keep a counting column without its being the primary key, until the statement ends
-	 * or adds a key.
-	 */
-	public static void makeProvisional(Clause key) {
-		key.rename(PROVISIONAL);
-	}
-
-	/**
 	 * Replace a provisional key by a sequence that continues its counter.
 	 */
-	public static void moveToSequence(TableAlteration alteration) throws SQLException {
+	static void moveToSequence(TableAlteration alteration) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
-		if (key == null || !isProvisional(key)) {
+		if (key == null || !key.isProvisional()) {
 			return;
 		}
 		String name = key.columns().get(0);

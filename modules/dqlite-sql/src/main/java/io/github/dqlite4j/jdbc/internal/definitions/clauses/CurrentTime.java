@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.create;
+package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public record CurrentTime(SystemValue reading, int digits, String shift) {
 	 */
 	private static @Nullable CurrentTime cast(DialectExpression.Typed typed) {
 		if (typed.operand() instanceof Expression.Literal literal) {
-			return (literal.value().equalsIgnoreCase("now") && DialectColumn.isText(typed.type()))
+			return (literal.value().equalsIgnoreCase("now") && Collations.isText(typed.type()))
 					? new CurrentTime(SystemValue.INSTANT, -1, "") : null;
 		}
 		CurrentTime clock = of(typed.operand());

@@ -1,9 +1,8 @@
-package io.github.dqlite4j.jdbc.internal.definitions.create;
+package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
@@ -68,30 +67,16 @@ public final class Defaults {
 	/**
 	 * Return whether a stored default is a word that SQLite takes for a text.
 	 */
-	static boolean isBareWord(String stored) {
+	public static boolean isBareWord(String stored) {
 		String word = stored.toUpperCase(Locale.ROOT);
 		return word.matches("[\\p{L}_][\\p{L}\\d_$]*") && !NATIVE_CLOCKS.contains(word)
 				&& !Set.of("TRUE", "FALSE", "NULL").contains(word);
 	}
 
 	/**
-	 * Warn of a default that is a text, but none of the labels of its column.
-	 * @param labels those of its enum; none for another type
-	 */
-	public static void warnOfLabel(String column, @Nullable Expression value, List<String> labels,
-			SchemaLookup surroundings) {
-		String label = (value != null) ? text(value) : null;
-		if (label != null && !labels.isEmpty() && !labels.contains(label)) {
-			surroundings.tolerate("The default " + Quoting.literal(label) + " of " + column,
-					"it is no label of the enum, so an insert that needs it fails: use one of "
-							+ labels.stream().map(Quoting::literal).collect(Collectors.joining(", ")));
-		}
-	}
-
-	/**
 	 * Return what follows DEFAULT in the schema.
 	 */
-	static String stored(Expression value, TypeName type) {
+	public static String stored(Expression value, TypeName type) {
 		String written = value.place().text();
 		Expression bare = value.bare();
 		if (NATIVE_CLOCKS.contains(bare.place().text().toUpperCase(Locale.ROOT))) {
@@ -207,7 +192,7 @@ public final class Defaults {
 	 * Return whether a stored default calls a function, which SQLite only looks for when
 	 * a row is inserted.
 	 */
-	static boolean isCalculated(String stored) {
+	public static boolean isCalculated(String stored) {
 		return stored.startsWith("(") && stored.indexOf('(', 1) > 0 && StoredDefault.original(stored) == null
 				&& SqlTokens.all(stored).stream().noneMatch((token) -> token.is("NEXTVAL"));
 	}

@@ -1,12 +1,14 @@
-package io.github.dqlite4j.jdbc.internal.definitions.create;
+package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Collations {
 
-	static final String IGNORING_CASE = "COLLATE NOCASE";
+	public static final String IGNORING_CASE = "COLLATE NOCASE";
 
 	private static final Set<String> NATIVE = Set.of("BINARY", "NOCASE", "RTRIM");
 
@@ -35,9 +37,17 @@ public final class Collations {
 	}
 
 	/**
+	 * Return whether a type holds texts, and so can have a collation.
+	 */
+	public static boolean isText(TypeName type) {
+		CatalogType listed = CatalogType.named(type.name());
+		return listed != null && listed.isCharacter() && listed != CatalogType.JSON;
+	}
+
+	/**
 	 * Return whether a name says by itself how texts compare here.
 	 */
-	static boolean hasMeaning(String written) {
+	public static boolean hasMeaning(String written) {
 		String name = written.toUpperCase(Locale.ROOT);
 		return NATIVE.contains(name) || name.endsWith("_CI") || BY_CODE_POINT.matcher(name).matches();
 	}
@@ -45,21 +55,21 @@ public final class Collations {
 	/**
 	 * Return whether a name has the form of a built-in collation of another database.
 	 */
-	static boolean isForeign(String name) {
+	public static boolean isForeign(String name) {
 		return FOREIGN.matcher(name.toUpperCase(Locale.ROOT)).matches();
 	}
 
 	/**
 	 * Return the built-in collation of a locale, such as {@code de-x-icu} or {@code C}.
 	 */
-	static String ofLocale(String locale) {
+	public static String ofLocale(String locale) {
 		return BY_CODE_POINT.matcher(locale.toUpperCase(Locale.ROOT)).matches() ? locale : locale + "-x-icu";
 	}
 
 	/**
 	 * Warn once of a collation of a language, whose order is lost.
 	 */
-	static void warnOfOrder(String column, Constraint.Collation collation) {
+	public static void warnOfOrder(String column, Constraint.Collation collation) {
 		if (stored(collation).isEmpty() && !BY_CODE_POINT.matcher(collation.name().toUpperCase(Locale.ROOT)).matches()
 				&& warned.add(collation.name())) {
 			logger.warn(
@@ -73,7 +83,7 @@ public final class Collations {
 	 * Warn once of a table of MySQL whose texts would ignore the case there, but not
 	 * here.
 	 */
-	static void warnOfCase(TableDefinition table) {
+	public static void warnOfCase(TableDefinition table) {
 		boolean ofMySql = table.options()
 			.stream()
 			.anyMatch((option) -> option.place().text().matches("(?is)(DEFAULT\\s+)?(ENGINE|CHAR).*"))
@@ -85,7 +95,7 @@ public final class Collations {
 		if (ofMySql && !table.has(TableDefinition.Option.Kind.COLLATE)
 				&& table.columns()
 					.stream()
-					.anyMatch((column) -> DialectColumn.isText(column.type()) && !column.has(Constraint.Kind.COLLATE))
+					.anyMatch((column) -> isText(column.type()) && !column.has(Constraint.Kind.COLLATE))
 				&& warned.add("case of MySQL")) {
 			logger.warn(
 					"Unlike in MySQL, texts such as those of {} are case-sensitive, and a backslash in a literal is no escape. {}",
@@ -109,7 +119,7 @@ public final class Collations {
 	 * {@code COLLATE BINARY}. That is SQLite's default, but it exempts the column from
 	 * {@code unicodeOrder}.
 	 */
-	static String ofColumn(Constraint.Collation collation) {
+	public static String ofColumn(Constraint.Collation collation) {
 		return Set.of("C", "POSIX", "ucs_basic").contains(collation.name()) ? "COLLATE BINARY" : stored(collation);
 	}
 

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.create;
+package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
@@ -52,7 +52,7 @@ public final class Edits {
 	/**
 	 * Quote a name if only SQLite reserves it.
 	 */
-	void quote(Identifier name) {
+	public void quote(Identifier name) {
 		if (name.isReserved()) {
 			replace(name.last(), Quoting.identifier(name.text()));
 		}
@@ -61,7 +61,7 @@ public final class Edits {
 	/**
 	 * Leave only the words of SQLite between CREATE and the parts of an object.
 	 */
-	void head(Definition.Head head) {
+	public void head(Definition.Head head) {
 		Place name = head.name().place();
 		head.ignored().stream().filter((words) -> words.start() < name.start()).forEach(this::remove);
 		quote(head.name());

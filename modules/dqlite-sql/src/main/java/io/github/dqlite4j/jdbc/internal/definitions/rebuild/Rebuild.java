@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.alter;
+package io.github.dqlite4j.jdbc.internal.definitions.rebuild;
 
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ChildRows;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
-import io.github.dqlite4j.jdbc.internal.definitions.indexes.DecimalKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.sequences.Identities;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
+import io.github.dqlite4j.jdbc.internal.definitions.sequences.Counters;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -125,7 +125,7 @@ public final class Rebuild {
 		this.session.executeStored(script);
 		TableDefinition definition = TableDefinition.parse(this.draft.toString());
 		if (definition.hasCounter()) {
-			Identities.raise(this.session, this.table, Math.max(content.nextId(), StoredIdentity.firstId(definition)));
+			Counters.raise(this.session, this.table, Math.max(content.nextId(), StoredIdentity.firstId(definition)));
 		}
 		return filled;
 	}

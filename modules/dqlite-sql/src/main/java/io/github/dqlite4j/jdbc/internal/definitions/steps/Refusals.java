@@ -1,11 +1,10 @@
-package io.github.dqlite4j.jdbc.internal.definitions;
+package io.github.dqlite4j.jdbc.internal.definitions.steps;
 
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.routines.TriggerFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.InvisibleCharacters;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -18,6 +17,13 @@ import org.slf4j.LoggerFactory;
  * Creates the errors for definitions. Nothing has changed when one is thrown.
  */
 public final class Refusals {
+
+	/**
+	 * What to write instead of a function or procedure.
+	 */
+	public static final String NO_FUNCTIONS = "there are no stored functions, except trigger functions that only raise errors, or only set a column to the "
+			+ "current time. Move the code into the application, or into a trigger: CREATE TRIGGER name AFTER UPDATE ON "
+			+ "table BEGIN statement; END";
 
 	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
 
@@ -55,7 +61,7 @@ public final class Refusals {
 			case "DO" -> unsupported("A DO block that is not in PL/pgSQL", "write its statements one by one");
 			case "CREATE PROCEDURE", "CREATE ALIAS", "CREATE RULE", "CREATE EVENT", "CREATE AGGREGATE",
 					"CREATE OPERATOR", "CREATE LANGUAGE" ->
-				unsupported(command, TriggerFunction.REMEDY);
+				unsupported(command, NO_FUNCTIONS);
 			case "CREATE MATERIALIZED" -> unsupported("A materialized view",
 					"use CREATE VIEW, or CREATE TABLE name AS SELECT … for a table that the application refreshes");
 			case "REFRESH MATERIALIZED VIEW", "ALTER MATERIALIZED" ->

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.indexes;
+package io.github.dqlite4j.jdbc.internal.definitions.alter;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.ConstraintActions;
-import io.github.dqlite4j.jdbc.internal.definitions.alter.TableAlteration;
+import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
@@ -71,7 +70,7 @@ public final class IndexActions {
 	/**
 	 * Drop an index or a key of a table.
 	 */
-	public static void drop(TableAlteration alteration, String name, boolean ifExists) throws SQLException {
+	static void drop(TableAlteration alteration, String name, boolean ifExists) throws SQLException {
 		SchemaObject index = findAsInMySql(alteration, name);
 		Clause key = findKey(alteration.draft(), name);
 		if (index != null) {
@@ -89,7 +88,7 @@ public final class IndexActions {
 	 * MySQL creates an index for a foreign key unless there is one. It stays when the key
 	 * is dropped, and scripts drop it next.
 	 */
-	public static void keepOfForeignKey(TableAlteration alteration, String name) throws SQLException {
+	static void keepOfForeignKey(TableAlteration alteration, String name) throws SQLException {
 		Clause key = ConstraintActions.find(alteration, name);
 		if (key == null || !key.is(Kind.FOREIGN_KEY)) {
 			return;
@@ -123,7 +122,7 @@ public final class IndexActions {
 	 * Find an index of a table. It has the name of the table before its own if another
 	 * table had an index of that name.
 	 */
-	public static @Nullable SchemaObject find(TableAlteration alteration, String name) throws SQLException {
+	static @Nullable SchemaObject find(TableAlteration alteration, String name) throws SQLException {
 		return alteration.indexes().stream().filter((index) -> isNamed(index, name)).findFirst().orElse(null);
 	}
 
@@ -220,7 +219,7 @@ public final class IndexActions {
 	/**
 	 * Rename an index or a key of a table.
 	 */
-	public static void rename(TableAlteration alteration, String name, String newName) throws SQLException {
+	static void rename(TableAlteration alteration, String name, String newName) throws SQLException {
 		SchemaObject index = findAsInMySql(alteration, name);
 		Clause key = findKey(alteration.draft(), name);
 		if (index != null) {
@@ -235,7 +234,7 @@ public final class IndexActions {
 		}
 	}
 
-	public static void rename(TableAlteration alteration, SchemaObject index, String newName) throws SQLException {
+	static void rename(TableAlteration alteration, SchemaObject index, String newName) throws SQLException {
 		SchemaObject other = alteration.catalog().named(new ObjectName(index.schema(), newName));
 		boolean ofOtherTable = other != null && !other.table().equalsIgnoreCase(index.table());
 		String stored = ofOtherTable ? index.table() + "." + newName : newName;

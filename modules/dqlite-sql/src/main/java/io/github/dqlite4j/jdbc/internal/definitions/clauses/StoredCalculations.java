@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.alter;
+package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class StoredCalculations {
 	/**
 	 * Return SQL with plain operators for its decimals.
 	 */
-	static String plainDecimals(String sql) {
+	public static String plainDecimals(String sql) {
 		return replace(withoutDecimalTexts(sql), OF_DECIMALS);
 	}
 
@@ -77,21 +77,21 @@ public final class StoredCalculations {
 	/**
 	 * Return SQL that neither pads nor cuts the times that it compares.
 	 */
-	static String plainTimes(String sql) {
+	public static String plainTimes(String sql) {
 		return replace(sql, OF_TIMES);
 	}
 
 	/**
 	 * Return the result of {@link #plainDecimals} without the rounding to a scale.
 	 */
-	static String withoutRounding(String sql, int scale) {
+	public static String withoutRounding(String sql, int scale) {
 		return replace(sql, List.of(new Shape("round(#, " + scale + ")", "(%s)")));
 	}
 
 	/**
 	 * Return whether SQL has one of several runs of tokens.
 	 */
-	static boolean hasAny(String sql, List<String> runs) {
+	public static boolean hasAny(String sql, List<String> runs) {
 		return !replace(sql, runs.stream().map((run) -> new Shape(run, "")).toList()).equals(sql);
 	}
 

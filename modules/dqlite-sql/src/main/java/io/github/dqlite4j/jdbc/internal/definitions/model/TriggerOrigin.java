@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.routines;
+package io.github.dqlite4j.jdbc.internal.definitions.model;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -39,7 +39,7 @@ public record TriggerOrigin(String name, String call) {
 	/**
 	 * Return the comment for a trigger that raises errors.
 	 */
-	String note() {
+	public String note() {
 		return "/* raises: trigger=" + URLEncoder.encode(this.name, StandardCharsets.UTF_8) + " call="
 				+ URLEncoder.encode(this.call, StandardCharsets.UTF_8) + " */";
 	}
@@ -48,7 +48,7 @@ public record TriggerOrigin(String name, String call) {
 		return Definition.Trigger.ofCall(this.call);
 	}
 
-	String function() throws SQLException {
+	public String function() throws SQLException {
 		return Objects.requireNonNull(tree().call()).function();
 	}
 

@@ -1,10 +1,9 @@
-package io.github.dqlite4j.jdbc.internal.definitions.alter;
+package io.github.dqlite4j.jdbc.internal.definitions.model;
 
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
@@ -29,7 +28,7 @@ public final class TypeConversion {
 	private TypeConversion() {
 	}
 
-	static boolean isText(String declared) {
+	public static boolean isText(String declared) {
 		return SqlType.declared(declared).kind() == SqlType.Kind.TEXT;
 	}
 
@@ -111,7 +110,7 @@ public final class TypeConversion {
 	 * Return the new value of a column without USING. Storing it converts it, except to a
 	 * text, which is then written as PostgreSQL does.
 	 */
-	static String value(ColumnDraft old, String newType) {
+	public static String value(ColumnDraft old, String newType) {
 		String name = Quoting.identifier(old.name());
 		return (isText(newType) && !isText(old.type())) ? "CAST(" + name + " AS TEXT)" : name;
 	}

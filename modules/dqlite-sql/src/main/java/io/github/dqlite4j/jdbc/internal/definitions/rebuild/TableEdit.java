@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.definitions.alter;
+package io.github.dqlite4j.jdbc.internal.definitions.rebuild;
 
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
@@ -10,11 +10,12 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
-import io.github.dqlite4j.jdbc.internal.definitions.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
@@ -59,7 +60,7 @@ public final class TableEdit {
 	 * @param table the table as it is
 	 * @param definition the CREATE TABLE that is to be stored
 	 */
-	TableEdit(StoredStatements session, SchemaObject table, String definition) {
+	public TableEdit(StoredStatements session, SchemaObject table, String definition) {
 		this.session = session;
 		this.table = table;
 		this.old = new TableDraft(table);
@@ -77,7 +78,7 @@ public final class TableEdit {
 	 * Return whether the columns of the table, its primary key and its counter stay as
 	 * they are stored. There may be further columns behind them.
 	 */
-	boolean keepsColumns() {
+	public boolean keepsColumns() {
 		List<ColumnDraft> columns = this.next.columns();
 		return !this.table.isTemporary() && columns.size() >= this.old.columns().size()
 				&& storageOf(this.old).equals(storageOf(this.next)) && IntStream.range(0, this.old.columns().size())

@@ -1,10 +1,10 @@
-package io.github.dqlite4j.jdbc.internal.definitions.alter;
+package io.github.dqlite4j.jdbc.internal.definitions.model;
 
 import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
-import io.github.dqlite4j.jdbc.internal.definitions.StoredStatements;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.StoredStatements;
 
 /**
  * Writes to SQLite's table of definitions, in the open transaction. SQLite checks nothing
