@@ -19,7 +19,7 @@
 	<module name="SuppressionSingleFilter">
 		<!-- public for the neighbouring packages only: documented where the name does not say it -->
 		<property name="checks" value="MissingJavadoc(Type|Method)"/>
-		<property name="files" value="[\\/](?=dqlite-(node|jdbc|sql).src.main.java.io.github.dqlite4j.(node.(directory|engine|membership|tls|transport)|client.(net|leader)|jdbc.(internal.(execution|session|transaction)|metadata|sql|type))[\\/])(${old-files})\.java$"/>
+		<property name="files" value="[\\/](?=dqlite-(node|jdbc|sql).src.main.java.io.github.dqlite4j.(node.(directory|transport|internal.(directory|disk|engine|membership|tls|transport))|client.(net|leader)|jdbc.(internal.(execution|session|transaction)|metadata|sql|type))[\\/])(${old-files})\.java$"/>
 	</module>
 	<module name="SuppressionSingleFilter">
 		<!-- public for the other subjects of their layer: documented where the name does not say it -->

@@ -4,7 +4,7 @@
 			<pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{0} - %msg%n</pattern>
 		</encoder>
 	</appender>
-	<logger name="io.github.dqlite4j.node.engine.EngineNotices" level="INFO"/>
+	<logger name="io.github.dqlite4j.node.internal.engine.EngineNotices" level="INFO"/>
 	<root level="WARN">
 		<appender-ref ref="console"/>
 	</root>

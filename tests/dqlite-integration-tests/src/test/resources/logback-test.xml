@@ -8,7 +8,7 @@
 	<logger name="io.github.dqlite4j.failover" level="INFO"/>
 	<logger name="io.github.dqlite4j.transaction" level="INFO"/>
 	<logger name="io.github.dqlite4j.upgrade" level="INFO"/>
-	<logger name="io.github.dqlite4j.node.engine.EngineNotices" level="INFO"/>
+	<logger name="io.github.dqlite4j.node.internal.engine.EngineNotices" level="INFO"/>
 	<root level="WARN">
 		<appender-ref ref="CONSOLE"/>
 	</root>

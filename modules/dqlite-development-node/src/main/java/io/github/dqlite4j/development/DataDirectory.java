@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

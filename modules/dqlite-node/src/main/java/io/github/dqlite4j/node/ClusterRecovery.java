@@ -15,19 +15,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.node.directory.DirectoryLock;
-import io.github.dqlite4j.node.directory.MembersFile;
-import io.github.dqlite4j.node.directory.NodeIdentity;
-import io.github.dqlite4j.node.directory.RecoveryMarker;
-import io.github.dqlite4j.node.engine.Engine;
-import io.github.dqlite4j.node.engine.EngineLoader;
-import io.github.dqlite4j.node.engine.NativeNode;
-import io.github.dqlite4j.node.engine.NativeNode.NativeException;
 import io.github.dqlite4j.node.failure.NodeStartException;
-import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
+import io.github.dqlite4j.node.internal.directory.DirectoryLock;
+import io.github.dqlite4j.node.internal.directory.MembersFile;
+import io.github.dqlite4j.node.internal.directory.RecoveryMarker;
+import io.github.dqlite4j.node.internal.engine.Engine;
+import io.github.dqlite4j.node.internal.engine.EngineLoader;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.repair.DirectoryRepair;
+import io.github.dqlite4j.node.internal.repair.Rejoin;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.node.internal.salvage.Outcome;
-import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
@@ -299,7 +298,7 @@ public final class ClusterRecovery implements AutoCloseable {
 		}
 		else {
 			repair.keepReadablePart(survivor);
-			overwriteMembers(engine, survivor.directory(), survivor.identity());
+			DirectoryRepair.overwriteMembers(engine, survivor.directory(), survivor.identity());
 			if (!survivor.hasAllEntries()) {
 				// until now, it has kept the node from starting with its shortened log
 				repair.setAside(RaftDirectory.PROGRESS);
@@ -314,21 +313,6 @@ public final class ClusterRecovery implements AutoCloseable {
 		new MembersFile(survivor.directory()).write(recovered.members());
 		Files.deleteIfExists(survivor.directory().resolve(Rejoin.MARKER));
 		new RecoveryMarker(marker.at(), marker.index(), true).write(survivor.directory());
-	}
-
-	static void overwriteMembers(Engine engine, Path directory, NodeIdentity identity) throws NodeStartException {
-		try (NativeNode node = NativeNode.create(engine, identity.id(), identity.address(), directory)) {
-			node.refuseDamagedFiles();
-			node.recoverAsOnlyMember(identity.id(), identity.address());
-			RaftDirectory.correctRecoveredTerm(directory);
-		}
-		catch (NativeException | IOException ex) {
-			throw new NodeStartException(Reason.ENGINE_FAILED,
-					"The members in the log of " + directory + " can't be overwritten. " + ex.getMessage() + ".",
-					"Copy the directory before anything else is tried. Check the free space and the file system; the"
-							+ " engine is " + engine + ".",
-					ex);
-		}
 	}
 
 	/**

@@ -15,17 +15,18 @@ import io.github.dqlite4j.client.internal.SuspectStatements;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
-import io.github.dqlite4j.node.directory.DataDirectory;
-import io.github.dqlite4j.node.directory.DiskReserve;
-import io.github.dqlite4j.node.directory.DiskSpace;
 import io.github.dqlite4j.node.directory.DiskWatch;
-import io.github.dqlite4j.node.directory.NodeIdentity;
-import io.github.dqlite4j.node.engine.Engine;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.internal.archive.Archiver;
-import io.github.dqlite4j.node.internal.archive.NodeStore;
+import io.github.dqlite4j.node.internal.directory.DataDirectory;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.disk.DiskReserve;
+import io.github.dqlite4j.node.internal.disk.DiskSpace;
 import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
-import io.github.dqlite4j.node.membership.Handover;
+import io.github.dqlite4j.node.internal.engine.Engine;
+import io.github.dqlite4j.node.internal.membership.Handover;
+import io.github.dqlite4j.node.internal.repair.DirectoryRescue;
+import io.github.dqlite4j.node.internal.store.NodeStore;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,7 @@ public final class DqliteNode implements RunningNode {
 	private void adopt(NodeService started) {
 		this.identity = started.identity();
 		this.service = started;
-		this.rescue = new DirectoryRescue(this.directory, started);
+		this.rescue = new DirectoryRescue(this.directory, started.identity(), started.engine(), started.membership());
 		this.problem = null;
 	}
 

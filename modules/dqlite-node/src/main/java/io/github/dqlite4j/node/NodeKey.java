@@ -3,7 +3,7 @@ package io.github.dqlite4j.node;
 import java.time.Duration;
 import java.util.List;
 
-import io.github.dqlite4j.node.directory.DiskReserve;
+import io.github.dqlite4j.node.internal.disk.DiskReserve;
 import io.github.dqlite4j.node.internal.memory.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 

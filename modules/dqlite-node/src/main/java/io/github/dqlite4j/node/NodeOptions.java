@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 import io.github.dqlite4j.node.ValueType.Entries;
+import io.github.dqlite4j.node.internal.membership.RolePolicy;
 import io.github.dqlite4j.node.internal.memory.Hosting;
 import io.github.dqlite4j.node.internal.memory.MemoryBudget;
-import io.github.dqlite4j.node.membership.RolePolicy;
 import org.jspecify.annotations.Nullable;
 
 /**

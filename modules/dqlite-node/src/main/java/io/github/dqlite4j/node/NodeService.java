@@ -2,15 +2,17 @@ package io.github.dqlite4j.node;
 
 import java.util.Collection;
 
-import io.github.dqlite4j.node.directory.NodeIdentity;
-import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.internal.archive.Archiver;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.engine.NativeNode;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
+import io.github.dqlite4j.node.internal.membership.Handover;
+import io.github.dqlite4j.node.internal.membership.Membership;
+import io.github.dqlite4j.node.internal.membership.NodeAgent;
+import io.github.dqlite4j.node.internal.repair.FileWatch;
+import io.github.dqlite4j.node.internal.repair.PageMender;
 import io.github.dqlite4j.node.internal.statistics.StatisticsKeeper;
-import io.github.dqlite4j.node.membership.Handover;
-import io.github.dqlite4j.node.membership.Membership;
-import io.github.dqlite4j.node.membership.NodeAgent;
-import io.github.dqlite4j.node.transport.Transport;
+import io.github.dqlite4j.node.internal.transport.Transport;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
 

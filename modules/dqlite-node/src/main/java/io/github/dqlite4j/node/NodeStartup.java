@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 
 import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
@@ -13,44 +12,53 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.archive.ArchiveStore;
-import io.github.dqlite4j.node.directory.DataDirectory;
-import io.github.dqlite4j.node.directory.DiskReserve;
-import io.github.dqlite4j.node.directory.DiskSpace;
-import io.github.dqlite4j.node.directory.NodeIdentity;
-import io.github.dqlite4j.node.directory.NodeIdentity.State;
-import io.github.dqlite4j.node.engine.Engine;
-import io.github.dqlite4j.node.engine.EngineLoader;
-import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.address.AddressChange;
+import io.github.dqlite4j.node.internal.address.AddressSelection;
+import io.github.dqlite4j.node.internal.address.AdvertisedAddress;
+import io.github.dqlite4j.node.internal.address.LoopbackName;
 import io.github.dqlite4j.node.internal.archive.ArchiveSettings;
 import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.archive.SnapshotSource;
-import io.github.dqlite4j.node.internal.cluster.ClusterFile;
-import io.github.dqlite4j.node.internal.cluster.OwnCluster;
-import io.github.dqlite4j.node.internal.cluster.RestoreNotice;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
+import io.github.dqlite4j.node.internal.directory.DataDirectory;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity.State;
+import io.github.dqlite4j.node.internal.disk.DiskReserve;
+import io.github.dqlite4j.node.internal.disk.DiskSpace;
+import io.github.dqlite4j.node.internal.engine.Engine;
+import io.github.dqlite4j.node.internal.engine.EngineLoader;
+import io.github.dqlite4j.node.internal.engine.NativeNode;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
-import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.internal.membership.ClusterJoin;
+import io.github.dqlite4j.node.internal.membership.Formation;
+import io.github.dqlite4j.node.internal.membership.Handover;
+import io.github.dqlite4j.node.internal.membership.LeaderTakeover;
+import io.github.dqlite4j.node.internal.membership.MemberCheck;
+import io.github.dqlite4j.node.internal.membership.Membership;
+import io.github.dqlite4j.node.internal.membership.NodeAgent;
+import io.github.dqlite4j.node.internal.membership.OwnCluster;
+import io.github.dqlite4j.node.internal.membership.RestoreNotice;
+import io.github.dqlite4j.node.internal.membership.RoleKeeper;
+import io.github.dqlite4j.node.internal.memory.NodeMemory;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.Seed;
+import io.github.dqlite4j.node.internal.repair.DirectoryCheck;
+import io.github.dqlite4j.node.internal.repair.FileWatch;
+import io.github.dqlite4j.node.internal.repair.PageMender;
+import io.github.dqlite4j.node.internal.repair.Rejoin;
 import io.github.dqlite4j.node.internal.restore.FirstData;
 import io.github.dqlite4j.node.internal.restore.SuccessorCheck;
 import io.github.dqlite4j.node.internal.statistics.StatisticsKeeper;
-import io.github.dqlite4j.node.membership.ClusterJoin;
-import io.github.dqlite4j.node.membership.Formation;
-import io.github.dqlite4j.node.membership.Handover;
-import io.github.dqlite4j.node.membership.LeaderTakeover;
-import io.github.dqlite4j.node.membership.MemberCheck;
-import io.github.dqlite4j.node.membership.Membership;
-import io.github.dqlite4j.node.membership.NodeAgent;
-import io.github.dqlite4j.node.membership.RoleKeeper;
-import io.github.dqlite4j.node.raft.RaftDirectory;
-import io.github.dqlite4j.node.transport.EngineAddress;
-import io.github.dqlite4j.node.transport.NodeClient;
-import io.github.dqlite4j.node.transport.NodeEndpoint;
+import io.github.dqlite4j.node.internal.transport.EngineAddress;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
+import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
+import io.github.dqlite4j.node.internal.transport.PortReservation;
+import io.github.dqlite4j.node.internal.transport.TlsTransport;
+import io.github.dqlite4j.node.internal.transport.Transport;
 import io.github.dqlite4j.node.transport.PlainTransport;
-import io.github.dqlite4j.node.transport.PortReservation;
-import io.github.dqlite4j.node.transport.TlsTransport;
-import io.github.dqlite4j.node.transport.Transport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +122,7 @@ final class NodeStartup {
 			return openAndStart(settings, tls, store, disks);
 		}
 		catch (NodeStartException ex) {
-			if (ex.reason() != Reason.ADDRESS_IN_USE || AdvertisedAddress.configured(settings) != null) {
+			if (ex.reason() != Reason.ADDRESS_IN_USE || configuredAddress(settings) != null) {
 				throw ex;
 			}
 			// Two processes can reserve the same port, and the first to listen gets it.
@@ -131,7 +139,7 @@ final class NodeStartup {
 		try {
 			LibraryDirectory.removeLeftovers(directory.path());
 			FirstData.discardUnfinished(directory);
-			DirectoryCheck check = DirectoryCheck.of(directory, settings);
+			DirectoryCheck check = checkFiles(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks,
 					() -> RaftDirectory.surplus(directory.path()));
 			Rejoin rejoin = check.repair();
@@ -203,7 +211,7 @@ final class NodeStartup {
 		}
 		if (this.rejoin == null) {
 			this.rejoin = this.hasDiverged ? Rejoin.diverged(this.directory)
-					: DirectoryCheck.of(this.directory, this.settings).repair();
+					: checkFiles(this.directory, this.settings).repair();
 			this.hasDiverged = false;
 		}
 		return startChecked();
@@ -239,7 +247,7 @@ final class NodeStartup {
 
 	private NodeService start(Transport transport) throws NodeStartException {
 		Deadline deadline = Deadline.within(this.settings.time(NodeKey.JOIN_TIMEOUT));
-		AdvertisedAddress configured = AdvertisedAddress.configured(this.settings);
+		AdvertisedAddress configured = configuredAddress(this.settings);
 		List<NodeAddress> join = parse(this.settings.list(NodeKey.JOIN));
 		NodeIdentity stored = this.directory.readIdentity();
 		AddressSelection selection = new AddressSelection(this.directory, stored, configured);
@@ -309,8 +317,8 @@ final class NodeStartup {
 			boolean founds = peers.isEmpty()
 					|| isConfigured && new Formation(address.address(), peers, launcher.transport()).isFounder(deadline,
 							this.settings.time(NodeKey.JOIN_TIMEOUT));
-			NodeIdentity identity = new NodeIdentity(founds ? NodeIdentity.FOUNDER : newId(), address.toString(),
-					!isConfigured, State.CREATED);
+			NodeIdentity identity = new NodeIdentity(founds ? NodeIdentity.FOUNDER : NodeIdentity.newId(),
+					address.toString(), !isConfigured, State.CREATED);
 			new ClusterFile(this.directory.path()).begin(founds);
 			this.directory.writeIdentity(identity);
 			if (founds) {
@@ -353,12 +361,18 @@ final class NodeStartup {
 		return this.settings.flag(NodeKey.ARCHIVE_READ_ONLY);
 	}
 
-	private boolean hasJoin() {
-		return !this.settings.list(NodeKey.JOIN).isEmpty();
+	private static @Nullable AdvertisedAddress configuredAddress(NodeOptions settings) throws NodeStartException {
+		return AdvertisedAddress.configured(settings.text(NodeKey.ADDRESS), settings.text(NodeKey.BIND));
 	}
 
-	static long newId() {
-		return ThreadLocalRandom.current().nextLong(NodeIdentity.FOUNDER + 1, NodeIdentity.ID_LIMIT);
+	private static DirectoryCheck checkFiles(DataDirectory directory, NodeOptions settings) throws NodeStartException {
+		AdvertisedAddress configured = directory.isFresh() ? null : configuredAddress(settings);
+		return DirectoryCheck.of(directory, (configured != null) ? configured.toString() : null,
+				!settings.list(NodeKey.JOIN).isEmpty());
+	}
+
+	private boolean hasJoin() {
+		return !this.settings.list(NodeKey.JOIN).isEmpty();
 	}
 
 	private NodeService serve(NodeIdentity identity, NodeEndpoint own, NativeNode node, List<NodeAddress> peers,

@@ -1,7 +1,7 @@
 /**
- * The API for applications, the starter and the tool: a node, its settings, and the
- * recovery of a cluster. Apart from the public types, this package only contains the
- * classes that assemble a node from the packages below.
+ * The API of a node: {@link DqliteNode} is the entry, and {@link NodeKey} has its
+ * settings. The other classes assemble a node from the packages in {@code internal}, one
+ * for each subject. {@link ClusterRecovery} does so for the tool, and is not API.
  */
 @NullMarked
 package io.github.dqlite4j.node;

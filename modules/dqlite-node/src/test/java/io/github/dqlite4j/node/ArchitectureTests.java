@@ -1,94 +1,132 @@
 package io.github.dqlite4j.node;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
-import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the dependencies between packages.
+ * Tests for the packages of the node and their dependencies.
  */
 class ArchitectureTests {
 
-	private static final String NODE = "io.github.dqlite4j.node";
+	private static final String BASE = "io.github.dqlite4j.";
+
+	private static final String NODE = BASE + "node";
 
 	/**
-	 * An exception that has moved down extends its former class, which programs catch.
+	 * All packages, from the lowest to the highest, each with those that it may use. A
+	 * name that does not begin with {@code node} is in {@code node.internal}.
 	 */
-	private static final DescribedPredicate<JavaClass> FORMER_NAME = describe("the former NodeStartException",
-			(type) -> type.getName().equals(NODE + ".NodeStartException"));
+	private static final List<Layer> LAYERS = List.of(layer("node.failure", ""), layer("node.archive.internal", ""),
+			layer("node.archive", "node.archive.internal"), layer("store", "node.archive"),
+			layer("libraries", "node.failure"), layer("engine", "node.failure libraries"),
+			layer("disk", "node.failure engine"), layer("node.directory", "disk"),
+			layer("directory", "node.failure disk"), layer("raft", "disk"), layer("spool", "raft"),
+			layer("databases", "raft spool"), layer("tls", "engine"), layer("transport", "node.failure engine tls"),
+			layer("node.transport", "transport"), layer("memory", "raft transport"),
+			layer("membership", "node.failure directory raft transport"), layer("readiness", "transport membership"),
+			layer("statistics", "transport"), layer("indexes", "engine disk raft transport"),
+			layer("archive", "node.archive.internal node.archive disk directory raft spool databases transport"),
+			layer("restore", "node.failure node.archive directory raft archive"),
+			layer("salvage", "raft databases transport"),
+			layer("repair", "node.failure engine disk directory raft transport membership"),
+			layer("address", "node.failure engine directory raft transport repair"),
+			layer("node",
+					"node.failure node.archive store libraries engine disk node.directory directory raft databases "
+							+ "transport node.transport memory membership readiness statistics indexes archive restore "
+							+ "salvage repair address"),
+			layer("supervisor", "node.failure node.archive store libraries memory node"),
+			layer("node.supervisor", "supervisor"));
 
 	private static final JavaClasses production = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.importPackages(NODE);
 
-	/**
-	 * Each package with those that it may use.
-	 */
+	@Test
+	void eachPackageIsALayer() {
+		assertThat(production.stream().map(JavaClass::getPackageName).distinct())
+			.containsExactlyInAnyOrderElementsOf(LAYERS.stream().map(Layer::name).toList());
+	}
+
+	@Test
+	void layersHaveNoCycles() {
+		List<String> lower = new ArrayList<>();
+		for (Layer layer : LAYERS) {
+			assertThat(layer.uses()).as("what %s may use", layer).isSubsetOf(lower);
+			lower.add(layer.name());
+		}
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, archive.internal",
-			"internal.log, raft raft.internal directory",
-			"internal.archive, archive archive.internal internal.log raft directory transport",
-			"internal.salvage, internal.log transport", "internal.libraries, failure",
-			"engine, failure internal.libraries", "tls, engine", "internal.disk, ''",
-			"directory, engine failure internal.disk", "transport, tls engine failure",
-			"internal.cluster, transport directory failure internal.disk",
-			"membership, transport directory raft failure internal.cluster" })
-	void packagesOnlyUseLowerPackages(String name, String below) {
-		String[] allowed = Stream.of((name + " " + below).split(" "))
-			.map((each) -> NODE + "." + each)
-			.toArray(String[]::new);
-		noClasses().that()
-			.resideInAPackage(NODE + "." + name)
-			.should()
-			.dependOnClassesThat(
-					resideInAPackage(NODE + "..").and(resideOutsideOfPackages(allowed)).and(not(FORMER_NAME)))
-			.check(production);
+	@FieldSource("LAYERS")
+	void layerOnlyUsesWhatItMay(Layer layer) {
+		assertThat(production.stream()
+			.filter((type) -> layerOf(type).equals(layer.name()))
+			.flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
+			.filter((use) -> !layer.mayUse(layerOf(use.getTargetClass())))
+			.map(Dependency::getDescription)).isEmpty();
 	}
 
+	/**
+	 * These are the types of {@code docs/api.md}, and two entries for our own programs:
+	 * the main class of a supervised node, and the tool's recovery, which starts an
+	 * engine with {@link NodeOptions} and so can't be below them.
+	 */
 	@Test
-	void supervisorUsesOnlyThePublicApi() {
-		noClasses().that()
-			.resideInAPackage(NODE + ".supervisor")
-			.should()
-			.dependOnClassesThat(resideInAPackage(NODE + "..")
-				.and(resideOutsideOfPackages(NODE, NODE + ".failure", NODE + ".archive", NODE + ".supervisor",
-						NODE + ".internal.memory", NODE + ".internal.libraries"))
-				.and(not(describe("the owner of a store", (type) -> type.getSimpleName().equals("NodeStore")))))
-			.check(production);
+	void allOtherPublicTypesAreInternal() {
+		assertThat(production.stream()
+			.filter((type) -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+			.map((type) -> type.getName().substring(NODE.length() + 1))
+			.filter((name) -> !name.contains("internal."))).containsExactlyInAnyOrder("DqliteNode", "DqliteNodeMain",
+					"NodeBuilder", "NodeKey", "NodeOptions", "NodeSettings", "NodeStartException", "RunningNode",
+					"archive.ArchiveStatus", "archive.ArchiveStore", "archive.ArchiveStoreProvider",
+					"failure.NodeStartException", "directory.DiskWatch", "transport.PlainTransport",
+					"supervisor.ChildMain", "ClusterRecovery");
 	}
 
-	@Test
-	void nothingUsesTheSupervisor() {
-		noClasses().that()
-			.resideOutsideOfPackage(NODE + ".supervisor")
-			.should()
-			.dependOnClassesThat()
-			.resideInAPackage(NODE + ".supervisor")
-			.check(production);
+	/**
+	 * {@code NodeStartException} was released under two names, and one extends the other.
+	 * Both are in the lowest layer.
+	 */
+	private static String layerOf(JavaClass type) {
+		return type.getName().equals(NODE + ".NodeStartException") ? NODE + ".failure" : type.getPackageName();
 	}
 
-	@Test
-	void packagesHaveNoCycles() {
-		slices().matching("io.github.dqlite4j.(**)")
-			.should()
-			.beFreeOfCycles()
-			.ignoreDependency(alwaysTrue(), FORMER_NAME)
-			.check(production);
+	private static Layer layer(String name, String uses) {
+		return new Layer(packageOf(name),
+				Stream.of(uses.split(" "))
+					.filter((each) -> !each.isEmpty())
+					.map(ArchitectureTests::packageOf)
+					.toList());
+	}
+
+	private static String packageOf(String name) {
+		return name.startsWith("node") ? BASE + name : NODE + ".internal." + name;
+	}
+
+	private record Layer(String name, List<String> uses) {
+
+		boolean mayUse(String other) {
+			return !other.startsWith(NODE) || other.equals(this.name) || this.uses.contains(other);
+		}
+
+		@Override
+		public String toString() {
+			return this.name.substring(BASE.length());
+		}
+
 	}
 
 }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.github.dqlite4j.node.internal.repair.DirectoryCheck;
 import org.slf4j.LoggerFactory;
 
 /**

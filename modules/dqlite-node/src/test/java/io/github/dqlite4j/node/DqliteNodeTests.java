@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.transport.NodeClient;
-import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.FreePort;

@@ -14,7 +14,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsOptions;
-import io.github.dqlite4j.node.tls.NodeCertificates;
+import io.github.dqlite4j.node.internal.tls.NodeCertificates;
 import io.github.dqlite4j.protocol.FrameWriter;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.testing.Awaiting;

@@ -3,8 +3,8 @@ package io.github.dqlite4j.node;
 import java.io.IOException;
 import java.time.Duration;
 
-import io.github.dqlite4j.node.transport.LocalAddress;
-import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.internal.transport.LocalAddress;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
 
 /**
  * Connects to the local socket of the engine in another process.

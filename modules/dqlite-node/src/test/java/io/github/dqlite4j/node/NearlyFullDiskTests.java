@@ -9,10 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.disk.DiskReserve;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TestCluster;

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.node.ClusterRecovery.Salvage;
-import io.github.dqlite4j.node.raft.RaftDirectory;
-import io.github.dqlite4j.node.raft.internal.Slots;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.Slots;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 

@@ -6,10 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.node.directory.NodeIdentity;
-import io.github.dqlite4j.node.engine.EngineLoader;
-import io.github.dqlite4j.node.engine.NativeNode;
-import io.github.dqlite4j.node.raft.LogPosition;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.engine.EngineLoader;
+import io.github.dqlite4j.node.internal.engine.NativeNode;
+import io.github.dqlite4j.node.internal.raft.LogPosition;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-import io.github.dqlite4j.node.directory.MembersFile;
-import io.github.dqlite4j.node.supervisor.SupervisedNode;
+import io.github.dqlite4j.node.internal.directory.MembersFile;
+import io.github.dqlite4j.node.internal.supervisor.SupervisedNode;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

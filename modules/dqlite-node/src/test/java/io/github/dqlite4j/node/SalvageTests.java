@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.node.ClusterRecovery.Salvage;
 import io.github.dqlite4j.node.failure.NodeStartException;
-import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import io.github.dqlite4j.testing.TestCluster;

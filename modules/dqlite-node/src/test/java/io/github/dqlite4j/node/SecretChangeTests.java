@@ -19,7 +19,7 @@ import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.node.tls.NodeCertificates;
+import io.github.dqlite4j.node.internal.tls.NodeCertificates;
 import io.github.dqlite4j.testing.FreePort;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

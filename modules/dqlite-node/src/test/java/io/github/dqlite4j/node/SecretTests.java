@@ -17,7 +17,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Pem;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
-import io.github.dqlite4j.node.tls.NodeCertificates;
+import io.github.dqlite4j.node.internal.tls.NodeCertificates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

@@ -17,9 +17,9 @@ import java.util.Set;
 
 import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsOptions;
-import io.github.dqlite4j.node.tls.NodeCertificates;
-import io.github.dqlite4j.node.transport.LocalAddress;
-import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.internal.tls.NodeCertificates;
+import io.github.dqlite4j.node.internal.transport.LocalAddress;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.BeforeAll;

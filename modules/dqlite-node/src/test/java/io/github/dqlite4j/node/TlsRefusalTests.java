@@ -12,7 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.tls.NodeCertificates;
+import io.github.dqlite4j.node.internal.tls.NodeCertificates;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +41,7 @@ class TlsRefusalTests {
 	@TempDir
 	private Path directory;
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.node.tls");
+	private final Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.node.internal.tls");
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 

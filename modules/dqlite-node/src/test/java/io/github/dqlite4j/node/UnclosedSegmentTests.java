@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
-import io.github.dqlite4j.node.raft.RaftState;
+import io.github.dqlite4j.node.internal.raft.RaftState;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 
 /**
  * Asks a node for its leader without using the driver.

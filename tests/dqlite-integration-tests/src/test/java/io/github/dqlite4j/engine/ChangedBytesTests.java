@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.ClusterRecovery;
-import io.github.dqlite4j.node.internal.log.DatabaseFiles;
-import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.internal.databases.DatabaseFiles;
+import io.github.dqlite4j.node.internal.raft.Seed;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;

@@ -15,7 +15,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.DatabaseDump;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.node.StoppedNode;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.node.directory.DiskReserve;
+import io.github.dqlite4j.node.internal.disk.DiskReserve;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sheets;

@@ -9,9 +9,9 @@ import java.util.concurrent.FutureTask;
 
 import io.github.dqlite4j.engine.ScriptedPeer.Entry;
 import io.github.dqlite4j.engine.ScriptedPeer.Position;
-import io.github.dqlite4j.node.raft.LogPosition;
-import io.github.dqlite4j.node.raft.RaftDirectory;
-import io.github.dqlite4j.node.raft.RaftState;
+import io.github.dqlite4j.node.internal.raft.LogPosition;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.RaftState;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FailingDisk;
 import io.github.dqlite4j.testing.FailingDisk.Call;

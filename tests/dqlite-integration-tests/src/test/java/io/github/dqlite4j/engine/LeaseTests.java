@@ -8,8 +8,8 @@ import java.sql.DriverManager;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 
-import io.github.dqlite4j.node.transport.NodeClient;
-import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.node.StoppedNode;
-import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.internal.raft.Seed;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;

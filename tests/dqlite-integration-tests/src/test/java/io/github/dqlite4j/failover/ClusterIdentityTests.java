@@ -18,7 +18,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.ClusterRecovery;
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Fixtures;

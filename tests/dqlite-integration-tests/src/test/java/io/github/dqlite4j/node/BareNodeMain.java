@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
-import io.github.dqlite4j.node.directory.NodeIdentity;
-import io.github.dqlite4j.node.directory.NodeIdentity.State;
-import io.github.dqlite4j.node.engine.EngineLoader;
-import io.github.dqlite4j.node.engine.NativeNode;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity.State;
+import io.github.dqlite4j.node.internal.engine.EngineLoader;
+import io.github.dqlite4j.node.internal.engine.NativeNode;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.node.transport.PlainTransport;
-import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.NodeProcess;
 
 /**

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.development.DevelopmentNode;
-import io.github.dqlite4j.node.supervisor.SupervisedNode;
+import io.github.dqlite4j.node.internal.memory.NodeMemory;
+import io.github.dqlite4j.node.internal.supervisor.SupervisedNode;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package io.github.dqlite4j.node;
 
-import io.github.dqlite4j.node.engine.EngineLoader;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.engine.EngineLoader;
 
 /**
  * The engine of this process.

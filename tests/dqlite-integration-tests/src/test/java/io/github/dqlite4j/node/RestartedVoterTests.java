@@ -7,12 +7,12 @@ import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.directory.NodeIdentity;
-import io.github.dqlite4j.node.directory.NodeIdentity.State;
-import io.github.dqlite4j.node.engine.EngineLoader;
-import io.github.dqlite4j.node.engine.NativeNode;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity.State;
+import io.github.dqlite4j.node.internal.engine.EngineLoader;
+import io.github.dqlite4j.node.internal.engine.NativeNode;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.node.transport.PlainTransport;
-import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;

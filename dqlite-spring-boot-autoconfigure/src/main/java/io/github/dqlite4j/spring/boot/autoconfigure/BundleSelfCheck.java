@@ -5,7 +5,7 @@ import java.io.IOException;
 import io.github.dqlite4j.client.tls.KeyMaterial;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsOptions;
-import io.github.dqlite4j.node.tls.NodeTls;
+import io.github.dqlite4j.node.internal.tls.NodeTls;
 
 /**
  * Checks that other nodes and clients will accept a renewed certificate, as the node does

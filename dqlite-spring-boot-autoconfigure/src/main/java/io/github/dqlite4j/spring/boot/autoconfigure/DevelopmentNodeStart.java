@@ -4,9 +4,9 @@ import java.util.List;
 
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.NodeKey;
-import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.directory.DataDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -11,10 +11,10 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
-import io.github.dqlite4j.node.internal.archive.NodeStore;
 import io.github.dqlite4j.node.internal.restore.RestoreSource;
-import io.github.dqlite4j.node.supervisor.SupervisedNode;
-import io.github.dqlite4j.node.supervisor.SupervisedNodeBuilder;
+import io.github.dqlite4j.node.internal.store.NodeStore;
+import io.github.dqlite4j.node.internal.supervisor.SupervisedNode;
+import io.github.dqlite4j.node.internal.supervisor.SupervisedNodeBuilder;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

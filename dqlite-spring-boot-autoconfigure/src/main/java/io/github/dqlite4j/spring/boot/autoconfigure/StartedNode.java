@@ -2,9 +2,9 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.RunningNode;
-import io.github.dqlite4j.node.internal.archive.NodeStore;
-import io.github.dqlite4j.node.supervisor.SupervisedNode;
-import io.github.dqlite4j.node.supervisor.SupervisedState;
+import io.github.dqlite4j.node.internal.store.NodeStore;
+import io.github.dqlite4j.node.internal.supervisor.SupervisedNode;
+import io.github.dqlite4j.node.internal.supervisor.SupervisedState;
 import io.github.dqlite4j.spring.internal.node.NodeStatus;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
-import io.github.dqlite4j.node.internal.archive.NodeStore;
+import io.github.dqlite4j.node.internal.store.NodeStore;
 import io.github.dqlite4j.s3.internal.S3StoreProvider;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.S3Client;

@@ -7,6 +7,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
+import io.github.dqlite4j.node.internal.disk.DiskProbe;
+import io.github.dqlite4j.node.internal.disk.DiskReserve;
 import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

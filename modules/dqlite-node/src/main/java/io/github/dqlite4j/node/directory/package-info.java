@@ -1,6 +1,6 @@
 /**
- * The data directory of a node: lock, identity, last known members and disk space. The
- * engine's files are read by {@code node.raft}.
+ * Stops and restarts a node whose disk fails or is nearly full. {@link DiskWatch} is the
+ * entry. It is not in {@code internal.disk}, because its name is API: it names a logger.
  */
 @NullMarked
 package io.github.dqlite4j.node.directory;

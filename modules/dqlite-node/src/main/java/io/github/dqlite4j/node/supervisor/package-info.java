@@ -1,6 +1,6 @@
 /**
- * Runs a node in a separate process, which the application starts, monitors and restarts.
- * A crash of the engine does not end the application. Uses only the public API of a node.
+ * The main class of a node in a separate process, {@link ChildMain}. Its work is done in
+ * {@code internal.supervisor}.
  */
 @NullMarked
 package io.github.dqlite4j.node.supervisor;

@@ -6,6 +6,10 @@ import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.internal.transport.EngineAddress;
+import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.transport.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,6 @@
 /**
- * Connections between nodes: addresses, ports, plain text and TLS, and requests to a
- * specific node. Does not interpret the responses.
+ * Connections in plain text. {@link PlainTransport} is the entry. It is not in
+ * {@code internal.transport}, because its name is API: it names a logger.
  */
 @NullMarked
 package io.github.dqlite4j.node.transport;

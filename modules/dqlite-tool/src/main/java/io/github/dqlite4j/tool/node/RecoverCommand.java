@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.node.ClusterRecovery;
 import io.github.dqlite4j.node.ClusterRecovery.Salvage;
-import io.github.dqlite4j.node.StoppedNode;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.tool.cli.CommandFailure;

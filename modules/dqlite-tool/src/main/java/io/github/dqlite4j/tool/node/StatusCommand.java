@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.node.StoppedNode;
-import io.github.dqlite4j.node.raft.RaftState.Findings;
+import io.github.dqlite4j.node.internal.raft.RaftState.Findings;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;

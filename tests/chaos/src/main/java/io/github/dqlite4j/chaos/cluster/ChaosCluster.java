@@ -27,7 +27,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.BareNodeMain;
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.StoppedNode;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;

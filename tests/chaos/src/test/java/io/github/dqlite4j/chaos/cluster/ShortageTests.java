@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.transport.NodeClient;
-import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;

@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.StoppedNode;
-import io.github.dqlite4j.node.directory.IdentityFile;
-import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.internal.directory.IdentityFile;
+import io.github.dqlite4j.node.internal.raft.Seed;
+import io.github.dqlite4j.node.internal.repair.StoppedNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FailingDisk;
 import io.github.dqlite4j.testing.FailingDisk.Call;

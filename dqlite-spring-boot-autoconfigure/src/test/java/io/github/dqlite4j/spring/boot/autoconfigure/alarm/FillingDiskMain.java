@@ -4,7 +4,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.github.dqlite4j.node.directory.DiskReserve;
+import io.github.dqlite4j.node.internal.disk.DiskReserve;
 import io.github.dqlite4j.testing.Awaiting;
 import org.springframework.boot.health.contributor.Status;
 

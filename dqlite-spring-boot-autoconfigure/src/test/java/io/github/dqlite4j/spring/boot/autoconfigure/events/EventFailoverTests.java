@@ -23,7 +23,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FailoverCluster;
 import io.github.dqlite4j.testing.FreePort;

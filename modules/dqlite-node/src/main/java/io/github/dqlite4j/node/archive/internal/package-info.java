@@ -1,5 +1,5 @@
 /**
- * What the stores of an archive share with its writer: the checksum in a name. No API.
+ * What the stores of an archive share with its writer: {@link NameChecksum}. Not API.
  */
 @NullMarked
 package io.github.dqlite4j.node.archive.internal;

@@ -17,12 +17,12 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.node.internal.log.LocalLog;
-import io.github.dqlite4j.node.internal.log.LogFile;
-import io.github.dqlite4j.node.internal.log.Seed;
-import io.github.dqlite4j.node.internal.log.Spool;
-import io.github.dqlite4j.node.raft.FormatException;
-import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.FormatException;
+import io.github.dqlite4j.node.internal.raft.LogFile;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.Seed;
+import io.github.dqlite4j.node.internal.spool.LocalLog;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.internal.NodeReport;
-import io.github.dqlite4j.node.transport.NodeEndpoint;
-import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;

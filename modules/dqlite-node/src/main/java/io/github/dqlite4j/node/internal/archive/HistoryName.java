@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
-import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.internal.spool.Spool;
 
 /**
  * The object that announces a history, before its other objects. Another precedes the

@@ -12,8 +12,8 @@ import java.util.zip.CRC32C;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.archive.ArchiveStore;
-import io.github.dqlite4j.node.internal.log.Entry;
-import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.internal.raft.Entry;
+import io.github.dqlite4j.node.internal.raft.Seed;
 
 /**
  * The objects of one history.

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.ChangedPages;
-import io.github.dqlite4j.node.internal.log.PageChange;
-import io.github.dqlite4j.node.internal.log.Spool;
-import io.github.dqlite4j.node.raft.FormatException;
+import io.github.dqlite4j.node.internal.databases.ChangedPages;
+import io.github.dqlite4j.node.internal.raft.FormatException;
+import io.github.dqlite4j.node.internal.raft.PageChange;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

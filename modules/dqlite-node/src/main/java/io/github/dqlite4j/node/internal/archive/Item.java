@@ -11,7 +11,7 @@ import java.util.zip.CheckedOutputStream;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.node.archive.internal.NameChecksum;
-import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.raft.Entry;
 
 /**
  * An object of a history. Its name says all of this but the size, so that a listing is

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.archive.ArchiveStore;
-import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.internal.spool.Spool;
 
 /**
  * Notes in a history that one of several members has no addresses to join. With a new

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.Entry;
-import io.github.dqlite4j.node.internal.log.PageChange;
+import io.github.dqlite4j.node.internal.raft.Entry;
+import io.github.dqlite4j.node.internal.raft.PageChange;
 
 /**
  * Reads a log object whose checksum is right.

@@ -11,10 +11,10 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.node.internal.log.Entry;
-import io.github.dqlite4j.node.internal.log.LocalLog;
-import io.github.dqlite4j.node.internal.log.Spool;
-import io.github.dqlite4j.node.raft.FormatException;
+import io.github.dqlite4j.node.internal.raft.Entry;
+import io.github.dqlite4j.node.internal.raft.FormatException;
+import io.github.dqlite4j.node.internal.spool.LocalLog;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

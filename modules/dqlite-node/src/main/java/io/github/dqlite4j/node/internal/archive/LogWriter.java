@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.raft.Entry;
 
 /**
  * Writes consecutive entries as the content of a log object.

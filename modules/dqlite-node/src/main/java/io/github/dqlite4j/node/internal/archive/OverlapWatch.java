@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.raft.Entry;
 
 /**
  * Writes a page as its differences from an earlier one. A commit changes few bytes of

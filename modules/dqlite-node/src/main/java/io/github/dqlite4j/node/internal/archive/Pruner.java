@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

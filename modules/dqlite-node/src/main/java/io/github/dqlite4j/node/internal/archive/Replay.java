@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.DatabaseFiles;
-import io.github.dqlite4j.node.internal.log.Entry;
-import io.github.dqlite4j.node.internal.log.Increment;
-import io.github.dqlite4j.node.internal.log.PageChange;
-import io.github.dqlite4j.node.internal.log.Seed;
-import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.databases.DatabaseFiles;
+import io.github.dqlite4j.node.internal.databases.Increment;
+import io.github.dqlite4j.node.internal.raft.Entry;
+import io.github.dqlite4j.node.internal.raft.PageChange;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.Seed;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.Increment;
-import io.github.dqlite4j.node.internal.log.Seed;
-import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.databases.Increment;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.Seed;
 
 /**
  * Fetches and decodes each object of a history, and looks for holes between them.

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,7 @@
 /**
- * Repeats the writes of small files that a running node can do without for a while.
+ * Writes to a disk that may fail or fill up. {@link AtomicFile} is the entry for small
+ * files, and {@link RepeatedWrites} for those that can wait. {@link DiskReserve} keeps
+ * room for an orderly stop.
  */
 @NullMarked
 package io.github.dqlite4j.node.internal.disk;

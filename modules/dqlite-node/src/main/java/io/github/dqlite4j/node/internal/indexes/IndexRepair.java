@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.node.transport.NodeSession;
-import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.NodeSession.RefusedException;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;

@@ -1,5 +1,6 @@
 /**
- * Rebuilds the indexes that another version of SQLite has computed differently. Not API.
+ * Rebuilds the indexes that another version of SQLite has computed differently.
+ * {@link IndexUpgrade} is the entry. Not API.
  */
 @NullMarked
 package io.github.dqlite4j.node.internal.indexes;

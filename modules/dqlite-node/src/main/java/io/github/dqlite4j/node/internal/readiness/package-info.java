@@ -1,5 +1,5 @@
 /**
- * Whether a stand-alone node may be reported as ready.
+ * Whether a stand-alone node may be reported as ready. {@link Readiness} is the entry.
  */
 @NullMarked
 package io.github.dqlite4j.node.internal.readiness;

@@ -17,7 +17,7 @@ import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.archive.Archive;
-import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

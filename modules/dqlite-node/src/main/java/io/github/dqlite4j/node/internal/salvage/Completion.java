@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.node.internal.salvage.Outcome.Loss;
-import io.github.dqlite4j.node.transport.NodeSession;
-import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.NodeSession.RefusedException;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;

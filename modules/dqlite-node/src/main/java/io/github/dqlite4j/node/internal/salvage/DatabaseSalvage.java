@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.node.internal.log.DamagedDatabases.Database;
-import io.github.dqlite4j.node.internal.log.PagedSeed;
+import io.github.dqlite4j.node.internal.databases.DamagedDatabases.Database;
+import io.github.dqlite4j.node.internal.raft.PagedSeed;
 import io.github.dqlite4j.node.internal.salvage.DatabaseWriter.TreeWriter;
 import io.github.dqlite4j.node.internal.salvage.Outcome.Loss;
 import io.github.dqlite4j.node.internal.salvage.Records.Value;

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.node.internal.log.PagedSeed;
+import io.github.dqlite4j.node.internal.raft.PagedSeed;
 
 /**
  * Writes a new SQLite database from rows that come in their order. Each tree is built

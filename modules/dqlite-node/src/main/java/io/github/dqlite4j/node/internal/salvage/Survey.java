@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-import io.github.dqlite4j.node.internal.log.DamagedDatabases.Database;
+import io.github.dqlite4j.node.internal.databases.DamagedDatabases.Database;
 import io.github.dqlite4j.node.internal.salvage.Tree.Gap;
 import io.github.dqlite4j.node.internal.salvage.Tree.Piece;
 import io.github.dqlite4j.node.internal.salvage.TreePage.Cell;

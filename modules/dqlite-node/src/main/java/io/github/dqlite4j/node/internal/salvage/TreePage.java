@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.raft.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**

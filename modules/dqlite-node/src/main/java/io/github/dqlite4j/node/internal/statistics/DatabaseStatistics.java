@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
-import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.protocol.Parameters;
 
 /**

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.protocol.Parameters;
 
 /**

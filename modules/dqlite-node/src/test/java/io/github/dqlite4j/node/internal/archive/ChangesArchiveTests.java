@@ -7,8 +7,8 @@ import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
-import io.github.dqlite4j.node.internal.log.Entry;
-import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.Entry;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.PageChange;
-import io.github.dqlite4j.node.raft.FormatException;
+import io.github.dqlite4j.node.internal.raft.FormatException;
+import io.github.dqlite4j.node.internal.raft.PageChange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.internal.CheckedFile;
-import io.github.dqlite4j.node.internal.log.Entry;
-import io.github.dqlite4j.node.internal.log.PageChange;
-import io.github.dqlite4j.node.internal.log.Spool;
-import io.github.dqlite4j.node.raft.internal.XxHash;
+import io.github.dqlite4j.node.internal.raft.Entry;
+import io.github.dqlite4j.node.internal.raft.PageChange;
+import io.github.dqlite4j.node.internal.raft.XxHash;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.raft.Entry;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 

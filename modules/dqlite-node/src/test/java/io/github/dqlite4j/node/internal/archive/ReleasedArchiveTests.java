@@ -9,8 +9,8 @@ import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
-import io.github.dqlite4j.node.internal.log.Entry;
-import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.internal.raft.Entry;
+import io.github.dqlite4j.node.internal.raft.RaftDirectory;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.ReleasedData;
 import io.github.dqlite4j.testing.Sql;

@@ -8,8 +8,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
-import io.github.dqlite4j.node.internal.log.LocalLog;
-import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.internal.spool.LocalLog;
+import io.github.dqlite4j.node.internal.spool.Spool;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

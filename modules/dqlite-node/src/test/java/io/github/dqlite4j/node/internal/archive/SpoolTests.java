@@ -11,10 +11,10 @@ import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
-import io.github.dqlite4j.node.internal.cluster.ClusterFile;
-import io.github.dqlite4j.node.internal.log.Seed;
-import io.github.dqlite4j.node.internal.log.Spool;
-import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
+import io.github.dqlite4j.node.internal.raft.Seed;
+import io.github.dqlite4j.node.internal.spool.Spool;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.NodeReport;
-import io.github.dqlite4j.node.NodeMemory;
+import io.github.dqlite4j.node.internal.memory.NodeMemory;
 import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -14,7 +14,7 @@ import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
-import io.github.dqlite4j.node.NodeMemory;
+import io.github.dqlite4j.node.internal.memory.NodeMemory;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;

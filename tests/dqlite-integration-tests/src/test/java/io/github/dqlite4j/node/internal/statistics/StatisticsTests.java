@@ -14,8 +14,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.transport.NodeSession;
-import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;

@@ -1,0 +1,139 @@
+package io.github.dqlite4j.node.internal.membership;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+import io.github.dqlite4j.client.internal.LogFormat;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
+import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.Transport;
+import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Switches the cluster to a newer {@link LogFormat} once every member can read it, while
+ * this node is the leader. Spares count too, since they may get a role at any time.
+ * <p>
+ * After the switch, the engine refuses to add an older node. One that is added while the
+ * switch is being committed, or by the tool, is a spare without data, and
+ * {@link RoleKeeper} removes it.
+ */
+final class FormatSwitch {
+
+	private static final Logger logger = LoggerFactory.getLogger(FormatSwitch.class);
+
+	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+
+	private static final Duration PAUSE = Duration.ofSeconds(2);
+
+	private final long id;
+
+	private final NodeEndpoint own;
+
+	private final Transport transport;
+
+	private Deadline pause = Deadline.within(Duration.ZERO);
+
+	/**
+	 * Create the switch.
+	 * @param id the id of this node
+	 * @param own where it listens
+	 * @param transport how the members are reached
+	 */
+	FormatSwitch(long id, NodeEndpoint own, Transport transport) {
+		this.id = id;
+		this.own = own;
+		this.transport = transport;
+	}
+
+	/**
+	 * Refuse a node whose engine can't read the log of its cluster.
+	 * @param identity the node
+	 * @param newest the newest format of its engine
+	 * @param leader its leader; if that does not answer, the node passes
+	 */
+	static void requireReadable(NodeIdentity identity, long newest, NodeClient leader) throws NodeStartException {
+		long current;
+		try {
+			current = leader.logFormat().current();
+		}
+		catch (IOException ex) {
+			logger.debug("The leader does not tell the format of its log: {}", ex.getMessage());
+			return;
+		}
+		if (newest < current) {
+			throw new NodeStartException(Reason.ENGINE_FAILED,
+					"The engine of the dqlite node at " + identity.address() + " is too old for its cluster, which has"
+							+ " switched to log format " + current + ". The engine only reads up to format " + newest
+							+ ".",
+					"Run the bundled engine of the release that the other members have. Remove the setting library and"
+							+ " the system property dqlite.library.path.");
+		}
+	}
+
+	/**
+	 * Switch if that is possible and due. A failure is logged, and a later call tries
+	 * again.
+	 * @param members the members
+	 */
+	void advance(List<NodeInfo> members) {
+		if (!this.pause.isOver()) {
+			return;
+		}
+		try (NodeSession session = new NodeSession(this.own, ANSWER_TIMEOUT)) {
+			LogFormat format = session.logFormat();
+			if (format.current() >= format.newest()) {
+				this.pause = Deadline.NEVER;
+				return;
+			}
+			if (commonFormat(format, members) > format.current()) {
+				commit(session);
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("The dqlite node at {} has not switched the format of the log: {}", this.own, ex.getMessage());
+		}
+		this.pause = Deadline.within(PAUSE);
+	}
+
+	/**
+	 * Only a leader that has applied all earlier entries gets the write lock, so what it
+	 * tells then is up to date. Closing the session releases the lock.
+	 */
+	private void commit(NodeSession session) throws IOException {
+		session.ask(Request.openClusterDatabase(), Response.Empty.class);
+		session.ask(Request.execute("BEGIN IMMEDIATE", Parameters.NONE), Response.Result.class);
+		LogFormat format = session.logFormat();
+		List<NodeInfo> members = session.ask(Request.members(), Response.Members.class).nodes();
+		long common = commonFormat(format, members);
+		if (common > format.current()
+				&& members.equals(session.ask(Request.members(), Response.Members.class).nodes())) {
+			OwnCluster.setLogFormat(session, common);
+			session.ask(Request.execute("COMMIT", Parameters.NONE), Response.Result.class);
+			logger.info("The dqlite cluster has switched to log format {}, because all its members can read it."
+					+ " Nodes with an older engine can no longer join", common);
+		}
+	}
+
+	/**
+	 * Return the newest format that all members can read, or 0 if one does not answer.
+	 */
+	private long commonFormat(LogFormat format, List<NodeInfo> members) {
+		return MemberState.ask(this.id, members, this.transport, format.current() + 1)
+			.stream()
+			.filter((member) -> member.id() != this.id)
+			.mapToLong(MemberState::newestFormat)
+			.reduce(format.newest(), Math::min);
+	}
+
+}

@@ -1,9 +1,0 @@
-package io.github.dqlite4j.node.tls;
-
-/**
- * A connection after its handshake. The engine takes a {@link DirectChannel} over, and a
- * {@link TlsChannel} is relayed to it.
- */
-sealed interface Secured permits DirectChannel, TlsChannel {
-
-}
