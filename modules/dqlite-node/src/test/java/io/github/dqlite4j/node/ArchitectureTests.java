@@ -80,9 +80,8 @@ class ArchitectureTests {
 	}
 
 	/**
-	 * These are the types of {@code docs/api.md}, and two entries for our own programs:
-	 * the main class of a supervised node, and the tool's recovery, which starts an
-	 * engine with {@link NodeOptions} and so can't be below them.
+	 * These are the types of {@code docs/api.md}, and the tool's entry for a recovery.
+	 * That starts an engine with {@link NodeOptions}, and so can't be below them.
 	 */
 	@Test
 	void allOtherPublicTypesAreInternal() {
@@ -92,8 +91,7 @@ class ArchitectureTests {
 			.filter((name) -> !name.contains("internal."))).containsExactlyInAnyOrder("DqliteNode", "DqliteNodeMain",
 					"NodeBuilder", "NodeKey", "NodeOptions", "NodeSettings", "NodeStartException", "RunningNode",
 					"archive.ArchiveStatus", "archive.ArchiveStore", "archive.ArchiveStoreProvider",
-					"failure.NodeStartException", "directory.DiskWatch", "transport.PlainTransport",
-					"supervisor.ChildMain", "ClusterRecovery");
+					"failure.NodeStartException", "directory.DiskWatch", "transport.PlainTransport", "ClusterRecovery");
 	}
 
 	/**

@@ -30,9 +30,9 @@ import org.slf4j.Marker;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.internal.supervisor.ChildNode;
 import io.github.dqlite4j.node.internal.supervisor.SupervisedNode;
 import io.github.dqlite4j.node.internal.supervisor.SupervisedNodeBuilder;
-import io.github.dqlite4j.node.supervisor.ChildMain;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -232,7 +232,7 @@ class BackgroundThreadsTests {
 					.interrupt();
 				return true;
 			})).start();
-			ChildMain.main(args);
+			ChildNode.runAndExit();
 		}
 
 	}

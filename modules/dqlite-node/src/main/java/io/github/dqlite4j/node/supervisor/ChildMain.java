@@ -8,7 +8,7 @@ import io.github.dqlite4j.node.internal.supervisor.ChildNode;
  * Main class of a supervised node's process. Its name is how the process is found in a
  * list of processes.
  */
-public final class ChildMain {
+final class ChildMain {
 
 	private ChildMain() {
 	}
