@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -162,14 +161,11 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		// one layer, whose subjects call each other
-		DescribedPredicate<JavaClass> definitions = resideInAPackage(BASE + "jdbc.internal.definitions..");
 		// exceptions that have moved down extend their former classes, which programs
 		// catch
 		check(slices().matching(BASE + "(**)")
 			.should()
 			.beFreeOfCycles()
-			.ignoreDependency(definitions, definitions)
 			.ignoreDependency(BASE + "node.failure.NodeStartException", BASE + "node.NodeStartException")
 			.ignoreDependency(BASE + "client.leader.NoLeaderException", BASE + "client.NoLeaderException"));
 	}
