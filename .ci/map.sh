@@ -73,7 +73,7 @@ map_source() {
 		*/dqlite-versions) affected+=' integration-sql postgresql upgrade tutorial' ;;
 		*/dqlite-hibernate) affected+=' autoconfigure boot-4.0 oracle-tests' ;;
 		*/dqlite-flyway) affected+=' spring autoconfigure boot-4.0' ;;
-		*/dqlite-liquibase) affected+=' boot-4.0 library-tests' ;;
+		*/dqlite-liquibase) affected+=' spring boot-4.0 library-tests' ;;
 		*/dqlite-r2dbc) affected+=' reactive-tests' ;;
 		*/dqlite-tool) affected+=' tutorial' ;;
 		*-autoconfigure) affected+=' boot-4.0 library-tests reactive-tests sample alerts tutorial' ;;
