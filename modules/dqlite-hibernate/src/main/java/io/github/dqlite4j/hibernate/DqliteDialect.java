@@ -1,14 +1,11 @@
 package io.github.dqlite4j.hibernate;
 
-import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.function.Predicate;
 
-import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.hibernate.function.CastPatterns;
 import io.github.dqlite4j.hibernate.function.DqliteFunctions;
@@ -19,7 +16,6 @@ import io.github.dqlite4j.hibernate.internal.InetJdbcType;
 import io.github.dqlite4j.hibernate.internal.WideningTableMigrator;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
-import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import org.hibernate.HibernateException;
@@ -103,9 +99,9 @@ public class DqliteDialect extends TextTemporalDialect {
 	 */
 	public DqliteDialect(DialectResolutionInfo info) {
 		super(info);
-		this.verbatim = isOn(ConnectionOptions::verbatim, info.getDatabaseMetadata());
-		this.rowLocks = isOn(ConnectionOptions::rowLocks, info.getDatabaseMetadata());
-		this.abortOnError = isOn(ConnectionOptions::abortOnError, info.getDatabaseMetadata());
+		this.verbatim = isOn("verbatim", info.getDatabaseMetadata());
+		this.rowLocks = isOn("rowLocks", info.getDatabaseMetadata());
+		this.abortOnError = isOn("abortOnError", info.getDatabaseMetadata());
 		this.nullOrdering = nullOrdering(info.getDatabaseMetadata());
 	}
 
@@ -118,14 +114,12 @@ public class DqliteDialect extends TextTemporalDialect {
 		}
 	}
 
-	private static boolean isOn(Predicate<ConnectionOptions> option, @Nullable DatabaseMetaData database) {
+	private static boolean isOn(String key, @Nullable DatabaseMetaData database) {
 		try {
-			Connection connection = (database != null) ? database.getConnection() : null;
-			return connection != null && connection.isWrapperFor(DqliteConnection.class)
-					&& option.test(connection.unwrap(DqliteConnection.class).options());
+			return database != null && String.valueOf(database.getURL()).matches(".*[?&]" + key + "=true(&.*)?");
 		}
 		catch (SQLException ex) {
-			throw new HibernateException("The options of the connection can't be read", ex);
+			throw new HibernateException("The URL of the connection can't be read", ex);
 		}
 	}
 

@@ -4,7 +4,6 @@ import java.sql.DatabaseMetaData;
 
 import javax.sql.DataSource;
 
-import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.internal.libraries.SkipLockedStorageProvider;
@@ -57,7 +56,8 @@ public final class DqliteJobRunrAutoConfiguration {
 				? beans.getBean(database.getDatasource(), DataSource.class) : beans.getBean(DataSource.class);
 		DatabaseOptions options = database.isSkipCreate() ? DatabaseOptions.SKIP_CREATE : DatabaseOptions.CREATE;
 		String url = JdbcUtils.extractDatabaseMetaData(dataSource, DatabaseMetaData::getURL);
-		StorageProvider provider = DqliteUrl.accepts(url) ? forDqlite(dataSource, database.getTablePrefix(), options)
+		StorageProvider provider = DqliteUrl.accepts(url)
+				? forDqlite(url, dataSource, database.getTablePrefix(), options)
 				: SqlStorageProviderFactory.using(dataSource, database.getTablePrefix(), options);
 		provider.setJobMapper(jobMapper);
 		return provider;
@@ -66,11 +66,10 @@ public final class DqliteJobRunrAutoConfiguration {
 	/**
 	 * The storage for SQLite refuses a prefix.
 	 */
-	private static StorageProvider forDqlite(DataSource dataSource, @Nullable String prefix, DatabaseOptions options)
-			throws MetaDataAccessException {
-		boolean rowLocks = JdbcUtils.extractDatabaseMetaData(dataSource,
-				(database) -> database.getConnection().unwrap(DqliteConnection.class).options().rowLocks());
-		return (rowLocks && !StringUtils.hasLength(prefix)) ? new SkipLockedStorageProvider(dataSource, options)
+	private static StorageProvider forDqlite(String url, DataSource dataSource, @Nullable String prefix,
+			DatabaseOptions options) {
+		return (url.matches(".*[?&]rowLocks=true(&.*)?") && !StringUtils.hasLength(prefix))
+				? new SkipLockedStorageProvider(dataSource, options)
 				: new SqLiteStorageProvider(dataSource, prefix, options);
 	}
 
