@@ -21,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -97,9 +96,9 @@ public final class ArchiveCheck {
 	}
 
 	private void compareWriters(Options options) throws Exception {
-		List<NodeProcess> all = new ArrayList<>(NodeProcess.startCluster(this.directory.resolve("plain")));
+		List<NodeProcess> all = new ArrayList<>(NodeProcess.startWithSecret(this.directory.resolve("plain"), Map.of()));
 		try {
-			all.addAll(NodeProcess.startCluster(this.directory.resolve("archived"), "--archive", this.url));
+			all.addAll(NodeProcess.startWithSecret(this.directory.resolve("archived"), Map.of("archive", this.url)));
 			List<NodeProcess> plain = all.subList(0, 3);
 			List<NodeProcess> archived = all.subList(3, 6);
 			List<Round> without = new ArrayList<>();
@@ -142,10 +141,10 @@ public final class ArchiveCheck {
 	 * The archive is listed in the rounds of both clusters, so that both bear that cost.
 	 */
 	private Round write(List<NodeProcess> nodes, Duration length) throws Exception {
-		String database = nodes.stream()
-			.map(NodeProcess::address)
-			.collect(Collectors.joining(",", "jdbc:dqlite://", "/app?busyTimeout=60s"));
-		Sql.execute(database, "CREATE TABLE IF NOT EXISTS person (id INTEGER PRIMARY KEY, name TEXT UNIQUE)");
+		String database = Database.url(NodeProcess.hosts(nodes)) + Setup.PRODUCTION.urlKeys();
+		try (Connection connection = Servers.connect(database)) {
+			Sql.execute(connection, "CREATE TABLE IF NOT EXISTS person (id BIGSERIAL PRIMARY KEY, name TEXT UNIQUE)");
+		}
 		ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
 		Instant start = Instant.now();
 		Deadline end = Deadline.within(length);
@@ -170,7 +169,7 @@ public final class ArchiveCheck {
 	}
 
 	private static long insert(String database, Deadline end) throws SQLException {
-		try (Connection connection = DriverManager.getConnection(database);
+		try (Connection connection = Servers.connect(database);
 				PreparedStatement insert = connection.prepareStatement("INSERT INTO person (name) VALUES (?)")) {
 			connection.setAutoCommit(false);
 			long commits = 0;

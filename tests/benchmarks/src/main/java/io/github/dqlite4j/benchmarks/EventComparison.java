@@ -85,8 +85,8 @@ public final class EventComparison {
 		EventComparison comparison = Arguments.parseOrExit(USAGE, List.of(args).subList(1, args.length),
 				EventComparison::new);
 		ChildProcess.stopAllAtExit();
-		try (Servers dqlite = new Servers(Peer.JDBC, Duration.ZERO, args[0], Map.of());
-				Servers postgresql = new Servers(Peer.POSTGRESQL, Duration.ZERO, args[0], Map.of())) {
+		try (Servers dqlite = new Servers(Peer.JDBC, Setup.PRODUCTION, Duration.ZERO, args[0], Map.of());
+				Servers postgresql = new Servers(Peer.POSTGRESQL, Setup.PRODUCTION, Duration.ZERO, args[0], Map.of())) {
 			comparison.run(dqlite, postgresql.url(Route.DIRECT, 0));
 		}
 		finally {

@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 
 /**
  * Measures how long clients can't commit when the leader of three nodes is killed or
- * stopped, and checks that no acknowledged commit is lost.
+ * stopped, and checks that no acknowledged commit is lost. The nodes have the recommended
+ * {@link Setup}.
  */
 public final class FailoverCheck {
 
@@ -60,10 +60,9 @@ public final class FailoverCheck {
 
 	private final List<Latencies> ordinaryGaps = new ArrayList<>();
 
-	private FailoverCheck(List<NodeProcess> nodes, FailoverLoad load) {
+	private FailoverCheck(List<NodeProcess> nodes, FailoverLoad load) throws IOException {
 		this.nodes = nodes;
-		this.cluster = new ClusterAdministration(
-				nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(), TIMEOUT);
+		this.cluster = NodeProcess.administration(nodes);
 		this.load = load;
 	}
 
@@ -82,14 +81,13 @@ public final class FailoverCheck {
 
 	static void run(Options options, PrintStream out) throws IOException, SQLException, InterruptedException {
 		Path directory = Files.createTempDirectory("failover");
-		List<String> addresses = NodeProcess.addresses();
-		Map<String, String> settings = new LinkedHashMap<>(options.nodeSettings());
+		Map<String, String> settings = Setup.PRODUCTION.nodeSettings(options.nodeSettings(), directory);
 		// as the starter does for the database of the application
 		settings.putIfAbsent("database", Database.NAME);
-		List<NodeProcess> nodes = NodeProcess.startCluster(directory, addresses, addresses, List.of(),
-				NodeProcess.flags(settings));
+		List<NodeProcess> nodes = NodeProcess.startWithSecret(directory, settings);
 		List<String> urls = IntStream.range(0, options.clients())
-			.mapToObj((client) -> Database.url(String.join(",", addresses), client % options.processes()))
+			.mapToObj((client) -> Database.url(NodeProcess.hosts(nodes), client % options.processes())
+					+ Setup.PRODUCTION.urlKeys())
 			.toList();
 		try (FailoverLoad load = new FailoverLoad(urls)) {
 			new FailoverCheck(nodes, load).measure(options, out);
@@ -105,7 +103,7 @@ public final class FailoverCheck {
 		for (int round = 1; round <= options.rounds(); round++) {
 			for (Signal signal : options.signals()) {
 				Awaiting.until("three voters have all data", this::isComplete);
-				NodeProcess leader = leader();
+				NodeProcess leader = NodeProcess.leader(this.nodes);
 				Latencies time = new Latencies(underLoad(options.clients(), signal, leader));
 				this.times.computeIfAbsent(signal.title, (key) -> new ArrayList<>()).add(time);
 				out.printf(Locale.ROOT, "%2d. %s: %.0f ms%n", round, signal.title, time.millis(100));
@@ -128,11 +126,6 @@ public final class FailoverCheck {
 				&& this.cluster.status(this.cluster.leader())
 					.map((report) -> report.lag().values().stream().allMatch((entries) -> entries == 0))
 					.orElse(true);
-	}
-
-	private NodeProcess leader() throws IOException {
-		String address = this.cluster.leader().toString();
-		return this.nodes.stream().filter((node) -> node.address().equals(address)).findFirst().orElseThrow();
 	}
 
 	/**

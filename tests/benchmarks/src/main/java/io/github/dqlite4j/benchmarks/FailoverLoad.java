@@ -1,7 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -36,7 +35,7 @@ final class FailoverLoad implements AutoCloseable {
 	FailoverLoad(List<String> urls) throws SQLException {
 		this.urls = urls;
 		this.connections = new Connection[urls.size()];
-		try (Connection connection = DriverManager.getConnection(urls.get(0))) {
+		try (Connection connection = Servers.connect(urls.get(0))) {
 			Transaction.SAVE.createTables(connection);
 		}
 		for (int client = 0; client < urls.size(); client++) {
@@ -45,7 +44,7 @@ final class FailoverLoad implements AutoCloseable {
 	}
 
 	private void connect(int client) throws SQLException {
-		this.connections[client] = DriverManager.getConnection(this.urls.get(client));
+		this.connections[client] = Servers.connect(this.urls.get(client));
 		this.connections[client].setAutoCommit(false);
 	}
 
@@ -105,7 +104,7 @@ final class FailoverLoad implements AutoCloseable {
 	 */
 	Outcomes verify() throws SQLException {
 		List<Integer> stored = new ArrayList<>();
-		try (Connection connection = DriverManager.getConnection(this.urls.get(0));
+		try (Connection connection = Servers.connect(this.urls.get(0));
 				Statement statement = connection.createStatement();
 				ResultSet rows = statement.executeQuery("SELECT id FROM person")) {
 			while (rows.next()) {

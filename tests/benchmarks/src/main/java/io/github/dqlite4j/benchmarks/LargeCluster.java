@@ -32,8 +32,6 @@ import io.github.dqlite4j.testing.TemporaryDirectory;
  */
 final class LargeCluster implements AutoCloseable {
 
-	private static final Setup SETUP = new Setup(false, true);
-
 	private static final String TOOL = "io.github.dqlite4j.tool.DqliteTool";
 
 	/**
@@ -60,15 +58,15 @@ final class LargeCluster implements AutoCloseable {
 		try {
 			List<String> addresses = NodeProcess.addresses().subList(0, options.nodes());
 			this.url = "jdbc:dqlite://" + String.join(",", addresses) + "/" + Database.NAME + "?readTimeout=0"
-					+ SETUP.urlKeys();
+					+ Setup.PRODUCTION.urlKeys();
 			Map<String, String> settings = new LinkedHashMap<>(Map.of("memory", "128MB"));
 			settings.putAll(options.nodeSettings());
-			List<String> wrapper = new ArrayList<>(SETUP.environment());
+			List<String> wrapper = new ArrayList<>(Setup.PRODUCTION.environment());
 			wrapper.add("_JAVA_OPTIONS=" + String.join(" ", JVM_OPTIONS));
 			wrapper.addAll(StorageComparison.CONTAINER.isEmpty() ? List.of()
 					: List.of(StorageComparison.CONTAINER.split(" +")));
 			this.nodes.addAll(NodeProcess.startCluster(this.directory.path(), addresses, addresses, wrapper, NodeProcess
-				.flags(options.archive() ? SETUP.nodeSettings(settings, this.directory.path()) : settings)));
+				.flags(options.archive() ? Setup.PRODUCTION.nodeSettings(settings, this.directory.path()) : settings)));
 		}
 		catch (IOException | RuntimeException ex) {
 			close();
@@ -93,11 +91,21 @@ final class LargeCluster implements AutoCloseable {
 	}
 
 	long term() throws IOException {
-		Cluster cluster = new Cluster(
-				DqliteUrl.parse(this.url).withSecret(ClusterSecret.parse(Objects.requireNonNull(SETUP.secret()))));
+		Cluster cluster = new Cluster(DqliteUrl.parse(this.url)
+			.withSecret(ClusterSecret.parse(Objects.requireNonNull(Setup.PRODUCTION.secret()))));
 		try (Session session = cluster.openSession(Deadline.after(Duration.ofMinutes(5)))) {
 			return Objects.requireNonNull(session.tenure()).term();
 		}
+	}
+
+	/**
+	 * Kill the leader, and wait until it has started again.
+	 */
+	void restartLeader() throws IOException {
+		NodeProcess leader = NodeProcess.leader(this.nodes);
+		leader.kill();
+		leader.close();
+		leader.restart();
 	}
 
 	/**
@@ -106,7 +114,7 @@ final class LargeCluster implements AutoCloseable {
 	 */
 	void tool(String... arguments) throws IOException, InterruptedException {
 		String tool = this.options.tool();
-		List<String> command = new ArrayList<>(SETUP.environment());
+		List<String> command = new ArrayList<>(Setup.PRODUCTION.environment());
 		command.addAll(
 				List.of("DQLITE_URL=" + this.url, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 						"-Djava.io.tmpdir=" + this.directory.path()));

@@ -124,9 +124,7 @@ public final class LargeDatabaseCheck {
 		List<LargeOperation> operations = this.options.operations();
 		if (!operations.equals(List.of(LargeOperation.IMPORT))) {
 			try (LargeCluster cluster = new LargeCluster(this.options)) {
-				try (Connection connection = cluster.connect("")) {
-					this.table.fill(connection, Peer.JDBC);
-				}
+				fill(cluster);
 				operations.stream()
 					.filter((operation) -> !operation.loads())
 					.forEach((operation) -> attempt(operation, cluster));
@@ -141,6 +139,19 @@ public final class LargeDatabaseCheck {
 					attempt(operation, cluster);
 				}
 			}
+		}
+	}
+
+	private void fill(LargeCluster cluster) throws IOException, SQLException {
+		try (Connection connection = cluster.connect("")) {
+			long term = cluster.term();
+			long start = System.nanoTime();
+			this.table.fill(connection, Peer.JDBC);
+			double seconds = (System.nanoTime() - start) / 1e9;
+			long bytes = Sql.number(connection, "PRAGMA page_count") * Sql.number(connection, "PRAGMA page_size");
+			this.out.printf(Locale.ROOT, "| fill to %,d MB | %.1f | | | %s | | %,d | | %s |%n", bytes >> 20, seconds,
+					cluster.takeNodeMemory(), (this.freeAtStart - this.disk.getUsableSpace()) >> 20,
+					(cluster.term() != term) ? "yes" : "no");
 		}
 	}
 
@@ -159,6 +170,7 @@ public final class LargeDatabaseCheck {
 		Path script = this.directory.resolve("script.sql");
 		try (Connection connection = cluster.connect((operation == LargeOperation.MERGE) ? "&versions=true" : "")) {
 			Work work = switch (operation) {
+				case RESTART -> cluster::restartLeader;
 				case BACKUP -> () -> cluster.tool("backup", backup.toString());
 				case CHECK -> () -> cluster.tool("check");
 				case EXPORT -> () -> cluster.tool("export", script.toString());
@@ -179,7 +191,8 @@ public final class LargeDatabaseCheck {
 				switch (operation) {
 					case UPDATE -> LargeTable.require(connection, "stock = 1001", this.table.rows());
 					case MERGE -> LargeTable.require(connection, "stock = 0", this.table.rows() / 10);
-					case ALTER, VACUUM, RESTORE, IMPORT -> LargeTable.require(connection, "id > 0", this.table.rows());
+					case RESTART, ALTER, VACUUM, RESTORE, IMPORT ->
+						LargeTable.require(connection, "id > 0", this.table.rows());
 					default -> {
 						// the rows are not written
 					}

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  */
 enum LargeOperation {
 
+	RESTART(null, 1.2, 0),
+
 	BACKUP(null, 1.2, 1),
 
 	CHECK(null, 1.2, 0),

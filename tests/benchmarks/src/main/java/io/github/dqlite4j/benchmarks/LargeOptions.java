@@ -21,7 +21,7 @@ record LargeOptions(int megabytes, List<LargeOperation> operations, int nodes, b
 	static final String USAGE = """
 			Options:
 			  --megabytes N      the size of the table (1024)
-			  --operations LIST  some of backup,check,export,index,update,alter,vacuum,merge,restore,import (all)
+			  --operations LIST  some of restart,backup,check,export,index,update,alter,vacuum,merge,restore,import (all)
 			  --nodes N          1 or 3 (3)
 			  --archive BOOLEAN  whether both databases have an archive (true)
 			  --node KEY=VALUE   a setting of the nodes, which have memory=128MB; can be repeated

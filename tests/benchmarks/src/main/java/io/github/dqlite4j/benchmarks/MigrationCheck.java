@@ -3,7 +3,6 @@ package io.github.dqlite4j.benchmarks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,10 +54,10 @@ public final class MigrationCheck {
 	public static void main(String[] args) throws IOException, SQLException {
 		MigrationCheck check = Arguments.parseOrExit(USAGE, List.of(args).subList(1, args.length), MigrationCheck::new);
 		ChildProcess.stopAllAtExit();
-		try (Servers dqlite = new Servers(Peer.JDBC, Duration.ZERO, args[0], Map.of());
-				Servers postgresql = new Servers(Peer.POSTGRESQL, Duration.ZERO, args[0], Map.of());
-				Connection ours = DriverManager.getConnection(dqlite.url(Route.DIRECT, 0) + "&readTimeout=5m");
-				Connection theirs = DriverManager.getConnection(postgresql.url(Route.DIRECT, 0))) {
+		try (Servers dqlite = new Servers(Peer.JDBC, Setup.PRODUCTION, Duration.ZERO, args[0], Map.of());
+				Servers postgresql = new Servers(Peer.POSTGRESQL, Setup.PRODUCTION, Duration.ZERO, args[0], Map.of());
+				Connection ours = Servers.connect(dqlite.url(Route.DIRECT, 0) + "&readTimeout=5m");
+				Connection theirs = Servers.connect(postgresql.url(Route.DIRECT, 0))) {
 			check.migrate(ours, theirs, System.out);
 		}
 		for (double size : check.megabytes) {

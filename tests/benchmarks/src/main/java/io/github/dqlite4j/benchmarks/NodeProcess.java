@@ -7,9 +7,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.DqliteNodeMain;
 import io.github.dqlite4j.testing.FreePort;
 
@@ -52,6 +58,42 @@ final class NodeProcess implements AutoCloseable {
 	static List<NodeProcess> startCluster(Path directory, String... settings) throws IOException {
 		List<String> addresses = addresses();
 		return startCluster(directory, addresses, addresses, List.of(), settings);
+	}
+
+	/**
+	 * Start three nodes with the secret of {@link Setup#PRODUCTION}.
+	 * @param directory the directory for the data directories
+	 * @param settings the settings of each node
+	 * @throws IOException if a node does not start
+	 */
+	static List<NodeProcess> startWithSecret(Path directory, Map<String, String> settings) throws IOException {
+		List<String> addresses = addresses();
+		return startCluster(directory, addresses, addresses, Setup.PRODUCTION.environment(), flags(settings));
+	}
+
+	/**
+	 * Return the administration of nodes that have the secret of
+	 * {@link Setup#PRODUCTION}.
+	 */
+	static ClusterAdministration administration(List<NodeProcess> nodes) throws IOException {
+		ClusterSecret secret = ClusterSecret.parse(Objects.requireNonNull(Setup.PRODUCTION.secret()));
+		return new ClusterAdministration(nodes.stream().map((node) -> NodeAddress.parse(node.address)).toList(),
+				Duration.ofMinutes(1), new ClientTls(Objects.requireNonNull(secret.forClient(null))));
+	}
+
+	/**
+	 * Return the leader of such nodes.
+	 */
+	static NodeProcess leader(List<NodeProcess> nodes) throws IOException {
+		String address = administration(nodes).leader().toString();
+		return nodes.stream().filter((node) -> node.address.equals(address)).findFirst().orElseThrow();
+	}
+
+	/**
+	 * Return the addresses of the nodes, separated by commas.
+	 */
+	static String hosts(List<NodeProcess> nodes) {
+		return nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
 	}
 
 	/**

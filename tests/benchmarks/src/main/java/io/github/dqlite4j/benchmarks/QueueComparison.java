@@ -65,7 +65,7 @@ public final class QueueComparison {
 					.map((name) -> JobQueue.valueOf(name.toUpperCase(Locale.ROOT)))
 					.toList();
 		ChildProcess.stopAllAtExit();
-		Setup setup = new Setup(false, true);
+		Setup setup = Setup.PRODUCTION;
 		try (Servers dqlite = new Servers(Peer.JDBC, setup, Duration.ZERO, args[0], Map.of());
 				Servers postgresql = new Servers(Peer.POSTGRESQL, setup, Duration.ZERO, args[0], Map.of())) {
 			OUT.print(Report.line("queue", "one lock", "row locks", "PostgreSQL", "row locks ÷ PostgreSQL"));

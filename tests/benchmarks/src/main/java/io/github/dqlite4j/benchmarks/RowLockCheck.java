@@ -80,7 +80,7 @@ public final class RowLockCheck {
 			throw new IllegalArgumentException("The tables are " + TABLES + ", and not " + tables);
 		}
 		ChildProcess.stopAllAtExit();
-		Setup setup = new Setup(false, true);
+		Setup setup = Setup.PRODUCTION;
 		try (Servers dqlite = new Servers(Peer.JDBC, setup, Duration.ZERO, args[0], Map.of());
 				Servers postgresql = new Servers(Peer.POSTGRESQL, setup, Duration.ZERO, args[0], Map.of())) {
 			RowLockCheck check = new RowLockCheck(dqlite, postgresql);

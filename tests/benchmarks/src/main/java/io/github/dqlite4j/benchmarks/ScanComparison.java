@@ -92,7 +92,7 @@ public final class ScanComparison {
 	}
 
 	private Servers start(Peer peer) throws IOException {
-		return new Servers(peer, new Setup(false, true), Duration.ZERO, this.script, this.settings);
+		return new Servers(peer, Setup.PRODUCTION, Duration.ZERO, this.script, this.settings);
 	}
 
 	private Measurement measure(Scan scan, Servers servers, Connection connection)

@@ -22,6 +22,8 @@ record Setup(boolean single, boolean recommended) {
 
 	static final Setup PLAIN_CLUSTER = new Setup(false, false);
 
+	static final Setup PRODUCTION = new Setup(false, true);
+
 	private static final String RECOMMENDED_KEYS = "&strict=true&abortOnError=true";
 
 	/**

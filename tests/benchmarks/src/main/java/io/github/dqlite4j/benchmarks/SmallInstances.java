@@ -42,7 +42,7 @@ final class SmallInstances implements AutoCloseable {
 
 	private static final int MEGABYTES = 512;
 
-	private final Setup setup = new Setup(false, true);
+	private final Setup setup = Setup.PRODUCTION;
 
 	private final List<String> nodes = NodeProcess.addresses();
 

@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
 
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import io.github.dqlite4j.versions.Author;
@@ -23,7 +22,8 @@ import io.github.dqlite4j.versions.Versions;
 /**
  * Measures the cost of versions: writes to tables with and without versions on three
  * nodes, and commits, branches and merges on one node and on three. DoltLite can run the
- * same commits, branches and merges for comparison.
+ * same commits, branches and merges for comparison. The three nodes have the recommended
+ * {@link Setup}, and the single one is plain, like DoltLite.
  */
 public final class VersionsCheck {
 
@@ -44,10 +44,13 @@ public final class VersionsCheck {
 
 	private final String url;
 
+	private final Setup setup;
+
 	private final PrintStream out;
 
-	private VersionsCheck(List<NodeProcess> nodes, PrintStream out) {
-		this.url = "jdbc:dqlite://" + nodes.stream().map(NodeProcess::address).collect(Collectors.joining(",")) + "/";
+	private VersionsCheck(List<NodeProcess> nodes, Setup setup, PrintStream out) {
+		this.url = "jdbc:dqlite://" + NodeProcess.hosts(nodes) + "/";
+		this.setup = setup;
 		this.out = out;
 	}
 
@@ -62,11 +65,13 @@ public final class VersionsCheck {
 		Path directory = Files.createTempDirectory("dqlite-versions");
 		try {
 			try (NodeProcess node = NodeProcess.start(directory.resolve("single"))) {
-				out.println("1 node: " + new VersionsCheck(List.of(node), out).commitAndMerge());
+				out.println(
+						"1 node: " + new VersionsCheck(List.of(node), new Setup(true, false), out).commitAndMerge());
 			}
-			List<NodeProcess> nodes = NodeProcess.startCluster(directory);
+			List<NodeProcess> nodes = NodeProcess.startWithSecret(directory,
+					Setup.PRODUCTION.nodeSettings(Map.of(), directory));
 			try {
-				VersionsCheck check = new VersionsCheck(nodes, out);
+				VersionsCheck check = new VersionsCheck(nodes, Setup.PRODUCTION, out);
 				for (int tables : List.of(1, 10, 50)) {
 					check.write(tables);
 				}
@@ -84,6 +89,10 @@ public final class VersionsCheck {
 		}
 	}
 
+	private Connection connect(String database, boolean versions) throws SQLException {
+		return Servers.connect(this.url + database + "?versions=" + versions + this.setup.urlKeys());
+	}
+
 	private String commitAndMerge() throws SQLException {
 		for (int i = 0; i < WARM_UPS; i++) {
 			commitAndMerge("warm-up" + i);
@@ -96,9 +105,8 @@ public final class VersionsCheck {
 	 * with versions, and one without versions in the same database.
 	 */
 	private void write(int tables) throws SQLException {
-		try (Connection plain = DriverManager.getConnection(this.url + "plain" + tables);
-				Connection versioned = DriverManager
-					.getConnection(this.url + "versioned" + tables + "?versions=true")) {
+		try (Connection plain = connect("plain" + tables, false);
+				Connection versioned = connect("versioned" + tables, true)) {
 			create(plain, "item0");
 			create(versioned, "free");
 			execute(versioned, "INSERT INTO dolt_ignore VALUES ('free', 1)");
@@ -156,8 +164,7 @@ public final class VersionsCheck {
 		List<Long> diffs = new ArrayList<>();
 		List<Long> branches = new ArrayList<>();
 		List<Long> merges = new ArrayList<>();
-		try (Connection plain = DriverManager.getConnection(this.url + database + "-plain");
-				Connection main = DriverManager.getConnection(this.url + database + "?versions=true")) {
+		try (Connection plain = connect(database + "-plain", false); Connection main = connect(database, true)) {
 			for (Connection connection : List.of(plain, main)) {
 				execute(connection,
 						"CREATE TABLE item (id INTEGER PRIMARY KEY, name TEXT, price INTEGER, stock INTEGER)");

@@ -34,8 +34,9 @@ class LargeDatabaseCheckTests {
 		String tool = Objects.requireNonNull(System.getProperty("benchmarks.tool"));
 		assertThat(run(tool, "--megabytes 2 --nodes 1 --node log-size=1MB")).isEmpty();
 		for (LargeOperation operation : LargeOperation.values()) {
-			assertThat(this.table.toString(StandardCharsets.UTF_8)).containsPattern("\\| " + operation.label()
-					+ " \\| [\\d.]+ \\|  \\|  \\| \\d+ \\| \\d* \\| [\\d,]+ \\| [\\d.]+ \\| no \\|");
+			assertThat(this.table.toString(StandardCharsets.UTF_8)).containsPattern(
+					"\\| " + operation.label() + " \\| [\\d.]+ \\|  \\|  \\| \\d+ \\| \\d* \\| [\\d,]+ \\| [\\d.]+ \\| "
+							+ ((operation == LargeOperation.RESTART) ? "(yes|no)" : "no") + " \\|");
 		}
 	}
 
