@@ -5,4 +5,7 @@ change 'test/raft/integration/test_uv_append.c', qr/^TEST\(append, counter,[^}]*
         LOOP_RUN(1);
     }
 C
+
+# A handover lasts only milliseconds, and can be over before the test looks.
+change 'test/integration/test_membership.c', qr/return server->dqlite->raft\.transfer != NULL\K/, ' || server->dqlite->raft.state != RAFT_LEADER';
 1;
