@@ -228,7 +228,7 @@ public final class DatabaseDump implements Closeable {
 			}
 			catch (EOFException ex) {
 				throw new EOFException("The node " + node() + " has ended the backup: " + ex.getMessage()
-						+ ". It does so if a page is damaged, if it lacks room, or if it stops. See its log.");
+						+ ". It does so if it stops, if it lacks room, or if a page is damaged. See its log, and run the backup again.");
 			}
 		}
 

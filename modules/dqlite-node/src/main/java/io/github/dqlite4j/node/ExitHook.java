@@ -5,7 +5,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stops a running node when the JVM shuts down. Otherwise the process might never end:
- * libuv waits for its threads, and a thread in {@link PeerDialer} would wait for the JVM,
+ * libuv waits for its threads, and a thread in {@code PeerDialer} would wait for the JVM,
  * which no longer runs Java code.
  */
 final class ExitHook {
