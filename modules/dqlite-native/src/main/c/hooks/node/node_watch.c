@@ -115,12 +115,12 @@ static void watch_reader(struct gateway *g, struct file_state file)
 	char why[160];
 	if (on_disk != 0 && generations_after(client->file) > 2 * limits->reader_backlog) {
 		snprintf(why, sizeof why, "was ended, because it was the oldest of several long reads that kept more than %" PRIu64
-			 " MB of memory (reader-backlog)", limits->reader_backlog >> 19);
+			 " MB of memory (reader-backlog)", (2 * limits->reader_backlog) >> 20);
 		end_read(g, why);
 	} else if (client->backlog.at_warning == 0 && backlog > limit / 2) {
 		client->backlog.at_warning = backlog;
 		snprintf(why, sizeof why, "keeps the old pages of %" PRIu64 " MB of later changes, and will be ended if they grow by %" PRIu64
-			 " MB (reader-backlog)", backlog >> 20, limit >> 21);
+			 " MB (reader-backlog)", backlog >> 20, (limit / 2) >> 20);
 		warn(g, "open read", why);
 	} else if (client->backlog.at_warning != 0 && backlog > client->backlog.at_warning + limit / 2) {
 		snprintf(why, sizeof why, "was ended, because it kept the old pages of %" PRIu64 " MB of later changes"

@@ -14,9 +14,9 @@ import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.spool.Spool;
 
 /**
- * Notes in a history that one of several members has no addresses to join. With a new
- * disk, that node knows nothing of the others, and would restore a second cluster beside
- * them.
+ * Leaves a notice in the archive if the cluster has several members, and one of them
+ * lacks the setting {@code join}. With a new disk, that node would know nothing of the
+ * others, and would restore a second cluster beside them.
  */
 public final class JoinNotice implements Chore.Step {
 

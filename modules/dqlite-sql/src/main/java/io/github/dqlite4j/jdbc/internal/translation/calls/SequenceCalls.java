@@ -40,14 +40,14 @@ public record SequenceCalls(Context context) {
 
 	public Value next(Value name) throws SQLException {
 		SequenceUses uses = this.context.sequences();
-		SequenceUses.Numbering rows = uses.number(null);
+		SequenceUses.Numbering rows = uses.stopNumbering();
 		if (rows == null) {
 			throw Unsupported.of("nextval in this place",
 					"Use it in a default, in VALUES, in SET of a plain UPDATE, or in the columns of the outermost SELECT");
 		}
 		SequenceUses.Call call = add(SequenceUses.Action.NEXT, name, rows != SequenceUses.ONCE, "");
 		String number = rows.number();
-		uses.number(rows);
+		uses.useNumbering(rows);
 		if (rows == SequenceUses.ONCE) {
 			return Value.of(result(call, 0), Kind.INTEGER);
 		}

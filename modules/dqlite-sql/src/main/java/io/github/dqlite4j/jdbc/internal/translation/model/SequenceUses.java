@@ -98,11 +98,19 @@ public final class SequenceUses {
 	/**
 	 * Tell how the rows of the next expressions are numbered.
 	 * @param rows the numbering, or {@code null} if they are not
+	 */
+	public void useNumbering(@Nullable Numbering rows) {
+		this.numbering = rows;
+	}
+
+	/**
+	 * Tell that the rows of the next expressions are not numbered, so that they can't
+	 * call {@code nextval}.
 	 * @return the numbering so far
 	 */
-	public @Nullable Numbering number(@Nullable Numbering rows) {
+	public @Nullable Numbering stopNumbering() {
 		Numbering before = this.numbering;
-		this.numbering = rows;
+		this.numbering = null;
 		return before;
 	}
 

@@ -107,7 +107,7 @@ public final class TranslatedQuery {
 		context.descend(LEVELS_OF_A_QUERY);
 		new SemanticDifferences(context).inQuery(query);
 		TranslatedQuery rows = new TranslatedQuery(context, query);
-		SequenceUses.Numbering numbering = context.sequences().number(null);
+		SequenceUses.Numbering numbering = context.sequences().stopNumbering();
 		int randomValues = context.findings().count(Feature.RANDOM_VALUE);
 		Scope scope = new Sources(context, rows.text).with(query.with(), context.analysis().of(query).names(), outer);
 		for (Query.Part part : query.parts()) {
@@ -126,7 +126,7 @@ public final class TranslatedQuery {
 		for (Expression limit : query.limit()) {
 			rows.text.put(limit, new RowLimit(context, limit, query.isOffset(limit)).sql(scope, rows.sortsRest));
 		}
-		context.sequences().number(numbering);
+		context.sequences().useNumbering(numbering);
 		rows.random = context.findings().count(Feature.RANDOM_VALUE) > randomValues;
 		if (!rows.isKeptApart()) {
 			rows.relation = rows.relation.withCopies((i) -> Math.max(1, rows.copies.getOrDefault(i, 1)));
@@ -137,7 +137,7 @@ public final class TranslatedQuery {
 
 	private void values(Query.Values values, Scope scope) throws SQLException {
 		Expressions expressions = new Expressions(this.context, scope);
-		this.context.sequences().number(scope.hasRows() ? null : SequenceUses.ONCE);
+		this.context.sequences().useNumbering(scope.hasRows() ? null : SequenceUses.ONCE);
 		for (Expression.Group row : values.rows()) {
 			List<Query.Item> items = new ArrayList<>();
 			for (Expression item : row.items()) {
@@ -145,7 +145,7 @@ public final class TranslatedQuery {
 			}
 			this.parts.add(new SelectList(expressions, scope, items, false));
 		}
-		this.context.sequences().number(null);
+		this.context.sequences().stopNumbering();
 	}
 
 	private void select(Query.Select select, Scope outer) throws SQLException {
@@ -160,9 +160,9 @@ public final class TranslatedQuery {
 			scope.takeFirstBy(select.meant(this.query.order().get(0)));
 		}
 		SetReturningFunctions.inColumns(this.context, this.text, select, scope);
-		this.context.sequences().number(numbering(select, outer, expressions));
+		this.context.sequences().useNumbering(numbering(select, outer, expressions));
 		SelectList results = new SelectList(expressions, scope, select.items(), true);
-		this.context.sequences().number(null);
+		this.context.sequences().stopNumbering();
 		scope.declare(results.values());
 		if (select.distinct()) {
 			results.values().forEach((value) -> PaddedTexts.noteUnseenValues(value.column()));

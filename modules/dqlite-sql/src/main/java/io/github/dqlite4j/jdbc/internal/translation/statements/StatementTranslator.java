@@ -241,12 +241,12 @@ public final class StatementTranslator {
 		JoinKeys.put(this.context, this.text, scope, change.from(), change.where(), List.of());
 		boolean plain = change.from().sources().isEmpty() && change.order().isEmpty() && table != null
 				&& table.hasRowid() && table.view() == null;
-		this.context.sequences().number(plain ? () -> "dqlite_numbers.dqlite_number" : null);
+		this.context.sequences().useNumbering(plain ? () -> "dqlite_numbers.dqlite_number" : null);
 		int mark = changes.mark();
 		new Assignments(this.context, WritableView.typed(this.context::table, table)).put(this.text,
 				change.assignments(), name, scope);
 		changes.inSet(change, mark);
-		this.context.sequences().number(null);
+		this.context.sequences().stopNumbering();
 		Expressions expressions = new Expressions(this.context, scope);
 		if (this.context.sequences().needsQuery()) {
 			joinNumbers(change, expressions);

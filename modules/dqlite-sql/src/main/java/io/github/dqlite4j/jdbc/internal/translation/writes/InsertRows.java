@@ -113,7 +113,7 @@ public final class InsertRows {
 		if (list != null && !generated.isEmpty()) {
 			this.text.put(list, this.names.stream().map(Quoting::identifier).collect(Collectors.joining(", ")));
 		}
-		this.context.sequences().number(SequenceUses.ONCE);
+		this.context.sequences().useNumbering(SequenceUses.ONCE);
 		this.defaultNotes = this.assignments.spellings().takeNotes();
 		this.assignments.spellings().warnOfComparedTexts(allNames());
 		if (list != null && !this.defaults.isEmpty()) {
@@ -126,7 +126,7 @@ public final class InsertRows {
 		if (query != null && rows.isEmpty()) {
 			select(query);
 		}
-		this.context.sequences().number(null);
+		this.context.sequences().stopNumbering();
 	}
 
 	/**
@@ -410,7 +410,8 @@ public final class InsertRows {
 			values.add(this.assignments.sql(column(i), value, query, i));
 		}
 		guard(values);
-		this.context.sequences().number(() -> this.context.origins().add(Addition.ROW_NUMBER, "row_number() OVER ()"));
+		this.context.sequences()
+			.useNumbering(() -> this.context.origins().add(Addition.ROW_NUMBER, "row_number() OVER ()"));
 		values = adopted(withDefaults(values));
 		count(inner);
 		this.text.put(query.place(), values.equals(columns) ? inner : around(columns, inner, values));
