@@ -32,6 +32,7 @@ struct review {
 	struct damage_list noted;
 	struct bad_pages pages;
 	bool drops_free_pages;
+	bool lacks_drafts; /* A slot that is not in the image may then belong to a draft, and later to its database. */
 };
 
 static void free_first(struct offer **list)
@@ -181,7 +182,9 @@ static void after_review(struct raft_io_async_work *work, int unused)
 	struct review *review = node->config.page_mending.review;
 	use_offers(node, review->offers);
 	publish(node, review);
-	leave_unused_slots(node, &review->noted);
+	if (!review->lacks_drafts) {
+		leave_unused_slots(node, &review->noted);
+	}
 	free_review(&node->config.page_mending);
 	if (!node->config.fault.exists && (node->raft.state == RAFT_FOLLOWER || node->raft.state == RAFT_LEADER)) {
 		replicationApply(&node->raft);
@@ -196,6 +199,7 @@ static void begin_review(dqlite_node *node, uint64_t age)
 	review->drops_free_pages = node->raft.configuration.n == 1 || age >= WAIT_FOR_MEMBERS;
 	page_file_copy_damage(node->config.snapshots.file, &review->noted);
 	review->image = paged_fsm_image_without_wal(node);
+	review->lacks_drafts = node->config.drafts != NULL;
 	pthread_mutex_lock(&mending->mutex);
 	review->offers = atomic_exchange(&mending->offers, NULL);
 	pthread_mutex_unlock(&mending->mutex);

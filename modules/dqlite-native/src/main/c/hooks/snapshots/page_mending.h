@@ -9,7 +9,8 @@
  *   It is on SQLite's free list, and becomes zeros.
  *   An entry replaces it. One that only has its changed bytes waits, until an offer shows that a member has a later version.
  *
- * If only snapshots still have the slot, a new one replaces them. Only the thread of Raft calls the functions without DQLITE_API.
+ * If only snapshots still have the slot, a new one replaces them. A slot of a draft stays noted until that is committed or dropped.
+ * Only the thread of Raft calls the functions without DQLITE_API.
  */
 
 #include <pthread.h>

@@ -245,6 +245,52 @@ class DamagedPageTests {
 	}
 
 	/**
+	 * The snapshot has the page only in the draft of a large transaction. Without a
+	 * leader, the node can't know that its log commits that draft.
+	 */
+	@Test
+	void damageInADraftIsMendedOnceThatIsCommitted() throws Exception {
+		this.nodes.startVoters(3, 0);
+		NodeProcess follower = this.nodes.follower();
+		int version = 0;
+		do {
+			assertThat(++version).as("tries for a snapshot with a draft").isLessThan(20);
+			try (Connection connection = this.nodes.connect("app")) {
+				Sql.execute(connection, Sheets.write(0, (16 + version) * Sheets.PER_MEGABYTE, 1, version));
+			}
+			this.nodes.awaitCaughtUp();
+			this.nodes.all.forEach(NodeProcess::kill);
+		}
+		while (!restartsWithDraft(follower));
+		follower.kill();
+		assertThat(Sheets.damage(follower.directory(), "sheet 100 in version " + version + " ")).isPositive();
+		follower.relaunch();
+		follower.awaitLog("a large transaction of the database app has a damaged page");
+		Awaiting.until("the scrub is far behind that page", () -> WatchedNode.status(follower,
+				"scrubbed_bytes") > WatchedNode.status(follower, "data_bytes") + (10 << 20));
+		restartOthers(follower);
+		assertMends(follower);
+	}
+
+	/**
+	 * Start a node alone, and the others too unless it has a draft.
+	 */
+	private boolean restartsWithDraft(NodeProcess node) {
+		node.relaunch();
+		boolean hasDraft = Awaiting.value("it answers", () -> WatchedNode.status(node, "draft_bytes"),
+				(bytes) -> true) > 0;
+		if (!hasDraft) {
+			restartOthers(node);
+		}
+		return hasDraft;
+	}
+
+	private void restartOthers(NodeProcess running) {
+		this.nodes.all.stream().filter((node) -> node != running).forEach(NodeProcess::relaunch);
+		this.nodes.all.forEach(NodeProcess::awaitReady);
+	}
+
+	/**
 	 * The query comes long before the scrub reaches its page.
 	 */
 	@Test
