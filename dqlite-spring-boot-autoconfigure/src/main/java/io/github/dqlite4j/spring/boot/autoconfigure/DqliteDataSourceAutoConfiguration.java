@@ -191,11 +191,11 @@ public final class DqliteDataSourceAutoConfiguration {
 				ObjectProvider<DataSourceProperties> dataSourceProperties, ObjectProvider<SslBundles> sslBundles,
 				Environment environment, StrayPropertiesCheck strays) {
 			CompiledSelection.require(environment, Kind.CLUSTER);
-			StoreAccess.requireNone(properties.getNode());
 			BundleTls tls = BundleTls.of(Use.CONNECTIONS, properties.getSsl(), sslBundles);
 			DataSourceProperties dataSource = uniqueOrBound(dataSourceProperties, environment);
 			String url = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.asJdbcUrl(environment) : dataSource.getUrl();
 			ConnectionOptions options = new ConnectionOptionsFactory(properties).forCluster(url, tls);
+			StoreAccess.requireNone(properties.getNode());
 			options = options.withSecret(SecretSetting.read(properties, environment, options.tls()));
 			strays.beforeConnecting(options);
 			return PropertiesDqliteConnectionDetails.of(options, dataSource);

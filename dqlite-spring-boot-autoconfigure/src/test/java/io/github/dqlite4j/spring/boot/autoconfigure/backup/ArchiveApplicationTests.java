@@ -121,6 +121,8 @@ class ArchiveApplicationTests {
 		assertRefused("development node can't archive", archive(), "engine=development");
 		assertRefused("development node can't restore", "restore=app.db", "engine=development");
 		assertRefused("no embedded node", archive(), "spring.datasource.dqlite.nodes=" + FreePort.address());
+		assertRefused("Two databases are configured", archive(), "address=" + FreePort.address(),
+				"spring.datasource.url=jdbc:postgresql://127.0.0.1:1/shop");
 		assertRefused("unknown scheme 'ftp'", "archive=ftp://me:hidden@127.0.0.1/a");
 		assertRefused("secret-kye", "s3.secret-kye=hidden");
 		assertThat(output).doesNotContain("hidden");
