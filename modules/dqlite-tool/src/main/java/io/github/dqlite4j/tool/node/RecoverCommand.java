@@ -171,6 +171,9 @@ public final class RecoverCommand implements Callable<Integer> {
 					+ " without this node are lost. It is unknown whether there were any."
 					+ " If you can save one of their directories, copy it here first.");
 		}
+		this.output.say("If the cluster has an archive, first run 'dqlite archive URL'."
+				+ " If its current history has a last entry after " + last
+				+ ", start the cluster from the archive instead.");
 	}
 
 	private void confirm() {

@@ -78,7 +78,8 @@ class RecoverTests {
 		assertThat(dry.out()).contains("DATA LOSS")
 			.contains(one.address())
 			.contains(two.address())
-			.contains("index " + before.get("last_index"));
+			.contains("index " + before.get("last_index"))
+			.contains("'dqlite archive URL'", "last entry after " + before.get("last_index"));
 		assertThat(status().get(0)).isEqualTo(before);
 		assertThat(recover("--yes").ok().out()).contains("--join " + three.address());
 		assertThat(status().get(0).get("members")).hasSize(1);
