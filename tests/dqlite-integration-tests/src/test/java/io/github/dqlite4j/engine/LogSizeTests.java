@@ -44,11 +44,22 @@ class LogSizeTests {
 			assertThat(files("snapshot-[\\d-]+")).isNotEmpty();
 		}
 		try (DqliteNode node = start("4MB")) {
-			assertThat(bytesOfFullFiles()).isLessThan(7 * MEGABYTE);
+			// the stop has closed the open file, and may have cancelled a snapshot
+			Awaiting.until("the whole log is short", () -> bytesOfFullFiles() < 7 * MEGABYTE);
 			assertThat(Sql.number(url(node), "SELECT n FROM t")).isEqualTo(20);
-			Sql.execute(url(node), "INSERT INTO t VALUES (1, zeroblob(5000000))");
-			Awaiting.until("the snapshot has replaced all entries", () -> bytesOfFullFiles() == 0);
 		}
+	}
+
+	@Test
+	void startsFromASnapshotThatHasReplacedAllEntries() throws Exception {
+		try (DqliteNode node = start("4MB")) {
+			// each row is one entry, too large to stay, and the last makes a snapshot due
+			Sql.execute(url(node), "CREATE TABLE t (n integer, v)", "INSERT INTO t VALUES (20, randomblob(3000000))",
+					"INSERT INTO t VALUES (1, randomblob(3000000))");
+			Awaiting.until("the snapshot has replaced all entries",
+					() -> files("snapshot-[\\d-]+").length > 0 && bytesOfFullFiles() == 0);
+		}
+		assertThat(bytesOfFullFiles()).isZero();
 		try (DqliteNode node = start("4MB")) {
 			Sql.execute(url(node), "UPDATE t SET n = n + 1 WHERE n = 20");
 		}
