@@ -110,8 +110,15 @@ abstract class ReplayCluster {
 				+ option;
 	}
 
+	/**
+	 * Return what {@link #connection} shares with the other connections of its process.
+	 */
+	Cluster client() throws SQLException {
+		return Cluster.shared(DqliteUrl.parse(this.url));
+	}
+
 	FailoverCounts counts() throws SQLException {
-		return Cluster.shared(DqliteUrl.parse(this.url)).failovers();
+		return client().failovers();
 	}
 
 	void changeLeader() {

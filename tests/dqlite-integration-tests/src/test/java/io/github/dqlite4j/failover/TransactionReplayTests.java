@@ -14,6 +14,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -415,6 +418,21 @@ class TransactionReplayTests extends ReplayCluster {
 		assertThat(stored("SELECT name || '=' || seq FROM sqlite_sequence WHERE name LIKE 'dqlite%'")).singleElement()
 			.asString()
 			.matches("dqlite4j gap 1 [0-9]+ item=0");
+	}
+
+	@Test
+	void gapIsMadeAlthoughTheOldLeaderAnswersLast() throws Exception {
+		assertThat(insertItem("mine")).isOne();
+		try (Session late = client().openSession(Deadline.after(Awaiting.DEADLINE))) {
+			changeLeader();
+			Connection neighbour = connect("replay=true");
+			// as when the answer of a paused leader reaches a connection of the pool
+			IdentityGaps.of(client()).sessionOpened(client(), late);
+			String insert = "INSERT INTO item (name) VALUES ('other') RETURNING id";
+			assertThat(onOtherThread(() -> Sql.number(neighbour, insert))).isEqualTo(1001);
+		}
+		this.connection.commit();
+		assertThat(stored("SELECT id FROM item ORDER BY id")).containsExactly("1", "1001");
 	}
 
 	@Test

@@ -91,12 +91,14 @@ public final class IdentityGaps {
 	}
 
 	/**
-	 * Note a new session, whose term may show a change of leader.
+	 * Note a new session, whose term may show a change of leader. A lower term soon after
+	 * a change is that of the old leader, which has answered late. At other times, it is
+	 * that of a restored cluster.
 	 */
 	public void sessionOpened(Cluster cluster, Session session) {
 		boolean replays = session.hasReceipts() && cluster.options().replay() && cluster.knownNodes().size() > 1;
 		this.term.updateAndGet((known) -> {
-			if (known.number == session.term()) {
+			if (known.number == session.term() || (session.term() < known.number && !known.period.isOver())) {
 				return known;
 			}
 			Term next = new Term(session.term(), (replays && known.number >= 0) ? REPLAY_PERIOD : Duration.ZERO);
