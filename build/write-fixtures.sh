@@ -13,6 +13,7 @@ release=$1
 checkout=$(cd "$2" && pwd)
 cd "$(dirname "$0")/.."
 writers=$PWD/tests/dqlite-integration-tests/src/test/java/io/github/dqlite4j/fixtures
+scripts=$PWD/tests/dqlite-integration-tests/src/test/resources/fixture-scripts
 target=$PWD/tests/dqlite-test-support/src/main/resources/fixtures/$release
 if [ -e "$target" ]; then
 	echo "$target exists. The fixtures of a release are written once" >&2
@@ -54,6 +55,17 @@ write() {
 	run FixtureWriter "$kind" "$directory" "$@"
 }
 
+# The node chooses the moments of its snapshots, so the last one may miss the draft, which it would list as app-wal.
+write_parts() {
+	for _ in 1 2 3 4 5; do
+		run LargeDataWriter fixtures/parts
+		! grep -q app-wal "$(printf '%s\n' fixtures/parts/snapshot-*[0-9] | sort -V | tail -n 1)" || return 0
+		rm -r fixtures/parts
+	done
+	echo "In five runs, the last snapshot of the fixture parts had no draft. Try again on an idle machine" >&2
+	exit 1
+}
+
 # Each start begins a segment of the log, so that the database "archive" ends up in the snapshot alone.
 write snapshots stopped archive
 if [ "$release" = 42fc9f2 ]; then
@@ -84,9 +96,10 @@ else
 	write snapshots versions versions merged altered migrated rehearsed backup-versions
 	write development development $app ticks versions
 	write log failover gap receipt kill
-	for fixture in pages parts changes changes-archive waiting-notes; do
+	for fixture in pages changes changes-archive waiting-notes; do
 		run LargeDataWriter fixtures/$fixture
 	done
+	write_parts
 	java -XX:TieredStopAtLevel=1 -jar "$tool" recover fixtures/changes --yes
 	cp -R fixtures/parts parts
 	run LargeDataWriter fixtures/parts-archive
@@ -179,6 +192,24 @@ write_a_shared_archive() {
 case $release in
 	42fc9f2 | 619ad047 | bc6fa852 | d49a5745) ;;
 	*) write_a_shared_archive ;;
+esac
+
+write_with_and_without_settings() {
+	# the sample has Flyway
+	mkdir with-flyway
+	(cd with-flyway && jar -xf "$sample" BOOT-INF/lib)
+	for fixture in defaults production; do
+		mkdir -p fixtures/$fixture/migrations
+		cp "$scripts"/both/* "$scripts"/$fixture/* fixtures/$fixture/migrations
+		java -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp 'with-flyway/BOOT-INF/lib/*' \
+			-Dlogback.configurationFile=logback.xml "$writers/SettingsWriter.java" fixtures/$fixture
+	done
+	write log defaults/node backup-store
+	write snapshots production/node use-production-settings $app ticks versions
+}
+case $release in
+	42fc9f2 | 619ad047 | bc6fa852 | d49a5745 | 58e546e4 | a30166f2) ;;
+	*) write_with_and_without_settings ;;
 esac
 
 write_with_a_secret() {

@@ -50,12 +50,18 @@ public final class Fixtures {
 	public static final String SIXTH_RELEASE = "a30166f2";
 
 	/**
+	 * The seventh release. It added row locks, JSON columns that keep their text, and
+	 * collations.
+	 */
+	public static final String SEVENTH_RELEASE = "80178aee";
+
+	/**
 	 * The secret of the fixtures {@code readers} and {@code sample-cluster}.
 	 */
 	public static final String SECRET = "dqsec1_000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f91267e8a";
 
 	private static final List<String> RELEASES = List.of(FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE,
-			FIFTH_RELEASE, SIXTH_RELEASE);
+			FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE);
 
 	private Fixtures() {
 	}

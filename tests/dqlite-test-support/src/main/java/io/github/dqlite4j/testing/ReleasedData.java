@@ -181,6 +181,58 @@ public final class ReleasedData {
 		}
 	}
 
+	/**
+	 * Verify the rows of the tables and views in the database {@code store} of the
+	 * fixture {@code defaults}. They are those that its release has read without any
+	 * setting.
+	 * @param url the URL of the database
+	 * @throws SQLException if a statement fails
+	 */
+	public static void verifyStoreOfDefaults(String url) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url)) {
+			expect(connection, "SELECT version, checksum FROM flyway_schema_history WHERE success ORDER BY 1",
+					"1|-1247240586", "2|1405643356", "3|1196468500");
+			expect(connection, "SELECT * FROM customer ORDER BY id", "1|Ann|ann@example.com", "2|bob|bob@example.com",
+					"3|Cy|CY@EXAMPLE.COM");
+			expect(connection, "SELECT * FROM purchase ORDER BY id", "1|1|30|3|urgent|{\"n\": 9}",
+					"2|1|20|1|URGENT|{\"n\": 10}", "3|2|500|0|null|[1]");
+			expect(connection, "SELECT * FROM audit ORDER BY purchase", "1|urgent", "2|urgent");
+			expect(connection, "SELECT * FROM setting", "rate|19.9|1.5|12.5000");
+			verifyIllTypedValues(connection);
+			verifyViewsOfDefaults(connection);
+			expect(connection, "PRAGMA integrity_check", "ok");
+		}
+	}
+
+	private static void verifyIllTypedValues(Connection connection) throws SQLException {
+		expect(connection, "SELECT * FROM loose ORDER BY code NULLS LAST",
+				"invalid|12 apples|70000|12345.50|too long|maybe|2023-02-30|noon|no uuid|{broken",
+				"spelled|1.5||n/a|12345|2|29.02.2024|2024-02-29T14:30:00+02:00|123E4567E89B12D3A456426614174000"
+						+ "|{\"a\": 1, \"a\": 2}",
+				"valid|1|2|3.25|abc|1|2024-02-29|2024-02-29 14:30:00|123e4567-e89b-12d3-a456-426614174000|{\"a\": 1}",
+				"null|3000000000" + "|null".repeat(8));
+	}
+
+	/**
+	 * The comments say what the same release does with {@code strict}.
+	 */
+	private static void verifyViewsOfDefaults(Connection connection) throws SQLException {
+		// the same rows
+		expect(connection, "SELECT * FROM turnover ORDER BY total", "Ann|50", "bob|500");
+		expect(connection, "SELECT * FROM doubled ORDER BY code NULLS LAST", "invalid|24", "spelled|3.0", "valid|2",
+				"null|6000000000");
+		// refuses UNION before INTERSECT, and the order of JSON
+		expect(connection, "SELECT * FROM mixed_sets ORDER BY id", "1", "3");
+		expect(connection, "SELECT * FROM by_details", "3", "2", "1");
+		// fails with 22012 and 21000
+		expect(connection, "SELECT * FROM piece_price ORDER BY id", "1|10", "2|20", "3|null");
+		expect(connection, "SELECT * FROM first_purchase ORDER BY id", "1|30", "2|500", "3|null");
+		// no row, 0 and 2
+		expect(connection, "SELECT * FROM a_names", "Ann");
+		expect(connection, "SELECT * FROM a_name_count", "1");
+		expect(connection, "SELECT * FROM first_note", "3");
+	}
+
 	private static void verifyTypes(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement();
 				ResultSet rows = statement.executeQuery("SELECT * FROM types ORDER BY id")) {

@@ -42,6 +42,13 @@ class ReleasedBackupTests {
 		ReleasedData.verifyApp(release, node.url(release));
 	}
 
+	@Test
+	void restoresViewsAndValuesThatStrictRefuses() throws Exception {
+		Path file = Fixtures.unpack(Fixtures.SEVENTH_RELEASE, "backup", this.directory).resolve("store.db");
+		Tool.run("restore", "--url", node.url("store"), file.toString()).ok();
+		ReleasedData.verifyStoreOfDefaults(node.url("store"));
+	}
+
 	@ParameterizedTest
 	@MethodSource("io.github.dqlite4j.testing.Fixtures#laterReleases")
 	void backsUpAndRestoresTheVersionsOfARelease(String release, @TempDir Path data) throws Exception {

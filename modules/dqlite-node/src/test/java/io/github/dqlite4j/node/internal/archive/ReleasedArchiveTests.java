@@ -94,14 +94,19 @@ class ReleasedArchiveTests {
 		return Fixtures.since(Fixtures.FIFTH_RELEASE);
 	}
 
+	static List<String> sinceTheSixthRelease() {
+		return Fixtures.since(Fixtures.SIXTH_RELEASE);
+	}
+
 	/**
 	 * The first base has the draft of an update, and the logs have its last part. They
 	 * also have all parts of a second update.
 	 */
-	@Test
-	void restoresFormat3() throws Exception {
+	@ParameterizedTest
+	@MethodSource("sinceTheSixthRelease")
+	void restoresFormat3(String release) throws Exception {
 		TestArchive test = new TestArchive(this.directory);
-		Fixtures.unpack(Fixtures.SIXTH_RELEASE, "parts-archive", test.root);
+		Fixtures.unpack(release, "parts-archive", test.root);
 		assertThat(test.root.resolve("histories")).isDirectoryContaining("glob:**.archive-3");
 		Item first = test.history().catalog().bases().get(0);
 		assertThat(RaftDirectory.snapshotDatabases(test.file(first))).contains("app" + RaftDirectory.DRAFT);
@@ -120,10 +125,11 @@ class ReleasedArchiveTests {
 	 * Three voters wrote the logs and the whole base. The increment has only some bytes
 	 * of its pages.
 	 */
-	@Test
-	void restoresFormat4() throws Exception {
+	@ParameterizedTest
+	@MethodSource("sinceTheSixthRelease")
+	void restoresFormat4(String release) throws Exception {
 		TestArchive test = new TestArchive(this.directory);
-		Fixtures.unpack(Fixtures.SIXTH_RELEASE, "changes-archive", test.root);
+		Fixtures.unpack(release, "changes-archive", test.root);
 		assertThat(test.root.resolve("histories")).isDirectoryContaining("glob:**.archive-4");
 		assertThat(commits(test)).extracting(Entry::kind).contains(Entry.Kind.CHANGES);
 		assertEachBaseLeadsToTheSameData(test);
@@ -162,9 +168,10 @@ class ReleasedArchiveTests {
 	/**
 	 * The store has refused all objects of the restored cluster.
 	 */
-	@Test
-	void sendsWaitingNotes() throws Exception {
-		TestArchive test = new TestArchive(Fixtures.unpack(Fixtures.SIXTH_RELEASE, "waiting-notes", this.directory));
+	@ParameterizedTest
+	@MethodSource("sinceTheSixthRelease")
+	void sendsWaitingNotes(String release) throws Exception {
+		TestArchive test = new TestArchive(Fixtures.unpack(release, "waiting-notes", this.directory));
 		String lost = test.history().id();
 		try (DqliteNode node = test.node("node").start()) {
 			test.commit(node, "INSERT INTO t VALUES ('second')");

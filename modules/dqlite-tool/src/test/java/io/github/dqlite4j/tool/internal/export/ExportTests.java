@@ -111,7 +111,7 @@ class ExportTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { Fixtures.THIRD_RELEASE, Fixtures.FOURTH_RELEASE, Fixtures.FIFTH_RELEASE,
-			Fixtures.SIXTH_RELEASE })
+			Fixtures.SIXTH_RELEASE, Fixtures.SEVENTH_RELEASE })
 	void leavesOutTheHistoryAndAnOpenMerge(String release, @TempDir Path directory) throws Exception {
 		exportBackup(Fixtures.unpack(release, "backup", directory).resolve("shop.db")).ok();
 		assertThat(Files.readAllLines(this.file)).contains("1\ttea\t11")
