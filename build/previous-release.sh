@@ -9,10 +9,10 @@ project=$PWD
 
 build_jars() {
 	# Only this machine's engine is run. Releases since 58e546e4 can leave out the others.
-	! git -C "$project" merge-base --is-ancestor 58e546e4 "${PREVIOUS:-a30166f2}" || set -- -Dengine.kind=own "$@"
+	! git -C "$project" merge-base --is-ancestor 58e546e4 "${PREVIOUS:-80178aee}" || set -- -Dengine.kind=own "$@"
 	mvn -q package -pl :dqlite-tool -am -Dmaven.test.skip -Dnullaway.skip -Dspring-javaformat.skip "$@"
 	jar -xf "$(find . -path '*/target/dqlite-tool-*.jar')" BOOT-INF/lib
 	mv BOOT-INF/lib lib
 }
 
-cached_release "${PREVIOUS:-a30166f2}" lib build_jars "$@"
+cached_release "${PREVIOUS:-80178aee}" lib build_jars "$@"

@@ -39,8 +39,8 @@ public final class InstanceMain {
 	/**
 	 * Run the instance until SIGTERM.
 	 * @param args {@code --data-dir}, {@code --address} and {@code --join}, each with its
-	 * value. For the recommended configuration, {@code --secret} and {@code --archive}
-	 * follow.
+	 * value. For the recommended configuration, {@code --secret}, {@code --archive} and
+	 * {@code --settings} follow. The last has the keys of the driver to switch on.
 	 */
 	public static void main(String[] args) throws Exception {
 		Path directory = Path.of(args[1]);
@@ -63,7 +63,9 @@ public final class InstanceMain {
 				pool.setPassword(args[7]);
 				// the first handshakes can time out on a busy machine
 				pool.setInitializationFailTimeout(120_000);
-				pool.addDataSourceProperty("strict", "true");
+				for (String key : args[11].split(",")) {
+					pool.addDataSourceProperty(key, "true");
+				}
 			}
 			createSchema(pool);
 			for (int i = 0; i < WRITERS; i++) {

@@ -90,6 +90,12 @@ class UpgradeCheck {
 	private static final boolean BEFORE_SIXTH_RELEASE = isBefore(Fixtures.SIXTH_RELEASE);
 
 	/**
+	 * The keys of the driver that the previous release recommends for production.
+	 */
+	private static final String RECOMMENDED_SETTINGS = isBefore(Fixtures.SEVENTH_RELEASE) ? "strict"
+			: "strict,abortOnError,rowLocks";
+
+	/**
 	 * The log format of a cluster that the previous release has founded.
 	 */
 	private static final long PREVIOUS_LOG_FORMAT = BEFORE_SIXTH_RELEASE ? 1 : 3;
@@ -228,14 +234,15 @@ class UpgradeCheck {
 	}
 
 	/**
-	 * With {@code strict}, a secret and an archive, to which leaders of both versions
-	 * write.
+	 * With the recommended settings, a secret and an archive, to which leaders of both
+	 * versions write.
 	 */
 	private void upgradeRecommended(boolean leaderFirst) throws Exception {
 		assumeFalse(BEFORE_FOURTH_RELEASE, "the previous release has no secrets");
 		this.secret = ClusterSecret.generate();
 		String url = "file:" + Files.createDirectory(this.directory.resolve("archive"));
-		ClusterAdministration cluster = start(3, "--secret", this.secret.text(), "--archive", url);
+		ClusterAdministration cluster = start(3, "--secret", this.secret.text(), "--archive", url, "--settings",
+				RECOMMENDED_SETTINGS);
 		// the first handshakes of this JVM can time out on a busy machine
 		Awaiting.until("the cluster answers", () -> cluster.members().size() == 3);
 		Archive archive = new Archive(ArchiveStore.open(url, Map.of()));
