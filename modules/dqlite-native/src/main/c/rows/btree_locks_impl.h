@@ -102,7 +102,7 @@ static void rowsHashKey(sqlite3_context *context, int count, sqlite3_value **arg
 
 int btree_rows_add_functions(sqlite3 *db)
 {
-	const int flags = SQLITE_UTF8 | SQLITE_DIRECTONLY;
+	const int flags = SQLITE_UTF8;
 	int rc = sqlite3_create_function(db, "dqlite_lock_row", 4, flags, NULL, rowsLockRow, NULL, NULL);
 	for (int keys = 1; keys <= 2; keys++) {
 		rc = rc == SQLITE_OK ? sqlite3_create_function(db, "dqlite_lock_key", 2 + keys, flags, NULL, rowsLockKey, NULL, NULL) : rc;
