@@ -10,10 +10,12 @@ static int rowsWritePage(sqlite3*);
 static int rowsWriteOtherwise(sqlite3*);
 static int rowsMeet(sqlite3*, BtCursor*);
 static int rowsUseKey(sqlite3*, const VdbeOp*, Mem*);
+static void rowsRewrite(sqlite3*, int);
 static int rowsEndWrites(sqlite3*, int);
 static i64 rowsNewRowid(sqlite3*, BtCursor*, i64);
 static void rowsRollBackTo(Btree*, int);
 static int rowsAvoidShortcuts(sqlite3*);
+static void rowsCodeRewrite(Parse*, const Table*, int);
 static void rowsSetOldRow(Parse*, int);
 static void rowsCodeKeptKey(Parse*, FKey*, const int*, int);
 static void rowsCodeParent(Parse*, FKey*, Table*, Index*, int, int, int);
@@ -58,7 +60,18 @@ case OP_RowKey: {
   break;
 }
 
+/* Opcode: RowRewrite P1 * * * *
+**
+** Tell the row watcher that an UPDATE begins to replace a row and its keys if P1 is true, or else that it has done so.
+*/
+case OP_RowRewrite: {
+  rowsRewrite(db, pOp->p1);
+  break;
+}
+
 C
+change 'src/update.c', qr/(?=    \/\* Delete the index entries associated with the current record)/, "    rowsCodeRewrite(pParse, pTab, 1);\n";
+change 'src/update.c', qr/(?=    \/\* Do any ON CASCADE, SET NULL or SET DEFAULT operations)/, "    rowsCodeRewrite(pParse, pTab, 0);\n";
 change 'src/update.c', 'sqlite3FkCheck(pParse, pTab, 0, regNewRowid, aXRef, chngKey);',
 	"rowsSetOldRow(pParse, regOldRowid);\n      sqlite3FkCheck(pParse, pTab, 0, regNewRowid, aXRef, chngKey);\n      rowsSetOldRow(pParse, 0);";
 change 'src/fkey.c', qr/  if\( isIgnore==0 \)\{\n\K(?=    if\( pIdx==0 \))/, "    rowsCodeKeptKey(pParse, pFKey, aiCol, regData);\n";

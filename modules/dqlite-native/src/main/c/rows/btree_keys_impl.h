@@ -42,11 +42,15 @@ static void rowsForgetTrees(sqlite3 *db)
 	db->pRowWatcher->trees = NULL;
 }
 
+static bool rowsIsKnownCollation(const CollSeq *collation)
+{
+	return collation == NULL || collation->xCmp == binCollFunc || collation->xCmp == nocaseCollatingFunc || collation->xCmp == rtrimCollFunc;
+}
+
 static bool rowsHasKnownCollations(const struct watched_tree *tree)
 {
 	for (int i = 0; IsUniqueIndex(tree->index) && i < tree->index->nKeyCol; i++) {
-		const CollSeq *collation = tree->order->aColl[i];
-		if (collation != NULL && collation->xCmp != binCollFunc && collation->xCmp != nocaseCollatingFunc && collation->xCmp != rtrimCollFunc) {
+		if (!rowsIsKnownCollation(tree->order->aColl[i])) {
 			return false;
 		}
 	}
@@ -70,22 +74,46 @@ static bool rowsDescribeIndex(sqlite3 *db, struct watched_tree *tree, Index *ind
 	return rowsHasKnownCollations(tree);
 }
 
+/* Returns the table to which a b-tree belongs, or NULL. The index is NULL for that of its rowids. */
+static const Table *rowsFindTable(sqlite3 *db, Pgno root, Index **index)
+{
+	for (HashElem *each = sqliteHashFirst(&db->aDb[0].pSchema->tblHash); each != NULL; each = sqliteHashNext(each)) {
+		const Table *table = sqliteHashData(each);
+		for (*index = table->pIndex; *index != NULL; *index = (*index)->pNext) {
+			if ((*index)->tnum == root) {
+				return table;
+			}
+		}
+		if (table->tnum == root) {
+			return table;
+		}
+	}
+	return NULL;
+}
+
+const char *btree_rows_table(sqlite3 *db, uint32_t root)
+{
+	Index *index;
+	const Table *table = rowsFindTable(db, root, &index);
+	return table != NULL ? table->zName : NULL;
+}
+
 static bool rowsDescribe(sqlite3 *db, struct watched_tree *tree)
 {
 	const char *appended = db->pRowWatcher->appended_table;
-	for (HashElem *each = sqliteHashFirst(&db->aDb[0].pSchema->tblHash); each != NULL; each = sqliteHashNext(each)) {
-		const Table *table = sqliteHashData(each);
-		if (HasRowid(table) && table->tnum == tree->root) {
-			tree->is_appended = appended != NULL && sqlite3StrICmp(table->zName, appended) == 0 && table->iPKey < 0 && table->pIndex == NULL;
-			return true;
-		}
-		for (Index *index = table->pIndex; index != NULL; index = index->pNext) {
-			if (index->tnum == tree->root) {
-				return rowsDescribeIndex(db, tree, index);
-			}
-		}
+	Index *index;
+	const Table *table = rowsFindTable(db, tree->root, &index);
+	if (table == NULL || index != NULL) {
+		return table != NULL && rowsDescribeIndex(db, tree, index);
 	}
-	return false;
+	tree->is_appended = appended != NULL && sqlite3StrICmp(table->zName, appended) == 0 && table->iPKey < 0 && table->pIndex == NULL;
+	return true;
+}
+
+/* Whether the b-tree has the rows of its table themselves */
+static bool rowsAreIn(const struct watched_tree *tree)
+{
+	return tree->index == NULL || (!HasRowid(tree->index->pTable) && IsPrimaryKeyIndex(tree->index));
 }
 
 /* Returns NULL for the table of the schema, if the equality of keys is not understood, or if memory is short. */

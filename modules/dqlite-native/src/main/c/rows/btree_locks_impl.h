@@ -31,9 +31,9 @@ static struct row_watcher *rowsWatcherOfCall(sqlite3_context *context)
 	return db->pRowWatcher != NULL && db->pRowWatcher->level >= WATCH_KEYS ? db->pRowWatcher : NULL;
 }
 
-static void rowsLock(sqlite3_context *context, struct row_watcher *watcher, sqlite3_value **arguments, uint64_t key)
+static void rowsLock(sqlite3_context *context, struct row_watcher *watcher, sqlite3_value **arguments, Pgno root, uint64_t key)
 {
-	const struct row_change change = { .action = rowsStrength(arguments[0]), .key = key };
+	const struct row_change change = { .action = rowsStrength(arguments[0]), .key = key, .root = root, .is_explicit = true };
 	const bool skips = rowsHasWords(arguments[1], "SKIP LOCKED");
 	if ((skips || rowsHasWords(arguments[1], "NOWAIT")) && watcher->would_wait(watcher, &change)) {
 		sqlite3_result_int(context, false);
@@ -64,7 +64,7 @@ static void rowsLockRow(sqlite3_context *context, int count, sqlite3_value **arg
 		return;
 	}
 	if (table != NULL && IsOrdinaryTable(table) && HasRowid(table)) {
-		rowsLock(context, watcher, arguments, rowsKeyOfRowid(watcher, table->tnum, sqlite3_value_int64(arguments[3])));
+		rowsLock(context, watcher, arguments, table->tnum, rowsKeyOfRowid(watcher, table->tnum, sqlite3_value_int64(arguments[3])));
 		return;
 	}
 	const int rc = watcher->writes_otherwise(watcher);
@@ -86,7 +86,7 @@ static void rowsLockKey(sqlite3_context *context, int count, sqlite3_value **arg
 		key = rowsMix(key, (u64)sqlite3_value_int64(arguments[i]));
 	}
 	if (watcher != NULL) {
-		rowsLock(context, watcher, arguments, key | 1);
+		rowsLock(context, watcher, arguments, 0, key | 1);
 	}
 }
 

@@ -51,9 +51,12 @@ int btree_rows_redo_savepoints(sqlite3 *db, int count)
 	return sqlite3PagerOpenSavepoint(sqlite3BtreePager(db->aDb[0].pBt), count);
 }
 
+/* The search comes first, so that the trace can tell a new row from a changed one. */
 static int rowsPut(BtCursor *cursor, i64 rowid, const struct row_change *change, const void *data)
 {
-	return sqlite3BtreeInsert(cursor, &(BtreePayload){ .nKey = rowid, .pData = data, .nData = (int)change->size }, 0, 0);
+	int order;
+	const int rc = sqlite3BtreeTableMoveto(cursor, rowid, 0, &order);
+	return rc == SQLITE_OK ? sqlite3BtreeInsert(cursor, &(BtreePayload){ .nKey = rowid, .pData = data, .nData = (int)change->size }, 0, order) : rc;
 }
 
 static int rowsAppend(BtCursor *cursor, const struct row_change *change, const void *data)
@@ -112,9 +115,8 @@ static int rowsRedoEntry(struct watched_tree *tree, const struct row_change *cha
 	if (change->action == ROW_REMOVE) {
 		return order == 0 ? sqlite3BtreeDelete(tree->cursor, 0) : SQLITE_ABORT;
 	}
-	const bool holds_rows = !HasRowid(tree->index->pTable) && IsPrimaryKeyIndex(tree->index);
 	const BtreePayload entry = { .pKey = data, .nKey = change->size, .aMem = values->aMem, .nMem = values->nField };
-	return order != 0 || holds_rows ? sqlite3BtreeInsert(tree->cursor, &entry, 0, order) : SQLITE_ABORT;
+	return order != 0 || rowsAreIn(tree) ? sqlite3BtreeInsert(tree->cursor, &entry, 0, order) : SQLITE_ABORT;
 }
 
 static int rowsRemove(BtCursor *cursor, i64 rowid)

@@ -36,10 +36,16 @@ struct row_change {
 		int64_t rowid;
 		uint64_t parent; /* for the removed entry of an index that a child could refer to: the key of its row, or else 0 */
 	};
-	uint32_t root;
+	uint32_t root; /* 0 for an advisory lock */
 	uint32_t size; /* of the record */
 	uint8_t action;
 	bool is_index;
+	bool is_row;      /* Its key is that of a row of a table. */
+	bool is_explicit; /* A function of btree_locks_impl.h has asked for it. */
+
+	/* For the watcher */
+	bool is_update; /* An UPDATE is rewriting its row. */
+	bool is_kept;   /* It is a removal, and that same row has put the key back. */
 };
 
 /* Each level includes those before it. */
@@ -53,6 +59,8 @@ struct row_watcher {
 
 	/* The record ends with `zeros` bytes that `data` lacks. */
 	int (*changes)(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros);
+	/* Around the changes by which an UPDATE removes the old keys of one row, and puts the new ones */
+	void (*rewrites_row)(struct row_watcher *watcher, bool begins);
 	/* Whether `changes` would refuse it */
 	bool (*would_wait)(struct row_watcher *watcher, const struct row_change *change);
 	/* For a write that can't be reported, or repeated */
@@ -93,6 +101,9 @@ void btree_rows_avoid_shortcuts(struct sqlite3 *db, bool avoids);
 
 /* The name under which `counts` reports the counter of a table */
 uint64_t btree_rows_counter(const struct row_watcher *watcher, const char *table, int length);
+
+/* The name of the table to which a b-tree belongs, or NULL. No statement may be running. */
+const char *btree_rows_table(struct sqlite3 *db, uint32_t root);
 
 int btree_rows_savepoints(struct sqlite3 *db);
 bool btree_rows_is_idle(struct sqlite3 *db);

@@ -8,6 +8,7 @@
 #include "btree_keys_impl.h"
 #include "btree_locks_impl.h"
 #include "btree_redo_impl.h"
+#include "btree_traces_impl.h"
 
 /* Returns the watcher if it wants to know this much about a b-tree. */
 static struct row_watcher *rowsWatcher(sqlite3 *db, const Btree *btree, enum watch_level level)
@@ -52,6 +53,7 @@ static int rowsReport(struct row_watcher *watcher, struct watched_tree *tree, st
 {
 	change.root = tree->root;
 	change.is_index = tree->index != NULL;
+	change.is_row = rowsAreIn(tree);
 	if (change.action == ROW_PUT || change.action == ROW_REMOVE) {
 		change.key = change.is_index ? rowsKeyOfEntry(watcher, tree, data, change.size) : rowsKeyOfRowid(watcher, tree->root, change.rowid);
 	}
@@ -150,7 +152,7 @@ static int rowsMeet(sqlite3 *db, BtCursor *cursor)
 	if (table == NULL) {
 		return watcher->writes_otherwise(watcher);
 	}
-	struct row_change change = { .action = KEY_MEET };
+	struct row_change change = { .action = KEY_MEET, .root = table->root };
 	const int rc = rowsKeyOfRowAt(db, tree, table, cursor, &change.key);
 	return rc == SQLITE_OK ? watcher->changes(watcher, &change, NULL, 0) : rc;
 }
@@ -171,9 +173,18 @@ static int rowsUseKey(sqlite3 *db, const VdbeOp *op, Mem *values)
 		}
 	}
 	const struct row_change change = { .action = (u8)op->p1,
+					   .root = tree->root,
 					   .key = tree->index != NULL ? rowsKeyOfValues(watcher, tree, values) :
 									rowsKeyOfRowid(watcher, tree->root, sqlite3VdbeIntValue(values)) };
 	return watcher->changes(watcher, &change, NULL, 0);
+}
+
+static void rowsRewrite(sqlite3 *db, int begins)
+{
+	struct row_watcher *watcher = rowsWatcher(db, db->aDb[0].pBt, WATCH_KEYS);
+	if (watcher != NULL) {
+		watcher->rewrites_row(watcher, begins != 0);
+	}
 }
 
 static int rowsEndWrites(sqlite3 *db, int rc)
@@ -200,6 +211,13 @@ static void rowsRollBackTo(Btree *btree, int savepoint)
 static bool rowsAreCoded(const Parse *parse, const Table *table)
 {
 	return parse->db->pRowWatcher != NULL && table->pSchema == parse->db->aDb[0].pSchema;
+}
+
+static void rowsCodeRewrite(Parse *parse, const Table *table, int begins)
+{
+	if (rowsAreCoded(parse, table)) {
+		sqlite3VdbeAddOp1(parse->pVdbe, OP_RowRewrite, begins);
+	}
 }
 
 static void rowsSetOldRow(Parse *parse, int registers)

@@ -2,11 +2,14 @@
 
 #include <stdlib.h>
 
+#include "rules.h"
+
 enum { FIRST_CAPACITY = 32 };
 
 /* Keys are hashes, and odd. The capacity is a power of two, and never reached. */
 static struct held_key *slot_for(const struct key_set *set, uint64_t key)
 {
+	ASSERT_LOCK_RULE(5, set->count < set->capacity);
 	size_t at = key >> 1 & (set->capacity - 1);
 	while (set->slots[at].key != 0 && set->slots[at].key != key) {
 		at = (at + 1) & (set->capacity - 1);
@@ -20,7 +23,7 @@ struct held_key *key_set_find(const struct key_set *set, uint64_t key)
 	return slot != NULL && slot->key != 0 ? slot : NULL;
 }
 
-static unsigned holds_of(const struct held_key *held)
+unsigned held_key_holds(const struct held_key *held)
 {
 	unsigned holds = 0;
 	for (int hold = 0; hold < KEY_HOLDS; hold++) {
@@ -42,7 +45,7 @@ static bool grow(struct key_set *set)
 	struct key_set grown = { .capacity = FIRST_CAPACITY };
 	size_t held = 0;
 	for (size_t i = 0; i < set->capacity; i++) {
-		held += holds_of(&set->slots[i]) != 0;
+		held += held_key_holds(&set->slots[i]) != 0;
 	}
 	while (grown.capacity < 2 * held + 2) {
 		grown.capacity *= 2;
@@ -52,11 +55,14 @@ static bool grow(struct key_set *set)
 		return false;
 	}
 	for (size_t i = 0; i < set->capacity; i++) {
-		if (holds_of(&set->slots[i]) != 0) {
+		if (held_key_holds(&set->slots[i]) != 0) {
 			*slot_for(&grown, set->slots[i].key) = set->slots[i];
 		}
 	}
 	grown.count = held;
+	for (size_t i = 0; IS_CHECKED_BUILD && i < set->capacity; i++) {
+		CHECK_LOCK_RULE(5, set->slots[i].key == 0 || key_set_holds(&grown, set->slots[i].key) == held_key_holds(&set->slots[i]));
+	}
 	free(set->slots);
 	*set = grown;
 	return true;
@@ -64,6 +70,7 @@ static bool grow(struct key_set *set)
 
 struct held_key *key_set_add(struct key_set *set, uint64_t key)
 {
+	ASSERT_LOCK_RULE(5, key % 2 == 1);
 	if (4 * set->count >= 3 * set->capacity && !grow(set)) {
 		return NULL;
 	}
@@ -76,7 +83,7 @@ struct held_key *key_set_add(struct key_set *set, uint64_t key)
 unsigned key_set_holds(const struct key_set *set, uint64_t key)
 {
 	const struct held_key *held = key_set_find(set, key);
-	return held != NULL ? holds_of(held) : 0;
+	return held != NULL ? held_key_holds(held) : 0;
 }
 
 size_t key_set_size(const struct key_set *set)

@@ -22,7 +22,6 @@ enum key_hold {
 struct held_key {
 	uint64_t key;
 	uint32_t since[KEY_HOLDS]; /* the end of the change in the log, or 0 */
-	bool is_removed;           /* by its last change */
 };
 
 /* All zeros is an empty one. */
@@ -38,7 +37,8 @@ struct held_key *key_set_find(const struct key_set *set, uint64_t key);
 /* Returns the key's entry, which is valid until the next call, or NULL if memory is short. */
 struct held_key *key_set_add(struct key_set *set, uint64_t key);
 
-/* Returns the set of holds on a key. */
+/* These return the set of holds on a key. */
+unsigned held_key_holds(const struct held_key *held);
 unsigned key_set_holds(const struct key_set *set, uint64_t key);
 
 /* Begins those of some holds that it lacks. */

@@ -1,8 +1,9 @@
 #include "row_locks.h"
 
-#include <limits.h>
 #include <sqlite3.h>
 #include <stdlib.h>
+
+#include "rules.h"
 
 /* A log may always take this much, so that a large transaction can't make the small ones wait for it. */
 enum { SMALL_LOG = 256 * 1024 };
@@ -70,6 +71,7 @@ static int writes_otherwise(struct row_watcher *watcher)
 	struct row_writer *writer = writer_of(watcher);
 	const int rv = require(writer, (struct row_wait){ .kind = WAITS_FOR_ALL });
 	if (rv == SQLITE_OK) {
+		ASSERT_LOCK_RULE(3, !writer->is_parked);
 		writer->level = watcher->level = WATCH_COUNTERS;
 		row_log_clear(&writer->log);
 	}
@@ -105,26 +107,31 @@ static bool keep(struct row_writer *writer, const struct row_change *change, con
 }
 
 /* These are the conflicts of PostgreSQL's row locks. */
-static struct row_wait wait_for(const struct row_change *change)
+static unsigned holds_against(enum row_action action)
 {
 	const unsigned exclusive = HOLD(KEY_WRITTEN) | HOLD(KEY_CLAIMED);
-	switch (change->action) {
+	switch (action) {
 		case KEY_NEED:
-			return (struct row_wait){ WAITS_FOR_KEY, change->key, HOLD(KEY_GONE) };
+			return HOLD(KEY_GONE);
 		case KEY_MEET:
-			return (struct row_wait){ WAITS_FOR_KEY, change->key, HOLD(KEY_WRITTEN) };
+			return HOLD(KEY_WRITTEN);
 		case KEY_SHARE:
-			return (struct row_wait){ WAITS_FOR_KEY, change->key, exclusive };
+			return exclusive;
 		case KEY_CLAIM_WHOLE:
-			return (struct row_wait){ WAITS_FOR_KEY, change->key, exclusive | HOLD(KEY_SHARED) | HOLD(KEY_NEEDED) };
+			return exclusive | HOLD(KEY_SHARED) | HOLD(KEY_NEEDED);
 		default:
-			return (struct row_wait){ WAITS_FOR_KEY, change->key, exclusive | HOLD(KEY_SHARED) };
+			return exclusive | HOLD(KEY_SHARED);
 	}
 }
 
-static struct row_wait wait_for_children(uint64_t key)
+static struct row_wait wait_for(const struct row_change *change)
 {
-	return (struct row_wait){ WAITS_FOR_KEY, key, HOLD(KEY_NEEDED) };
+	return (struct row_wait){ WAITS_FOR_KEY, change->key, holds_against(change->action), change->root };
+}
+
+static struct row_wait wait_for_children(uint64_t key, const struct row_change *removal)
+{
+	return (struct row_wait){ key != 0 ? WAITS_FOR_KEY : WAITS_FOR_NOTHING, key, HOLD(KEY_NEEDED), removal->root };
 }
 
 static bool would_wait(struct row_watcher *watcher, const struct row_change *change)
@@ -135,25 +142,60 @@ static bool would_wait(struct row_watcher *watcher, const struct row_change *cha
 static bool may_remove_parent(const struct row_writer *writer, const struct row_change *change)
 {
 	return change->action == ROW_REMOVE && change->key != 0 &&
-	       (is_blocked(writer->locks, wait_for_children(change->key)) ||
-		(change->is_index && is_blocked(writer->locks, wait_for_children(change->parent))));
+	       (is_blocked(writer->locks, wait_for_children(change->key, change)) ||
+		(change->is_index && is_blocked(writer->locks, wait_for_children(change->parent, change))));
 }
 
-static int changes(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros)
+/* Who asks for a lock wants to know that its last holder is done. A write only takes its place in the order of commits. */
+static void follow_pending_holder(struct row_writer *writer, const struct row_change *change)
+{
+	const uint64_t holder = traces_find_holder(&writer->locks->traces, change->key, holds_against(change->action));
+	uint64_t *known = change->is_explicit ? &writer->tracer->depends_on : &writer->tracer->follows;
+	*known = holder > *known ? holder : *known;
+}
+
+/*
+ * A statement outside a transaction is never put back, so its log has only keys: for its claims, and for its pending commit. Both can do
+ * without. But it must know whether the parents of others are gone in the end.
+ */
+static int keep_key(struct row_writer *writer, struct row_change change)
+{
+	writer->lacks_keys |= writer->has_company ? !fits_budget(writer, 0) : row_log_size(&writer->log) > SMALL_LOG;
+	if (writer->lacks_keys && !writer->has_company) {
+		return writes_otherwise(&writer->watcher);
+	}
+	change.size = 0;
+	const bool is_wanted = change.key != 0 && (!writer->lacks_keys || may_remove_parent(writer, &change));
+	return !is_wanted || row_log_add(&writer->log, &change, NULL, 0) ? SQLITE_OK : SQLITE_NOMEM;
+}
+
+static int changes(struct row_watcher *watcher, const struct row_change *reported, const void *data, uint32_t zeros)
 {
 	struct row_writer *writer = writer_of(watcher);
-	const int rv = change->key != 0 ? require(writer, wait_for(change)) : SQLITE_OK;
-	if (rv != SQLITE_OK || change->action == KEY_MEET) {
+	ASSERT_LOCK_RULE(1, !writer->is_parked);
+	struct row_change change = *reported;
+	const int rv = change.key != 0 ? require(writer, wait_for(&change)) : SQLITE_OK;
+	if (rv != SQLITE_OK || change.action == KEY_MEET) {
 		return rv;
 	}
-	if (writer->level == WATCH_CHANGES) {
-		return keep(writer, change, data, zeros) ? SQLITE_OK : writes_otherwise(watcher);
+	change.is_update = writer->is_rewriting;
+	if (change.key != 0) {
+		follow_pending_holder(writer, &change);
 	}
-	/* Who is never parked only has to know whether the parents of others are gone in the end. */
-	const bool is_parent = may_remove_parent(writer, change) || (change->action == ROW_PUT && key_set_find(&writer->log.keys, change->key) != NULL);
-	struct row_change without_record = *change;
-	without_record.size = 0;
-	return !is_parent || row_log_add(&writer->log, &without_record, NULL, 0) ? SQLITE_OK : SQLITE_NOMEM;
+	if (change.key != 0 && change.action == ROW_PUT && change.is_update) {
+		row_log_keep_key(&writer->log, writer->rewrite_from, change.key);
+	}
+	if (writer->level == WATCH_CHANGES) {
+		return keep(writer, &change, data, zeros) ? SQLITE_OK : writes_otherwise(watcher);
+	}
+	return keep_key(writer, change);
+}
+
+static void rewrites_row(struct row_watcher *watcher, bool begins)
+{
+	struct row_writer *writer = writer_of(watcher);
+	writer->is_rewriting = begins;
+	writer->rewrite_from = writer->log.length;
 }
 
 static int ends_writes(struct row_watcher *watcher)
@@ -162,15 +204,19 @@ static int ends_writes(struct row_watcher *watcher)
 	uint32_t place = writer->log.statement;
 	int rv = require(writer, (struct row_wait){ 0 });
 	for (const struct row_change *gone; rv == SQLITE_OK && (gone = row_log_next_gone(&writer->log, &place)) != NULL;) {
-		rv = require(writer, wait_for_children(gone->key));
-		rv = rv == SQLITE_OK && gone->is_index ? require(writer, wait_for_children(gone->parent)) : rv;
+		rv = require(writer, wait_for_children(gone->key, gone));
+		rv = rv == SQLITE_OK && gone->is_index ? require(writer, wait_for_children(gone->parent, gone)) : rv;
 	}
 	return rv;
 }
 
+/* The log of a refused statement is still needed, for its claims. */
 static void rolls_back_to(struct row_watcher *watcher, int savepoint)
 {
-	row_log_roll_back_to(&writer_of(watcher)->log, savepoint);
+	struct row_writer *writer = writer_of(watcher);
+	if (writer->wait.kind == WAITS_FOR_NOTHING) {
+		row_log_roll_back_to(&writer->log, savepoint);
+	}
 }
 
 /* The highest value that a parked transaction has for a root or a counter, or INT64_MIN */
@@ -228,18 +274,20 @@ static void parked_id(sqlite3_context *context, int count, sqlite3_value **argum
 	}
 }
 
-int row_writer_open(struct row_writer *writer, sqlite3 *db, struct row_locks *locks)
+int row_writer_open(struct row_writer *writer, sqlite3 *db, struct row_locks *locks, struct tracer *tracer)
 {
 	*writer = (struct row_writer){ .watcher = { .seed = locks->seed,
 						    .appended_table = locks->appended_table,
 						    .changes = changes,
+						    .rewrites_row = rewrites_row,
 						    .would_wait = would_wait,
 						    .writes_otherwise = writes_otherwise,
 						    .ends_writes = ends_writes,
 						    .rolls_back_to = rolls_back_to,
 						    .takes_rowid = takes_rowid,
 						    .counts = counts },
-				       .locks = locks };
+				       .locks = locks,
+				       .tracer = tracer };
 	const int flags = SQLITE_UTF8 | SQLITE_DIRECTONLY;
 	int rv = sqlite3_create_function(db, "dqlite_last_id", 1, flags, writer, last_id, NULL, NULL);
 	rv = rv == SQLITE_OK ? sqlite3_create_function(db, "dqlite_parked_id", 1, flags, writer, parked_id, NULL, NULL) : rv;
@@ -258,6 +306,7 @@ void row_writer_close(struct row_writer *writer)
 
 void row_writer_begin(struct row_writer *writer, enum watch_level level)
 {
+	ASSERT_LOCK_RULE(3, !writer->is_parked && writer->log.statement == 0);
 	writer->level = level;
 }
 
@@ -269,13 +318,16 @@ void row_writer_end(struct row_writer *writer)
 	writer->numbers = NULL;
 	writer->number_count = 0;
 	writer->appended_root = 0;
-	writer->is_too_large = false;
+	writer->is_too_large = writer->lacks_keys = false;
 	writer->level = writer->watcher.level = WATCH_NOTHING;
 }
 
 int row_writer_begin_statement(struct row_writer *writer)
 {
+	ASSERT_LOCK_RULE(1, !writer->is_parked);
 	writer->wait = (struct row_wait){ 0 };
+	writer->has_company = writer->locks->parked != NULL;
+	writer->is_rewriting = false;
 	writer->counts = btree_rows_counts(writer->db);
 	writer->watcher.level = writer->level;
 	const bool is_ready = writer->level < WATCH_KEYS || row_log_begin_statement(&writer->log, btree_rows_savepoints(writer->db));
@@ -285,23 +337,57 @@ int row_writer_begin_statement(struct row_writer *writer)
 void row_writer_end_statement(struct row_writer *writer)
 {
 	writer->watcher.level = WATCH_NOTHING;
+	writer->log.has_claims = false;
+}
+
+/* PostgreSQL would have stopped at a parent that has new children. Their writer may still change it, or the rows behind it. */
+static bool ends_claims(const void *context, const struct row_change *change)
+{
+	const struct row_writer *writer = context;
+	return writer->wait.kind == WAITS_FOR_ALL || (!change->is_kept && may_remove_parent(writer, change));
 }
 
 void row_writer_undo_statement(struct row_writer *writer)
 {
-	row_writer_end_statement(writer);
-	row_log_roll_back_to(&writer->log, INT_MAX);
+	ASSERT_LOCK_RULE(7, writer->wait.kind != WAITS_FOR_NOTHING && !writer->is_parked);
+	writer->watcher.level = WATCH_NOTHING;
+	row_log_keep_claims(&writer->log, ends_claims, writer);
 	btree_rows_set_counts(writer->db, &writer->counts);
-	if (writer->log.length == 0) {
+	if (writer->log.statement == 0) {
 		btree_rows_drop_pages(writer->db);
+	}
+}
+
+static bool exclude(unsigned holds, unsigned others)
+{
+	const unsigned exclusive = HOLD(KEY_WRITTEN) | HOLD(KEY_CLAIMED);
+	return ((holds & exclusive) != 0 && (others & (exclusive | HOLD(KEY_SHARED))) != 0) || ((holds & HOLD(KEY_GONE)) != 0 && (others & HOLD(KEY_NEEDED)) != 0);
+}
+
+static void check_holds(const struct row_writer *writer)
+{
+	for (size_t i = 0; i < writer->log.keys.capacity; i++) {
+		const struct held_key *held = &writer->log.keys.slots[i];
+		for (int hold = 0; hold < KEY_HOLDS; hold++) {
+			CHECK_LOCK_RULE(4, held->since[hold] <= writer->log.length);
+		}
+		for (const struct row_writer *other = writer->locks->parked; held->key != 0 && other != NULL; other = other->next) {
+			const unsigned others = key_set_holds(&other->log.keys, held->key);
+			CHECK_LOCK_RULE(2, !exclude(held_key_holds(held), others) && !exclude(others, held_key_holds(held)));
+		}
 	}
 }
 
 bool row_writer_park(struct row_writer *writer)
 {
-	if (writer->level != WATCH_CHANGES || !btree_rows_is_idle(writer->db) ||
+	ASSERT_LOCK_RULE(1, !writer->is_parked && writer->watcher.level == WATCH_NOTHING);
+	const bool has_only_claims = writer->log.has_claims && writer->log.statement == 0;
+	if ((writer->level != WATCH_CHANGES && !has_only_claims) || !btree_rows_is_idle(writer->db) ||
 	    !row_log_begin_statement(&writer->log, btree_rows_savepoints(writer->db))) {
 		return false;
+	}
+	if (IS_CHECKED_BUILD) {
+		check_holds(writer);
 	}
 	writer->schema = writer->log.length > 0 ? btree_rows_schema(writer->db) : 0;
 	btree_rows_drop_pages(writer->db);
@@ -321,22 +407,31 @@ void row_writer_unpark(struct row_writer *writer)
 	if (!writer->is_parked) {
 		return;
 	}
+	ASSERT_LOCK_RULE(1, row_log_size(&writer->log) == writer->parked_size);
 	struct row_locks *locks = writer->locks;
 	pthread_mutex_lock(&locks->mutex);
 	struct row_writer **link = &locks->parked;
 	while (*link != writer) {
+		ASSERT_LOCK_RULE(1, *link != NULL);
 		link = &(*link)->next;
 	}
 	*link = writer->next;
 	pthread_mutex_unlock(&locks->mutex);
+	CHECK_LOCK_RULE(6, locks->budget->used >= writer->parked_size);
 	locks->budget->used -= writer->parked_size;
 	writer->is_parked = false;
 	/* Compiling a statement may have left a snapshot. */
 	btree_rows_drop_pages(writer->db);
 }
 
+struct key_set *row_writer_keys(struct row_writer *writer)
+{
+	return writer->level >= WATCH_KEYS && !writer->lacks_keys ? &writer->log.keys : NULL;
+}
+
 int row_writer_put_back(struct row_writer *writer)
 {
+	ASSERT_LOCK_RULE(1, !writer->is_parked && sqlite3_txn_state(writer->db, "main") != SQLITE_TXN_WRITE);
 	const enum watch_level level = writer->watcher.level;
 	writer->watcher.level = WATCH_NOTHING;
 	int rv = btree_rows_begin_redo(writer->db);

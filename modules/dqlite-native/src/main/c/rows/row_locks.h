@@ -5,16 +5,20 @@
  * Lets several write transactions be open in a database, although SQLite has one write lock. All but the holder of that lock are parked:
  * they have no changed pages, only a log of their changes, and they hold the keys of these. See docs/project/decisions/row-locks.md.
  *
- * A statement that meets a key of a parked transaction fails, and is then undone. Its caller runs it again later. The same goes for a
- * write that can't be logged while anybody is parked.
+ * A statement that meets a key of a parked transaction fails, and is then undone. Its caller runs it again later. Meanwhile it keeps the
+ * rows that it has got, as claims, or a statement that needs many rows would never find them all free. For that, even a statement outside
+ * a transaction is parked. A write that can't be logged while anybody is parked is undone too, and keeps nothing.
  *
- * One thread calls these functions, except that any may put a transaction back and run its statement.
+ * A commit that is still pending keeps its keys as well (traces.h). They refuse no statement, but make it depend on that commit.
+ *
+ * One thread calls these functions, except that any may put a transaction back and run its statement. rules.h has the rules.
  */
 
 #include <pthread.h>
 #include <stdatomic.h>
 
 #include "row_log.h"
+#include "traces.h"
 
 /* Of all databases of a node */
 struct row_budget {
@@ -26,6 +30,7 @@ struct row_budget {
 struct row_locks {
 	pthread_mutex_t mutex;       /* for changing the list, and for a statement that reads it */
 	struct row_writer *parked;   /* Their logs don't change. */
+	struct traces traces;
 	struct row_budget *budget;
 	uint64_t seed;
 	const char *appended_table; /* whose rowids are the order of commits, or NULL */
@@ -36,6 +41,7 @@ struct row_wait {
 	enum { WAITS_FOR_NOTHING, WAITS_FOR_KEY, WAITS_FOR_ALL } kind;
 	uint64_t key;
 	unsigned holds; /* that are in its way */
+	uint32_t root;  /* of the key's b-tree, or 0 for an advisory lock */
 };
 
 struct tree_number {
@@ -48,12 +54,14 @@ struct row_writer {
 	struct row_watcher watcher;
 	struct sqlite3 *db;
 	struct row_locks *locks;
+	struct tracer *tracer;
 	struct row_writer *next; /* while it is parked */
 
 	/* Of its transaction */
 	enum watch_level level;
 	bool is_parked;
 	bool is_too_large; /* for its share of the budget */
+	bool lacks_keys;   /* With WATCH_KEYS, it has had no room for some. */
 	size_t parked_size;
 	uint32_t schema;
 	uint32_t appended_root; /* once it has appended a row, or 0 */
@@ -64,12 +72,15 @@ struct row_writer {
 	/* Of its statement */
 	struct row_wait wait;
 	struct connection_counts counts;
+	bool has_company;      /* Others were parked when it began. */
+	bool is_rewriting;     /* a row, for an UPDATE */
+	uint32_t rewrite_from; /* the place in the log where that began */
 };
 
 void row_locks_init(struct row_locks *locks, struct row_budget *budget, const char *appended_table);
 
 /* Watches a connection, and gives it the functions dqlite_last_id(table) and dqlite_parked_id(table). Returns a code of SQLite. */
-int row_writer_open(struct row_writer *writer, struct sqlite3 *db, struct row_locks *locks);
+int row_writer_open(struct row_writer *writer, struct sqlite3 *db, struct row_locks *locks, struct tracer *tracer);
 void row_writer_close(struct row_writer *writer);
 
 /*
@@ -85,7 +96,10 @@ void row_writer_end(struct row_writer *writer);
 int row_writer_begin_statement(struct row_writer *writer);
 void row_writer_end_statement(struct row_writer *writer);
 
-/* Undoes a statement that was refused and has been reset. If its transaction is open and has written before, it must be parked next. */
+/*
+ * Undoes a statement that was refused and has been reset. It must be parked next if its log is not empty. The statement ends only after its
+ * last attempt.
+ */
 void row_writer_undo_statement(struct row_writer *writer);
 
 /* Returns false if it is not logged, or a statement runs. */
@@ -96,6 +110,9 @@ void row_writer_unpark(struct row_writer *writer);
 
 /* Returns a code of SQLite. After a failure, the transaction must be rolled back. */
 int row_writer_put_back(struct row_writer *writer);
+
+/* The keys of a transaction that has just committed, or NULL if it has held the whole database, or more keys than it could note */
+struct key_set *row_writer_keys(struct row_writer *writer);
 
 /* Whether a transaction that runs no statement holds what another one waits for. */
 bool row_writer_blocks(const struct row_writer *holder, const struct row_wait *wait);

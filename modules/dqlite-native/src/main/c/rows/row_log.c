@@ -4,12 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "rules.h"
+
 /* SQLite may read a few bytes beyond a record. */
 enum { ALIGNMENT = 8, SLACK = 32, FIRST_CAPACITY = 1024 };
 
-static const struct row_change *change_at(const struct row_log *log, uint32_t place)
+static struct row_change *change_at(const struct row_log *log, uint32_t place)
 {
-	return (const void *)(log->changes + place);
+	return (void *)(log->changes + place);
 }
 
 static size_t span_of(const struct row_change *change)
@@ -25,7 +27,7 @@ size_t row_log_size(const struct row_log *log)
 /* A statement sets or releases savepoints, but never both. */
 bool row_log_begin_statement(struct row_log *log, int savepoints)
 {
-	log->statement = log->length;
+	log->statement = log->has_claims ? log->statement : log->length;
 	if (savepoints > log->savepoint_count) {
 		uint32_t *places = realloc(log->savepoints, (size_t)savepoints * sizeof *places);
 		if (places == NULL) {
@@ -37,6 +39,7 @@ bool row_log_begin_statement(struct row_log *log, int savepoints)
 		}
 	}
 	log->savepoint_count = savepoints;
+	ASSERT_LOCK_RULE(4, log->statement <= log->length && (savepoints == 0 || log->savepoints[savepoints - 1] <= log->statement));
 	return true;
 }
 
@@ -91,21 +94,28 @@ bool row_log_add(struct row_log *log, const struct row_change *change, const voi
 	log->length += (uint32_t)span_of(change);
 	if (held != NULL) {
 		held_key_begin(held, holds, log->length);
-		held->is_removed = change->action == ROW_REMOVE || (held->is_removed && change->action != ROW_PUT);
 	}
 	return true;
 }
 
-/* An update removes the keys of its row, and usually puts them back. */
+void row_log_keep_key(struct row_log *log, uint32_t place, uint64_t key)
+{
+	for (; place < log->length; place += (uint32_t)span_of(change_at(log, place))) {
+		struct row_change *change = change_at(log, place);
+		change->is_kept |= change->action == ROW_REMOVE && change->key == key;
+	}
+}
+
 const struct row_change *row_log_next_gone(struct row_log *log, uint32_t *place)
 {
 	while (*place < log->length) {
 		const struct row_change *change = change_at(log, *place);
 		*place += (uint32_t)span_of(change);
-		struct held_key *held = change->action == ROW_REMOVE && change->key != 0 ? key_set_find(&log->keys, change->key) : NULL;
-		if (held != NULL && held->is_removed) {
+		if (change->action == ROW_REMOVE && change->key != 0 && !change->is_kept) {
+			struct held_key *held = key_set_find(&log->keys, change->key);
+			ASSERT_LOCK_RULE(5, held != NULL);
 			held_key_begin(held, HOLD(KEY_GONE), *place);
-			struct held_key *row = change->is_index ? key_set_find(&log->keys, change->parent) : NULL;
+			struct held_key *row = change->is_index && change->parent != 0 ? key_set_find(&log->keys, change->parent) : NULL;
 			if (row != NULL) {
 				held_key_begin(row, HOLD(KEY_GONE), *place);
 			}
@@ -118,6 +128,7 @@ const struct row_change *row_log_next_gone(struct row_log *log, uint32_t *place)
 void row_log_roll_back_to(struct row_log *log, int savepoint)
 {
 	const uint32_t end = savepoint < 0 ? 0 : savepoint < log->savepoint_count ? log->savepoints[savepoint] : log->statement;
+	ASSERT_LOCK_RULE(4, end <= log->length);
 	for (uint32_t place = end; place < log->length; place += (uint32_t)span_of(change_at(log, place))) {
 		const uint64_t key = change_at(log, place)->key;
 		struct held_key *held = key != 0 ? key_set_find(&log->keys, key) : NULL;
@@ -127,6 +138,25 @@ void row_log_roll_back_to(struct row_log *log, int savepoint)
 	}
 	log->length = end;
 	log->statement = end;
+}
+
+/* A claim takes no more room than its change, so it can be written over the part of the log that has been read. */
+void row_log_keep_claims(struct row_log *log, bool (*ends)(const void *context, const struct row_change *change), const void *context)
+{
+	const uint32_t end = log->length;
+	uint32_t place = log->statement;
+	row_log_roll_back_to(log, log->savepoint_count);
+	while (place < end && !ends(context, change_at(log, place))) {
+		const struct row_change change = *change_at(log, place);
+		place += (uint32_t)span_of(&change);
+		const bool is_old_row = change.is_row && change.key != 0 && (change.action == ROW_REMOVE || (change.action == ROW_PUT && change.is_update));
+		const uint8_t action = change.is_explicit ? change.action : change.is_update ? KEY_CLAIM : KEY_CLAIM_WHOLE;
+		const struct row_change claim = { .action = action, .key = change.key, .root = change.root, .is_explicit = true };
+		if ((change.is_explicit || is_old_row) && !row_log_add(log, &claim, NULL, 0)) {
+			break;
+		}
+	}
+	log->has_claims = log->length > log->statement;
 }
 
 int row_log_redo(const struct row_log *log, sqlite3 *db)

@@ -16,6 +16,7 @@ struct row_log {
 	uint32_t length;
 	size_t capacity;
 	uint32_t statement; /* the place of the current one */
+	bool has_claims;    /* That one was undone, and begins anew behind the keys that it keeps. */
 	uint32_t *savepoints;
 	int savepoint_count;
 	struct key_set keys;
@@ -28,11 +29,20 @@ size_t row_log_size(const struct row_log *log);
 bool row_log_begin_statement(struct row_log *log, int savepoints);
 bool row_log_add(struct row_log *log, const struct row_change *change, const void *data, uint32_t zeros);
 
+/* Notes that a row has put a key back, if it has removed that since a place. A key that another row puts back is gone all the same. */
+void row_log_keep_key(struct row_log *log, uint32_t place, uint64_t key);
+
 /* Returns the next change after a place that has removed its key for good, or NULL. It holds that key as gone, and also its parent. */
 const struct row_change *row_log_next_gone(struct row_log *log, uint32_t *place);
 
 /* Takes the number of a savepoint, as in row_watcher. */
 void row_log_roll_back_to(struct row_log *log, int savepoint);
+
+/*
+ * Rolls the current statement back, but keeps the rows that it has updated, deleted or locked explicitly as claims. It stops at the first
+ * change of which `ends` says so.
+ */
+void row_log_keep_claims(struct row_log *log, bool (*ends)(const void *context, const struct row_change *change), const void *context);
 
 /* Puts the changes and savepoints back, between btree_rows_begin_redo and its end. */
 int row_log_redo(const struct row_log *log, struct sqlite3 *db);

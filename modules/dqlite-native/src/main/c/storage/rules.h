@@ -22,20 +22,11 @@
  * What a damaged file can cause is an error. The costly assertions, and those about locks and leaks, are only in checked builds.
  */
 
-#include <stdbool.h>
+#include "base/assertions.h"
 
-/* The sanitized engine and the tests in C */
-#ifdef CHECKED_BUILD
-enum { IS_CHECKED_BUILD = true };
-#else
-enum { IS_CHECKED_BUILD = false };
-#endif
-
-#define ASSERT_RULE(number, condition) ((condition) ? (void)0 : rule_is_broken(number, #condition, __FILE__, __LINE__))
+#define ASSERT_RULE(number, condition) ASSERT_RULE_OF("storage/rules.h", number, condition)
 
 /* Only in a checked build */
-#define CHECK_RULE(number, condition) (!IS_CHECKED_BUILD || (condition) ? (void)0 : rule_is_broken(number, #condition, __FILE__, __LINE__))
-
-__attribute__((cold, noreturn)) void rule_is_broken(int number, const char *condition, const char *file, int line);
+#define CHECK_RULE(number, condition) CHECK_RULE_OF("storage/rules.h", number, condition)
 
 #endif

@@ -15,7 +15,7 @@ enum { REGION_SIZE = 32768, HEADERS_SIZE = 2 * sizeof(struct index_header) };
 enum { FRAMES_PER_REGION = 4096, FRAMES_IN_FIRST_REGION = 4062 };
 
 /* The header as words of this machine, from SQLite's description of the WAL format */
-enum { VERSION_WORD = 0, FRAMES_WORD = 4, SIZE_WORD = 5, SALT_WORD = 8, CHECKSUM_WORD = 10, HEADER_WORDS = 12 };
+enum { VERSION_WORD = 0, CHANGES_WORD = 2, FRAMES_WORD = 4, SIZE_WORD = 5, SALT_WORD = 8, CHECKSUM_WORD = 10, HEADER_WORDS = 12 };
 enum { VERSION = 3007000, IS_INIT_BYTE = 12 };
 
 /* A private page lies before the first region's mapping. The region begins with the last bytes of that page. */
@@ -67,11 +67,9 @@ void wal_index_free_after(int fd, uint32_t frame)
 	fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, kept * REGION_SIZE, (off_t)UINT32_MAX / FRAMES_PER_REGION * REGION_SIZE);
 }
 
-struct index_header wal_index_empty_header(void)
+static struct index_header with_checksum(uint32_t words[HEADER_WORDS])
 {
-	uint32_t words[HEADER_WORDS] = { [VERSION_WORD] = VERSION };
-	((uint8_t *)words)[IS_INIT_BYTE] = 1;
-	sqlite3_randomness(2 * sizeof *words, &words[SALT_WORD]);
+	words[CHECKSUM_WORD] = words[CHECKSUM_WORD + 1] = 0;
 	for (int i = 0; i < CHECKSUM_WORD; i += 2) {
 		words[CHECKSUM_WORD] += words[i] + words[CHECKSUM_WORD + 1];
 		words[CHECKSUM_WORD + 1] += words[i + 1] + words[CHECKSUM_WORD];
@@ -81,11 +79,27 @@ struct index_header wal_index_empty_header(void)
 	return header;
 }
 
+struct index_header wal_index_empty_header(void)
+{
+	uint32_t words[HEADER_WORDS] = { [VERSION_WORD] = VERSION };
+	((uint8_t *)words)[IS_INIT_BYTE] = 1;
+	sqlite3_randomness(2 * sizeof *words, &words[SALT_WORD]);
+	return with_checksum(words);
+}
+
 static uint32_t word_of(const struct index_header *header, size_t i)
 {
 	uint32_t word;
 	memcpy(&word, header->bytes + i * sizeof word, sizeof word);
 	return word;
+}
+
+struct index_header wal_index_return_to(const struct index_header *earlier, const struct index_header *dropped)
+{
+	uint32_t words[HEADER_WORDS];
+	memcpy(words, earlier, sizeof words);
+	words[CHANGES_WORD] = word_of(dropped, CHANGES_WORD) + 1;
+	return wal_index_is_void(earlier) ? *earlier : with_checksum(words);
 }
 
 uint32_t wal_index_frames(const struct index_header *header)

@@ -40,6 +40,12 @@ void wal_index_set_header(void *region, const struct index_header *header);
 /* The header for an empty log. It differs from all others, so a connection that gets it drops its cached pages. */
 struct index_header wal_index_empty_header(void);
 
+/*
+ * The header for a log whose last commits are dropped. It counts on from theirs, so no later header is the same as one of them, and a
+ * connection that has cached their pages drops these.
+ */
+struct index_header wal_index_return_to(const struct index_header *earlier, const struct index_header *dropped);
+
 /* As of the last commit: the length of the log, and the pages of the database */
 uint32_t wal_index_frames(const struct index_header *header);
 uint32_t wal_index_database_size(const struct index_header *header);

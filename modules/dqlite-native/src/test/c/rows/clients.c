@@ -30,7 +30,7 @@ void client_open(struct client *client, struct database *database, bool has_row_
 	assert(sqlite3_exec(client->db, "PRAGMA page_size = 512; PRAGMA journal_mode = WAL; PRAGMA foreign_keys = ON; PRAGMA cache_size = 20",
 			    NULL, NULL, NULL) == SQLITE_OK);
 	if (has_row_locks) {
-		assert(row_writer_open(&client->writer, client->db, &database->locks) == SQLITE_OK);
+		assert(row_writer_open(&client->writer, client->db, &database->locks, &client->tracer) == SQLITE_OK);
 		btree_rows_avoid_shortcuts(client->writer.db, true);
 	}
 }

@@ -19,6 +19,7 @@ struct client {
 	sqlite3 *db;
 	bool has_row_locks;
 	struct row_writer writer;
+	struct tracer tracer;
 	char result[RESULT_SIZE]; /* of its last statement: rows, counts and the error */
 };
 

@@ -8,6 +8,7 @@
 #include "hooks/clients/hang_up.h"
 #include "hooks/clients/responses.h"
 #include "hooks/node/node_limits.h"
+#include "rows/rules.h"
 #include "src/conn.h"
 #include "src/server.h"
 #include "src/utils.h"
@@ -49,6 +50,11 @@ static struct leader *parked_blocker(const struct leader *waiter)
 	return parked;
 }
 
+bool lock_queue_is_blocked(const struct leader *leader)
+{
+	return parked_blocker(leader) != NULL;
+}
+
 /* Returns an earlier statement that waits for all who are parked, if this one would begin a new transaction. */
 static const struct exec *earlier_claim(const struct exec *exec)
 {
@@ -75,7 +81,7 @@ bool lock_queue_admits(const struct exec *exec)
 {
 	const struct leader *leader = exec->leader;
 	const bool is_writing = leader->db->active_leader == leader && sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE;
-	return exec->place.arrived_ns == 0 || (parked_blocker(leader) == NULL && (is_writing || earlier_claim(exec) == NULL));
+	return exec->place.arrived_ns == 0 || (!lock_queue_is_blocked(leader) && (is_writing || earlier_claim(exec) == NULL));
 }
 
 void lock_queue_arrive(struct exec *exec)
@@ -195,7 +201,7 @@ static int refusal_of(struct exec *exec)
 	if (leader->parking.family == 0 || (leader->parking.is_open && leader->parking.row_wait == 0)) {
 		return 0;
 	}
-	return blocker_in_family(leader) != NULL ? FAILURE_OWN_LOCK : parked_blocker(leader) != NULL && is_deadlocked(leader) ? FAILURE_DEADLOCK : 0;
+	return blocker_in_family(leader) != NULL ? FAILURE_OWN_LOCK : lock_queue_is_blocked(leader) && is_deadlocked(leader) ? FAILURE_DEADLOCK : 0;
 }
 
 bool lock_queue_refuses(struct exec *exec)
@@ -204,23 +210,41 @@ bool lock_queue_refuses(struct exec *exec)
 	return exec->leader->parking.refusal != 0;
 }
 
+static uint64_t milliseconds_since(uint64_t ns)
+{
+	return (uv_hrtime() - ns) / NS_PER_MILLISECOND;
+}
+
 static uint64_t time_left(uint64_t milliseconds, uint64_t since_ns)
 {
-	const uint64_t passed = (uv_hrtime() - since_ns) / NS_PER_MILLISECOND;
+	const uint64_t passed = milliseconds_since(since_ns);
 	return milliseconds > passed ? milliseconds - passed : 0;
+}
+
+/* Returns the transaction for whose end a statement waits, if that has row locks. One that runs a statement can't be asked for its keys. */
+static struct leader *blocker_of(const struct leader *waiter)
+{
+	const struct db *db = waiter->db;
+	struct leader *holder = next_holder(db, NULL);
+	while (holder != NULL && !(parking_is_logged(holder) && blocks(holder, waiter))) {
+		holder = next_holder(db, holder);
+	}
+	struct leader *active = db->active_leader;
+	const bool is_running = active != NULL && active != waiter && active->exec != NULL && !are_family(active, waiter);
+	return holder == NULL && is_running && waiter->parking.blocker != 0 && active->parking.family == waiter->parking.blocker ? active : holder;
 }
 
 uint64_t lock_queue_timeout(struct exec *exec)
 {
-	const struct leader *leader = exec->leader;
-	if (!leader->parking.is_open) {
-		return time_left(client_lock_wait(leader), exec->place.arrived_ns);
+	struct parking *parking = &exec->leader->parking;
+	const struct leader *blocker = blocker_of(exec->leader);
+	parking->blocker = blocker != NULL ? blocker->parking.family : 0;
+	if (!parking->is_open) {
+		return time_left(client_lock_wait(exec->leader), exec->place.arrived_ns);
 	}
-	if (exec->place.blocked_ns == 0 && parked_blocker(leader) == NULL) {
-		return TURN_TIMER_MILLISECONDS;
-	}
-	exec->place.blocked_ns = exec->place.blocked_ns != 0 ? exec->place.blocked_ns : uv_hrtime();
-	return time_left(leader->parking.row_wait, exec->place.blocked_ns);
+	exec->place.blocked_ns = exec->place.blocked_ns == 0 && blocker != NULL ? uv_hrtime() : exec->place.blocked_ns;
+	const uint64_t left = exec->place.blocked_ns != 0 ? time_left(parking->row_wait, exec->place.blocked_ns) : 0;
+	return blocker == NULL && left == 0 ? TURN_TIMER_MILLISECONDS : left;
 }
 
 /* A statement that has to run again keeps its place. */
@@ -232,6 +256,7 @@ void lock_queue_enter(struct exec *exec)
 		before = before->prev;
 	}
 	queue_insert_head(before, &exec->queue);
+	CHECK_LOCK_RULE(8, exec->place.arrived_ns != 0 && exec->leader->db->active_leader != exec->leader);
 }
 
 queue *lock_queue_first(struct db *db)
@@ -247,17 +272,6 @@ queue *lock_queue_first(struct db *db)
 	return NULL;
 }
 
-/* Returns the transaction for whose end a statement waits, if that has row locks. */
-static struct leader *blocker_of(const struct leader *waiter)
-{
-	const struct db *db = waiter->db;
-	struct leader *holder = next_holder(db, NULL);
-	while (holder != NULL && !(parking_is_logged(holder) && blocks(holder, waiter))) {
-		holder = next_holder(db, holder);
-	}
-	return holder;
-}
-
 bool lock_queue_awaits_turn(const struct leader *leader)
 {
 	return leader->parking.is_open && blocker_of(leader) == NULL;
@@ -267,9 +281,10 @@ bool lock_queue_goes_on(struct exec *exec, raft_timer_cb timer_ended)
 {
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
-	if (lock_queue_awaits_turn(leader) && raft_state(leader->raft) == RAFT_LEADER) {
+	const uint64_t left = lock_queue_timeout(exec);
+	if (left > 0 && raft_state(leader->raft) == RAFT_LEADER) {
 		raft_timer_stop(leader->raft, &exec->timer);
-		if (raft_timer_start(leader->raft, &exec->timer, TURN_TIMER_MILLISECONDS, 0, timer_ended) == RAFT_OK) {
+		if (raft_timer_start(leader->raft, &exec->timer, left, 0, timer_ended) == RAFT_OK) {
 			return true;
 		}
 	}
@@ -314,13 +329,32 @@ bool lock_queue_ends_transaction(int failure)
 	return failure == FAILURE_ROW_TIMEOUT || failure == FAILURE_DEADLOCK || failure == FAILURE_OWN_LOCK;
 }
 
-static const char *what_is_held(const struct leader *holder, const struct leader *waiter)
+static bool waits_for_key(const struct leader *waiter, const struct leader *blocked)
 {
-	if (waiter->parking.rows.wait.kind == WAITS_FOR_KEY) {
-		return "It has changed or locked a row or key that this statement needs";
+	return waiter == blocked && waiter->parking.rows.wait.kind == WAITS_FOR_KEY;
+}
+
+/* `blocked` is the waiter, or an earlier one behind which it has waited. */
+static void describe_wait(char text[CLIENT_TEXT_SIZE], const struct leader *waiter, const struct leader *blocked, const struct leader *holder)
+{
+	char client[CLIENT_NAME_SIZE * 2];
+	char statement[CLIENT_STATEMENT_SIZE];
+	client_describe(holder->data, client, sizeof client);
+	client_statement(holder->data, statement);
+	const uint64_t waited = milliseconds_since(waiter->parking.arrived_ns);
+	const uint64_t held = milliseconds_since(holder->parking.opened_ns);
+	if (waits_for_key(waiter, blocked)) {
+		const uint32_t root = waiter->parking.rows.wait.root;
+		const char *table = root != 0 ? btree_rows_table(waiter->conn, root) : "";
+		snprintf(text, CLIENT_TEXT_SIZE, "waited %" PRIu64 " ms for %s%.100s, which %s has held for %" PRIu64 " ms. Its last statement: %s", waited,
+			 root != 0 ? "a row of " : "an advisory lock", table != NULL ? table : "a table", client, held, statement);
+		return;
 	}
-	return parking_is_logged(holder) && !holder->parking.is_exclusive ? "It has changed rows, and this statement needs the whole database"
-									  : "It has the whole database";
+	const char *reason = blocked != waiter			? "behind an earlier statement that needs it, and rows are locked by"
+			     : holder->parking.is_exclusive ? "which is locked by"
+							    : "in which rows are locked by";
+	snprintf(text, CLIENT_TEXT_SIZE, "waited %" PRIu64 " ms for the whole database, %s %s for %" PRIu64 " ms. Its last statement: %s", waited, reason,
+		 client, held, statement);
 }
 
 static const char *remedy_for_size(const struct leader *holder, const struct leader *blocked)
@@ -360,21 +394,16 @@ bool lock_queue_report(struct gateway *g, struct handle *req, int status)
 	}
 	const struct leader *blocked = g->leader;
 	const struct leader *holder = refusal == FAILURE_OWN_LOCK ? blocker_in_family(g->leader) : find_cause(g->leader, &blocked);
+	const int busy = holder != NULL && waits_for_key(g->leader, blocked) ? FAILURE_ROW_BUSY : SQLITE_BUSY;
 	char text[CLIENT_TEXT_SIZE];
 	if (holder == NULL) {
 		write_lock_describe(g->leader->db, text, sizeof text);
 		holder = g->leader->db->active_leader;
 	} else {
-		char client[CLIENT_NAME_SIZE * 2];
-		char statement[CLIENT_STATEMENT_SIZE];
-		client_describe(holder->data, client, sizeof client);
-		client_statement(holder->data, statement);
-		snprintf(text, sizeof text, "%s by %s for %" PRIu64 " ms. %s. Its last statement: %s", sqlite3_errstr(SQLITE_BUSY), client,
-			 (uv_hrtime() - holder->parking.opened_ns) / NS_PER_MILLISECOND,
-			 blocked == g->leader ? what_is_held(holder, blocked) : "It has changed rows, and an earlier statement waits for the whole database", statement);
+		describe_wait(text, g->leader, blocked, holder);
 	}
 	const size_t length = strlen(text);
 	snprintf(text + length, sizeof text - length, "%s", remedy_for_size(holder, blocked));
-	failure(req, refusal != 0 ? refusal : SQLITE_BUSY, text);
+	failure(req, refusal != 0 ? refusal : busy, text);
 	return true;
 }

@@ -6,7 +6,7 @@
  * reservation (reservation.h), or a parked transaction (parking.h) that has one of its keys, or beside which it can't run at all.
  *
  * No new transaction overtakes a statement that waits for all who are parked, so that can't starve. The transactions of one thread are a
- * family. They don't keep each other from the whole lock, and whoever waits for one of them waits for all.
+ * family. They don't keep each other from the whole lock, and whoever waits for one of them waits for all. rows/rules.h has the rules.
  */
 
 #include <stdbool.h>
@@ -24,7 +24,7 @@ struct leader;
 /* Of a statement. Times are those of uv_hrtime, and stay when it runs again. */
 struct queue_place {
 	uint64_t arrived_ns; /* 0 until it is compiled */
-	uint64_t blocked_ns; /* when a parked transaction was first in its way, or 0 */
+	uint64_t blocked_ns; /* when another transaction was first in its way, or 0 */
 	bool is_visited;     /* by the search for a deadlock */
 };
 
@@ -35,13 +35,16 @@ void lock_queue_arrive(struct exec *exec);
 /* Whether a statement must fail with RAFT_BUSY, because its wait could never end. Otherwise, a holder that has to wait gives up the lock. */
 bool lock_queue_refuses(struct exec *exec);
 
+/* Whether a parked transaction has what the statement of a connection needs */
+bool lock_queue_is_blocked(const struct leader *leader);
+
 /* Whether no parked transaction keeps a statement from a free lock */
 bool lock_queue_admits(const struct exec *exec);
 
 /* Whether the statements of a connection need the database for its family alone */
 bool lock_queue_wants_all(const struct leader *leader);
 
-/* In milliseconds from now */
+/* The milliseconds until its wait ends, or until one for its turn must be looked at again */
 uint64_t lock_queue_timeout(struct exec *exec);
 
 void lock_queue_enter(struct exec *exec);

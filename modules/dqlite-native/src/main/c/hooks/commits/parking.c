@@ -5,6 +5,7 @@
 #include "hooks/clients/responses.h"
 #include "hooks/node/node_limits.h"
 #include "lock_queue.h"
+#include "rows/rules.h"
 #include "src/gateway.h"
 #include "src/protocol.h"
 #include "src/request.h"
@@ -38,7 +39,7 @@ int handle_row_locks(struct gateway *g, struct handle *req)
 	/* Without a database, the next statement says why. */
 	struct parking *parking = g->leader != NULL ? &g->leader->parking : NULL;
 	if (parking != NULL && parking->rows.db == NULL) {
-		rv = row_writer_open(&parking->rows, g->leader->conn, &g->leader->db->rows);
+		rv = row_writer_open(&parking->rows, g->leader->conn, &g->leader->db->rows, &g->leader->tracer);
 		parking->put_back_ns_per_byte = USUAL_NS_PER_BYTE;
 	}
 	if (rv != SQLITE_OK) {
@@ -80,18 +81,52 @@ struct leader *parking_next(const struct leader *parked)
 
 bool parking_is_logged(const struct leader *leader)
 {
-	return leader->parking.is_open && leader->parking.rows.level == WATCH_CHANGES;
+	return leader->parking.rows.is_parked || (leader->parking.is_open && leader->parking.rows.level == WATCH_CHANGES);
+}
+
+/* Whoever is parked has a family, by which the queue finds what it waits for. */
+static void found_family(struct parking *parking)
+{
+	static _Atomic uint64_t families;
+	parking->family = parking->family != 0 ? parking->family : ++families;
+}
+
+static void open_transaction(struct parking *parking)
+{
+	parking->is_open = true;
+	found_family(parking);
 }
 
 bool parking_give_up_lock(struct leader *holder)
 {
 	struct parking *parking = &holder->parking;
-	if (parking->is_open && !parking->rows.is_parked && !row_writer_park(&parking->rows)) {
-		return false;
+	ASSERT_LOCK_RULE(7, holder->db->active_leader == holder && parking->stage != STATEMENT_RUNS);
+	if ((parking->is_open || parking->rows.log.has_claims) && !parking->rows.is_parked) {
+		if (!row_writer_park(&parking->rows)) {
+			return false;
+		}
+		found_family(parking);
 	}
 	pending_show(gateway_of(holder)->client.file, false);
 	write_lock_give(holder->db, NULL);
 	return true;
+}
+
+bool parking_steps_aside(struct leader *holder)
+{
+	struct parking *parking = &holder->parking;
+	if (parking->rows.level != WATCH_CHANGES || holder->close_cb != NULL || reservation_holder(holder->db) != NULL) {
+		return false;
+	}
+	schema_mark_statement_ended(&gateway_of(holder)->client.mark);
+	row_writer_end_statement(&parking->rows);
+	open_transaction(parking);
+	return parking_give_up_lock(holder);
+}
+
+struct key_set *parking_keys(struct leader *leader)
+{
+	return leader->parking.is_exclusive ? NULL : row_writer_keys(&leader->parking.rows);
 }
 
 static uint64_t time_to_put_back(const struct parking *parking)
@@ -152,16 +187,14 @@ static enum watch_level level_at_first_write(const struct leader *leader)
 	if ((parking->mode & ROW_LOCKS) == 0) {
 		return WATCH_NOTHING;
 	}
-	if (!parking->was_alone && (parking->mode & BRIEF) == 0) {
-		return WATCH_CHANGES;
-	}
-	return parking_first(leader->db) != NULL ? WATCH_KEYS : WATCH_COUNTERS;
+	return !parking->was_alone && (parking->mode & BRIEF) == 0 ? WATCH_CHANGES : WATCH_KEYS;
 }
 
 void parking_statement_arrived(struct leader *leader, uint64_t now_ns)
 {
 	struct parking *parking = &leader->parking;
 	const uint64_t last = parking->last_statement;
+	parking->arrived_ns = now_ns;
 	const bool has_paused = now_ns - parking->idle_since_ns > SHORTEST_PAUSE + time_to_put_back(parking);
 	parking->pauses = has_paused ? parking->pauses | last : parking->pauses & ~last;
 	parking->last_statement = !parking->is_open ? 1 : last << 1 != 0 ? last << 1 : last;
@@ -172,11 +205,16 @@ void parking_before_run(struct exec *exec)
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
 	struct gateway *g = gateway_of(leader);
-	if (parking->rows.db == NULL || leader->db->active_leader != leader) {
+	if (leader->db->active_leader != leader) {
+		ASSERT_LOCK_RULE(7, !parking->is_open && !parking->rows.is_parked);
+		return;
+	}
+	CHECK_LOCK_RULE(8, !lock_queue_is_blocked(leader));
+	if (parking->rows.db == NULL) {
 		return;
 	}
 	parking->was_alone = sqlite3_get_autocommit(leader->conn);
-	parking->lacks_pages = parking->rows.is_parked;
+	parking->lacks_pages = parking->rows.is_parked && parking->is_open;
 	row_writer_unpark(&parking->rows);
 	if (!parking->is_open) {
 		/* A transaction that has begun with the whole lock keeps it. */
@@ -186,10 +224,10 @@ void parking_before_run(struct exec *exec)
 		parking->opened_ns = uv_hrtime();
 	}
 	parking->is_exclusive = lock_queue_wants_all(leader);
-	parking->has_begun = parking->is_running = true;
+	parking->stage = STATEMENT_RUNS;
 	parking->has_sent_rows = false;
 	parking->loss = row_writer_begin_statement(&parking->rows) != SQLITE_OK ? SQLITE_NOMEM : SQLITE_OK;
-	/* It may have seen pending commits that never were. */
+	/* Its log may have values from pending commits that never were. */
 	if (parking->lacks_pages && parking->abandonments != g->config->lock_meters.abandonments) {
 		parking->loss = SQLITE_ABORT;
 	}
@@ -209,6 +247,7 @@ int parking_put_back(struct gateway *g)
 {
 	struct parking *parking = &g->leader->parking;
 	const uint64_t start = uv_hrtime();
+	ASSERT_LOCK_RULE(7, parking->stage == STATEMENT_RUNS);
 	parking->loss = parking->loss != SQLITE_OK ? parking->loss : row_writer_put_back(&parking->rows);
 	parking->lacks_pages = parking->loss != SQLITE_OK;
 	if (parking->rows.log.length >= MEASURED_BYTES) {
@@ -238,23 +277,15 @@ static void rewind_request(struct exec *exec)
 	exec->status = RAFT_OK;
 }
 
-static void open_transaction(struct leader *leader)
-{
-	static _Atomic uint64_t families;
-	struct parking *parking = &leader->parking;
-	parking->is_open = true;
-	parking->family = parking->family != 0 ? parking->family : ++families;
-}
-
 bool parking_repeats(struct exec *exec)
 {
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
 	struct gateway *g = gateway_of(leader);
-	if (!parking->is_running) {
+	if (parking->stage != STATEMENT_RUNS) {
 		return false;
 	}
-	parking->is_running = false;
+	parking->stage = STATEMENT_HAS_RUN;
 	const bool has_ended = sqlite3_get_autocommit(leader->conn);
 	if (parking->loss != SQLITE_OK || (parking->lacks_pages && !has_ended)) {
 		lose(exec, parking->loss != SQLITE_OK ? parking->loss : SQLITE_INTERRUPT);
@@ -273,7 +304,7 @@ bool parking_repeats(struct exec *exec)
 	schema_mark_statement_ended(&g->client.mark);
 	row_writer_undo_statement(&parking->rows);
 	if (!parking->is_open && sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE) {
-		open_transaction(leader);
+		open_transaction(parking);
 	}
 	if (!parking_give_up_lock(leader)) {
 		lose(exec, SQLITE_NOMEM);
@@ -298,12 +329,16 @@ void parking_statement_ended(struct leader *leader)
 	const bool rolls_back = parking->refusal != 0 && lock_queue_ends_transaction(parking->refusal);
 	parking->refusal = 0;
 	parking->is_rollback = false;
+	parking->blocker = 0;
 	if (rows->db == NULL) {
 		return;
 	}
+	ASSERT_LOCK_RULE(7, parking->stage != STATEMENT_RUNS);
 	row_writer_end_statement(rows);
-	if (rolls_back && !sqlite3_get_autocommit(leader->conn)) {
+	if (rolls_back || !parking->is_open) {
 		row_writer_unpark(rows);
+	}
+	if (rolls_back && !sqlite3_get_autocommit(leader->conn)) {
 		statement_run_watch(leader->conn);
 		if (sqlite3_exec(leader->conn, "ROLLBACK", NULL, NULL, NULL) != SQLITE_OK) {
 			client_end(gateway_of(leader), FAILURE_LOST_WRITER, "the transaction was rolled back. Repeat it");
@@ -312,15 +347,16 @@ void parking_statement_ended(struct leader *leader)
 	}
 	if (!rows->is_parked && sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_WRITE) {
 		end_transaction(parking);
-	} else if (parking->has_begun && !parking->is_open && rows->level != WATCH_NOTHING) {
+	} else if (parking->stage == STATEMENT_HAS_RUN && !parking->is_open && rows->level != WATCH_NOTHING) {
 		/* BEGIN IMMEDIATE has run alone, and written nothing. */
 		if (parking->was_alone && (parking->mode & BRIEF) == 0) {
 			row_writer_begin(rows, WATCH_CHANGES);
 		}
-		open_transaction(leader);
+		open_transaction(parking);
 	}
 	rows->wait = (struct row_wait){ 0 };
-	parking->has_begun = parking->lacks_pages = false;
+	parking->stage = STATEMENT_ARRIVED;
+	parking->lacks_pages = false;
 	parking->loss = SQLITE_OK;
 	parking->idle_since_ns = uv_hrtime();
 }

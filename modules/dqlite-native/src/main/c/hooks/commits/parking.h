@@ -4,7 +4,17 @@
 /*
  * Takes the write lock from a transaction between its statements, if its client has asked for row locks (rows/row_locks.h). Its next
  * statement queues for the lock (lock_queue.h), and first puts the changes back. Only the thread of Raft calls these functions, unless
- * one says otherwise.
+ * one says otherwise. rows/rules.h has the rules.
+ *
+ * These are the states of such a transaction. It can end in each of them.
+ *
+ *   state     is_open  is_parked  who moves it on, and where
+ *   new       no       no         Its first statement has the lock. When that ends, the transaction is holding. When it is refused, it
+ *                                 is claiming if it keeps rows, or else still new. A statement in auto-commit mode is never open.
+ *   claiming  no       yes        The queue gives the statement the lock again, and it is new.
+ *   holding   yes      no         It is parked if it is idle and another one wants the lock, if its statement is refused, or if the answer
+ *                                 waits for a pending commit. One that has written what can't be logged stays here.
+ *   parked    yes      yes        The queue gives its next statement the lock, which puts the changes back, and it is holding.
  */
 
 #include <stdbool.h>
@@ -50,8 +60,9 @@ struct parking {
 
 	/* Of its statement */
 	bool is_rollback;
-	bool has_begun;
-	bool is_running;
+	enum { STATEMENT_ARRIVED, STATEMENT_RUNS, STATEMENT_HAS_RUN } stage;
+	uint64_t arrived_ns;
+	uint64_t blocker; /* the family that was last in its way, or 0 */
 	bool was_alone; /* outside a transaction */
 	bool lacks_pages;
 	bool has_sent_rows;
@@ -79,6 +90,12 @@ bool parking_is_logged(const struct leader *leader);
 
 /* Frees the lock of a connection that has to wait. Returns false if its transaction can't be parked. */
 bool parking_give_up_lock(struct leader *holder);
+
+/* The same for a statement that has run in an open transaction, and whose answer has to wait. The caller passes the lock on. */
+bool parking_steps_aside(struct leader *holder);
+
+/* The keys that a transaction holds, or NULL if it has the whole database */
+struct key_set *parking_keys(struct leader *leader);
 
 /* Parks the holder if it is idle and another one could use the lock, or else looks again when that is due. */
 void parking_free_lock(struct db *db);

@@ -5,8 +5,10 @@
 #include "entry_time.h"
 #include "hooks/statements/statement_text.h"
 #include "receipts.h"
+#include "rows/rules.h"
 #include "src/command.h"
 #include "src/gateway.h"
+#include "src/message.h"
 #include "src/utils.h"
 #include "src/vfs.h"
 
@@ -105,8 +107,9 @@ static void fail_all(struct shared_commit *commit, int status_of_entry)
 		QUEUE_DATA(link, struct commit_wait, link)->status = RAFT_NOTLEADER;
 	}
 	move_all(&commit->gathered, &commit->sent);
-	commit->seen = NULL;
-	CONTAINER_OF(commit, struct db, commit)->config->lock_meters.abandonments++;
+	struct db *db = CONTAINER_OF(commit, struct db, commit);
+	commit->last_settled = commit->last_sent = db->rows.traces.last_number;
+	db->config->lock_meters.abandonments++;
 	pending_abandon(file_of_first(&commit->sent));
 }
 
@@ -116,7 +119,7 @@ static void entry_ended(struct raft_apply *apply, int status)
 	if (status == RAFT_OK) {
 		db->read_index = apply->index;
 		db->commit.filling_since_ns = uv_hrtime();
-		db->commit.seen = db->commit.seen == &db->commit.sent ? NULL : db->commit.seen;
+		db->commit.last_settled = db->commit.last_sent;
 	} else {
 		fail_all(&db->commit, status);
 	}
@@ -176,7 +179,7 @@ static void send_gathered(struct db *db)
 {
 	struct shared_commit *commit = &db->commit;
 	move_all(&commit->gathered, &commit->sent);
-	commit->seen = commit->seen != NULL ? &commit->sent : NULL;
+	commit->last_sent = db->rows.traces.last_number;
 	struct raft_buffer entry = { 0 };
 	int rv = commit->raft->current_term == commit->term ? encode(db, &entry) : RAFT_NOTLEADER;
 	if (rv == RAFT_OK) {
@@ -198,6 +201,9 @@ static void proceed(struct raft_timer *timer)
 	commit->is_filling = false;
 	if (is_due) {
 		send_gathered(db);
+	}
+	if (db->active_leader == NULL) {
+		traces_forget(&db->rows.traces, commit->last_settled);
 	}
 
 	/* A deleted database is freed with its last connection, which an answer may close. */
@@ -236,12 +242,6 @@ static bool may_share(const struct exec *exec, struct new_commit new, bool is_pe
 	       raft_state(raft) == RAFT_LEADER && raft->transfer == NULL;
 }
 
-/* A BEGIN IMMEDIATE fails if it takes the lock for an open transaction, and tells nothing about the data. */
-static bool fails_by_data(const struct exec *exec)
-{
-	return exec->status != RAFT_OK && !text_begins_with(gateway_of(exec)->client.statement, "BEGIN");
-}
-
 /* Whether an INSERT may have skipped or changed a row, or read one. Such a word in a name or value only costs a wait. */
 static bool may_have_met_rows(const struct exec *exec)
 {
@@ -261,33 +261,121 @@ static bool tells_about_data(const struct exec *exec)
 	       may_have_met_rows(exec);
 }
 
-static queue *newest_waiting(struct shared_commit *commit)
+static uint64_t later_of(uint64_t first, uint64_t second)
 {
-	return queue_empty(&commit->gathered) ? &commit->sent : &commit->gathered;
+	return first > second ? first : second;
+}
+
+/* Returns false if the commit is not pending. */
+static bool wait_for_commit(struct exec *exec, uint64_t number, enum commit_state state, void (*resume)(struct exec *exec))
+{
+	struct shared_commit *commit = &exec->leader->db->commit;
+	if (number <= commit->last_settled) {
+		return false;
+	}
+	queue *entry = number <= commit->last_sent ? &commit->sent : &commit->gathered;
+	ASSERT_LOCK_RULE(9, exec->commit.has_pages || !queue_empty(entry));
+	exec->commit.state = state;
+	exec->commit.resume = resume;
+	queue_insert_tail(entry, &exec->commit.link);
+	shared_commit_proceed_soon(commit);
+	return true;
+}
+
+static uint64_t commit_before_run(const struct exec *exec)
+{
+	const struct leader *leader = exec->leader;
+	const struct db *db = leader->db;
+	if (db->active_leader == leader) {
+		return traces_find_covering_all(&db->rows.traces);
+	}
+	const bool is_new_read = !gateway_of(exec)->client.has_locks && sqlite3_column_count(exec->stmt) > 0;
+	return is_new_read && db->commit.last_followed > db->commit.last_settled ? traces_find_read(&db->rows.traces, exec->stmt, db->commit.last_followed) : 0;
 }
 
 bool shared_commit_holds_back(struct exec *exec, void (*resume)(struct exec *exec))
 {
-	struct commit_wait *wait = &exec->commit;
-	const struct leader *leader = exec->leader;
-	queue *seen = leader->db->commit.seen;
-	if (wait->state == COMMIT_SETTLED || seen == NULL || exec->status != RAFT_OK || leader->db->active_leader == leader ||
-	    gateway_of(exec)->client.has_locks || sqlite3_column_count(exec->stmt) == 0) {
-		*wait = (struct commit_wait){ 0 };
-		return false;
-	}
-	*wait = (struct commit_wait){ .state = COMMIT_HOLDS_BACK, .resume = resume };
-	queue_insert_tail(seen, &wait->link);
-	shared_commit_proceed_soon(&leader->db->commit);
-	return true;
+	const bool has_waited = exec->commit.state == COMMIT_SETTLED;
+	exec->commit = (struct commit_wait){ 0 };
+	return !has_waited && exec->status == RAFT_OK && wait_for_commit(exec, commit_before_run(exec), COMMIT_HOLDS_BACK, resume);
 }
 
-/* Its connection may remember pages and definitions that never were. */
+void shared_commit_before_run(struct exec *exec)
+{
+	struct leader *leader = exec->leader;
+	struct db *db = leader->db;
+	if (db->active_leader == leader) {
+		traces_forget(&db->rows.traces, db->commit.last_settled);
+		traces_begin_statement(&db->rows.traces, leader->conn, &leader->tracer);
+	}
+}
+
+static void offer_rows_again(struct exec *exec)
+{
+	exec->commit = (struct commit_wait){ 0 };
+	query_work_done(&gateway_of(exec)->work, SQLITE_ROW);
+}
+
+bool shared_commit_holds_rows(struct exec *exec)
+{
+	struct leader *leader = exec->leader;
+	if (leader->db->active_leader != leader) {
+		return false;
+	}
+	if (pending_are_abandoned(gateway_of(exec)->client.file)) {
+		sqlite3_reset(exec->stmt);
+		leader_exec_resume(exec);
+		return true;
+	}
+	return wait_for_commit(exec, leader->tracer.depends_on, COMMIT_WAITS, offer_rows_again);
+}
+
+/* Its rows may be those of commits that never were, and so may the pages of its transaction. */
 static enum commit_step fail(struct exec *exec, int status)
 {
+	gateway_of(exec)->req->buffer->offset = message__sizeof(&(struct message){ 0 });
 	exec->status = status;
 	gateway__close_leader(gateway_of(exec));
 	return COMMIT_GO_ON;
+}
+
+/* Returns false if the commit needs an entry of its own. */
+static bool make_pending(struct exec *exec, struct new_commit new)
+{
+	struct leader *leader = exec->leader;
+	struct shared_commit *commit = &leader->db->commit;
+	struct traces *traces = &leader->db->rows.traces;
+	if (!may_share(exec, new, traces->last_number > commit->last_settled) || !traces_make_room(traces) || !pending_add(gateway_of(exec)->client.file)) {
+		return false;
+	}
+	traces_add(traces, &leader->tracer, parking_keys(leader));
+	if (queue_empty(&commit->gathered)) {
+		commit->raft = leader->raft;
+		commit->term = leader->raft->current_term;
+		commit->filling_since_ns = uv_hrtime();
+	}
+	return true;
+}
+
+/* A failure may come from the values that the statement was about to overwrite. */
+static uint64_t commit_before_answer(const struct exec *exec, bool has_committed)
+{
+	const struct leader *leader = exec->leader;
+	if (has_committed) {
+		return leader->db->rows.traces.last_number;
+	}
+	return later_of(leader->tracer.depends_on, exec->status != RAFT_OK ? leader->tracer.follows : 0);
+}
+
+/* The whole lock includes those of all earlier transactions. */
+static void note_followed(const struct exec *exec)
+{
+	struct leader *leader = exec->leader;
+	struct shared_commit *commit = &leader->db->commit;
+	const uint64_t followed = parking_keys(leader) != NULL ? leader->tracer.follows : leader->db->rows.traces.last_number;
+	if (followed > later_of(commit->last_settled, commit->last_followed) && tells_about_data(exec)) {
+		commit->last_followed = followed;
+	}
 }
 
 enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exec *exec))
@@ -307,29 +395,20 @@ enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exe
 	const bool has_ended = sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_WRITE;
 	pending_show(file, !has_ended);
 
-	struct shared_commit *commit = &leader->db->commit;
-	const bool is_pending = !queue_empty(&commit->sent) || !queue_empty(&commit->gathered);
 	const struct new_commit new = pending_examine(file);
-	wait->has_pages = new.pages > 0 && may_share(exec, new, is_pending) && pending_add(file);
-	const bool goes_on = !has_ended && new.pages == 0 && !fails_by_data(exec);
-	if (goes_on && is_pending && tells_about_data(exec)) {
-		commit->seen = newest_waiting(commit);
+	const bool has_committed = new.pages > 0 || (has_ended && !leader->parking.is_rollback && !trace_is_empty(&leader->tracer.own));
+	wait->has_pages = new.pages > 0 && make_pending(exec, new);
+	if (has_ended) {
+		trace_clear(&leader->tracer.own);
+	} else {
+		note_followed(exec);
 	}
-	if (goes_on || (!is_pending && !wait->has_pages)) {
+	/* The statements of one request are not mixed with others. */
+	wait->keeps_lock = (new.pages > 0 && !wait->has_pages) || (exec->tail != NULL && exec->tail[0] != '\0');
+	if (!wait_for_commit(exec, commit_before_answer(exec, has_committed), COMMIT_WAITS, resume)) {
 		return COMMIT_GO_ON;
 	}
-
-	wait->state = COMMIT_WAITS;
-	wait->resume = resume;
-	/* The statements of one request are not mixed with others. */
-	wait->keeps_lock = !has_ended || (new.pages > 0 && !wait->has_pages) || (exec->tail != NULL && exec->tail[0] != '\0');
-	if (wait->has_pages && queue_empty(&commit->gathered)) {
-		commit->raft = leader->raft;
-		commit->term = leader->raft->current_term;
-		commit->filling_since_ns = uv_hrtime();
-	}
-	queue_insert_tail(wait->has_pages ? &commit->gathered : newest_waiting(commit), &wait->link);
-	shared_commit_proceed_soon(commit);
+	wait->keeps_lock = wait->keeps_lock || (!has_ended && !parking_steps_aside(leader));
 	return wait->keeps_lock ? COMMIT_WAIT : COMMIT_WAIT_WITHOUT_LOCK;
 }
 

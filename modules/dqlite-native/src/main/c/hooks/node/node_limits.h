@@ -48,6 +48,7 @@ enum {
 
 	/* The statement was not executed. */
 	FAILURE_LOST_RESERVATION = 6 | 101 << 8,
+	FAILURE_ROW_BUSY = 5 | 101 << 8,
 
 	/* The same, and its transaction is rolled back. Only a client that has asked for row locks gets these. */
 	FAILURE_ROW_TIMEOUT = 6 | 103 << 8,

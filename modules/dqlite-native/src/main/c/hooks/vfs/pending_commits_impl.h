@@ -64,6 +64,7 @@ static void drop_abandoned(struct vfsDatabase *database)
 		return;
 	}
 	mtx_lock(&database->shm.mtx);
+	database->shm.headers.durable = wal_index_return_to(&database->shm.headers.durable, &database->shm.headers.newest);
 	database->shm.headers.newest = database->shm.headers.durable;
 	mtx_unlock(&database->shm.mtx);
 	mtx_lock(&wal->mtx);

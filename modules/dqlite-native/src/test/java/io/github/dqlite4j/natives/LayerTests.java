@@ -41,7 +41,7 @@ class LayerTests {
 	@CsvSource(delimiter = ';', textBlock = """
 			base;      src/lib/queue.h|sqlite3.h|uv.h|lz4frame.h
 			functions; sqlite3.h
-			rows;      sqlite3.h
+			rows;      base/assertions.h|sqlite3.h
 			storage;   base/\\w+.h|src/lib/queue.h|sqlite3.h|uv.h|lz4frame.h|xxhash.h
 			""")
 	void layerIncludesOnlyWhatIsBelowIt(String layer, String allowed) throws IOException {
