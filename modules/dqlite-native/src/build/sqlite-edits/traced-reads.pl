@@ -10,6 +10,7 @@ change 'src/sqliteInt.h', qr/^(?=#endif \/\* SQLITEINT_H \*\/)/m, <<'C';
 struct VdbeCursor;
 static void traceWritePage(sqlite3*);
 static void traceUndo(Btree*);
+static int traceClearTree(Btree*, int, i64*);
 static void traceReadTree(sqlite3*, const struct VdbeCursor*);
 static void traceFindRow(sqlite3*, const struct VdbeCursor*, i64);
 static void traceFindEntry(sqlite3*, const VdbeOp*, const struct VdbeCursor*, const UnpackedRecord*);
@@ -32,6 +33,7 @@ C
 change 'src/btree.c', qr/^int sqlite3BtreeInsert\(/m, 'static int btreeInsertUnmarked(';
 change 'src/btree.c', qr/^int sqlite3BtreeDelete\(/m, 'static int btreeDeleteUnmarked(';
 change 'src/btree.c', qr/(?=      rc = sqlite3PagerSavepoint\(pBt->pPager, op, iSavepoint\);)/, "      if( op==SAVEPOINT_ROLLBACK ) traceUndo(p);\n";
+change 'src/vdbe.c', 'sqlite3BtreeClearTable(db->aDb[pOp->p2].pBt, ', 'traceClearTree(db->aDb[pOp->p2].pBt, ';
 change 'src/pager.c', qr/^(?=  void \(\*xReiniter\))/m, "  sqlite3 *pTraced;           /* The connection, if it has a tracer */\n";
 change 'src/pager.c', qr/  if\( rcWatcher \) return rcWatcher;\n\K/, "  if( pPager->pTraced ) traceWritePage(pPager->pTraced);\n";
 

@@ -103,16 +103,36 @@ static int traceCompare(const struct trace *trace, const struct trace_mark *mark
 	return sqlite3VdbeRecordCompare(mark->size, trace->records + mark->place, &copy);
 }
 
+static void traceMeetAll(struct mark_walk *walk)
+{
+	while (traceNextMoved(walk) != NULL) {
+		traceRaise(&walk->tracer->depends_on, walk->trace->number);
+		walk->at = 0;
+	}
+}
+
 /* The result depends on how many rows the b-tree has. */
 static void traceReadTree(sqlite3 *db, const VdbeCursor *cursor)
 {
 	struct mark_walk walk;
 	if (traceBeginWalk(&walk, db, cursor)) {
-		while (traceNextMoved(&walk) != NULL) {
-			traceRaise(&walk.tracer->depends_on, walk.trace->number);
-			walk.at = 0;
-		}
+		traceMeetAll(&walk);
 	}
+}
+
+/* A DELETE of all rows counts them without a cursor. */
+static int traceClearTree(Btree *btree, int root, i64 *count)
+{
+	struct tracer *tracer = tracerOf(btree);
+	if (tracer == NULL) {
+		return sqlite3BtreeClearTable(btree, root, count);
+	}
+	traceMeetAll(&(struct mark_walk){ .tracer = tracer, .root = (Pgno)root, .rest = btree->db->pPendingTraces });
+	traceMarkTree(&tracer->own, (Pgno)root);
+	tracer->is_marked = true;
+	const int rc = sqlite3BtreeClearTable(btree, root, count);
+	tracer->is_marked = false;
+	return rc;
 }
 
 static void traceFindRow(sqlite3 *db, const VdbeCursor *cursor, i64 rowid)

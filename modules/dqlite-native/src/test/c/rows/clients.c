@@ -17,15 +17,18 @@ void database_create(struct database *database)
 void database_delete(struct database *database)
 {
 	assert(database->locks.parked == NULL && database->budget.used == 0);
+	traces_forget(&database->locks.traces, database->locks.traces.last_number);
 	unlink(database->path);
 }
 
 void client_open(struct client *client, struct database *database, bool has_row_locks)
 {
+	client->database = database;
 	client->has_row_locks = has_row_locks;
 	assert(sqlite3_open(database->path, &client->db) == SQLITE_OK);
 	sqlite3_extended_result_codes(client->db, true);
 	assert(btree_rows_add_functions(client->db) == SQLITE_OK);
+	btree_traces_open(client->db, &client->tracer);
 	/* Small pages split often, and a small cache spills them. */
 	assert(sqlite3_exec(client->db, "PRAGMA page_size = 512; PRAGMA journal_mode = WAL; PRAGMA foreign_keys = ON; PRAGMA cache_size = 20",
 			    NULL, NULL, NULL) == SQLITE_OK);
@@ -41,6 +44,7 @@ void client_close(struct client *client)
 		row_writer_close(&client->writer);
 	}
 	assert(sqlite3_close(client->db) == SQLITE_OK);
+	trace_clear(&client->tracer.own);
 }
 
 static void add_to_result(struct client *client, const char *text, const char *end)
@@ -69,6 +73,7 @@ static void add_value(struct client *client, sqlite3_stmt *stmt, int column, con
 
 static int step(struct client *client, sqlite3_stmt *stmt)
 {
+	struct traces *traces = &client->database->locks.traces;
 	int rv;
 	while ((rv = sqlite3_step(stmt)) == SQLITE_ROW) {
 		for (int i = 0; i < sqlite3_column_count(stmt); i++) {
@@ -79,31 +84,51 @@ static int step(struct client *client, sqlite3_stmt *stmt)
 		add_to_result(client, sqlite3_errmsg(client->db), "");
 	}
 	sqlite3_reset(stmt);
+	traces_end_statement(client->db);
+	if (client->leaves_pending) {
+		assert(traces_make_room(traces));
+		traces_add(traces, &client->tracer, client->has_row_locks ? row_writer_keys(&client->writer) : NULL);
+	}
 	return rv == SQLITE_DONE ? SQLITE_OK : rv;
+}
+
+static void end_statement(struct client *client)
+{
+	struct row_writer *writer = &client->writer;
+	row_writer_end_statement(writer);
+	if (sqlite3_get_autocommit(client->db) || writer->level == WATCH_KEYS) {
+		row_writer_end(writer);
+	} else {
+		assert(writer->is_parked || row_writer_park(writer) == (writer->level == WATCH_CHANGES));
+	}
 }
 
 static int step_with_row_locks(struct client *client, sqlite3_stmt *stmt)
 {
 	struct row_writer *writer = &client->writer;
-	const bool was_parked = writer->is_parked;
+	const bool lacks_pages = writer->is_parked && writer->level == WATCH_CHANGES;
 	row_writer_unpark(writer);
 	if (writer->level == WATCH_NOTHING) {
 		row_writer_begin(writer, sqlite3_get_autocommit(client->db) ? WATCH_KEYS : WATCH_CHANGES);
 	}
 	assert(row_writer_begin_statement(writer) == SQLITE_OK);
-	assert(!was_parked || btree_rows_is_rollback(stmt) || row_writer_put_back(writer) == SQLITE_OK);
+	assert(!lacks_pages || btree_rows_is_rollback(stmt) || row_writer_put_back(writer) == SQLITE_OK);
 	const int rv = step(client, stmt);
 	assert((rv == ROWS_MUST_WAIT) == (writer->wait.kind != WAITS_FOR_NOTHING));
 	if (rv == ROWS_MUST_WAIT) {
 		row_writer_undo_statement(writer);
 	}
-	row_writer_end_statement(writer);
-	if (sqlite3_get_autocommit(client->db) || writer->level == WATCH_KEYS) {
-		row_writer_end(writer);
+	if (writer->log.has_claims && rv == ROWS_MUST_WAIT) {
+		assert(row_writer_park(writer));
 	} else {
-		assert(row_writer_park(writer) == (writer->level == WATCH_CHANGES));
+		end_statement(client);
 	}
 	return rv;
+}
+
+void client_give_up(struct client *client)
+{
+	end_statement(client);
 }
 
 int client_run(struct client *client, const char *sql)
@@ -115,6 +140,7 @@ int client_run(struct client *client, const char *sql)
 		fprintf(stderr, "%s does not compile: %s\n", sql, sqlite3_errmsg(client->db));
 		abort();
 	}
+	traces_begin_statement(&client->database->locks.traces, client->db, &client->tracer);
 	rv = client->has_row_locks ? step_with_row_locks(client, stmt) : step(client, stmt);
 	sqlite3_finalize(stmt);
 	return rv;
@@ -128,6 +154,13 @@ const char *client_require(struct client *client, const char *sql)
 		abort();
 	}
 	return client->result;
+}
+
+void client_commit_pending(struct client *client)
+{
+	client->leaves_pending = true;
+	client_require(client, "COMMIT");
+	client->leaves_pending = false;
 }
 
 void client_check(struct client *client)

@@ -17,7 +17,9 @@ struct database {
 
 struct client {
 	sqlite3 *db;
+	struct database *database;
 	bool has_row_locks;
+	bool leaves_pending; /* its next commit */
 	struct row_writer writer;
 	struct tracer tracer;
 	char result[RESULT_SIZE]; /* of its last statement: rows, counts and the error */
@@ -29,8 +31,15 @@ void database_delete(struct database *database);
 void client_open(struct client *client, struct database *database, bool has_row_locks);
 void client_close(struct client *client);
 
-/* Runs a statement, and parks its transaction if it can. Returns the code of SQLite, which is ROWS_MUST_WAIT if the statement was undone. */
+/*
+ * Runs a statement, and parks its transaction if it can. Returns the code of SQLite, which is ROWS_MUST_WAIT if the statement was undone.
+ * The client must then repeat it, or give it up.
+ */
 int client_run(struct client *client, const char *sql);
+void client_give_up(struct client *client);
+
+/* Commits, and adds the trace to those of the pending commits. */
+void client_commit_pending(struct client *client);
 
 /* The same for a statement that must succeed. Returns its rows. */
 const char *client_require(struct client *client, const char *sql);

@@ -51,6 +51,9 @@ static bool run_or_wait(struct client *client, const char *sql)
 	snprintf(before, sizeof before, "%.255s", client_require(client, state));
 	const bool waits = client_run(client, sql) == ROWS_MUST_WAIT;
 	assert(!waits || client->writer.wait.kind == WAITS_FOR_KEY);
+	if (waits) {
+		client_give_up(client);
+	}
 	assert(!waits || strcmp(client_require(client, state), before) == 0);
 	return waits;
 }
@@ -99,6 +102,7 @@ TEST(writers_wait_only_for_the_keys_of_others)
 		{ "INSERT INTO c VALUES (9, 2)", "DELETE FROM p WHERE id = 2", true },
 		{ "INSERT INTO c VALUES (9, 2)", "UPDATE p SET id = id, code = 'B' WHERE id = 2", false },
 		{ "INSERT INTO c VALUES (9, 2)", "UPDATE p SET code = 'z' WHERE id = 2", true },
+		{ "INSERT INTO c VALUES (9, 2)", "REPLACE INTO p VALUES (2, 'b', 0)", true },
 		{ "INSERT INTO c VALUES (9, 2)", "INSERT INTO c VALUES (10, 2)", false },
 		{ "DELETE FROM p WHERE id = 2", "INSERT INTO c VALUES (9, 2)", true },
 		{ "UPDATE c SET p = '1'", "UPDATE p SET code = 'z' WHERE id = 1", false },
@@ -162,6 +166,107 @@ TEST(explicit_locks_have_the_conflicts_of_postgresql)
 			client_require(second, "ROLLBACK");
 		}
 	}
+	close_all();
+}
+
+TEST(key_is_gone_although_another_row_puts_it_back)
+{
+	static const char *const schemas[] = {
+		"CREATE TABLE floor (no INTEGER PRIMARY KEY, name);",
+		"CREATE TABLE floor (no INT PRIMARY KEY, name);",
+		"CREATE TABLE floor (no INT PRIMARY KEY, name) WITHOUT ROWID;",
+	};
+	for (size_t i = 0; i < 2 * COUNT_OF(schemas); i++) {
+		char sql[SQL_SIZE];
+		snprintf(sql, sizeof sql, "%s CREATE TABLE office (no REFERENCES floor ON UPDATE CASCADE); INSERT INTO floor VALUES (1, 'Sales'), (2, 'Lab')", schemas[i / 2]);
+		open_all(sql);
+		begin_with(first, "INSERT INTO office VALUES (1)");
+		client_require(second, i % 2 == 0 ? "BEGIN" : "SELECT 1");
+		client_require(second, "UPDATE floor SET no = no");
+		assert(client_run(second, "UPDATE floor SET no = no - 1") == ROWS_MUST_WAIT);
+		client_require(first, "COMMIT");
+		client_require(second, "UPDATE floor SET no = no - 1");
+		assert(strcmp(client_require(second, "SELECT name FROM office JOIN floor USING (no)"), "Sales\n") == 0);
+		close_all();
+	}
+}
+
+TEST(waiting_statement_keeps_the_rows_that_it_has_got)
+{
+	static const struct {
+		const char *held;
+		const char *waiting;
+		const char *next;
+		bool waits;
+	} cases[] = {
+		{ "UPDATE p SET n = 1 WHERE id = 2", "UPDATE p SET n = 2", "UPDATE p SET n = 3 WHERE id = 1", true },
+		{ "UPDATE p SET n = 1 WHERE id = 2", "UPDATE p SET n = 2", "UPDATE p SET n = 3 WHERE id = 3", false },
+		{ "UPDATE p SET n = 1 WHERE id = 2", "UPDATE p SET id = id, n = 2", "INSERT INTO c VALUES (1)", false },
+		{ "UPDATE p SET n = 1 WHERE id = 2", "DELETE FROM p", "INSERT INTO c VALUES (1)", true },
+		{ "UPDATE p SET n = 1 WHERE id = 2", LOCK("SHARE") " NOT INDEXED", "UPDATE p SET n = 3 WHERE id = 1", true },
+		{ "UPDATE p SET n = 1 WHERE id = 2", LOCK("SHARE") " NOT INDEXED", LOCK("SHARE") " WHERE id = 1", false },
+		{ "UPDATE w SET n = 1 WHERE id = 2", "UPDATE w SET n = 2", "UPDATE w SET n = 3 WHERE id = 1", true },
+		{ "INSERT INTO p VALUES (9, 'z', 0)", "INSERT INTO p (code) VALUES ('y'), ('z')", "INSERT INTO p (code) VALUES ('x')", false },
+		{ "INSERT INTO c VALUES (2)", "DELETE FROM p", "UPDATE p SET n = 3 WHERE id = 1", true },
+		{ "INSERT INTO c VALUES (2)", "DELETE FROM p", "UPDATE p SET code = code WHERE id > 1", false },
+		{ LOCK("SHARE") " WHERE id = 2", "UPDATE p SET code = code", "INSERT INTO p VALUES (9, 'b', 0) ON CONFLICT DO NOTHING", false },
+	};
+	for (size_t i = 0; i < 2 * COUNT_OF(cases); i++) {
+		munit_logf(MUNIT_LOG_INFO, "%s; %s; %s", cases[i / 2].held, cases[i / 2].waiting, cases[i / 2].next);
+		open_all("CREATE TABLE p (id INTEGER PRIMARY KEY, code UNIQUE, n); CREATE TABLE c (p REFERENCES p ON DELETE CASCADE);"
+			 "CREATE TABLE w (id PRIMARY KEY, n) WITHOUT ROWID; INSERT INTO p VALUES (1, 'a', 0), (2, 'b', 0), (3, 'c', 0); INSERT INTO w SELECT id, n FROM p");
+		struct client *third = &clients[2];
+		const bool is_alone = i % 2 == 0;
+		begin_with(first, cases[i / 2].held);
+		if (!is_alone) {
+			begin_with(second, "SAVEPOINT before");
+		}
+		/* A further attempt loses nothing. */
+		assert(client_run(second, cases[i / 2].waiting) == ROWS_MUST_WAIT && client_run(second, cases[i / 2].waiting) == ROWS_MUST_WAIT);
+		assert(client_run(third, cases[i / 2].next) == (cases[i / 2].waits ? ROWS_MUST_WAIT : SQLITE_OK));
+		client_give_up(third);
+		client_give_up(second);
+		if (!is_alone) {
+			client_require(second, "ROLLBACK TO before");
+		}
+		assert(!cases[i / 2].waits || client_run(third, cases[i / 2].next) == SQLITE_OK);
+		close_all();
+	}
+}
+
+/* It has no log of changes, and no room for all its keys. */
+TEST(large_statement_outside_a_transaction_waits_for_new_children)
+{
+	open_all("CREATE TABLE p (id INTEGER PRIMARY KEY); CREATE TABLE c (p REFERENCES p);"
+		 "WITH RECURSIVE i (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM i WHERE i < 20000) INSERT INTO p SELECT i FROM i");
+	database.budget.limit = 1;
+	begin_with(first, "INSERT INTO c VALUES (20000)");
+	client_require(second, "UPDATE p SET id = id");
+	assert(client_run(second, "DELETE FROM p") == ROWS_MUST_WAIT && second->writer.wait.kind == WAITS_FOR_KEY);
+	assert(second->writer.parked_size < 1 << 20);
+	close_all();
+}
+
+TEST(writer_keeps_each_of_many_keys)
+{
+	char sql[SQL_SIZE];
+	open_all("CREATE TABLE t (x UNIQUE)");
+	begin_with(first, "WITH RECURSIVE i (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM i WHERE i < 300) INSERT INTO t SELECT i FROM i");
+	for (int x = 1; x <= 301; x++) {
+		snprintf(sql, sizeof sql, "INSERT INTO t VALUES (%d)", x);
+		assert(client_run(second, sql) == (x <= 300 ? ROWS_MUST_WAIT : SQLITE_OK));
+	}
+	close_all();
+}
+
+/* Only a mistake in the queue of a node could let that happen. */
+TEST(changes_are_not_put_back_under_another_schema)
+{
+	open_all("CREATE TABLE t (x)");
+	begin_with(first, "INSERT INTO t VALUES (1)");
+	client_require(&reader, "CREATE UNIQUE INDEX i ON t (x)");
+	row_writer_unpark(&first->writer);
+	assert(row_writer_put_back(&first->writer) == SQLITE_SCHEMA);
 	close_all();
 }
 
