@@ -11,6 +11,7 @@ struct VdbeCursor;
 static void traceWritePage(sqlite3*);
 static void traceUndo(Btree*);
 static int traceClearTree(Btree*, int, i64*);
+static void traceReadAll(sqlite3*);
 static void traceReadTree(sqlite3*, const struct VdbeCursor*);
 static void traceFindRow(sqlite3*, const struct VdbeCursor*, i64);
 static void traceFindEntry(sqlite3*, const VdbeOp*, const struct VdbeCursor*, const UnpackedRecord*);
@@ -64,6 +65,12 @@ C
 change 'src/vdbe.c', qr/^next_tail:\n\K/m, "  if( db->pPendingTraces && (rc==SQLITE_OK || !pC->nullRow) ) traceStep(db, pC, pOp->opcode==OP_Prev ? -1 : 1, rc);\n";
 change 'src/vdbe.c', qr/(?=    rc = sqlite3BtreeCount\(db, pCrsr, &nEntry\);)/, "    $hook traceReadTree(db, p->apCsr[pOp->p1]);\n";
 change 'src/vdbe.c', qr/  rc = sqlite3BtreeIsEmpty\(pCrsr, &res\);\n.*\n\K/, "  if( db->pPendingTraces && res ) traceReadTree(db, pC);\n";
+
+# What tells about the database as a whole
+change 'src/vdbe.c', qr/(?=  sqlite3BtreeGetMeta\(db->aDb\[iDb\]\.pBt, iCookie, )/,
+	"  if( iDb==0 && (iCookie==BTREE_DATA_VERSION || iCookie==BTREE_FREE_PAGE_COUNT) ) traceReadAll(db);\n";
+change 'src/vdbe.c', qr/(?=  pOut->u\.i = sqlite3BtreeLastPage\()/, "  if( pOp->p1==0 ) traceReadAll(db);\n";
+change 'src/dbstat.c', qr/^(?=  statResetCsr\(pCsr\);\n  sqlite3_finalize\(pCsr->pStmt\);\n  pCsr->pStmt = 0;\n  if\( idxNum)/m, "  traceReadAll(pTab->db);\n";
 
 # The values of a row
 change 'src/vdbe.c', qr/(?=      pC->payloadSize = sqlite3BtreePayloadSize\(pCrsr\);)/, "      $hook traceReadValues(db, pOp, pC);\n";

@@ -103,6 +103,13 @@ static int traceCompare(const struct trace *trace, const struct trace_mark *mark
 	return sqlite3VdbeRecordCompare(mark->size, trace->records + mark->place, &copy);
 }
 
+static void traceReadAll(sqlite3 *db)
+{
+	for (const struct trace *trace = db->pPendingTraces; trace != NULL; trace = trace->next) {
+		traceRaise(&db->pTracer->depends_on, trace->number);
+	}
+}
+
 static void traceMeetAll(struct mark_walk *walk)
 {
 	while (traceNextMoved(walk) != NULL) {
@@ -313,7 +320,7 @@ bool btree_traces_may_meet(sqlite3_stmt *stmt, const struct trace *trace)
 		const VdbeOp *op = &program->aOp[i];
 		const bool opens = (op->opcode == OP_OpenRead || op->opcode == OP_ReopenIdx) && op->p3 == 0;
 		const bool is_outdated = op->opcode == OP_Transaction && op->p1 == 0 && op->p3 != trace->schema;
-		may_meet = op->opcode == OP_VOpen || is_outdated || (opens && (trace->roots & traceBit((Pgno)op->p2)) != 0);
+		may_meet = op->opcode == OP_VOpen || op->opcode == OP_ReadCookie || is_outdated || (opens && (trace->roots & traceBit((Pgno)op->p2)) != 0);
 	}
 	return may_meet;
 }

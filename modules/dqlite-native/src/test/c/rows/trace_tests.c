@@ -240,6 +240,10 @@ TEST(statements_depend_only_on_what_they_meet)
 		{ MANY "INSERT INTO few SELECT i, i FROM i", "SELECT * FROM few WHERE id = 6000", WAITS },
 		{ MANY "INSERT INTO few SELECT i, i FROM i", "SELECT * FROM p", GOES_ON },
 		{ "INSERT INTO w VALUES (9, 'x', zeroblob(2000))", "SELECT a FROM w WHERE a = 9", WAITS },
+		{ "DELETE FROM c WHERE id = 3", "PRAGMA data_version", WAITS },
+		{ "DELETE FROM c WHERE id = 3", "PRAGMA page_count", WAITS },
+		{ "DELETE FROM c WHERE id = 3", "SELECT ncell FROM dbstat WHERE name = 'c'", WAITS },
+		{ "DELETE FROM c WHERE id = 3", "PRAGMA schema_version", GOES_ON },
 		{ "PRAGMA user_version = 1", "SELECT 1", WAITS },
 		{ "CREATE TABLE u (x)", "SELECT 1", WAITS },
 	};

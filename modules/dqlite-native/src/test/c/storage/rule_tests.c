@@ -1,11 +1,6 @@
 /* Breaks the rules of storage/rules.h, and expects the assertions to notice. */
 
-#include <signal.h>
-#include <stdio.h>
 #include <string.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include "storage/recount.h"
 #include "support/disk.h"
@@ -34,40 +29,7 @@ static void tear_down(void)
 	disk_close(&file);
 }
 
-static void expect_broken(int rule, void (*mistake)(void), struct random *random)
-{
-	int output[2];
-	set_up(random);
-	assert(pipe(output) == 0);
-	const pid_t child = fork();
-	if (child == 0) {
-		setrlimit(RLIMIT_CORE, &(struct rlimit){ 0, 0 });
-		dup2(output[1], STDERR_FILENO);
-		mistake();
-		_exit(0);
-	}
-	int status;
-	close(output[1]);
-	assert(waitpid(child, &status, 0) == child);
-	const bool mistake_was_noticed = WIFSIGNALED(status) && WTERMSIG(status) == SIGABRT;
-	assert(mistake_was_noticed);
-	char message[1024] = "";
-	char expected[32];
-	snprintf(expected, sizeof expected, "rule %d of", rule);
-	assert(read(output[0], message, sizeof message - 1) > 0);
-	fputs(message, stderr);
-	assert(strstr(message, expected) != NULL);
-	close(output[0]);
-	tear_down();
-}
-
-#define BREAKS(rule, name)                                     \
-	static void name##_mistake(void);                      \
-	TEST(name)                                             \
-	{                                                      \
-		expect_broken(rule, name##_mistake, random);   \
-	}                                                      \
-	static void name##_mistake(void)
+#define BREAKS(rule, name) BREAKS_RULE_OF("storage/rules.h", rule, name)
 
 static void locked(void (*call)(struct page_file *, slot_ref), slot_ref ref)
 {

@@ -28,4 +28,18 @@ void add_test(const char *name, MunitTestFunc run);
 	}                                                                     \
 	static void name(__attribute__((unused)) struct random *random)
 
+/* Makes a mistake in a process of its own, and fails unless the assertion of this rule ends that. */
+void expect_broken(const char *list, int rule, void (*mistake)(void));
+
+/* The body is such a mistake. Its file has the functions set_up and tear_down. */
+#define BREAKS_RULE_OF(list, rule, name)                   \
+	static void name##_mistake(void);                  \
+	TEST(name)                                         \
+	{                                                  \
+		set_up(random);                            \
+		expect_broken(list, rule, name##_mistake); \
+		tear_down();                               \
+	}                                                  \
+	static void name##_mistake(void)
+
 #endif

@@ -382,6 +382,16 @@ static const struct leader *find_cause(struct leader *waiter, const struct leade
 	return holder;
 }
 
+bool lock_queue_describe(struct leader *waiter, char *text)
+{
+	const struct leader *blocked;
+	const struct leader *holder = client_is_waiting(waiter->data) ? find_cause(waiter, &blocked) : NULL;
+	if (holder != NULL) {
+		describe_wait(text, waiter, blocked, holder);
+	}
+	return holder != NULL;
+}
+
 bool lock_queue_report(struct gateway *g, struct handle *req, int status)
 {
 	if (status != RAFT_BUSY) {

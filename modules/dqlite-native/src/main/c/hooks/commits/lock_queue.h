@@ -67,6 +67,9 @@ bool lock_queue_awaits_turn(const struct leader *leader);
 /* Whether the node rolls the transaction back after this refusal */
 bool lock_queue_ends_transaction(int failure);
 
+/* Writes for which transaction a statement waits, in up to CLIENT_TEXT_SIZE bytes. Returns false unless that has row locks. */
+bool lock_queue_describe(struct leader *waiter, char *text);
+
 /* Answers a statement that has failed because of a parked transaction, or returns false. */
 bool lock_queue_report(struct gateway *g, struct handle *req, int status);
 

@@ -129,6 +129,13 @@ static void watch_reader(struct gateway *g, struct file_state file)
 	}
 }
 
+static void end_cancelled(struct gateway *g)
+{
+	char wait[CLIENT_TEXT_SIZE];
+	const bool has_waited = lock_queue_describe(g->leader, wait);
+	client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back%s%s", has_waited ? ". It " : "", has_waited ? wait : "");
+}
+
 static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 {
 	struct gateway *g = &c->gateway;
@@ -137,7 +144,7 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 			conn__stop(c);
 		}
 	} else if (g->req != NULL && has_hung_up(c->transport.stream)) {
-		client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back");
+		end_cancelled(g);
 	} else if (is_reader(g) && memory_account_is_in_the_way(&g->client.run.memory, &g->config->memory_budget)) {
 		const char *why = "was ended, because it held memory that the application needed (statement-memory)";
 		warn(g, "open read", why);
