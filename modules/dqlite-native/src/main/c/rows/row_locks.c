@@ -334,8 +334,23 @@ int row_writer_begin_statement(struct row_writer *writer)
 	return is_ready ? SQLITE_OK : writes_otherwise(&writer->watcher);
 }
 
+static void count_parked(struct row_writer *writer, size_t size)
+{
+	struct row_budget *budget = writer->locks->budget;
+	CHECK_LOCK_RULE(6, budget->used >= writer->parked_size);
+	budget->used += size - writer->parked_size;
+	writer->parked_size = size;
+}
+
+/* A statement that ends while it is parked has been given up. */
 void row_writer_end_statement(struct row_writer *writer)
 {
+	if (writer->is_parked && writer->log.has_claims) {
+		pthread_mutex_lock(&writer->locks->mutex);
+		row_log_roll_back_to(&writer->log, writer->log.savepoint_count);
+		pthread_mutex_unlock(&writer->locks->mutex);
+		count_parked(writer, row_log_size(&writer->log));
+	}
 	writer->watcher.level = WATCH_NOTHING;
 	writer->log.has_claims = false;
 }
@@ -392,8 +407,7 @@ bool row_writer_park(struct row_writer *writer)
 	writer->schema = writer->log.length > 0 ? btree_rows_schema(writer->db) : 0;
 	btree_rows_drop_pages(writer->db);
 	struct row_locks *locks = writer->locks;
-	writer->parked_size = row_log_size(&writer->log);
-	locks->budget->used += writer->parked_size;
+	count_parked(writer, row_log_size(&writer->log));
 	pthread_mutex_lock(&locks->mutex);
 	writer->next = locks->parked;
 	locks->parked = writer;
@@ -417,8 +431,7 @@ void row_writer_unpark(struct row_writer *writer)
 	}
 	*link = writer->next;
 	pthread_mutex_unlock(&locks->mutex);
-	CHECK_LOCK_RULE(6, locks->budget->used >= writer->parked_size);
-	locks->budget->used -= writer->parked_size;
+	count_parked(writer, 0);
 	writer->is_parked = false;
 	/* Compiling a statement may have left a snapshot. */
 	btree_rows_drop_pages(writer->db);

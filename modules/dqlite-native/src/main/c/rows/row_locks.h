@@ -29,7 +29,7 @@ struct row_budget {
 /* Of a database */
 struct row_locks {
 	pthread_mutex_t mutex;       /* for changing the list, and for a statement that reads it */
-	struct row_writer *parked;   /* Their logs don't change. */
+	struct row_writer *parked;   /* Their logs only change under the mutex. */
 	struct traces traces;
 	struct row_budget *budget;
 	uint64_t seed;
@@ -98,7 +98,7 @@ void row_writer_end_statement(struct row_writer *writer);
 
 /*
  * Undoes a statement that was refused and has been reset. It must be parked next if its log is not empty. The statement ends only after its
- * last attempt.
+ * last attempt, or when it is given up, which frees its claims.
  */
 void row_writer_undo_statement(struct row_writer *writer);
 

@@ -5,7 +5,7 @@
  * The rules of the row locks, here and in parking.c, lock_queue.c and shared_commit.c of hooks/commits. A failed assertion names its rule.
  *
  * 1. A transaction is parked exactly while it is in the list of its database. It then runs no statement, has neither changed pages nor a
- *    lock of SQLite in the main database, and its log stays as it is.
+ *    lock of SQLite in the main database, and its log stays as it is, except that the claims of a statement end if that is given up.
  * 2. No two transactions have holds on one key that exclude each other. So a log can always be put back, whoever has committed since.
  * 3. A transaction is only parked if its log has all its changes. One that writes what can't be logged is never parked again, and does
  *    so only while nobody else is parked.

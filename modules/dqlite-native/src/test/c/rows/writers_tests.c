@@ -219,16 +219,13 @@ TEST(waiting_statement_keeps_the_rows_that_it_has_got)
 		const bool is_alone = i % 2 == 0;
 		begin_with(first, cases[i / 2].held);
 		if (!is_alone) {
-			begin_with(second, "SAVEPOINT before");
+			begin_with(second, "INSERT INTO c VALUES (NULL)");
 		}
 		/* A further attempt loses nothing. */
 		assert(client_run(second, cases[i / 2].waiting) == ROWS_MUST_WAIT && client_run(second, cases[i / 2].waiting) == ROWS_MUST_WAIT);
 		assert(client_run(third, cases[i / 2].next) == (cases[i / 2].waits ? ROWS_MUST_WAIT : SQLITE_OK));
 		client_give_up(third);
 		client_give_up(second);
-		if (!is_alone) {
-			client_require(second, "ROLLBACK TO before");
-		}
 		assert(!cases[i / 2].waits || client_run(third, cases[i / 2].next) == SQLITE_OK);
 		close_all();
 	}

@@ -39,3 +39,17 @@ TEST(connections_share_the_tables_of_the_index_but_not_its_header)
 	close(fd);
 	close(next);
 }
+
+/* SQLite keeps its cache if it finds the header that it knows. Each commit adds one to the third word, and may leave the others the same. */
+TEST(header_of_a_dropped_commit_never_returns)
+{
+	const struct index_header durable = wal_index_empty_header();
+	struct index_header dropped = durable;
+	dropped.bytes[8] = 2;
+	dropped.bytes[16] = 7;
+	const struct index_header next = wal_index_return_to(&durable, &dropped);
+	assert(next.bytes[8] == 3 && wal_index_frames(&next) == 0);
+	dropped.bytes[8] = dropped.bytes[9] = dropped.bytes[10] = dropped.bytes[11] = 255;
+	const struct index_header same = wal_index_return_to(&next, &dropped);
+	assert(wal_index_is_same(&same, &durable));
+}

@@ -73,13 +73,7 @@ enum Transaction {
 			int branch = 1 + random.nextInt(BRANCHES);
 			int amount = random.nextInt(-5000, 5001);
 			update(connection, "UPDATE account SET balance = balance + ? WHERE id = ?", amount, account);
-			try (PreparedStatement select = connection.prepareStatement("SELECT balance FROM account WHERE id = ?")) {
-				select.setInt(1, account);
-				try (ResultSet balance = select.executeQuery()) {
-					balance.next();
-					balance.getLong(1);
-				}
-			}
+			number(connection, "SELECT balance FROM account WHERE id = ?", account);
 			update(connection, "UPDATE teller SET balance = balance + ? WHERE id = ?", amount, teller);
 			update(connection, "UPDATE branch SET balance = balance + ? WHERE id = ?", amount, branch);
 			update(connection, "INSERT INTO history (account, teller, branch, amount, booked) VALUES (?, ?, ?, ?, ?)",
@@ -102,6 +96,20 @@ enum Transaction {
 			update(connection, "UPDATE counter SET balance = balance + 1 WHERE id = 1");
 			update(connection, "INSERT INTO visit (id) VALUES (?)", id);
 			return 1;
+		}
+
+	},
+
+	/**
+	 * Like {@link #HOT_ROW}, but the client locks and reads the row first. So it is told
+	 * what the previous one has written, and must wait until that is durable.
+	 */
+	READ_HOT_ROW(HOT_ROW.totals, HOT_ROW.schema) {
+
+		@Override
+		int execute(Connection connection, int id) throws SQLException {
+			number(connection, "SELECT balance FROM counter WHERE id = ? FOR UPDATE", 1);
+			return HOT_ROW.execute(connection, id);
 		}
 
 	};
@@ -169,6 +177,16 @@ enum Transaction {
 	 * @return the amount that is added to each sum of {@link #totals()}
 	 */
 	abstract int execute(Connection connection, int id) throws SQLException;
+
+	private static long number(Connection connection, String query, int id) throws SQLException {
+		try (PreparedStatement select = connection.prepareStatement(query)) {
+			select.setInt(1, id);
+			try (ResultSet row = select.executeQuery()) {
+				row.next();
+				return row.getLong(1);
+			}
+		}
+	}
 
 	private static void update(Connection connection, String sql, Object... values) throws SQLException {
 		try (PreparedStatement statement = connection.prepareStatement(sql)) {

@@ -37,6 +37,8 @@ enum TransactionWorkload implements Load.Shape {
 
 	HOT_FAR("one hot row, far", Transaction.HOT_ROW, 16, Route.FAR),
 
+	HOT_READ("one hot row, read first", Transaction.READ_HOT_ROW, 16, Route.DIRECT),
+
 	SAVE_RELAY("save through a plain TCP relay", Transaction.SAVE, 1, Route.PORT_FORWARD),
 
 	FLUSH_16("JPA, five entities", FlushLoad::new, 16, Route.DIRECT),
