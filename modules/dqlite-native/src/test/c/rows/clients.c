@@ -98,7 +98,7 @@ static void end_statement(struct client *client)
 	row_writer_end_statement(writer);
 	if (sqlite3_get_autocommit(client->db) || writer->level == WATCH_KEYS) {
 		row_writer_end(writer);
-	} else {
+	} else if (!client->keeps_lock) {
 		assert(writer->is_parked || row_writer_park(writer) == (writer->level == WATCH_CHANGES));
 	}
 }

@@ -19,6 +19,7 @@ struct client {
 	sqlite3 *db;
 	struct database *database;
 	bool has_row_locks;
+	bool keeps_lock;     /* after its statements, so that it is not parked */
 	bool leaves_pending; /* its next commit */
 	struct row_writer writer;
 	struct tracer tracer;

@@ -259,6 +259,18 @@ TEST(statements_depend_only_on_what_they_meet)
 	}
 }
 
+TEST(statements_depend_on_a_row_whose_return_was_rolled_back)
+{
+	static const char *const steps[] = { "BEGIN", "DELETE FROM c WHERE id = 3", "SAVEPOINT s", "INSERT INTO c VALUES (3, 3, 3)", "ROLLBACK TO s" };
+	open_all(false);
+	for (size_t i = 0; i < COUNT_OF(steps); i++) {
+		client_require(&writer, steps[i]);
+	}
+	client_commit_pending(&writer);
+	assert(strcmp(client_require(&prober, "SELECT id FROM c WHERE id = 3"), "") == 0 && prober.tracer.depends_on == 1);
+	close_all();
+}
+
 TEST(statements_depend_on_the_newest_commit_that_they_meet)
 {
 	open_all(true);

@@ -1,4 +1,4 @@
-/* A connection that is parked after every statement, beside a twin without row locks. */
+/* A connection that is parked after most statements, beside a twin without row locks. */
 
 #include <stdio.h>
 #include <string.h>
@@ -53,7 +53,13 @@ static unsigned run_schema(struct random *random)
 	unsigned parks = 0;
 	for (int i = 0; i < STATEMENTS; i++) {
 		random_statement(random, !sqlite3_get_autocommit(twin.db), sql);
+		/* Parking would hide what a rollback to a savepoint has left in the pages. */
+		parked.keeps_lock = strncmp(sql, "ROLLBACK TO", strlen("ROLLBACK TO")) == 0;
 		run_on_both(&parked, &twin, sql);
+		if (parked.keeps_lock) {
+			compare_tables(&parked, &twin);
+		}
+		parked.keeps_lock = false;
 		run_on_both(&parked, &twin, "SELECT changes(), last_insert_rowid()");
 		/* If this fails after an update of SQLite, it writes rows in a way that has no hook. */
 		assert(parked.writer.is_parked == !sqlite3_get_autocommit(twin.db));

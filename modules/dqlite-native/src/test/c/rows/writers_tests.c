@@ -244,6 +244,18 @@ TEST(large_statement_outside_a_transaction_waits_for_new_children)
 	close_all();
 }
 
+/* SQLite has no journal for this statement, so it does not take back what that has counted. */
+TEST(undone_statement_leaves_no_deferred_violation)
+{
+	open_all("CREATE TABLE p (id INTEGER PRIMARY KEY); CREATE TABLE c (p REFERENCES p DEFERRABLE INITIALLY DEFERRED)");
+	begin_with(first, "INSERT INTO p VALUES (2)");
+	begin_with(second, "INSERT INTO c VALUES (NULL)");
+	assert(client_run(second, "INSERT INTO c VALUES (1), (2)") == ROWS_MUST_WAIT);
+	client_give_up(second);
+	client_require(second, "COMMIT");
+	close_all();
+}
+
 TEST(writer_keeps_each_of_many_keys)
 {
 	char sql[SQL_SIZE];
