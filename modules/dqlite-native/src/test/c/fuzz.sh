@@ -26,7 +26,7 @@ build() {
 	if [ "$parser" = request ]; then
 		{
 			engine_files "$work/dqlite" | sed "s|^|$work/dqlite/src/|"
-			printf '%s\n' "$tests/node/requests.c" "$tests/parsers/inputs.c"
+			printf '%s\n' "$tests/node/requests.c" "$tests/node/single_node.c" "$tests/parsers/inputs.c"
 		} | compile $parser $clang
 		linking=
 	else

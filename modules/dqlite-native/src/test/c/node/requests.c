@@ -1,28 +1,20 @@
 /*
- * The requests that we have added to the protocol, on three connections to a single node. The node has an abstract socket and
- * no other member, and gets no request that could give it one. Statements and the names that are opened come from fixed lists.
+ * The requests that we have added to the protocol, on three connections to a single node. The node gets no request that could
+ * give it another member. Statements and the names that are opened come from fixed lists.
  *
  * An input is a row of steps. A step is a word and a body. The bytes of the word are the connection, the request, the words of the
  * body, the version of the request, and two with the mark of the schema.
  */
 
 #include <assert.h>
-#include <dirent.h>
-#include <limits.h>
-#include <poll.h>
-#include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
-#include "include/dqlite.h"
-#include "parsers/parsers.h"
+#include "single_node.h"
 #include "src/protocol.h"
 
-enum { WORD = 8, CONNECTIONS = 3, MOST_STEPS = 40, INPUTS_OF_A_NODE = 300, PATIENCE_MILLISECONDS = 60000, CLOSED = -1 };
+enum { CONNECTIONS = 3, MOST_STEPS = 40, INPUTS_OF_A_NODE = 300 };
 
 static const uint8_t requests[] = {
 	DQLITE_REQUEST_OPEN,    DQLITE_REQUEST_EXEC_SQL,    DQLITE_REQUEST_QUERY_SQL,      DQLITE_REQUEST_DUMP,
@@ -39,70 +31,25 @@ static const char *const statements[] = {
 
 #define PICK(list, number) (list)[(number) % (sizeof(list) / sizeof *(list))]
 
-static dqlite_node *node;
-static char directory[PATH_MAX / 2];
-static struct sockaddr_un address = { .sun_family = AF_UNIX };
+static struct single_node node;
 static struct input body;
 
 static void stop_node(void)
 {
-	assert(dqlite_node_stop(node) == 0);
-	dqlite_node_destroy(node);
-	DIR *files = opendir(directory);
-	for (const struct dirent *file; (file = readdir(files)) != NULL;) {
-		unlinkat(dirfd(files), file->d_name, 0);
-	}
-	closedir(files);
-	rmdir(directory);
+	single_node_stop(&node);
 }
 
 static void start_node(void)
 {
-	char name[64];
-	snprintf(directory, sizeof directory, "%s/node-XXXXXX", getenv("TMPDIR") != NULL ? getenv("TMPDIR") : "/tmp");
-	assert(mkdtemp(directory) != NULL);
-	snprintf(name, sizeof name, "@dqlite4j-%d-%s", (int)getpid(), strrchr(directory, '-') + 1);
-	strcpy(address.sun_path + 1, name + 1);
-	assert(dqlite_node_create(1, name, directory, &node) == 0 && dqlite_node_set_bind_address(node, name) == 0);
-	assert(dqlite_node_set_busy_timeout(node, 2) == 0 && dqlite_node_start(node) == 0);
-}
-
-static int connect_to_node(void)
-{
-	const uint64_t version = DQLITE_PROTOCOL_VERSION;
-	const int fd = socket(AF_UNIX, SOCK_STREAM, 0);
-	assert(connect(fd, (const struct sockaddr *)&address, (socklen_t)(sizeof address.sun_family + 1 + strlen(address.sun_path + 1))) == 0);
-	assert(write(fd, &version, sizeof version) == sizeof version);
-	return fd;
-}
-
-/* A node may close a connection, but not leave it waiting. */
-static bool receive(int fd, void *target, size_t size)
-{
-	assert(poll(&(struct pollfd){ .fd = fd, .events = POLLIN }, 1, PATIENCE_MILLISECONDS) != 0);
-	return recv(fd, target, size, MSG_WAITALL) == (ssize_t)size;
+	single_node_create(&node);
+	assert(dqlite_node_set_busy_timeout(node.engine, 2) == 0);
+	single_node_start(&node);
 }
 
 /* Sends `body`, and returns the type of the response. */
 static int exchange(int fd, uint8_t type, const uint8_t version_and_mark[3])
 {
-	static struct input message;
-	message.size = 0;
-	put_number(&message, body.size / WORD, 4);
-	put_number(&message, type, 1);
-	put_bytes(&message, version_and_mark, 3);
-	put_bytes(&message, body.bytes, body.size);
-	uint8_t header[WORD];
-	if (write(fd, message.bytes, message.size) != (ssize_t)message.size || !receive(fd, header, WORD)) {
-		return CLOSED;
-	}
-	for (size_t left = (header[0] | header[1] << 8u | (size_t)header[2] << 16) * WORD, size; left > 0; left -= size) {
-		size = left < LARGEST_INPUT ? left : LARGEST_INPUT;
-		if (!receive(fd, message.bytes, size)) {
-			return CLOSED;
-		}
-	}
-	return header[4];
+	return send_request(fd, type, version_and_mark, &body) ? receive_response(fd).type : CLOSED;
 }
 
 static void set_body(uint8_t type, const uint8_t *bytes, size_t size)
@@ -123,14 +70,13 @@ static void set_body(uint8_t type, const uint8_t *bytes, size_t size)
 /* When the clients are gone, another can write. The node may need a moment to notice that. */
 static void require_service(void)
 {
-	static const uint8_t none[3];
-	const int fd = connect_to_node();
+	const int fd = single_node_connect(&node);
 	set_body(DQLITE_REQUEST_OPEN, NULL, 0);
-	assert(exchange(fd, DQLITE_REQUEST_OPEN, none) == DQLITE_RESPONSE_DB);
+	assert(exchange(fd, DQLITE_REQUEST_OPEN, NULL) == DQLITE_RESPONSE_DB);
 	body.size = 0;
 	put_number(&body, 0, WORD);
 	put_text(&body, "BEGIN IMMEDIATE");
-	for (int waited = 0; exchange(fd, DQLITE_REQUEST_EXEC_SQL, none) != DQLITE_RESPONSE_RESULT; waited++) {
+	for (int waited = 0; exchange(fd, DQLITE_REQUEST_EXEC_SQL, NULL) != DQLITE_RESPONSE_RESULT; waited++) {
 		assert(waited < PATIENCE_MILLISECONDS / 4);
 		usleep(1000);
 	}
@@ -141,7 +87,6 @@ static bool accepts_requests(const uint8_t *bytes, size_t size)
 {
 	static unsigned inputs;
 	if (inputs == 0) {
-		signal(SIGPIPE, SIG_IGN);
 		start_node();
 		atexit(stop_node);
 	}
@@ -151,7 +96,7 @@ static bool accepts_requests(const uint8_t *bytes, size_t size)
 	}
 	int connections[CONNECTIONS];
 	for (int i = 0; i < CONNECTIONS; i++) {
-		connections[i] = connect_to_node();
+		connections[i] = single_node_connect(&node);
 	}
 	bool is_accepted = true;
 	for (size_t at = 0, steps = 0; at + WORD <= size && steps < MOST_STEPS; steps++) {
