@@ -27,7 +27,7 @@ class SeriesTests {
 	private static final Pattern TEST_METHOD = Pattern
 		.compile("(?sm)^\t@(?:Parameterized|Repeated)?Test\\b.*?^\tvoid (\\w+)\\(");
 
-	private static final Pattern TEST_IN_C = Pattern.compile("(?m)^TEST\\((\\w+)\\)");
+	private static final Pattern TEST_IN_C = Pattern.compile("(?m)^(?:NODE_)?TEST\\((\\w+)\\)");
 
 	@Test
 	void eachEditNamesTestMethodsThatExist() throws IOException {
