@@ -40,23 +40,23 @@ NODE_TEST(transaction_that_begins_immediately_is_parked_too)
 	expect_table("1ba 2 3 4");
 }
 
+/* The node always has its next statement already, and all of them take much longer than a turn. */
 NODE_TEST(holder_that_never_pauses_is_parked_after_its_turn)
 {
+	enum { STATEMENTS = 50 };
 	struct session *a = transaction(APPEND(a, "1"));
 	struct session *b = session(ROW_LOCKS);
-	const uint64_t start = now_milliseconds();
-	/* The node always has the next statement already. */
-	send_sql(a, "SELECT 1");
-	send_sql(b, APPEND(b, "2"));
-	while (!has_answer(b)) {
-		assert(now_milliseconds() - start < b->wait_milliseconds / 2);
-		send_sql(a, "SELECT 1");
+	send_unread_query(a);
+	send_blocked(b, APPEND(b, "2"), a);
+	for (int i = 0; i < STATEMENTS; i++) {
+		send_sql(a, "SELECT count(*) FROM (WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n LIMIT 10000) SELECT i FROM n)");
+	}
+	send_sql(a, "SELECT id || v FROM t");
+	for (int i = 0; i < 1 + STATEMENTS + 1; i++) {
 		succeeds(a);
 	}
+	assert(strcmp(a->text, "1a 2b 3 4") == 0);
 	succeeds(b);
-	succeeds(a);
-	run(a, "COMMIT");
-	expect_table("1a 2b 3 4");
 }
 
 NODE_TEST(repeated_statement_changes_and_counts_each_row_once)
