@@ -10,11 +10,8 @@
 #define SHARE_ROW(id) "SELECT dqlite_lock_row('SHARE', '', 't', " id ")"
 #define ADVISORY_LOCK "SELECT dqlite_lock_key('UPDATE', '', 7)"
 
-/*
- * In milliseconds. A statement that waits for its turn has a timer of one second, which the long wait must outlast. A timer of the node
- * counts from the time at which its loop last woke, so a wait may be a little shorter than its timeout.
- */
-enum { SHORT_WAIT = 30, LONG_WAIT = 1300, LEAST_LONG_WAIT = 1100 };
+/* In milliseconds. A statement that waits for its turn has a timer of one second, which the long wait must outlast. */
+enum { SHORT_WAIT = 30, LONG_WAIT = 1100 };
 
 /* Order */
 
@@ -444,7 +441,8 @@ NODE_TEST(timeout_in_auto_commit_mode_fails_only_the_statement)
 	struct session *a = transaction(APPEND(a, "2"));
 	struct session *b = session(ROW_LOCKS);
 	set_wait(b, SHORT_WAIT);
-	run_failing(b, APPEND(b, "1, 2"), SQLITE_BUSY);
+	take_turn();
+	run_failing(b, APPEND(b, "1, 2"), FAILURE_ROW_BUSY);
 	run(a, "COMMIT");
 	run(b, APPEND(B, "3"));
 	expect_table("1 2a 3B 4");
@@ -457,7 +455,7 @@ NODE_TEST(statement_that_must_not_wait_fails_and_its_transaction_goes_on)
 	/* Who does not wait is in no deadlock. */
 	send_blocked(a, APPEND(a, "3"), b);
 	set_wait(b, 0);
-	run_failing(b, APPEND(B, "1, 2"), SQLITE_BUSY);
+	run_failing(b, APPEND(B, "1, 2"), FAILURE_ROW_BUSY);
 	assert(!is_locked(1) && is_locked(3));
 	run(b, "COMMIT");
 	succeeds(a);
@@ -473,12 +471,12 @@ NODE_TEST(timeout_for_the_whole_lock_names_the_holder_also_to_those_behind_it)
 	set_wait(whole, SHORT_WAIT);
 	run_failing(whole, APPEND(w, "2"), SQLITE_BUSY);
 	expect_message(whole, a->name);
-	expect_message(whole, "this statement needs the whole database");
+	expect_message(whole, "ms for the whole database, in which rows are locked");
 	send_blocked(session(WHOLE_LOCK), APPEND(w, "2"), a);
 	set_wait(behind, SHORT_WAIT);
 	run_failing(behind, APPEND(b, "3"), SQLITE_BUSY);
 	expect_message(behind, a->name);
-	expect_message(behind, "an earlier statement waits for the whole database");
+	expect_message(behind, "behind an earlier statement that needs it");
 }
 
 NODE_TEST(open_transaction_never_gives_up_the_wait_for_its_turn)
@@ -500,7 +498,7 @@ NODE_TEST(open_transaction_never_gives_up_the_wait_for_its_turn)
 static void expect_long_wait(struct session *waiter, uint64_t start)
 {
 	fails(waiter, FAILURE_ROW_TIMEOUT);
-	assert(now_milliseconds() - start >= LEAST_LONG_WAIT);
+	assert(now_milliseconds() - start >= LONG_WAIT);
 }
 
 NODE_TEST(whole_timeout_passes_behind_a_blocker_that_is_not_parked)
@@ -522,8 +520,7 @@ NODE_TEST(whole_timeout_passes_behind_a_blocker_that_follows_the_wait_for_a_turn
 	set_mode(a, FAMILY_LOCK);
 	send_unread_query(b);
 	const uint64_t start = now_milliseconds();
-	send_sql(a, APPEND(a, "3"));
-	await_waiters(b, 1, NULL);
+	send_impatient(a, APPEND(a, "3"), b);
 	succeeds(b);
 	expect_long_wait(a, start);
 }
@@ -536,11 +533,22 @@ NODE_TEST(whole_timeout_passes_behind_a_row_that_follows_the_wait_for_a_brief_tr
 	run(brief, "BEGIN IMMEDIATE");
 	set_wait(a, LONG_WAIT);
 	const uint64_t start = now_milliseconds();
-	send_sql(a, APPEND(a, "2"));
-	await_waiters(brief, 1, NULL);
+	send_impatient(a, APPEND(a, "2"), brief);
 	run(brief, "COMMIT");
 	expect_long_wait(a, start);
 	expect_message(a, b->name);
+}
+
+NODE_TEST(wait_for_a_row_ends_while_its_holder_runs_a_statement)
+{
+	struct session *a = transaction(APPEND(a, "1"));
+	struct session *b = transaction(APPEND(b, "2"));
+	set_wait(b, 10 * SHORT_WAIT);
+	send_impatient(b, APPEND(b, "1"), a);
+	send_unread_query(a);
+	fails(b, FAILURE_ROW_TIMEOUT);
+	expect_message(b, a->name);
+	succeeds(a);
 }
 
 /* Messages */
@@ -548,8 +556,7 @@ NODE_TEST(whole_timeout_passes_behind_a_row_that_follows_the_wait_for_a_brief_tr
 /* Lets a statement time out behind a parked holder, and checks how its message begins. */
 static void expect_wait_for(const char *what, struct session *waiter, const char *sql, const struct session *holder)
 {
-	enum { WAIT = 100 };
-	set_wait(waiter, WAIT);
+	set_wait(waiter, SHORT_WAIT);
 	take_turn();
 	const uint64_t start = now_milliseconds();
 	send_sql(waiter, sql);
@@ -562,7 +569,7 @@ static void expect_wait_for(const char *what, struct session *waiter, const char
 	expect_message(waiter, beginning);
 	expect_message(waiter, holder->name);
 	assert(strstr(waiter->text, beginning) == waiter->text);
-	assert(waited > 0 && waited <= passed + 1);
+	assert(waited >= SHORT_WAIT && waited <= passed);
 }
 
 NODE_TEST(failed_wait_names_the_table_of_its_row)

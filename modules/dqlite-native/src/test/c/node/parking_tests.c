@@ -394,6 +394,29 @@ static void wait_with_a_key(struct session *many, const struct session *holder, 
 	assert(is_locked(1));
 }
 
+NODE_TEST(waiting_statement_keeps_no_row_that_it_has_inserted)
+{
+	struct session *a = transaction("INSERT INTO t VALUES (6, 'a')");
+	struct session *many = writer(LATER_IN_TRANSACTION);
+	send_blocked(many, "INSERT OR IGNORE INTO t VALUES (5, 'm'), (6, 'm'), (7, 'm')", a);
+	run(a, "INSERT INTO t VALUES (5, 'a'); COMMIT");
+	succeeds(many);
+	run(many, "COMMIT");
+	expect_table("1 2 3 4 5a 6a 7m");
+}
+
+NODE_TEST(statement_that_waits_for_the_whole_lock_keeps_no_key)
+{
+	struct session *many = writer(ALONE);
+	run(many, "CREATE VIRTUAL TABLE words USING fts5 (w)");
+	run(many, "CREATE TRIGGER indexed AFTER UPDATE ON t WHEN new.v LIKE '%m' BEGIN INSERT INTO words VALUES (new.v); END");
+	struct session *a = transaction(APPEND(a, "2"));
+	send_blocked(many, APPEND(m, "1"), a);
+	run(a, APPEND(a, "1") "; COMMIT");
+	succeeds(many);
+	expect_table("1am 2a 3 4");
+}
+
 NODE_TEST(waiting_statement_frees_its_keys_when_it_fails)
 {
 	for (enum surroundings surroundings = ALONE; surroundings <= LATER_IN_TRANSACTION; surroundings++) {
@@ -418,12 +441,10 @@ NODE_TEST(waiting_statement_frees_its_keys_when_it_times_out)
 		struct session *many = writer(surroundings);
 		set_wait(many, 100);
 		take_turn();
-		send_sql(many, APPEND(m, "1, 2"));
-		take_turn();
+		send_impatient(many, APPEND(m, "1, 2"), a);
 		/* Unless the machine is very slow, this comes before the timeout, which must then wake it. */
 		run(later, APPEND(x, "1"));
-		const int failure = take_answer(many);
-		assert(failure == FAILURE_ROW_TIMEOUT || (surroundings != LATER_IN_TRANSACTION && (failure & 0xff) == SQLITE_BUSY));
+		fails(many, surroundings == LATER_IN_TRANSACTION ? FAILURE_ROW_TIMEOUT : FAILURE_ROW_BUSY);
 		assert(!is_locked(1));
 	}
 	run(a, "COMMIT");
@@ -450,10 +471,11 @@ NODE_TEST(waiting_statement_frees_its_keys_with_a_rollback_to_an_earlier_savepoi
 	struct session *a = transaction(APPEND(a, "2"));
 	struct session *many = transaction(APPEND(m, "4"));
 	run(many, "SAVEPOINT s");
-	wait_with_a_key(many, a, APPEND(m, "1, 2"));
+	/* Its second run changes only the row 2, so the key of the row 1 is from the first. */
+	wait_with_a_key(many, a, "UPDATE t SET v = 'm' WHERE id IN (iif((SELECT v FROM t WHERE id = 2) = '', 1, 2), 2)");
 	run(a, "COMMIT");
 	succeeds(many);
-	assert(is_locked(1) && is_locked(2));
+	assert(many->changes == 1 && is_locked(2));
 	run(many, "ROLLBACK TO s");
 	assert(!is_locked(1) && !is_locked(2) && is_locked(4));
 	run(many, "COMMIT");

@@ -151,8 +151,7 @@ int take_answer(struct session *session)
 
 static void require_answer(struct session *session, int failure, const char *sql)
 {
-	const int found = take_answer(session);
-	require(found == failure || (found & 0xff) == failure, session, "the failure %d | %d << 8 of %s", failure & 0xff, failure >> 8, sql);
+	require(take_answer(session) == failure, session, "the failure %d | %d << 8 of %s", failure & 0xff, failure >> 8, sql);
 }
 
 void succeeds(struct session *session)
@@ -349,11 +348,26 @@ void await_waiters(const struct session *holder, unsigned count, const struct se
 	await_listed(holder, WAITERS_COLUMN, text, waiter);
 }
 
+static unsigned count_waiters(const struct session *holder)
+{
+	return (unsigned)atoi(listed(holder, WAITERS_COLUMN));
+}
+
 void send_blocked(struct session *session, const char *sql, const struct session *holder)
 {
-	const unsigned before = (unsigned)atoi(listed(holder, WAITERS_COLUMN));
+	const unsigned before = count_waiters(holder);
 	send_sql(session, sql);
 	await_waiters(holder, before + 1, session);
+}
+
+void send_impatient(struct session *session, const char *sql, const struct session *holder)
+{
+	const uint64_t deadline = now_milliseconds() + PATIENCE_MILLISECONDS;
+	const unsigned before = count_waiters(holder);
+	send_sql(session, sql);
+	while (count_waiters(holder) == before && !has_answer(session)) {
+		require(now_milliseconds() < deadline, session, "a wait or an answer");
+	}
 }
 
 void send_queued(struct session *session, const char *sql)

@@ -68,7 +68,7 @@ void send_with_parameters(struct session *session, const char *sql, const char *
 
 bool has_answer(const struct session *session);
 
-/* These take the next answer. The first returns its failure or 0. A primary code of SQLite stands for all its extended ones. */
+/* These take the next answer. The first returns its failure or 0, and the others require one. */
 int take_answer(struct session *session);
 void succeeds(struct session *session);
 void fails(struct session *session, int failure);
@@ -84,12 +84,15 @@ void expect_table(const char *rows);
 
 void expect_message(const struct session *session, const char *part);
 
-/* These ask the list of connections until it says so. They fail if the session that is to wait gets an answer. `waiter` may be NULL. */
+/* These ask the list of connections until it says so. They fail if the session that is to wait gets an answer. */
 void await_state(const struct session *session, const char *state);
 void await_waiters(const struct session *holder, unsigned count, const struct session *waiter);
 
 /* Sends a statement, and returns when the node counts it among the waiters of the holder. */
 void send_blocked(struct session *session, const char *sql, const struct session *holder);
+
+/* The same for a session with a short wait. On a slow machine that ends before the test has seen it, so this also returns at the answer. */
+void send_impatient(struct session *session, const char *sql, const struct session *holder);
 
 /* Sends a statement, and returns when it is in the queue. It may not have run yet. */
 void send_queued(struct session *session, const char *sql);
