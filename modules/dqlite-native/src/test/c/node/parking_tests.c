@@ -1,6 +1,7 @@
 /* The rules of hooks/commits/parking.c: what a transaction keeps while others write, and how a statement runs again. */
 
 #include <sqlite3.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sessions.h"
@@ -84,6 +85,19 @@ NODE_TEST(repeated_statement_keeps_its_parameters)
 	run(b, "COMMIT");
 	succeeds(c);
 	expect_table("1 2ac 3bc 4c");
+}
+
+NODE_TEST(repeated_statement_does_not_run_under_another_schema)
+{
+	struct session *a = transaction(APPEND(a, "1"));
+	struct session *b = session(ROW_LOCKS);
+	query(b, "PRAGMA schema_version");
+	b->schema_version = (uint8_t)atoi(b->text);
+	send_blocked(b, APPEND(b, "1"), a);
+	run(a, "CREATE TABLE u (x)");
+	run(a, "COMMIT");
+	fails(b, SQLITE_SCHEMA);
+	expect_table("1a 2 3 4");
 }
 
 NODE_TEST(repeated_query_keeps_its_parameters_and_returns_each_row_once)

@@ -49,7 +49,8 @@ uint64_t now_milliseconds(void)
 
 static void send_body(struct session *session, uint8_t type)
 {
-	assert(send_request(session->fd, type, NULL, &body));
+	const uint8_t version_and_mark[] = { 0, session->schema_version, session->schema_version != 0 ? 0x80 : 0 };
+	assert(send_request(session->fd, type, version_and_mark, &body));
 	body.size = 0;
 }
 

@@ -36,6 +36,7 @@ struct session {
 	uint64_t mode;
 	uint64_t wait_milliseconds;
 	uint64_t outer;
+	uint8_t schema_version; /* for which its statements are meant, or 0 for any */
 
 	/* Of its last answer */
 	int failure; /* or 0 */

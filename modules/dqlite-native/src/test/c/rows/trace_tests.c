@@ -236,6 +236,9 @@ TEST(statements_depend_only_on_what_they_meet)
 		{ LOCK("UPDATE", 1), LOCK("UPDATE", 3), GOES_ON },
 		{ LOCK("UPDATE", 1), "UPDATE p SET n = 0 WHERE id = 1", FOLLOWS },
 		{ "SELECT dqlite_lock_key('UPDATE', 'WAIT', 7)", "SELECT dqlite_lock_key('UPDATE', 'WAIT', 7)", WAITS },
+		{ "INSERT INTO few VALUES (1, 1)", LOCK("UPDATE", 1), GOES_ON },
+		/* This takes the whole lock. */
+		{ "UPDATE sqlite_sequence SET seq = 99", LOCK("UPDATE", 1), WAITS },
 		{ "INSERT INTO few VALUES (1, 1)", "INSERT INTO copy SELECT * FROM few", WAITS },
 		{ MANY "INSERT INTO few SELECT i, i FROM i", "SELECT * FROM few WHERE id = 6000", WAITS },
 		{ MANY "INSERT INTO few SELECT i, i FROM i", "SELECT * FROM p", GOES_ON },
