@@ -274,6 +274,15 @@ TEST(statements_depend_on_a_row_whose_return_was_rolled_back)
 	close_all();
 }
 
+static uint64_t find_read(const char *sql, uint64_t newest)
+{
+	sqlite3_stmt *stmt;
+	assert(sqlite3_prepare_v2(prober.db, sql, -1, &stmt, NULL) == SQLITE_OK);
+	const uint64_t found = traces_find_read(&database.locks.traces, stmt, newest);
+	sqlite3_finalize(stmt);
+	return found;
+}
+
 TEST(statements_depend_on_the_newest_commit_that_they_meet)
 {
 	open_all(true);
@@ -292,13 +301,8 @@ TEST(statements_depend_on_the_newest_commit_that_they_meet)
 	client_require(&prober, "SELECT * FROM p WHERE id IN (3, 1)");
 	assert(prober.tracer.depends_on == 0);
 
-	sqlite3_stmt *of_p;
-	sqlite3_stmt *of_w;
-	assert(sqlite3_prepare_v2(prober.db, "SELECT * FROM p WHERE id = 9", -1, &of_p, NULL) == SQLITE_OK);
-	assert(sqlite3_prepare_v2(prober.db, "SELECT * FROM w", -1, &of_w, NULL) == SQLITE_OK);
-	assert(traces_find_read(&database.locks.traces, of_p, 3) == 3 && traces_find_read(&database.locks.traces, of_p, 2) == 0);
-	assert(traces_find_read(&database.locks.traces, of_w, 3) == 0);
-	sqlite3_finalize(of_p);
-	sqlite3_finalize(of_w);
+	assert(find_read("SELECT * FROM p WHERE id = 9", 3) == 3 && find_read("SELECT * FROM p WHERE id = 9", 2) == 0);
+	assert(find_read("SELECT * FROM w, json_each('[]'), pragma_schema_version", 3) == 0);
+	assert(find_read("PRAGMA data_version", 3) == 3 && find_read("SELECT * FROM dbstat", 3) == 3);
 	close_all();
 }

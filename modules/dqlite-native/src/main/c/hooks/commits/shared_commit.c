@@ -282,6 +282,15 @@ static bool wait_for_commit(struct exec *exec, uint64_t number, enum commit_stat
 	return true;
 }
 
+/* Its rows may be those of commits that never were, and so may the pages of its transaction. */
+static enum commit_step fail(struct exec *exec, int status)
+{
+	gateway_of(exec)->req->buffer->offset = message__sizeof(&(struct message){ 0 });
+	exec->status = status;
+	gateway__close_leader(gateway_of(exec));
+	return COMMIT_GO_ON;
+}
+
 static uint64_t commit_before_run(const struct exec *exec)
 {
 	const struct leader *leader = exec->leader;
@@ -296,6 +305,9 @@ static uint64_t commit_before_run(const struct exec *exec)
 bool shared_commit_holds_back(struct exec *exec, void (*resume)(struct exec *exec))
 {
 	const bool has_waited = exec->commit.state == COMMIT_SETTLED;
+	if (has_waited && exec->commit.status != RAFT_OK && exec->leader->db->active_leader == exec->leader) {
+		fail(exec, exec->commit.status);
+	}
 	exec->commit = (struct commit_wait){ 0 };
 	return !has_waited && exec->status == RAFT_OK && wait_for_commit(exec, commit_before_run(exec), COMMIT_HOLDS_BACK, resume);
 }
@@ -328,15 +340,6 @@ bool shared_commit_holds_rows(struct exec *exec)
 		return true;
 	}
 	return wait_for_commit(exec, leader->tracer.depends_on, COMMIT_WAITS, offer_rows_again);
-}
-
-/* Its rows may be those of commits that never were, and so may the pages of its transaction. */
-static enum commit_step fail(struct exec *exec, int status)
-{
-	gateway_of(exec)->req->buffer->offset = message__sizeof(&(struct message){ 0 });
-	exec->status = status;
-	gateway__close_leader(gateway_of(exec));
-	return COMMIT_GO_ON;
 }
 
 /* Returns false if the commit needs an entry of its own. */
