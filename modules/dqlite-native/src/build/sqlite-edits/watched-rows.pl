@@ -4,8 +4,8 @@
 change 'src/sqliteInt.h', qr/^(?=  void \*pCommitArg; )/m, "  struct row_watcher *pRowWatcher;  /* or NULL */\n";
 change 'src/sqliteInt.h', qr/^(?=#endif \/\* SQLITEINT_H \*\/)/m, <<'C';
 /* The hooks of btree_rows_impl.h */
-static int rowsInsert(sqlite3*, const VdbeOp*, BtCursor*, const BtreePayload*, int, int);
-static int rowsDelete(sqlite3*, BtCursor*, u8);
+static int rowsInsert(Vdbe*, const VdbeOp*, BtCursor*, const BtreePayload*, int, int);
+static int rowsDelete(Vdbe*, BtCursor*, u8);
 static int rowsWritePage(sqlite3*);
 static int rowsWriteOtherwise(sqlite3*);
 static int rowsMeet(sqlite3*, BtCursor*);
@@ -26,10 +26,10 @@ static void rowsCodeMeet(Parse*, Table*, int);
 C
 
 # Rows and entries of indexes
-change 'src/vdbe.c', qr/  x\.pKey = 0;\n.*\n?  rc = \Ksqlite3BtreeInsert\(/, 'rowsInsert(db, pOp, ';
-change 'src/vdbe.c', qr/  x\.nMem = \(u16\)pOp->p4\.i;\n  rc = \Ksqlite3BtreeInsert\(/, 'rowsInsert(db, pOp, ';
-change 'src/vdbe.c', 'sqlite3BtreeDelete(pC->uc.pCursor, ', 'rowsDelete(db, pC->uc.pCursor, ';
-change 'src/vdbe.c', 'sqlite3BtreeDelete(pCrsr, ', 'rowsDelete(db, pCrsr, ';
+change 'src/vdbe.c', qr/  x\.pKey = 0;\n.*\n?  rc = \Ksqlite3BtreeInsert\(/, 'rowsInsert(p, pOp, ';
+change 'src/vdbe.c', qr/  x\.nMem = \(u16\)pOp->p4\.i;\n  rc = \Ksqlite3BtreeInsert\(/, 'rowsInsert(p, pOp, ';
+change 'src/vdbe.c', 'sqlite3BtreeDelete(pC->uc.pCursor, ', 'rowsDelete(p, pC->uc.pCursor, ';
+change 'src/vdbe.c', 'sqlite3BtreeDelete(pCrsr, ', 'rowsDelete(p, pCrsr, ';
 change 'src/vdbe.c', qr/^ +v\+\+; +\/\* IMP: R-29538-34987 \*\/\n +\}\n +\}\n\K/m,
 	"      if( db->pRowWatcher && !pC->useRandomRowid ) v = rowsNewRowid(db, pC->uc.pCursor, v);\n";
 change 'src/btree.c', qr/(?=      rc = sqlite3PagerSavepoint\(pBt->pPager, op, iSavepoint\);)/,

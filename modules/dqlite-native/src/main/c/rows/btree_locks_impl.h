@@ -33,7 +33,9 @@ static struct row_watcher *rowsWatcherOfCall(sqlite3_context *context)
 
 static void rowsLock(sqlite3_context *context, struct row_watcher *watcher, sqlite3_value **arguments, Pgno root, uint64_t key)
 {
-	const struct row_change change = { .action = rowsStrength(arguments[0]), .key = key, .root = root, .is_explicit = true };
+	const struct row_change change = {
+		.action = rowsStrength(arguments[0]), .key = key, .root = root, .is_explicit = true, .is_nested = context->pVdbe->pFrame != NULL
+	};
 	const bool skips = rowsHasWords(arguments[1], "SKIP LOCKED");
 	if ((skips || rowsHasWords(arguments[1], "NOWAIT")) && watcher->would_wait(watcher, &change)) {
 		sqlite3_result_int(context, false);

@@ -42,6 +42,7 @@ struct row_change {
 	bool is_index;
 	bool is_row;      /* Its key is that of a row of a table. */
 	bool is_explicit; /* A function of btree_locks_impl.h has asked for it. */
+	bool is_nested;   /* A trigger or the action of a foreign key does it. */
 
 	/* For the watcher */
 	bool is_update; /* An UPDATE is rewriting its row. */

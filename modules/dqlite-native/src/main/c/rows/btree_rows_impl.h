@@ -49,8 +49,10 @@ void btree_rows_avoid_shortcuts(sqlite3 *db, bool avoids)
 	}
 }
 
-static int rowsReport(struct row_watcher *watcher, struct watched_tree *tree, struct row_change change, const void *data, u32 zeros)
+static int rowsReport(const Vdbe *program, struct watched_tree *tree, struct row_change change, const void *data, u32 zeros)
 {
+	struct row_watcher *watcher = program->db->pRowWatcher;
+	change.is_nested = program->pFrame != NULL;
 	change.root = tree->root;
 	change.is_index = tree->index != NULL;
 	change.is_row = rowsAreIn(tree);
@@ -60,8 +62,9 @@ static int rowsReport(struct row_watcher *watcher, struct watched_tree *tree, st
 	return watcher->changes(watcher, &change, data, zeros);
 }
 
-static int rowsReportInsert(sqlite3 *db, struct row_watcher *watcher, const VdbeOp *op, const BtCursor *cursor, const BtreePayload *row)
+static int rowsReportInsert(const Vdbe *program, struct row_watcher *watcher, const VdbeOp *op, const BtCursor *cursor, const BtreePayload *row)
 {
+	sqlite3 *db = program->db;
 	const Table *counters = db->aDb[0].pSchema->pSeqTab;
 	const bool is_counter = counters != NULL && counters->tnum == cursor->pgnoRoot;
 	/* SQL that names sqlite_sequence sets more flags. */
@@ -80,29 +83,30 @@ static int rowsReportInsert(sqlite3 *db, struct row_watcher *watcher, const Vdbe
 		return watcher->writes_otherwise(watcher);
 	}
 	if (tree->index != NULL) {
-		return rowsReport(watcher, tree, (struct row_change){ .action = ROW_PUT, .size = (u32)row->nKey }, row->pKey, 0);
+		return rowsReport(program, tree, (struct row_change){ .action = ROW_PUT, .size = (u32)row->nKey }, row->pKey, 0);
 	}
 	const struct row_change change = { .action = raises ? COUNTER_RAISE : appends ? ROW_APPEND : ROW_PUT,
 					   .rowid = row->nKey,
 					   .size = (u32)row->nData + (u32)row->nZero };
-	return rowsReport(watcher, tree, change, row->pData, (u32)row->nZero);
+	return rowsReport(program, tree, change, row->pData, (u32)row->nZero);
 }
 
-static int rowsInsert(sqlite3 *db, const VdbeOp *op, BtCursor *cursor, const BtreePayload *row, int flags, int seek_result)
+static int rowsInsert(Vdbe *program, const VdbeOp *op, BtCursor *cursor, const BtreePayload *row, int flags, int seek_result)
 {
-	struct row_watcher *watcher = rowsWatcher(db, cursor->pBtree, WATCH_COUNTERS);
+	struct row_watcher *watcher = rowsWatcher(program->db, cursor->pBtree, WATCH_COUNTERS);
 	if (watcher == NULL) {
 		return sqlite3BtreeInsert(cursor, row, flags, seek_result);
 	}
-	int rc = rowsReportInsert(db, watcher, op, cursor, row);
+	int rc = rowsReportInsert(program, watcher, op, cursor, row);
 	watcher->is_reported = true;
 	rc = rc == SQLITE_OK ? sqlite3BtreeInsert(cursor, row, flags, seek_result) : rc;
 	watcher->is_reported = false;
 	return rc;
 }
 
-static int rowsReportDelete(sqlite3 *db, struct row_watcher *watcher, BtCursor *cursor)
+static int rowsReportDelete(const Vdbe *program, struct row_watcher *watcher, BtCursor *cursor)
 {
+	sqlite3 *db = program->db;
 	const Table *counters = db->aDb[0].pSchema->pSeqTab;
 	if (counters != NULL && counters->tnum == cursor->pgnoRoot) {
 		return watcher->level == WATCH_CHANGES ? watcher->writes_otherwise(watcher) : SQLITE_OK;
@@ -112,21 +116,21 @@ static int rowsReportDelete(sqlite3 *db, struct row_watcher *watcher, BtCursor *
 		return watcher->writes_otherwise(watcher);
 	}
 	if (tree->index == NULL) {
-		return rowsReport(watcher, tree, (struct row_change){ .action = ROW_REMOVE, .rowid = sqlite3BtreeIntegerKey(cursor) }, NULL, 0);
+		return rowsReport(program, tree, (struct row_change){ .action = ROW_REMOVE, .rowid = sqlite3BtreeIntegerKey(cursor) }, NULL, 0);
 	}
 	Mem entry;
 	int rc = rowsReadEntry(db, cursor, &entry);
 	if (rc == SQLITE_OK) {
 		const struct row_change change = { .action = ROW_REMOVE, .size = (u32)entry.n, .parent = rowsKeyOfParent(watcher, tree->index, &entry) };
-		rc = rowsReport(watcher, tree, change, entry.z, 0);
+		rc = rowsReport(program, tree, change, entry.z, 0);
 	}
 	sqlite3VdbeMemRelease(&entry);
 	return rc;
 }
 
-static int rowsDelete(sqlite3 *db, BtCursor *cursor, u8 flags)
+static int rowsDelete(Vdbe *program, BtCursor *cursor, u8 flags)
 {
-	struct row_watcher *watcher = rowsWatcher(db, cursor->pBtree, WATCH_KEYS);
+	struct row_watcher *watcher = rowsWatcher(program->db, cursor->pBtree, WATCH_KEYS);
 	if (watcher == NULL || (cursor->eState != CURSOR_VALID && cursor->eState < CURSOR_REQUIRESEEK)) {
 		return sqlite3BtreeDelete(cursor, flags);
 	}
@@ -134,7 +138,7 @@ static int rowsDelete(sqlite3 *db, BtCursor *cursor, u8 flags)
 	if (rc != SQLITE_OK || cursor->eState != CURSOR_VALID) {
 		return rc;
 	}
-	rc = rowsReportDelete(db, watcher, cursor);
+	rc = rowsReportDelete(program, watcher, cursor);
 	watcher->is_reported = true;
 	rc = rc == SQLITE_OK ? sqlite3BtreeDelete(cursor, flags) : rc;
 	watcher->is_reported = false;

@@ -13,8 +13,8 @@
  * - It reads a column of the row.
  *
  * A row that an UPDATE has left in its place only counts for the third, so a new child does not depend on an update of its parent.
- * A statement about the whole database, such as PRAGMA data_version, depends on all. What is not understood, or would take too long, counts
- * as a dependency: that only costs a wait.
+ * A statement about the whole database, such as PRAGMA data_version, depends on all commits. What is not understood, or would take too
+ * long, counts as a dependency: that only costs a wait.
  *
  * The next rowid and the counter of AUTOINCREMENT do not count. Like the value of a sequence, an ID says nothing about other rows.
  */

@@ -152,7 +152,7 @@ void row_log_keep_claims(struct row_log *log, bool (*ends)(const void *context, 
 		const bool is_old_row = change.is_row && change.key != 0 && (change.action == ROW_REMOVE || (change.action == ROW_PUT && change.is_update));
 		const uint8_t action = change.is_explicit ? change.action : change.is_update ? KEY_CLAIM : KEY_CLAIM_WHOLE;
 		const struct row_change claim = { .action = action, .key = change.key, .root = change.root, .is_explicit = true };
-		if ((change.is_explicit || is_old_row) && !row_log_add(log, &claim, NULL, 0)) {
+		if ((change.is_explicit || is_old_row) && !change.is_nested && !row_log_add(log, &claim, NULL, 0)) {
 			break;
 		}
 	}

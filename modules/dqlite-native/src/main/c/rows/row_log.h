@@ -40,7 +40,8 @@ void row_log_roll_back_to(struct row_log *log, int savepoint);
 
 /*
  * Rolls the current statement back, but keeps the rows that it has updated, deleted or locked explicitly as claims. It stops at the first
- * change of which `ends` says so.
+ * change of which `ends` says so. The rows of triggers and cascades are not kept: PostgreSQL reaches them only after it has got the row for
+ * which they run, and mostly after all others. So the writer for which the statement waits may still need them.
  */
 void row_log_keep_claims(struct row_log *log, bool (*ends)(const void *context, const struct row_change *change), const void *context);
 

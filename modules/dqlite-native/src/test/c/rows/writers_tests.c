@@ -206,6 +206,9 @@ TEST(waiting_statement_keeps_the_rows_that_it_has_got)
 		{ "UPDATE p SET n = 1 WHERE id = 2", LOCK("SHARE") " NOT INDEXED", "UPDATE p SET n = 3 WHERE id = 1", true },
 		{ "UPDATE p SET n = 1 WHERE id = 2", LOCK("SHARE") " NOT INDEXED", LOCK("SHARE") " WHERE id = 1", false },
 		{ "UPDATE w SET n = 1 WHERE id = 2", "UPDATE w SET n = 2", "UPDATE w SET n = 3 WHERE id = 1", true },
+		{ LOCK("UPDATE") " WHERE id = 1", "UPDATE p SET n = 7 WHERE id = 1", "UPDATE w SET n = 3", false },
+		{ "UPDATE p SET n = 1 WHERE id = 2", "UPDATE p SET n = 7", "UPDATE w SET n = 3", false },
+		{ "UPDATE p SET n = 1 WHERE id = 2", "UPDATE p SET n = 7", "UPDATE p SET n = 3 WHERE id = 3", false },
 		{ "INSERT INTO p VALUES (9, 'z', 0)", "INSERT INTO p (code) VALUES ('y'), ('z')", "INSERT INTO p (code) VALUES ('x')", false },
 		{ "INSERT INTO c VALUES (2)", "DELETE FROM p", "UPDATE p SET n = 3 WHERE id = 1", true },
 		{ "INSERT INTO c VALUES (2)", "DELETE FROM p", "UPDATE p SET code = code WHERE id > 1", false },
@@ -214,7 +217,9 @@ TEST(waiting_statement_keeps_the_rows_that_it_has_got)
 	for (size_t i = 0; i < 2 * COUNT_OF(cases); i++) {
 		munit_logf(MUNIT_LOG_INFO, "%s; %s; %s", cases[i / 2].held, cases[i / 2].waiting, cases[i / 2].next);
 		open_all("CREATE TABLE p (id INTEGER PRIMARY KEY, code UNIQUE, n); CREATE TABLE c (p REFERENCES p ON DELETE CASCADE);"
-			 "CREATE TABLE w (id PRIMARY KEY, n) WITHOUT ROWID; INSERT INTO p VALUES (1, 'a', 0), (2, 'b', 0), (3, 'c', 0); INSERT INTO w SELECT id, n FROM p");
+			 "CREATE TABLE w (id PRIMARY KEY, n) WITHOUT ROWID; INSERT INTO p VALUES (1, 'a', 0), (2, 'b', 0), (3, 'c', 0); INSERT INTO w SELECT id, n FROM p;"
+			 "CREATE TRIGGER counts BEFORE UPDATE ON p WHEN new.n = 7 BEGIN UPDATE w SET n = n + 1 WHERE id = 1;"
+			 " SELECT dqlite_lock_row('UPDATE', 'WAIT', 'p', 3); END");
 		struct client *third = &clients[2];
 		const bool is_alone = i % 2 == 0;
 		begin_with(first, cases[i / 2].held);
