@@ -7,9 +7,16 @@ missing() {
 	fail "The engine can't be compiled. $*"
 }
 
-# Takes tools, sources and libraries from the cache as a build does. Then $work moves into $directory, so that other builds
-# need not wait.
+# Takes tools, sources and libraries from the cache as a build does.
 take_from_cache() {
+	find_tools_and_sources
+	prepare_libraries
+	build_libraries
+	leave_cache
+}
+
+# Keeps the lock of the cache until leave_cache.
+find_tools_and_sources() {
 	find_architectures || missing "This needs Linux with glibc, on x86-64 or ARM64."
 	mkdir -p "$directory"
 	directory=$(cd "$directory" && pwd)
@@ -18,9 +25,10 @@ take_from_cache() {
 	find_tools
 	find_sources false
 	platforms=$own
-	prepare_libraries
-	build_libraries
+}
 
+# Moves $work into $directory, so that other builds need not wait.
+leave_cache() {
 	rm -rf "$directory/work"
 	mv "$work" "$directory/work"
 	trap - EXIT
