@@ -67,6 +67,16 @@ public final class JavaProcess implements AutoCloseable {
 	}
 
 	/**
+	 * Start a program that needs no JVM.
+	 * @param log the file to which the output is appended; it is not deleted
+	 * @param command the program and its arguments
+	 * @return the process
+	 */
+	static JavaProcess startNative(Path log, List<String> command) throws IOException {
+		return new JavaProcess(log, false, command);
+	}
+
+	/**
 	 * Return the command for a short-lived program that runs concurrently with many
 	 * others.
 	 * @param program the options of the JVM, the main class and its arguments

@@ -201,7 +201,7 @@ public class TestCluster<N extends AutoCloseable> extends AbstractList<N> implem
 	 * Return a {@code ClusterAdministration} that shares nothing with the connections of
 	 * the test.
 	 */
-	private Object administration(List<N> some) throws Exception {
+	Object administration(List<N> some) throws Exception {
 		Object parsed = call(named("jdbc.DqliteUrl"), "parse", url(some, "app"), this.credentials);
 		return call(named("client.ClusterAdministration"), "new", call(named("client.Cluster"), "new", parsed),
 				TIMEOUT);
