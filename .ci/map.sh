@@ -82,6 +82,13 @@ map_source() {
 		*/chaos) affected+=' sanitized-chaos statements' ;;
 		*/dqlite-integration-tests) affected=all ;;
 	esac
+	# The unedited engine runs all of the driver, but of our engine it has only the sources and the scripts that compile them.
+	case $1 in
+		modules/dqlite-native/src/build/*edits/*) ;;
+		modules/dqlite-native/src/build/* | modules/dqlite-sql/* | modules/dqlite-jdbc/*) affected+=' unedited-engine' ;;
+		modules/dqlite-hibernate/* | modules/dqlite-flyway/* | tests/library-tests/*) affected+=' unedited-engine' ;;
+		modules/dqlite-spring/* | dqlite-spring-boot-autoconfigure/*) affected+=' unedited-engine' ;;
+	esac
 }
 
 # A test belongs to the job of its module or package, and to those that run it in another way.
@@ -96,12 +103,13 @@ map_test() {
 	case $1 in
 		*/dqlite-integration-tests/*/testing/*) affected=all ;;
 		*/upgrade/*) affected+=' upgrade' ;;
+		*/unedited/* | */db/unedited-*) affected=unedited-engine ;;
 		*/LargeTransactionTests.java | */DelayedAcknowledgementTests.java | */ManyWritersTests.java) affected+=' alone' ;;
 		*/OtherLibcCheck.java) affected+=' musl old-glibc' ;;
 		*/Archive*Tests.java) affected+=' s3' ;;
 		modules/dqlite-native/src/test/suite/*) affected=engine-suite ;;
 		modules/dqlite-native/src/test/c/*) affected=engine-units ;;
-		modules/dqlite-native/src/test/own-work.sh) affected='engine-units engine-suite' ;;
+		modules/dqlite-native/src/test/own-work.sh) affected='engine-units engine-suite unedited-engine' ;;
 		tests/oracle/*) affected+=' postgresql' ;;
 		sample-app/*) affected+=' browser alerts' ;;
 	esac

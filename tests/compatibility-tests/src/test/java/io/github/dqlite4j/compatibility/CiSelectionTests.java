@@ -59,7 +59,7 @@ class CiSelectionTests {
 							build/{jobs,local-repository,test-change,test-times}.sh "$OLDPWD/project")
 						cd project
 						stub build/{sample-check,tutorial-check,previous-release,earlier-driver,with-s3,with-libc}.sh \\
-							modules/dqlite-native/src/{build/build-engine,test/c/run-tests}.sh
+							modules/dqlite-native/src/{build/build-engine,test/c/run-tests,test/unedited/build-server}.sh
 						write modules/dqlite-tool/src/test/java/PageTests.java '"docs/tool.md" "deploy"'
 						for module in $(cd "$PROJECT" && grep -rl '@Tag("slow")' {.,modules,tests}/*/src/test | sed 's|/src/.*||' | uniq); do
 							write "$module/src/test/java/SlowTests.java" '@Tag("slow")'
@@ -121,7 +121,9 @@ class CiSelectionTests {
 			modules/dqlite-native/src/test/suite/left-out, engine-suite
 			modules/dqlite-native/src/test/c/support/disk.c, engine-units
 			modules/dqlite-jdbc/src/test/java/ATests.java, driver api-calls
-			modules/dqlite-flyway/src/main/A.java, spring autoconfigure boot-4.0 flyway api-calls
+			modules/dqlite-flyway/src/main/A.java, spring autoconfigure boot-4.0 flyway unedited-engine api-calls
+			modules/dqlite-native/src/test/unedited/server.c, unedited-engine
+			tests/library-tests/src/test/java/io/unedited/ACheck.java, unedited-engine api-calls
 			sample-app/src/main/resources/static/index.html, readme sample browser alerts tutorial
 			tests/dqlite-integration-tests/src/test/resources/answers/a.sql, integration-sql
 			tests/dqlite-integration-tests/src/test/java/io/failover/ATests.java, integration api-calls
@@ -134,7 +136,7 @@ class CiSelectionTests {
 	@Test
 	void libraryForSpringIsAlsoTestedInApplications() throws Exception {
 		assertThat(run("write modules/dqlite-spring/pom.xml; commit; list")).containsExactlyInAnyOrder("spring",
-				"autoconfigure", "boot-4.0", "library-tests", "reactive-tests", "sample", "alerts", "tutorial");
+				"autoconfigure", "boot-4.0", "library-tests", "reactive-tests", "sample", "alerts", "tutorial", "unedited-engine");
 		assertThat(run("write modules/dqlite-spring/pom.xml; bash build/test-change.sh --list"))
 			.containsExactlyInAnyOrder("dqlite-spring quick", "dqlite-spring-boot-autoconfigure quick");
 	}
@@ -149,6 +151,22 @@ class CiSelectionTests {
 			.contains("engine-units", "engine-suite", "integration-engine", "sanitized-tests", "sanitized-chaos")
 			.contains("upgrade")
 			.doesNotContain("browser", "liquibase", "library-tests");
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			modules/dqlite-jdbc/src/main/java/io/github/dqlite4j/protocol/A.java, true
+			modules/dqlite-jdbc/src/main/java/io/github/dqlite4j/jdbc/A.java, true
+			modules/dqlite-jdbc/src/main/java/io/github/dqlite4j/jdbc/internal/session/A.java, true
+			modules/dqlite-sql/src/main/A.java, true
+			modules/dqlite-hibernate/src/main/A.java, true
+			modules/dqlite-native/src/build/sources.properties, true
+			modules/dqlite-native/src/build/edits/leases.pl, false
+			modules/dqlite-native/src/main/c/rows/a.c, false
+			modules/dqlite-node/src/main/A.java, false
+			""")
+	void uneditedEngineIsTestedWhenTheDriverOrThePinsChange(String path, boolean isChosen) throws Exception {
+		assertThat(run("write " + path + "; commit; list").contains("unedited-engine")).isEqualTo(isChosen);
 	}
 
 	@Test
