@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.values;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,17 @@ public final class Conversions {
 	 * Only a node can check that.
 	 */
 	public static final int DOUBLE_TEXT = -3;
+
+	/**
+	 * The texts that mean true, in lower case.
+	 */
+	public static final List<String> TRUE_WORDS = List.of("1", "t", "tr", "tru", "true", "y", "ye", "yes", "on");
+
+	/**
+	 * The texts that mean false, in lower case.
+	 */
+	public static final List<String> FALSE_WORDS = List.of("0", "f", "fa", "fal", "fals", "false", "n", "no", "of",
+			"off");
 
 	private static final Refusal NO_BOOLEAN = new Refusal(SqlState.INVALID_TEXT_REPRESENTATION,
 			"is not a boolean: use true or false");
@@ -103,11 +115,11 @@ public final class Conversions {
 
 	private static Object toBoolean(Object value) {
 		Matcher word = WORD.matcher((value instanceof String || value instanceof Long) ? value.toString() : "");
-		return switch (word.matches() ? word.group(1).toLowerCase(Locale.ROOT) : "") {
-			case "1", "t", "tr", "tru", "true", "y", "ye", "yes", "on" -> 1L;
-			case "0", "f", "fa", "fal", "fals", "false", "n", "no", "of", "off" -> 0L;
-			default -> NO_BOOLEAN;
-		};
+		String text = word.matches() ? word.group(1).toLowerCase(Locale.ROOT) : "";
+		if (TRUE_WORDS.contains(text)) {
+			return 1L;
+		}
+		return FALSE_WORDS.contains(text) ? 0L : NO_BOOLEAN;
 	}
 
 	private static Object toUuid(Object value) {

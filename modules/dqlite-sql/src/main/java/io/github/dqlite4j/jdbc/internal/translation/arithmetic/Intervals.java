@@ -185,13 +185,21 @@ public final class Intervals {
 		boolean instants = from.is(Kind.INSTANT) || to.is(Kind.INSTANT);
 		Value difference = Value.of((sql != null) ? sql : LEFT_OVER,
 				TimeFunctions.between(context, from, to, instants));
-		if (sql == null || !context.backend().convertsTimes()) {
+		if (sql == null || !tellsDifferencesApart(context)) {
 			return difference;
 		}
 		String times = "iif('text' IN (typeof(" + from.sql() + "), typeof(" + to.sql() + ")), ";
 		return difference
 			.withSql(times + context.backend().failure(SqlState.UNDEFINED_FUNCTION, NO_VALUE) + ", " + sql + ")")
 			.orNumber(times + "NULL, ifnull(" + sql + ", ''))", Form.STORED);
+	}
+
+	/**
+	 * Return whether the SQL tells a difference of times from one of epochs. Stored SQL
+	 * must keep its bytes, and leaves both to SQLite.
+	 */
+	private static boolean tellsDifferencesApart(Context context) {
+		return context.backend().convertsTimes() || context.isForOtherEngine();
 	}
 
 	/**
@@ -258,7 +266,7 @@ public final class Intervals {
 	 * inner value is that number, {@code ''} if it is NULL, and NULL for real times.
 	 */
 	public static @Nullable String written(Context context, Value value, Function<Interval, String> form) {
-		if (value.interval() == null || !context.backend().convertsTimes()) {
+		if (value.interval() == null || !tellsDifferencesApart(context)) {
 			return null;
 		}
 		return orNumber(value, form.apply(value.interval()));
@@ -276,7 +284,7 @@ public final class Intervals {
 	public static @Nullable Value aggregate(Context context, String name, Value value, Aggregate call)
 			throws SQLException {
 		Interval interval = value.interval();
-		if (interval == null || interval.hasMonths() || !context.backend().convertsTimes()
+		if (interval == null || interval.hasMonths() || !tellsDifferencesApart(context)
 				|| !Set.of("SUM", "AVG", "MIN", "MAX").contains(name)) {
 			return null;
 		}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -18,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
@@ -58,8 +60,8 @@ public final class Casts {
 				if (value.is(Kind.BINARY) && value.column() != null) {
 					Difference.BYTES_AS_TEXT.appliesTo(value.column().fullName());
 				}
-				String text = plain
-					.of(value.kind().isTemporal() ? TimeSql.text(context, value) : Texts.text(context, value));
+				boolean isRespelled = value.kind().isTemporal() && !context.isForOtherEngine();
+				String text = plain.of(isRespelled ? TimeSql.text(context, value) : Texts.text(context, value));
 				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
 			}
 			case DATE, TIME, TIMESTAMP, INSTANT -> {
@@ -71,10 +73,8 @@ public final class Casts {
 				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
 			}
 			case BOOLEAN ->
-				Value.of(
-						(value.is(Kind.INTEGER) || value.isWidenedInteger()) ? "((" + value.sql() + ") <> 0)"
-								: plain.of(Coercions.stored(context, textOf(context, value), type, CAST)),
-						Kind.BOOLEAN);
+				Value.of((value.is(Kind.INTEGER) || value.isWidenedInteger()) ? "((" + value.sql() + ") <> 0)"
+						: plain.of(truth(context, textOf(context, value), type)), Kind.BOOLEAN);
 			case UUID, JSON -> Value.of("("
 					+ Coercions.stored(context, textOf(context, value), new SqlType(type.kind(), -1, -1, true), CAST)
 					+ ")", type.kind());
@@ -156,6 +156,24 @@ public final class Casts {
 
 	private static Value textOf(Context context, Value value) throws SQLException {
 		return value.is(Form.JSON_PART) ? Value.of(Texts.text(context, value), Kind.TEXT) : value;
+	}
+
+	/**
+	 * Return the operand of a cast to a boolean. SQLite alone would read {@code 'true'}
+	 * as 0, so for another engine {@code word} becomes
+	 * {@code CASE lower(trim(word, …)) WHEN 'true' THEN 1 … END}.
+	 */
+	private static String truth(Context context, Value value, SqlType type) throws SQLException {
+		String stored = Coercions.stored(context, value, type, CAST);
+		if (!context.isForOtherEngine() || value.known() != null || value.is(Kind.BOOLEAN)) {
+			return stored;
+		}
+		StringBuilder sql = new StringBuilder("CASE lower(trim(" + stored + ", char(9, 10, 11, 12, 13, 32)))");
+		Conversions.TRUE_WORDS.forEach((word) -> sql.append(" WHEN '" + word + "' THEN 1"));
+		Conversions.FALSE_WORDS.forEach((word) -> sql.append(" WHEN '" + word + "' THEN 0"));
+		String invalid = !context.isStrict() ? stored : context.backend()
+			.failure(SqlState.INVALID_TEXT_REPRESENTATION, "A value of the cast is not a boolean: use true or false");
+		return sql + " ELSE iif((" + stored + ") IS NULL, NULL, " + invalid + ") END";
 	}
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {

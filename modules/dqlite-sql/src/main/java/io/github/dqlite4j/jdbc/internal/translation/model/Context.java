@@ -132,6 +132,14 @@ public final class Context {
 	}
 
 	/**
+	 * Return whether this is a query or write for a node that has only the functions of
+	 * SQLite. It has the back end of a definition, but its SQL need not keep its bytes.
+	 */
+	public boolean isForOtherEngine() {
+		return this.target.use() == Target.Use.OTHER_ENGINE;
+	}
+
+	/**
 	 * Apply a rule as if the connection were strict. No older program depends on what
 	 * only another database parses.
 	 */
