@@ -136,7 +136,8 @@ class CiSelectionTests {
 	@Test
 	void libraryForSpringIsAlsoTestedInApplications() throws Exception {
 		assertThat(run("write modules/dqlite-spring/pom.xml; commit; list")).containsExactlyInAnyOrder("spring",
-				"autoconfigure", "boot-4.0", "library-tests", "reactive-tests", "sample", "alerts", "tutorial", "unedited-engine");
+				"autoconfigure", "boot-4.0", "library-tests", "reactive-tests", "sample", "alerts", "tutorial",
+				"unedited-engine");
 		assertThat(run("write modules/dqlite-spring/pom.xml; bash build/test-change.sh --list"))
 			.containsExactlyInAnyOrder("dqlite-spring quick", "dqlite-spring-boot-autoconfigure quick");
 	}

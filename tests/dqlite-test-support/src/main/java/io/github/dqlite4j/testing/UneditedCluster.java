@@ -90,7 +90,8 @@ public final class UneditedCluster extends TestCluster<UneditedCluster.Node> {
 
 		private JavaProcess launch() throws IOException {
 			// a new log, because the old one has the ready line of the previous process
-			Path log = Files.createTempFile(this.directory.toAbsolutePath().getParent(), "node" + this.id + "-", ".log");
+			Path log = Files.createTempFile(this.directory.toAbsolutePath().getParent(), "node" + this.id + "-",
+					".log");
 			return JavaProcess.startNative(log,
 					List.of(program().toString(), Long.toString(this.id), this.address, this.directory.toString()));
 		}

@@ -124,10 +124,11 @@ class ApplicationCheck {
 			Invoices invoices = application.getBean(Invoices.class);
 			TransactionTemplate transaction = application.getBean(TransactionTemplate.class);
 			Invoice stale = invoices.save(invoice(0));
-			Runnable tenRaises = () -> IntStream.range(0, 10).forEach((round) -> transaction.executeWithoutResult((status) -> {
-				Invoice locked = invoices.findLockedByCode(stale.code);
-				locked.total = locked.total.add(BigDecimal.ONE);
-			}));
+			Runnable tenRaises = () -> IntStream.range(0, 10)
+				.forEach((round) -> transaction.executeWithoutResult((status) -> {
+					Invoice locked = invoices.findLockedByCode(stale.code);
+					locked.total = locked.total.add(BigDecimal.ONE);
+				}));
 			CompletableFuture
 				.allOf(IntStream.range(0, 4)
 					.mapToObj((n) -> CompletableFuture.runAsync(tenRaises, (task) -> new Thread(task).start()))

@@ -57,7 +57,8 @@ class EngineCheck {
 		String platform = System.getProperty("os.arch").equals("aarch64") ? "linux-aarch64" : "linux-x86-64";
 		try (InputStream bundled = getClass()
 			.getResourceAsStream("/io/github/dqlite4j/native/" + platform + "/libdqlite.so.0")) {
-			assertThat(hasSymbol(bundled.readAllBytes(), function)).as("the bundled %s has %s", part, function).isTrue();
+			assertThat(hasSymbol(bundled.readAllBytes(), function)).as("the bundled %s has %s", part, function)
+				.isTrue();
 		}
 		byte[] program = Files.readAllBytes(UneditedCluster.program());
 		assertThat(hasSymbol(program, "raft_init")).as("the program has its symbols").isTrue();
