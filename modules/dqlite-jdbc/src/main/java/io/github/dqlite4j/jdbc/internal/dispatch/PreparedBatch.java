@@ -81,13 +81,10 @@ final class PreparedBatch {
 	private long[] bindAndRun(Translated translated, List<@Nullable Object[]> executions, Deadline deadline)
 			throws SQLException {
 		GeneratedValues generation = translated.translation().generation();
-		if (executions.size() > 1 && (generation.asksDatabase()
-				|| !executions.stream().allMatch(translated.translation()::fitsSpellings))) {
+		if (generation.asksDatabase()
+				|| executions.size() > 1 && !executions.stream().allMatch(translated.translation()::fitsSpellings)) {
 			// they count their rows for a sequence, or need different translations
 			return runInTurn(translated.original(), executions);
-		}
-		if (generation.asksDatabase()) {
-			this.executor.prepareWithWholeLock(translated.statement(), deadline);
 		}
 		List<Parameters> values = new ArrayList<>(executions.size());
 		for (@Nullable

@@ -154,10 +154,14 @@ public final class Runner {
 			runEach(text, call, results);
 			return;
 		}
-		Atomically.run(this.executor, text.stream().anyMatch(RowLocks::writesMoreThanRows), call.deadline(), () -> {
+		Atomically.run(this.executor, needsWholeLock(text, call), call.deadline(), () -> {
 			runEach(text, call.from(Call.Origin.BATCH), results);
 			return true;
 		});
+	}
+
+	private boolean needsWholeLock(List<SqlStatement> text, Call call) throws SQLException {
+		return WholeLock.isNeededBy(text, this.executor, call.deadline());
 	}
 
 	/**
@@ -278,7 +282,7 @@ public final class Runner {
 			definitions.add(translated.statement());
 		}
 		this.errors.wrote();
-		return this.schemas.areIndependent(text, call.deadline())
+		return needsWholeLock(text, call) && this.schemas.areIndependent(text, call.deadline())
 				&& this.executor.defineTogether(definitions, call.deadline());
 	}
 
@@ -317,8 +321,26 @@ public final class Runner {
 	 * statement.
 	 */
 	Result dispatch(SqlStatement statement, Call call) throws SQLException {
-		return call.isObserved() ? call.observe(statement, List.<@Nullable Object[]>of(call.arguments()),
-				() -> dispatch(statement, call, null)) : dispatch(statement, call, null);
+		RowLocks locks = this.executor.transaction().rowLocks();
+		boolean outerSpares = locks.sparesDefinitions();
+		locks.setSparesDefinitions(RowLocks.mayDefine(statement) && !needsWholeLock(List.of(statement), call));
+		try {
+			return call.isObserved() ? call.observe(statement, List.<@Nullable Object[]>of(call.arguments()),
+					() -> dispatch(statement, call, null)) : dispatch(statement, call, null);
+		}
+		finally {
+			locks.setSparesDefinitions(outerSpares);
+		}
+	}
+
+	/**
+	 * Return whether the running statement alters, indexes or drops a temporary table. A
+	 * hook has no history to keep for that, and would take the whole lock.
+	 */
+	private boolean changesTemporaryTable(SqlStatement statement) {
+		return this.executor.transaction().rowLocks().sparesDefinitions()
+				&& statement.kind() == StatementKind.DEFINITION
+				&& (statement.words().indexOf("CREATE") != 0 || statement.words().indexOf("UNIQUE") == 1);
 	}
 
 	/**
@@ -332,7 +354,7 @@ public final class Runner {
 			return WritingWith.run(this, statement, call);
 		}
 		HookedStatements hook = call.hookFor(statement);
-		if (hook != null) {
+		if (hook != null && !changesTemporaryTable(statement)) {
 			this.translations.checkSchemas(statement, call.deadline());
 			return hook.run(this, statement, call);
 		}
@@ -373,19 +395,20 @@ public final class Runner {
 	}
 
 	/**
-	 * The rows of a write can't change between their count for a sequence and the write.
-	 * Values that a failed execution has taken are skipped. An advisory lock waits for
-	 * its holder in auto-commit mode too, and so does the lock of a row.
+	 * A write counts its rows for a sequence in its transaction. Values that a failed
+	 * execution has taken are skipped. An advisory lock waits for its holder in
+	 * auto-commit mode too, and so does the lock of a row.
 	 */
 	Result bindAndSend(Translated translated, Call call) throws SQLException {
-		SequenceValues values = this.sequences.values();
 		SqlStatement statement = translated.statement();
-		Action<Result> sending = () -> send(translated, values.bind(translated, call.arguments(), call.deadline()),
-				call);
+		Action<Result> sending = () -> this.sequences.values()
+			.run(translated, call.arguments(), call.deadline(), (parameters) -> send(translated, parameters, call),
+					Result::updateCount);
 		boolean namesLocks = statement.has(SqlStatement.Trait.NAMES_LOCKS);
+		boolean whole = statement.has(SqlStatement.Trait.LOCKS_ROWS) && !namesLocks;
 		if (statement.kind().writes() && translated.translation().generation().asksDatabase()
-				|| statement.has(SqlStatement.Trait.ADVISORY_LOCK) && !namesLocks) {
-			return Atomically.writing(this.executor, statement, call.deadline(), sending);
+				|| statement.has(SqlStatement.Trait.ADVISORY_LOCK) && whole) {
+			return Atomically.writing(this.executor, statement, whole, call.deadline(), sending);
 		}
 		if (namesLocks && !statement.kind().writes()) {
 			this.executor.requireWritable(statement);
@@ -395,10 +418,16 @@ public final class Runner {
 	}
 
 	/**
-	 * Run a statement whose rows the driver reads itself. The caller has the write lock.
+	 * Run a statement whose rows the driver reads itself. The caller is a writer.
+	 * @param reader begins anew if the statement is repeated
 	 */
-	RowStream rows(Translated translated, Call call) throws SQLException {
-		Parameters parameters = this.sequences.values().bind(translated, call.arguments(), call.deadline());
+	<T> T read(Translated translated, Call call, RowReader<T> reader) throws SQLException {
+		return this.sequences.values()
+			.run(translated, call.arguments(), call.deadline(),
+					(parameters) -> reader.read(translated, rows(translated, parameters, call)), (rows) -> -1);
+	}
+
+	private RowStream rows(Translated translated, Parameters parameters, Call call) throws SQLException {
 		this.sequences.values().inserted(translated.translation().generation(), null);
 		sending(translated.statement());
 		try {
@@ -490,7 +519,7 @@ public final class Runner {
 			throws SQLException {
 		this.sessions.threadUse().countStatement();
 		boolean ownTransaction = Atomically.isAlone(this.executor);
-		return Atomically.run(this.executor, RowLocks.writesMoreThanRows(statement), call.deadline(), () -> {
+		return Atomically.run(this.executor, needsWholeLock(List.of(statement), call), call.deadline(), () -> {
 			try {
 				return call.observe(statement, executions,
 						() -> new PreparedBatch(this, this.sequences.values(), statement, call, ownTransaction)
@@ -551,6 +580,13 @@ public final class Runner {
 	 */
 	public void closed() {
 		this.sequences.close();
+	}
+
+	@FunctionalInterface
+	interface RowReader<T> {
+
+		T read(Translated translated, RowStream rows) throws SQLException;
+
 	}
 
 }

@@ -16,7 +16,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Selection;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
@@ -110,6 +109,18 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	/**
+	 * Return whether a statement is accepted and does nothing.
+	 */
+	static boolean hasNoEffect(SqlStatement statement) {
+		try {
+			return plan(statement) == SchemaChange.NOTHING;
+		}
+		catch (SQLException ex) {
+			return false;
+		}
+	}
+
+	/**
 	 * Run the steps of a statement.
 	 * @throws SQLException if one fails; nothing has changed then, unless the exception
 	 * says that the commit is in doubt
@@ -129,27 +140,16 @@ final class SchemaStatements implements SchemaSession {
 
 	private void run(SqlStatement statement, SchemaChange change) throws SQLException {
 		this.inBlock = statement.words().indexOf("DO") == 0;
-		if (statement.createsTemporaryTable()) {
-			runOnRows(change);
-		}
-		else {
-			Atomically.writing(this.executor, statement, this.deadline, () -> runAllOrNone(change));
-		}
+		Atomically.writing(this.executor, statement, !this.executor.transaction().rowLocks().sparesDefinitions(),
+				this.deadline, () -> runAllOrNone(change));
 	}
 
 	/**
 	 * Run steps that don't need the whole lock, all or none.
 	 */
 	static void runOnRows(Runner runner, SchemaChange change, Deadline deadline) throws SQLException {
-		new SchemaStatements(runner, deadline).runOnRows(change);
-	}
-
-	private void runOnRows(SchemaChange change) throws SQLException {
-		this.executor.requireWritable(ANY_WRITE);
-		Atomically.run(this.executor, this.deadline, () -> {
-			this.executor.prepareContext(ANY_WRITE, this.deadline);
-			return runAllOrNone(change);
-		});
+		SchemaStatements steps = new SchemaStatements(runner, deadline);
+		Atomically.writing(runner.executor(), ANY_WRITE, false, deadline, () -> steps.runAllOrNone(change));
 	}
 
 	private boolean runAllOrNone(SchemaChange change) throws SQLException {
@@ -250,14 +250,14 @@ final class SchemaStatements implements SchemaSession {
 		return query(SchemaNames.parse(sql).get(0), (translated, rows) -> read(this.executor, rows));
 	}
 
-	private <T> T query(SqlStatement written, RowReader<T> reader) throws SQLException {
+	private <T> T query(SqlStatement written, Runner.RowReader<T> reader) throws SQLException {
 		SqlStatement query = WritingWith.asQuery(written);
 		StatementGuard.check(query);
 		Call step = Call.ofStep(Call.Origin.STEP, this.deadline);
 		return (this.inBlock ? this.call : step).observe(query, List.<@Nullable Object[]>of(step.arguments()),
 				() -> this.runner.translations()
 					.run(query, step.arguments(), false, this.deadline,
-							(translated) -> reader.read(translated, this.runner.rows(translated, step))));
+							(translated) -> this.runner.read(translated, step, reader)));
 	}
 
 	@Override
@@ -383,13 +383,6 @@ final class SchemaStatements implements SchemaSession {
 	@Override
 	public boolean hasFunctions() {
 		return this.runner.sessions().hasFunctions();
-	}
-
-	@FunctionalInterface
-	private interface RowReader<T> {
-
-		T read(Translated translated, RowStream rows) throws SQLException;
-
 	}
 
 }

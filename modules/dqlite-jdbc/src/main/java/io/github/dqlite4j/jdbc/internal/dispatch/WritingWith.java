@@ -251,20 +251,19 @@ final class WritingWith {
 			return null;
 		}
 		MaterializedCte rows = translations.runPart(statement, own, earlier, (translated) -> {
-			MaterializedCte kept = earlier.newRows(step.part.columns(), withRowid);
 			if (statement.kind().returnsRows()) {
-				keep(step, this.runner.rows(translated, own), kept);
+				return this.runner.read(translated, own,
+						(same, stream) -> keep(step, stream, earlier.newRows(step.part.columns(), withRowid)));
 			}
-			else {
-				this.runner.bindAndSend(translated, own.withoutKeys());
-			}
-			return kept;
+			MaterializedCte none = earlier.newRows(step.part.columns(), withRowid);
+			this.runner.bindAndSend(translated, own.withoutKeys());
+			return none;
 		});
 		this.results.put(step.part.name(), rows);
 		return rows;
 	}
 
-	private void keep(Step step, RowStream rows, MaterializedCte kept) throws SQLException {
+	private MaterializedCte keep(Step step, RowStream rows, MaterializedCte kept) throws SQLException {
 		int limit = this.runner.options().maxBufferedResult();
 		this.runner.executor().reading(() -> {
 			while (kept.length() <= limit && rows.next()) {
@@ -278,6 +277,7 @@ final class WritingWith {
 					+ ". The driver keeps them for a WITH that writes: take fewer rows at a time. Nothing was changed",
 					SqlState.PROGRAM_LIMIT_EXCEEDED);
 		}
+		return kept;
 	}
 
 	private static <T> Map<String, T> byName() {

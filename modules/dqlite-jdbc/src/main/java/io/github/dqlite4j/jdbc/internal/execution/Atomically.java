@@ -104,14 +104,15 @@ public final class Atomically {
 	}
 
 	/**
-	 * Take the whole lock for a statement first, so that what the action reads can't
-	 * change before it writes.
+	 * Become a writer for a statement first. Without row locks, what the action reads
+	 * can't change before it writes.
+	 * @param whole whether that must also hold with row locks
 	 */
-	public static <T> T writing(StatementExecutor executor, SqlStatement statement, Deadline deadline, Action<T> action)
-			throws SQLException {
+	public static <T> T writing(StatementExecutor executor, SqlStatement statement, boolean whole, Deadline deadline,
+			Action<T> action) throws SQLException {
 		executor.requireWritable(statement);
-		return run(executor, true, deadline, () -> {
-			executor.prepareWithWholeLock(statement, deadline);
+		return run(executor, whole, deadline, () -> {
+			executor.prepareContext(statement, whole, deadline);
 			return action.run();
 		});
 	}

@@ -476,7 +476,12 @@ public final class StatementExecutor {
 		prepareContext(statement, false, deadline);
 	}
 
-	private void prepareContext(SqlStatement statement, boolean whole, Deadline deadline) throws SQLException {
+	/**
+	 * Like {@link #prepareContext(SqlStatement, Deadline)}.
+	 * @param whole whether to take the whole lock. Outside a transaction, the statement
+	 * must be in one that began so
+	 */
+	void prepareContext(SqlStatement statement, boolean whole, Deadline deadline) throws SQLException {
 		this.transaction.requireUsable();
 		StatementGuard.check(statement);
 		requireWritable(statement);
@@ -522,14 +527,6 @@ public final class StatementExecutor {
 		if (statement != null) {
 			rowLocks.note(statement);
 		}
-	}
-
-	/**
-	 * Take the whole lock for a statement, so that what is read for it can't change
-	 * before it writes. Outside a transaction, it must be in one that began so.
-	 */
-	public void prepareWithWholeLock(SqlStatement statement, Deadline deadline) throws SQLException {
-		prepareContext(statement, true, deadline);
 	}
 
 	/**

@@ -10,10 +10,11 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.transaction.TransactionActions;
+import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -105,7 +106,17 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 */
 	public long last(String schema, String table) throws SQLException {
 		String query = "SELECT " + lastId(schema, table);
-		return actions().asBookkeeping(table, () -> Objects.requireNonNullElse(number(query), 0L));
+		return asBookkeeping(schema, table, () -> Objects.requireNonNullElse(number(query), 0L));
+	}
+
+	/**
+	 * Run work on a counter. Bookkeeping takes the whole lock, and a temporary table of a
+	 * transaction with row locks needs none: that neither steps aside nor is replayed.
+	 */
+	public <T> T asBookkeeping(String schema, String table, Bookkeeping.Work<T> work) throws SQLException {
+		Transaction transaction = this.executor.transaction();
+		return (schema.equals("temp") && transaction.rowLocks().isParkable()) ? work.run()
+				: transaction.betweenStatements().asBookkeeping(table, work);
 	}
 
 	private static String lastId(String schema, String table) {
@@ -147,14 +158,10 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	}
 
 	private void raise(String schema, String table, long next) throws SQLException {
-		actions().asBookkeeping(table, () -> {
+		asBookkeeping(schema, table, () -> {
 			set(schema, table, next);
 			return true;
 		});
-	}
-
-	private TransactionActions actions() {
-		return this.executor.transaction().betweenStatements();
 	}
 
 	private void set(String schema, String table, long next) throws SQLException {

@@ -98,7 +98,7 @@ public final class SequenceStatements {
 	 */
 	public void define(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
 		SequenceCommand command = SequenceCommand.parse(statement.sql());
-		Atomically.writing(this.executor, statement, deadline, () -> {
+		Atomically.writing(this.executor, statement, true, deadline, () -> {
 			SequenceDefinition existing = find(command.name(), deadline);
 			if (existing == null && command.verb() == Verb.ALTER
 					&& alterIdentity(statement, command, parameters, deadline)) {
@@ -120,7 +120,8 @@ public final class SequenceStatements {
 	 * @throws SQLException if it fails; nothing has changed then
 	 */
 	public void createTable(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
-		Atomically.writing(this.executor, statement, deadline, () -> {
+		boolean whole = !this.executor.transaction().rowLocks().sparesDefinitions();
+		Atomically.writing(this.executor, statement, whole, deadline, () -> {
 			new IdentityCounters(this.executor, deadline).createTable(statement, parameters);
 			return true;
 		});

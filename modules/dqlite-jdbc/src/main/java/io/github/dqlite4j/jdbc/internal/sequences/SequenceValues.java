@@ -3,7 +3,9 @@ package io.github.dqlite4j.jdbc.internal.sequences;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +13,8 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.SequenceDefinition;
@@ -20,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
+import io.github.dqlite4j.jdbc.internal.sequences.RowValues.Block;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.internal.transaction.TransactionActions;
@@ -47,6 +52,8 @@ public final class SequenceValues {
 	private static final SqlStatement WRITE = SqlParser
 		.parse(SqlParser.verbatim("UPDATE sqlite_sequence SET seq = seq"))
 		.get(0);
+
+	private static final RowValues STAND_IN = new RowValues(Block.standIn(Long.MAX_VALUE));
 
 	private final StatementExecutor executor;
 
@@ -97,7 +104,7 @@ public final class SequenceValues {
 		NextValue query = Objects.requireNonNull(NextValue.parse(statement.sql()));
 		String name = name((query.sequence() != null) ? query.sequence() : String.valueOf(parameters.value(0)));
 		List<@Nullable Object[]> rows = new ArrayList<>();
-		rows.add(new Object[] { query.repeats() ? current(name, deadline) : next(name, 1, deadline).first() });
+		rows.add(new Object[] { query.repeats() ? current(name, deadline) : next(name, 1, deadline).start() });
 		return RowStream.of(RowsEncoder.encode(List.of(query.label()), rows));
 	}
 
@@ -112,14 +119,88 @@ public final class SequenceValues {
 	}
 
 	/**
+	 * Do what a statement asks of sequences, and send it. With row locks, others commit
+	 * between the count of its rows and its run. If the values run out, the engine undoes
+	 * the statement, and it is sent again with more.
+	 * @param changedRows returns the update count of a result, or -1
+	 */
+	public <T> T run(Translated translated, @Nullable Object[] given, Deadline deadline, Sending<T> sending,
+			ToLongFunction<T> changedRows) throws SQLException {
+		if (!translated.translation().generation().asksDatabase()) {
+			return sending.send(bind(translated, given, deadline));
+		}
+		Map<GeneratedValues.Step, RowValues> ofRows = new LinkedHashMap<>();
+		@Nullable Object[] arguments = take(translated, given, ofRows, deadline);
+		while (true) {
+			try {
+				T result = sending.send(translated.bind(arguments, clock(deadline)));
+				used(ofRows.values(), changedRows.applyAsLong(result), translated);
+				return result;
+			}
+			catch (SQLException ex) {
+				if (ofRows.isEmpty() || !hasRunOut(ex)) {
+					throw ex;
+				}
+				takeMore(translated, arguments, ofRows, deadline);
+			}
+		}
+	}
+
+	private boolean hasRunOut(SQLException failure) {
+		Transaction transaction = this.executor.transaction();
+		return transaction.isUsable() && transaction.rowLocks().isParkable()
+				&& SqlState.NOT_SUPPORTED.equals(failure.getSQLState())
+				&& String.valueOf(failure.getMessage()).contains(SequenceUses.TOO_MANY_ROWS);
+	}
+
+	private void takeMore(Translated translated, @Nullable Object[] arguments,
+			Map<GeneratedValues.Step, RowValues> ofRows, Deadline deadline) throws SQLException {
+		@Nullable Object[] standIns = arguments.clone();
+		ofRows.keySet().forEach((step) -> STAND_IN.put(standIns, step));
+		for (Map.Entry<GeneratedValues.Step, RowValues> entry : ofRows.entrySet()) {
+			GeneratedValues.Step step = entry.getKey();
+			long rows = count(rows(Objects.requireNonNull(step.query()), translated, standIns, deadline));
+			String name = name(String.valueOf(step.name().value(arguments)));
+			entry.setValue(entry.getValue().with(next(name, entry.getValue().missing(rows), deadline)));
+			entry.getValue().put(arguments, step);
+		}
+	}
+
+	/**
+	 * Let {@code currval} repeat the value of the last row, if the write has had fewer
+	 * rows than values. One that skips rows does not tell how many it has had.
+	 */
+	private void used(Collection<RowValues> taken, long rows, Translated translated) {
+		if (rows > 0 && taken.stream().anyMatch((values) -> rows < values.count())
+				&& SqlTokens.all(translated.statement().sql())
+					.stream()
+					.noneMatch((token) -> token.is("CONFLICT") || token.is("IGNORE"))) {
+			String inserted = this.lastTable;
+			taken.forEach((values) -> values.first().current().accept(values.at(rows)));
+			this.lastTable = (inserted != null) ? inserted : this.lastTable;
+		}
+	}
+
+	private static long count(List<@Nullable Object[]> rows) {
+		return ((Number) Objects.requireNonNull(rows.get(0)[0])).longValue();
+	}
+
+	/**
 	 * Do what a statement asks of sequences, and return its parameters with the results.
 	 */
 	public Parameters bind(Translated translated, @Nullable Object[] given, Deadline deadline) throws SQLException {
+		boolean plain = translated.translation().generation().steps().isEmpty();
+		return translated.bind(plain ? given : take(translated, given, new HashMap<>(), deadline), clock(deadline));
+	}
+
+	/**
+	 * Return the arguments with the results of all steps.
+	 * @param ofRows receives the values of the steps that have counted rows
+	 */
+	private @Nullable Object[] take(Translated translated, @Nullable Object[] given,
+			Map<GeneratedValues.Step, RowValues> ofRows, Deadline deadline) throws SQLException {
 		GeneratedValues generation = translated.translation().generation();
 		List<GeneratedValues.Step> steps = generation.steps();
-		if (steps.isEmpty()) {
-			return translated.bind(given, clock(deadline));
-		}
 		@Nullable Object[] arguments = withStandIns(translated, given);
 		Set<String> forEachRow = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		for (int i = 0; i < steps.size(); i++) {
@@ -137,15 +218,15 @@ public final class SequenceValues {
 				arguments[step.argument()] = repeat(step.action(), name.toString(), generation, forEachRow, deadline);
 			}
 			else if (query != null) {
-				long count = ((Number) Objects.requireNonNull(rows.get(0)[0])).longValue();
-				put(arguments, step, next(name(name.toString()), count, deadline), count);
+				ofRows.put(step, new RowValues(next(name(name.toString()), count(rows), deadline)));
 				forEachRow.add(name(name.toString()));
 			}
 			else {
 				i += nextForSteps(steps.subList(i, steps.size()), name, arguments, deadline) - 1;
 			}
 		}
-		return translated.bind(arguments, clock(deadline));
+		ofRows.forEach((step, values) -> values.put(arguments, step));
+		return arguments;
 	}
 
 	/**
@@ -159,15 +240,9 @@ public final class SequenceValues {
 		}
 		@Nullable Object[] arguments = Arrays.copyOf(given, steps.get(0).argument() + steps.size() * SequenceUses.RESULTS);
 		for (GeneratedValues.Step step : steps) {
-			put(arguments, step, new Block(1, 1), Long.MAX_VALUE);
+			STAND_IN.put(arguments, step);
 		}
 		return arguments;
-	}
-
-	private static void put(@Nullable Object[] arguments, GeneratedValues.Step step, Block values, long count) {
-		arguments[step.argument()] = values.first();
-		arguments[step.argument() + 1] = values.increment();
-		arguments[step.argument() + 2] = count;
 	}
 
 	/**
@@ -186,7 +261,7 @@ public final class SequenceValues {
 		}
 		Block values = next(sequence, definition, count, deadline);
 		for (int i = 0; i < count; i++) {
-			arguments[steps.get(i).argument()] = values.first() + i * values.increment();
+			arguments[steps.get(i).argument()] = values.at(i + 1);
 		}
 		return count;
 	}
@@ -223,14 +298,17 @@ public final class SequenceValues {
 			return nextIds(name, count, deadline);
 		}
 		if (count == 0) {
-			return new Block(0, 0);
+			return Block.EMPTY;
 		}
 		long last = this.definitions.take(sequence, count, deadline);
 		this.executor.sequenceUsed();
-		this.taken.put(sequence.generation(), last);
-		this.lastTable = null;
-		this.lastValue = last;
-		return new Block(last - (count - 1) * sequence.increment(), sequence.increment());
+		LongConsumer current = (value) -> {
+			this.taken.put(sequence.generation(), value);
+			this.lastTable = null;
+			this.lastValue = value;
+		};
+		current.accept(last);
+		return new Block(last - (count - 1) * sequence.increment(), sequence.increment(), count, current);
 	}
 
 	private Block nextIds(String name, long count, Deadline deadline) throws SQLException {
@@ -245,16 +323,17 @@ public final class SequenceValues {
 		else {
 			first = takeInTransaction(identities, counter, count);
 		}
+		LongConsumer current = (value) -> given(key(counter), new Response.Result(value, count));
 		if (count > 0) {
-			given(key(counter), new Response.Result(first + count - 1, count));
+			current.accept(first + count - 1);
 		}
-		return new Block(first, 1);
+		return new Block(first, 1, count, current);
 	}
 
 	private long takeInTransaction(IdentityCounters identities, IdentityCounters.Counter counter, long count)
 			throws SQLException {
-		return Atomically.writing(this.executor, WRITE, identities.deadline(), () -> {
-			long next = actions().asBookkeeping(counter.table(), () -> {
+		return Atomically.writing(this.executor, WRITE, counter.schema().equals("main"), identities.deadline(), () -> {
+			long next = identities.asBookkeeping(counter.schema(), counter.table(), () -> {
 				long id = identities.last(counter.schema(), counter.table()) + 1;
 				identities.restart(counter, id + count);
 				return id;
@@ -395,9 +474,15 @@ public final class SequenceValues {
 	}
 
 	/**
-	 * Values that follow each other.
+	 * Sends a statement.
+	 *
+	 * @param <T> the type of its result
 	 */
-	private record Block(long first, long increment) {
+	@FunctionalInterface
+	public interface Sending<T> {
+
+		T send(Parameters parameters) throws SQLException;
+
 	}
 
 }

@@ -44,6 +44,8 @@ public final class RowLocks {
 
 	private boolean needsWhole;
 
+	private boolean sparesDefinitions;
+
 	private boolean parkable;
 
 	private boolean hasFailed;
@@ -102,16 +104,38 @@ public final class RowLocks {
 	 * Note the next statement.
 	 */
 	public void note(SqlStatement statement) {
-		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock() || writesMoreThanRows(statement)
+		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock()
+				|| !this.sparesDefinitions && mayDefine(statement)
 				|| statement.has(SqlStatement.Trait.LOCKS_ROWS) && !statement.has(SqlStatement.Trait.NAMES_LOCKS);
 	}
 
 	/**
-	 * Return whether a statement needs the whole database for what it writes.
+	 * Return whether a statement is of a kind that may write more than rows.
 	 */
-	public static boolean writesMoreThanRows(SqlStatement statement) {
+	public static boolean mayDefine(SqlStatement statement) {
 		return statement.kind().writes() && !statement.kind().countsRows()
-				&& statement.kind() != StatementKind.RETURNING && !statement.createsTemporaryTable();
+				&& statement.kind() != StatementKind.RETURNING;
+	}
+
+	/**
+	 * Set whether the running statement is known to leave the definitions of the main
+	 * database alone. Its steps then don't ask for the whole lock, whatever their kind.
+	 * If one writes more than rows there all the same, the node lets it wait for that
+	 * lock.
+	 */
+	public void setSparesDefinitions(boolean spares) {
+		this.sparesDefinitions = spares;
+	}
+
+	public boolean sparesDefinitions() {
+		return this.sparesDefinitions;
+	}
+
+	/**
+	 * Return whether the next statement has the whole lock, whatever it is.
+	 */
+	public boolean isWholeAnyway() {
+		return !areOffered(this.sessions.cluster()) || this.migrating || this.needsWhole && this.transaction.isActive();
 	}
 
 	void failed() {

@@ -63,8 +63,8 @@ public record GeneratedValues(List<Step> steps, List<String> keys, @Nullable Str
 	}
 
 	/**
-	 * One use of a sequence. Its results are further arguments of the statement: the
-	 * value, the increment, and the number of values.
+	 * One use of a sequence. Its {@linkplain SequenceUses#RESULTS results} are further
+	 * arguments of the statement.
 	 *
 	 * @param action what it does
 	 * @param name gives the name of the sequence as SQL

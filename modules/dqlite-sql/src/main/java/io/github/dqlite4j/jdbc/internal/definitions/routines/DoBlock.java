@@ -90,14 +90,24 @@ public final class DoBlock {
 		SqlStatement outer = SqlParser.parse(sql).get(0);
 		if (outer.words().indexOf("DO") == 0
 				&& StatementParser.read(outer.sql()).tree() instanceof Definition.Do block) {
-			for (Routine.Step step : Routine.walk(Routine.parse(block.body()).steps())) {
-				if (step instanceof Routine.Sql inner) {
-					SchemaNames.parse(inner.text())
-						.forEach((statement) -> SchemaNames.in(statement).forEach((use) -> names.add(use.name())));
-				}
+			for (SqlStatement statement : statementsOf(block)) {
+				SchemaNames.in(statement).forEach((use) -> names.add(use.name()));
 			}
 		}
 		return names;
+	}
+
+	/**
+	 * Return the writes and definitions of a block, whether or not it reaches them.
+	 */
+	public static List<SqlStatement> statementsOf(Definition.Do block) throws SQLException {
+		List<SqlStatement> statements = new ArrayList<>();
+		for (Routine.Step step : Routine.walk(Routine.parse(block.body()).steps())) {
+			if (step instanceof Routine.Sql inner) {
+				statements.addAll(SchemaNames.parse(inner.text()));
+			}
+		}
+		return statements;
 	}
 
 	private static SQLException refused(Place code) {

@@ -51,11 +51,15 @@ public record SequenceCalls(Context context) {
 		if (rows == SequenceUses.ONCE) {
 			return Value.of(result(call, 0), Kind.INTEGER);
 		}
-		String sql = "(" + result(call, 0) + " + (" + number + " - 1) * " + result(call, 1) + ")";
-		return Value.of(this.context.backend()
-			.unless(number + " > " + result(call, 2), SqlState.NOT_SUPPORTED,
-					"The statement has more rows than were counted for nextval. Remove OFFSET, and conditions with random values or the clock",
-					sql),
+		String sql = "(" + result(call, 0) + " + (" + number + " - 1) * " + result(call, 1)
+				+ (this.context.target().rowLocks()
+						? " + iif(" + number + " > " + result(call, 3) + ", " + result(call, 4) + ", 0))" : ")");
+		return Value.of(
+				this.context.backend()
+					.unless(number + " > " + result(call, 2), SqlState.NOT_SUPPORTED,
+							SequenceUses.TOO_MANY_ROWS
+									+ ". Remove OFFSET, and conditions with random values or the clock",
+							sql),
 				Kind.INTEGER);
 	}
 

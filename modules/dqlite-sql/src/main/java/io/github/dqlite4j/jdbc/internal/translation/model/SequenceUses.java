@@ -14,15 +14,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one statement needs from sequences. The engine has none, so each call becomes
  * parameters. Where each row needs a value, the rows are counted first, and then
- * numbered.
+ * numbered. With row locks, more rows may come in between, which get a second block of
+ * values.
  */
 public final class SequenceUses {
 
 	/**
 	 * The further arguments that each call gives the statement: the value, the increment,
-	 * and the number of values.
+	 * the number of values, how many of them the first block has, and by how much the
+	 * second block is further on.
 	 */
-	public static final int RESULTS = 3;
+	public static final int RESULTS = 5;
+
+	/**
+	 * The beginning of the error of a statement whose values have run out.
+	 */
+	public static final String TOO_MANY_ROWS = "The statement has more rows than were counted for nextval";
 
 	/**
 	 * For an expression that is evaluated once.
