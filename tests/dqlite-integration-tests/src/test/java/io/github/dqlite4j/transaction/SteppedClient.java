@@ -5,6 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -70,6 +71,21 @@ final class SteppedClient implements AutoCloseable {
 	 */
 	SteppedClient waitsIn(String sql) throws Exception {
 		this.answer = CompletableFuture.supplyAsync(() -> run(sql), this.thread);
+		return stillWaits();
+	}
+
+	/**
+	 * Like {@link #waitsIn(String)}, for any work on the connection.
+	 */
+	SteppedClient waitsIn(Callable<?> work) throws Exception {
+		this.answer = CompletableFuture.supplyAsync(() -> {
+			try {
+				return String.valueOf(work.call());
+			}
+			catch (Exception ex) {
+				return ((ex instanceof SQLException failure) ? failure.getSQLState() : ex) + " " + ex.getMessage();
+			}
+		}, this.thread);
 		return stillWaits();
 	}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -29,8 +30,13 @@ import org.jspecify.annotations.Nullable;
  * In an INSERT, the value {@code 'Ä'} becomes
  * {@code CASE WHEN EXISTS (SELECT … dqlite_spellings(…) …) … END}, which finds a stored
  * {@code 'ä'}.
+ * <p>
+ * With row locks, that query misses the rows of open transactions. So a write first locks
+ * its folded key, and the next writer of that key looks only when the first has ended.
  */
 final class UniqueIgnoringCase {
+
+	private static final long BEYOND_ADVISORY_KEYS = 1L << 40;
 
 	private final Context context;
 
@@ -151,6 +157,7 @@ final class UniqueIgnoringCase {
 		}
 		List<String> equal = new ArrayList<>();
 		List<String> missed = new ArrayList<>();
+		List<String> same = new ArrayList<>();
 		for (Expression term : index.terms()) {
 			String name = Quoting.identifier(column(term));
 			if (term instanceof Expression.Call call) {
@@ -159,9 +166,11 @@ final class UniqueIgnoringCase {
 				equal.add(CaseFolding.spellings(function, function + "(dqlite_old." + name + ")", text));
 				equal.add("dqlite_" + function + "(dqlite_old." + name + ") = " + text);
 				missed.add(function + "(dqlite_old." + name + ") <> " + function + "(dqlite_new." + name + ")");
+				same.add(function + "(dqlite_old." + name + ") = " + function + "(dqlite_new." + name + ")");
 			}
 			else {
 				equal.add("dqlite_old." + name + " = dqlite_new." + name);
+				same.add("dqlite_old." + name + " = dqlite_new." + name);
 			}
 		}
 		equal.add("(" + String.join(" OR ", missed) + ")");
@@ -171,9 +180,35 @@ final class UniqueIgnoringCase {
 			equal.add(otherRow(written, columns.get(0), old));
 		}
 		String partial = (index.where() != null) ? "(" + index.where().place().text() + ") AND " : "";
-		return "EXISTS (SELECT 1 FROM (SELECT " + String.join(", ", row) + ") AS dqlite_new WHERE " + partial
-				+ "EXISTS (SELECT 1 FROM " + Quoting.identifier(written.name()) + " AS dqlite_old WHERE " + partial
-				+ String.join(" AND ", equal) + "))";
+		String stored = "EXISTS (SELECT 1 FROM " + Quoting.identifier(written.name()) + " AS dqlite_old WHERE "
+				+ partial;
+		String twin = stored + String.join(" AND ", equal) + ")";
+		if (this.context.target().rowLocks()) {
+			// a key that the index already has keeps its twins out by itself
+			twin = "CASE WHEN iif(" + stored + String.join(" AND ", same) + "), 1, " + lock(index) + ") THEN " + twin
+					+ " END";
+		}
+		return "EXISTS (SELECT 1 FROM (SELECT " + String.join(", ", row) + ") AS dqlite_new WHERE " + partial + twin
+				+ ")";
+	}
+
+	/**
+	 * Return the call that locks the key of the new row. It is NULL if a part of the key
+	 * is. An advisory lock with two numbers has 32 bits in each, so it never names this
+	 * key.
+	 */
+	private static String lock(Statement.Index index) {
+		StringJoiner key = new StringJoiner(" || ',' || ");
+		for (Expression term : index.terms()) {
+			String value = "dqlite_new." + Quoting.identifier(column(term));
+			// values that any affinity or collation takes for equal must have one text
+			key.add((term instanceof Expression.Call call)
+					? "dqlite_" + call.name().toLowerCase(Locale.ROOT) + "(" + value + ")"
+					: "iif(%1$s = CAST(%1$s AS NUMERIC), CAST(%1$s || '' AS NUMERIC), lower(rtrim(%1$s)))"
+						.formatted(value));
+		}
+		return "dqlite_lock_key('UPDATE', 'WAIT', " + (BEYOND_ADVISORY_KEYS + index.name().hashCode())
+				+ ", dqlite_hash_key(" + key + ", 0))";
 	}
 
 	private static String otherRow(Table table, String column, String old) {
