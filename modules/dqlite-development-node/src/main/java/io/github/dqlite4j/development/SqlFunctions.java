@@ -50,6 +50,7 @@ final class SqlFunctions {
 		addDecimals();
 		addSums();
 		addTexts();
+		addLocks();
 		Function.create(connection, "dqlite_convert", new SqlFunction(3, new ConvertFunction(connection)), 4, FLAGS);
 		add("now", 0, (x) -> now());
 		add("shift", 3, (x) -> Zones.shift(x.value(0), x.value(1), x.text(2)));
@@ -134,6 +135,19 @@ final class SqlFunctions {
 		add("sha256", 1, (x) -> Digests.sha256((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
 		addCollation("unicode", UnicodeCollation::compare);
 		addCollation("unicode_nocase", UnicodeCollation::compareIgnoringCase);
+	}
+
+	/**
+	 * A trigger may call these. Its transaction has the whole lock, which covers all rows
+	 * and keys.
+	 */
+	private void addLocks() throws SQLException {
+		Function.create(this.connection, "dqlite_lock_row", new SqlFunction(0, (x) -> 1L), 4, 0);
+		for (int keys = 1; keys <= 2; keys++) {
+			Function.create(this.connection, "dqlite_lock_key", new SqlFunction(2 + keys, (x) -> 1L), 2 + keys, 0);
+			Function.create(this.connection, "dqlite_hash_key", new SqlFunction(1, (x) -> (long) x.text(0).hashCode()),
+					keys, 0);
+		}
 	}
 
 	private void addOperation(String name, Operation operation) throws SQLException {

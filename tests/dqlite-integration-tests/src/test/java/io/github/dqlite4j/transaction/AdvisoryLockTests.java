@@ -97,13 +97,6 @@ class AdvisoryLockTests extends NestedConnections {
 	}
 
 	@Test
-	void viewDoesNotPretendToLock() {
-		assertThatThrownBy(() -> execute(this.outer, "CREATE VIEW v AS SELECT pg_advisory_xact_lock(1::int) AS l",
-				"SELECT * FROM v"))
-			.hasMessageContaining("pg_advisory_xact_lock");
-	}
-
-	@Test
 	void nextHolderSeesTheCommitOfTheFormer() throws Exception {
 		List<Callable<Boolean>> instances = new ArrayList<>();
 		for (String name : List.of("a", "b", "c")) {

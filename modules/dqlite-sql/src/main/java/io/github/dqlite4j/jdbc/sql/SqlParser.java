@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.sql.SqlTokenizer.StatementEnd;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +118,22 @@ public final class SqlParser {
 	 */
 	public static boolean isAdvisoryLock(String function) {
 		return function.regionMatches(true, 0, "pg_", 0, 3) && ADVISORY_LOCK.matcher(function).matches();
+	}
+
+	/**
+	 * Return the number of clauses such as {@code FOR UPDATE} in a part of a statement.
+	 */
+	public static int lockingClauses(String sql) {
+		return new LockingClauses(sql).count();
+	}
+
+	/**
+	 * Return whether a part of a statement has such a clause, or an advisory lock.
+	 */
+	public static boolean hasLock(String sql) {
+		List<SqlToken> tokens = SqlTokens.all(sql);
+		return lockingClauses(sql) > 0 || IntStream.range(1, tokens.size())
+			.anyMatch((i) -> tokens.get(i).is('(') && isAdvisoryLock(tokens.get(i - 1).name()));
 	}
 
 	/**
@@ -386,15 +403,15 @@ public final class SqlParser {
 				return text;
 			}
 			String standard = new StandardSql(text, this.hasClauses).text();
-			if (!this.hasClauses) {
+			// a view keeps its clauses for the statements that read it
+			if (!this.hasClauses || kind == StatementKind.DEFINITION) {
 				return standard;
 			}
 			LockingClauses locks = new LockingClauses(standard);
 			addTrait(SqlStatement.Trait.LOCKS_ROWS, locks.count() > 0);
 			addTrait(SqlStatement.Trait.ASKS_NOT_TO_WAIT, locks.asksNotToWait());
 			this.lockTimeout = locks.timeout();
-			boolean mayLockRows = this.hasFrom && kind != StatementKind.DEFINITION && !SqlParser.this.verbatim
-					&& this.words.indexOf("EXPLAIN") != 0;
+			boolean mayLockRows = this.hasFrom && !SqlParser.this.verbatim && this.words.indexOf("EXPLAIN") != 0;
 			return mayLockRows ? standard : locks.removed();
 		}
 

@@ -59,6 +59,8 @@ final class Translations {
 
 	private static final long PAUSE_MILLIS = 5;
 
+	private final StatementExecutor executor;
+
 	private final SessionHolder sessions;
 
 	private final KnownTables tables;
@@ -86,6 +88,7 @@ final class Translations {
 	 */
 	Translations(StatementExecutor executor, SessionHolder sessions, SchemaScope schemas,
 			Supplier<SharedState> shared) {
+		this.executor = executor;
 		this.schemas = schemas;
 		this.sessions = sessions;
 		this.tables = new KnownTables(executor, sessions, shared);
@@ -224,7 +227,8 @@ final class Translations {
 							|| message.startsWith("near \"*\"") && doubt.place().text().endsWith("*"))) {
 						throw doubt.refusal();
 					}
-					throw EngineErrors.explain(ex, statement);
+					SQLException ofTrigger = LockingTriggers.explain(ex, statement, this.executor);
+					throw (ofTrigger != null) ? ofTrigger : EngineErrors.explain(ex, statement);
 				}
 			}
 		}

@@ -6,10 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+
 /**
  * Keeps the query of a view as it was meant, in a comment before the one that any SQLite
- * runs. Only the former has the zone of the application and exact decimals. A checksum
- * tells whether the engine has changed the latter since, as it does for a new name.
+ * runs. Only the former has the zone of the application, exact decimals and locks. A
+ * checksum tells whether the engine has changed the latter since, as it does for a new
+ * name.
  */
 public final class WrittenView {
 
@@ -45,6 +48,15 @@ public final class WrittenView {
 		boolean applies = comment.find() && comment.group(1).equals(checksum(stored.text()));
 		return (applies && StatementParser.parse(comment.group(2).replaceAll("\\\\(.)", "$1")) instanceof Query meant)
 				? new Statement.Derived(true, view.columns(), meant, view.written()) : view;
+	}
+
+	/**
+	 * Return whether a view was meant to lock, and {@link #restore} could not be applied.
+	 */
+	public static boolean hasOutdatedLock(Statement.Derived view) {
+		Place query = view.query().place();
+		Matcher comment = COMMENT.matcher(query.sql()).region(0, query.start());
+		return comment.find() && SqlParser.hasLock(comment.group(2));
 	}
 
 	/**

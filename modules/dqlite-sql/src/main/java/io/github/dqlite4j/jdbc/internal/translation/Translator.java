@@ -114,7 +114,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 */
 	public Translation translate(SqlStatement written, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
-		if (!written.has(SqlStatement.Trait.LOCKS_ROWS)) {
+		if (!written.has(SqlStatement.Trait.LOCKS_ROWS) || isStored(written)) {
 			return translate(written, arguments, earlier, 0);
 		}
 		int clauses = written.lockingClauses();
@@ -159,10 +159,18 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots().all(), slots);
 		Intervals.requireNoneLeft(translated);
-		Set<SqlStatement.Trait> traits = statement.traits();
+		Set<SqlStatement.Trait> traits = EnumSet.noneOf(SqlStatement.Trait.class);
+		traits.addAll(statement.traits());
+		// the text does not show the locks of its views
+		if (context.locks().hasAny()) {
+			traits.add(SqlStatement.Trait.LOCKS_ROWS);
+		}
+		if (context.locks().hasAdvisoryLock()) {
+			traits.add(SqlStatement.Trait.ADVISORY_LOCK);
+		}
 		Duration wait = statement.lockTimeout();
-		if (namesLocks(statement.withSql(parsed.sql()), context.locks(), clauses)) {
-			traits = EnumSet.copyOf(traits);
+		if (traits.contains(SqlStatement.Trait.LOCKS_ROWS)
+				&& namesLocks(statement.withSql(parsed.sql()), context.locks(), clauses)) {
 			traits.add(SqlStatement.Trait.NAMES_LOCKS);
 			// that has become NOWAIT, which still waits for its turn
 			wait = Duration.ZERO.equals(wait) ? null : wait;
@@ -177,7 +185,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	 * warn. Another spelling may have dropped or repeated a clause.
 	 */
 	private boolean namesLocks(SqlStatement statement, NamedLocks locks, int clauses) {
-		if (!this.target.rowLocks() || !statement.has(SqlStatement.Trait.LOCKS_ROWS)) {
+		if (!this.target.rowLocks()) {
 			return false;
 		}
 		if (clauses > 0 && (locks.replacedClauses() != clauses || statement.lockingClauses() != clauses)) {
@@ -187,7 +195,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		if (cause != null) {
 			Difference.WHOLE_LOCK.appliesTo(cause);
 		}
-		return !locks.needsWhole() && (clauses > 0 || clauses == 0 && statement.has(SqlStatement.Trait.ADVISORY_LOCK));
+		return !locks.needsWhole() && (clauses > 0 || clauses == 0 && locks.hasAny());
 	}
 
 	private SqlStatement withDecimals(SqlStatement verbatim) throws SQLException {

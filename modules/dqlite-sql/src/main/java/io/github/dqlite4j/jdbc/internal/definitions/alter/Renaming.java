@@ -4,7 +4,10 @@ import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
@@ -55,6 +58,29 @@ public final class Renaming {
 		alteration.renamed(newName);
 		OwnedSequences.tableRenamed(alteration.session(), oldName, newName);
 		keep(alteration, names);
+		renameInLocks(new StoredSchema(alteration.session()), oldName, newName);
+	}
+
+	/**
+	 * The lock of a row in a trigger has its table as a literal, which SQLite leaves
+	 * alone. Triggers fire in the order of their creation, so all of a table are made
+	 * anew.
+	 */
+	private static void renameInLocks(StoredSchema catalog, String oldName, String newName) throws SQLException {
+		Pattern lock = Pattern.compile(
+				"(dqlite_lock_row\\('[A-Z ]+', '[A-Z ]+', )" + Pattern.quote(Quoting.literal(oldName) + ","),
+				Pattern.CASE_INSENSITIVE);
+		String renamed = "$1" + Matcher.quoteReplacement(Quoting.literal(newName) + ",");
+		for (SchemaObject locking : catalog.objects("type = 'trigger' AND instr(sql, 'dqlite_lock_row(')")) {
+			if (lock.matcher(locking.sql()).find()) {
+				List<SchemaObject> all = catalog.get(new ObjectName("", locking.table())).triggers();
+				catalog.session().executeStored(all.stream().map(SchemaObject::drop).toList());
+				catalog.session()
+					.executeStored(all.stream()
+						.map((each) -> each.withSql(lock.matcher(each.sql()).replaceAll(renamed)).create())
+						.toList());
+			}
+		}
 	}
 
 	static void column(TableAlteration alteration, String name, String newName) throws SQLException {

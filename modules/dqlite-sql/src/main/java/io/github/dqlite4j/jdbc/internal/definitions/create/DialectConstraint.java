@@ -40,8 +40,8 @@ final class DialectConstraint {
 		for (Constraint constraint : this.item.constraints()) {
 			if (constraint.kind() == Constraint.Kind.EXCLUDE) {
 				throw Refusals.unsupported("EXCLUDE",
-						"check for conflicting rows in a trigger: CREATE TRIGGER … BEFORE INSERT "
-								+ "… WHEN EXISTS (…) BEGIN SELECT RAISE(ABORT, 'message'); END");
+						"take a lock and check for conflicting rows in triggers for INSERT and UPDATE: CREATE TRIGGER … BEFORE INSERT "
+								+ "… BEGIN SELECT pg_advisory_xact_lock(NEW.room); SELECT RAISE(ABORT, 'message') WHERE EXISTS (…); END");
 			}
 			if (constraint.detail() instanceof Constraint.Key key && becomesIndex(constraint, key)) {
 				addIndex(constraint, key);

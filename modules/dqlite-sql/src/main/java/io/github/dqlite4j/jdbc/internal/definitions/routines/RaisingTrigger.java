@@ -24,13 +24,15 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Routine;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a trigger function that only raises errors does for one event of one table. It is
- * stored as a trigger of SQLite with one CASE, so it holds for every program.
+ * stored as a trigger of SQLite with one CASE, so it holds for every program. It may take
+ * locks first, which only our nodes can.
  * <p>
  * {@code IF new.id < 0 THEN RAISE EXCEPTION 'negative'; END IF} becomes
  * {@code SELECT CASE WHEN … new.id < 0 … THEN RAISE(ABORT, '[SQLSTATE P0001] negative') … END}.
@@ -69,13 +71,17 @@ final class RaisingTrigger {
 	}
 
 	/**
-	 * Return whether a function raises errors, and does nothing else.
+	 * Return whether a function raises errors or takes locks, and does nothing else.
 	 */
 	static boolean accepts(Routine function) {
 		List<Routine.Step> steps = Routine.walk(function.steps());
-		return steps.stream().anyMatch(Routine.Raise.class::isInstance) && steps.stream()
-			.allMatch((step) -> step instanceof Routine.Choice || step instanceof Routine.Return
+		return steps.stream().anyMatch((step) -> step instanceof Routine.Raise || locks(step)) && steps.stream()
+			.allMatch((step) -> step instanceof Routine.Choice || step instanceof Routine.Return || locks(step)
 					|| step instanceof Routine.Raise raise && raise.fails() && !raise.texts().isEmpty());
+	}
+
+	private static boolean locks(Routine.Step step) {
+		return step instanceof Routine.Perform perform && SqlParser.hasLock(perform.selection().text());
 	}
 
 	private SQLException refused(String code, String remedy) {
@@ -102,7 +108,13 @@ final class RaisingTrigger {
 				this.endings.add(new Ending(conditions, null, ""));
 				return true;
 			}
-			if (follow((Routine.Choice) step, conditions)) {
+			if (step instanceof Routine.Perform perform) {
+				// a test that never holds, and for which the engine reads all rows
+				String never = "(SELECT count(*) FROM (SELECT " + withValues(perform.selection().text())
+						+ ") AS locked) < 0";
+				this.endings.add(new Ending(with(conditions, test(never)), null, ""));
+			}
+			else if (follow((Routine.Choice) step, conditions)) {
 				return true;
 			}
 		}
@@ -186,7 +198,17 @@ final class RaisingTrigger {
 	 * Return a test that is never NULL. Its cast gives it the rules of PostgreSQL.
 	 */
 	private String holds(Expression condition) throws SQLException {
-		String sql = condition.place().text();
+		return test(withValues(condition.place().text()));
+	}
+
+	private static String test(String condition) {
+		return "coalesce((" + condition + ")::boolean, false)";
+	}
+
+	/**
+	 * Return code of the function with the values that its variables have in this event.
+	 */
+	private String withValues(String sql) throws SQLException {
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
 		List<SqlToken> tokens = SqlTokens.all(sql);
 
@@ -214,7 +236,7 @@ final class RaisingTrigger {
 						"a query in an AFTER trigger would not see the later rows of the statement: use BEFORE");
 			}
 		}
-		return "coalesce((" + text.text() + ")::boolean, false)";
+		return text.text();
 	}
 
 	/**
@@ -238,6 +260,9 @@ final class RaisingTrigger {
 	void create(SchemaSession session) throws SQLException {
 		String name = Quoting.name(this.table.name());
 		StringBuilder choice = new StringBuilder("CASE");
+		if (this.endings.stream().anyMatch((ending) -> SqlParser.hasLock(ending.condition()))) {
+			Triggers.requireStoredLocks(session, this.origin.name());
+		}
 		for (Ending ending : this.endings) {
 			// SQLite would only find a mistake when the trigger fires
 			session.query("SELECT " + ending.condition() + " FROM " + name + " AS new, " + name + " AS old LIMIT 0");

@@ -30,8 +30,10 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Routine;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,11 @@ public final class Triggers {
 	 * The function of an extension, which sets the column that its argument names.
 	 */
 	private static final String MODDATETIME = "moddatetime";
+
+	/**
+	 * Has a row if the functions of locks exist, and lack the flag SQLITE_DIRECTONLY.
+	 */
+	private static final String STORED_LOCKS = "SELECT 1 FROM pragma_function_list WHERE name = 'dqlite_lock_key' AND NOT flags & 0x80000";
 
 	private final SchemaSession session;
 
@@ -128,7 +135,11 @@ public final class Triggers {
 					List.of(CREATE + " " + Quoting.name(new StoredSchema(session).freeName(name)) + " " + tail.text()));
 		}
 		if (trigger.call() == null) {
-			return !Views.readsRows(trigger) ? null : (session) -> {
+			boolean locks = SqlParser.hasLock(trigger.action().text());
+			return (!Views.readsRows(trigger) && !locks) ? null : (session) -> {
+				if (locks) {
+					requireStoredLocks(session, name);
+				}
 				session.executeWithoutRules(trigger.action().sql());
 				Views.translateWritable(session);
 			};
@@ -147,6 +158,16 @@ public final class Triggers {
 						SqlState.DUPLICATE_OBJECT);
 			}
 		};
+	}
+
+	/**
+	 * Refuse a trigger with a lock if the leader would fail each write that fires it.
+	 */
+	static void requireStoredLocks(SchemaSession session, String trigger) throws SQLException {
+		if (!session.hasFunctions() || session.rows(STORED_LOCKS).isEmpty()) {
+			throw Unsupported.of("A lock in the trigger " + trigger + " on this leader",
+					"Upgrade all nodes first. Another engine runs one writer at a time: remove the lock there");
+		}
 	}
 
 	private void create(String table, TriggerOrigin origin) throws SQLException {

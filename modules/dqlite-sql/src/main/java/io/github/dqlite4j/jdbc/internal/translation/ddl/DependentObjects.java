@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Use;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.NamedLocks;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
@@ -37,6 +39,7 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
 import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -72,7 +75,7 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 	}
 
 	private static boolean isForeign(Parsed<Statement> parsed) {
-		return !parsed.spellings().isEmpty() || DialectCalls.occurIn(parsed.sql());
+		return !parsed.spellings().isEmpty() || DialectCalls.occurIn(parsed.sql()) || SqlParser.hasLock(parsed.sql());
 	}
 
 	/**
@@ -92,6 +95,10 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 		Parsed<Statement> respelled = DialectRewriter.of(parsed, this.catalog);
 		Splice text = new Splice(new Place(respelled.sql(), 0, respelled.sql().length()));
 		if (respelled.tree() instanceof Statement.Derived view) {
+			if (SqlParser.lockingClauses(respelled.sql()) != SqlParser.lockingClauses(sql)) {
+				throw Unsupported.of("In a view, a lock in a query that the driver rewrites",
+						"Lock the rows of a table by a plain query");
+			}
 			// the statements that use a view have its doubts
 			Context context = this.stored.context(Use.VIEW);
 			context.analysis().add(view, Namespace.empty());
@@ -150,7 +157,9 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 		Scope scope = new Scope(Namespace.of(row, "new", "old"));
 		Expression when = trigger.when();
 		if (when != null) {
-			text.put(when, this.stored.condition(this.stored.context(Use.TRIGGER), when.place(), scope));
+			Context context = this.stored.context(Use.TRIGGER);
+			text.put(when, this.stored.condition(context, when.place(), scope));
+			requireNamedLocks(context.locks(), when.place());
 		}
 		for (Place part : trigger.statements()) {
 			Context context = this.stored.context(Use.TRIGGER);
@@ -168,8 +177,21 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 					text.put(part, StoredSql.checked(context, translated.text()));
 				}
 			}
+			requireNamedLocks(context.locks(), part);
 		}
 		return text.text();
+	}
+
+	/**
+	 * A trigger can't ask for the whole lock, and reads a view as it is stored.
+	 */
+	private static void requireNamedLocks(NamedLocks locks, Place part) throws SQLException {
+		if (locks.needsWhole() || locks.hasAnyInView()
+				|| locks.replacedClauses() != SqlParser.lockingClauses(part.text())) {
+			throw Unsupported.of(
+					"A lock whose rows or key a trigger can't tell, as in " + Place.shown(part.text()) + ",",
+					"In the trigger, lock the rows of a table by a plain query, or give an advisory lock a number or hashtext(text)");
+		}
 	}
 
 }

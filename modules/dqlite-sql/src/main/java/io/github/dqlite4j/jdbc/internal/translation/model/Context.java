@@ -119,6 +119,14 @@ public final class Context {
 		return this.locks;
 	}
 
+	/**
+	 * Return whether a lock becomes a call that names its row or key. A trigger fires on
+	 * connections of all kinds. The calls do nothing on those with the whole lock.
+	 */
+	public boolean namesLocks() {
+		return this.target.rowLocks() || this.target.use() == Target.Use.TRIGGER && !this.locks.isInView();
+	}
+
 	public RangeChecks ranges() {
 		return this.ranges;
 	}

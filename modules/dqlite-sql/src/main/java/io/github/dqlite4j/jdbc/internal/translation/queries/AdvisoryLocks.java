@@ -7,6 +7,8 @@ import java.util.StringJoiner;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -44,10 +46,16 @@ record AdvisoryLocks(Context context, Expressions expressions) {
 			return Value.of(hash.toString(), Kind.INTEGER);
 		}
 		boolean tries = call.name().startsWith("PG_TRY_");
-		if (!SqlParser.isAdvisoryLock(call.name()) || tries && !this.context.target().rowLocks()) {
+		if (!SqlParser.isAdvisoryLock(call.name())
+				|| tries && !this.context.namesLocks() && !this.context.isDefinition()) {
 			return null;
 		}
-		String keys = this.context.target().rowLocks() ? keys(call) : null;
+		Target.Use use = this.context.target().use();
+		if (this.context.isDefinition() && use != Target.Use.VIEW && use != Target.Use.TRIGGER) {
+			throw Unsupported.of("An advisory lock in a table or an index", "Take it in a trigger");
+		}
+		this.context.locks().noteAdvisoryLock();
+		String keys = this.context.namesLocks() ? keys(call) : null;
 		if (keys == null) {
 			this.context.locks().requireWhole("An advisory lock whose key the driver can't calculate");
 			return tries ? Value.of("1", Kind.BOOLEAN) : Value.of("''", Kind.TEXT);

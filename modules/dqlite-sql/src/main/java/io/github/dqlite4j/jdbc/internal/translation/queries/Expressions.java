@@ -418,8 +418,7 @@ public final class Expressions {
 			}
 			return member;
 		}
-		Value lock = (this.context.isDefinition() || this.scope.isInView()) ? null
-				: new AdvisoryLocks(this.context, this).translate(call);
+		Value lock = new AdvisoryLocks(this.context, this).translate(call);
 		if (lock != null) {
 			return lock;
 		}

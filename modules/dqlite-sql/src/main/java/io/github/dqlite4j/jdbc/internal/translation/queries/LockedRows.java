@@ -57,7 +57,7 @@ final class LockedRows {
 	 * needs it too, because the engine does not calculate a column that nobody uses.
 	 */
 	static boolean concerns(Context context, Query query) {
-		return !query.locking().clauses().isEmpty() || context.target().rowLocks() && query.parts()
+		return !query.locking().clauses().isEmpty() || context.namesLocks() && query.parts()
 			.stream()
 			.filter((part) -> !(context.sequences().isMain(query) && readsNoRows(part)))
 			.flatMap(LockedRows::items)
@@ -82,6 +82,9 @@ final class LockedRows {
 		for (Locking.Clause clause : locking.clauses()) {
 			this.text.put(clause.place(), "");
 			this.context.locks().replaced(clause.place());
+		}
+		if (!this.context.namesLocks()) {
+			return this.text.text();
 		}
 		String obstacle = !columns.complete() ? "a * whose columns are not known"
 				: this.context.sequences().needsQuery() ? "nextval" : findRows();

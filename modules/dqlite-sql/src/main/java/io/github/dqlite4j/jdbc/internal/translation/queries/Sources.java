@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
@@ -296,12 +297,17 @@ public final class Sources {
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
 		int wideDecimals = this.context.findings().count(Feature.WIDE_DECIMAL);
+		this.context.locks().setInView(true);
 		TranslatedQuery rows = TranslatedQuery.of(this.context, view.query(), scope.ofView(source.name()));
 		List<String> keys = exposeKeys(rows, source, scope);
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
 		String sql = rows
 			.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
+		this.context.locks().setInView(false);
 		this.context.ascend(LEVELS_OF_A_VIEW);
+		if (WrittenView.hasOutdatedLock(view)) {
+			this.context.locks().noteLockOfStoredView("A lock in the view " + source.name() + " after a RENAME");
+		}
 		if (this.context.isStored()) {
 			if (!this.context.target().runsOnWrites()
 					|| this.context.findings().count(Feature.WIDE_DECIMAL) == wideDecimals) {

@@ -25,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ public record WritableView(Relation relation, @Nullable String query) {
 			// a later index must not change the translation
 			return (found != null && found.view() == null) ? new Table(found.sql(), List.of()) : found;
 		}, Target.Use.TRIGGER, false);
+		context.locks().setInView(true);
 		try {
 			context.analysis().add(view.query(), Namespace.empty());
 			if (read.stream().noneMatch((column) -> column.type().isWide())) {
@@ -130,6 +132,11 @@ public record WritableView(Relation relation, @Nullable String query) {
 	 */
 	public static void check(Context context, Query.Source target, @Nullable Table table) throws SQLException {
 		WritableView view = of(context::table, table);
+		Statement.Derived written = (table != null) ? table.view() : null;
+		if (written != null
+				&& (SqlParser.hasLock(written.query().place().text()) || WrittenView.hasOutdatedLock(written))) {
+			context.locks().noteLockOfStoredView("A change of the view " + target.name() + ", which has a lock");
+		}
 		if (table != null && view.query != null && !table.sql().endsWith(view.query)
 				|| view.hasWideColumn() && !view.relation.complete()) {
 			context.findings()

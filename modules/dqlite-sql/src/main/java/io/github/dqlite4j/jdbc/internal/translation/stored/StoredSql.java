@@ -37,6 +37,7 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +94,7 @@ public final class StoredSql {
 	}
 
 	public static boolean isForeign(String sql, String respelled) {
-		return !respelled.equals(sql) || DialectCalls.occurIn(sql);
+		return !respelled.equals(sql) || DialectCalls.occurIn(sql) || SqlParser.hasLock(sql);
 	}
 
 	/**
