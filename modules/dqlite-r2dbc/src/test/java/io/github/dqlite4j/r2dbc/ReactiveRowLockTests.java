@@ -113,6 +113,46 @@ class ReactiveRowLockTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "insert into line (n) select id from item", "set constraints all deferred",
+			"do $$ begin insert into item (id) values (9); end $$",
+			"create temp table stage (n int); create index on stage (n); truncate stage; drop table stage" })
+	void statementThatDefinesNothingPassesAnOpenWriter(String sql) throws SQLException {
+		await(run("create sequence numbers")
+			.then(run("create table line (id bigint default nextval('numbers'), n int)")));
+		try (PausedWork paused = pausingBetween(insert(1), run(sql.replace('9', '8')))) {
+			await(inNew(insert(2).then(run(sql))));
+			paused.finish();
+		}
+		assertThat(this.database.ids()).startsWith(1L, 2L);
+	}
+
+	@Test
+	void foldedKeyOfAnOpenWriterIsTaken() {
+		await(run("create table person (name text)").then(run("create unique index on person (lower(name))")));
+		assertThatException()
+			.isThrownBy(() -> await(
+					inNew(run("insert into person values ('É')").then(inNew(run("insert into person values ('é')"))))))
+			.withMessageContaining("REQUIRES_NEW");
+	}
+
+	@Test
+	void viewAndTriggerLockTheirRows() throws SQLException {
+		await(insert(1).then(insert(2))
+			.then(insert(3))
+			.then(run("create view next_item as select id from item order by id limit 1 for update skip locked"))
+			.then(run("create table uses (item int)"))
+			.then(run(
+					"create trigger hold before insert on uses begin select 1 from item where id = new.item for update; end")));
+		try (PausedWork first = pausingBetween(run("select id from next_item"), Mono.empty());
+				PausedWork second = pausingBetween(run("insert into uses values (2)"), Mono.empty())) {
+			await(inNew(run("delete from item where id = (select id from next_item)")));
+			assertThat(this.database.ids()).containsExactly(1L, 2L);
+			first.finish();
+			second.finish();
+		}
+	}
+
 	@Test
 	void holderOfRowsIsKnownToTheStarter() {
 		LockHolders holders = (LockHolders) this.factory;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Several open transactions with row locks continue on the next leader.
@@ -180,6 +181,20 @@ class RowLockReplayTests extends ReplayCluster {
 			second.commit();
 			assertStoredAsSeen();
 		}
+	}
+
+	@Test
+	void lockOfAFoldedKeyIsNoExplicitOneAndIsTakenAgain() throws Exception {
+		meanwhile("CREATE UNIQUE INDEX folded ON item (lower(name))");
+		begin("rowLocks=true");
+		run("INSERT INTO item (name) VALUES ('Émile')");
+		changeLeader();
+		run("UPDATE counter SET n = 1");
+		assertThatException()
+			.isThrownBy(() -> Sql.execute(connect("rowLocks=true"), "INSERT INTO item (name) VALUES ('émile')"))
+			.withMessageContaining("REQUIRES_NEW");
+		this.connection.commit();
+		assertThat(stored("SELECT name FROM item")).containsExactly("Émile");
 	}
 
 	private void assertStoredAsSeen() throws Exception {
