@@ -95,6 +95,21 @@ public final class ObjectQueries {
 	 */
 	public static final String TABLE_NAMES = "SELECT name FROM sqlite_schema WHERE type = 'table'";
 
+	/**
+	 * The schemas that have an object of a name, in the order in which the engine looks.
+	 */
+	public static final String SCHEMAS_WITH_NAME = """
+			SELECT 'temp' FROM sqlite_temp_schema WHERE name = ?1 COLLATE NOCASE
+			UNION ALL SELECT 'main' FROM main.sqlite_schema WHERE name = ?1 COLLATE NOCASE""";
+
+	/**
+	 * The names and tables of the triggers that call a function of locks. A translated
+	 * one has the function of PostgreSQL only in a label.
+	 */
+	public static final String TRIGGERS_WITH_LOCK = """
+			SELECT name, tbl_name FROM (SELECT * FROM main.sqlite_schema UNION ALL SELECT * FROM sqlite_temp_schema)
+			WHERE type = 'trigger' AND instr(lower(sql), ?1 || '(') AND (?1 GLOB 'dqlite_*' OR NOT instr(sql, 'dqlite_lock_'))""";
+
 	private ObjectQueries() {
 	}
 

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +23,6 @@ final class LockingTriggers {
 
 	private static final Pattern FUNCTION = Pattern.compile(
 			"(?i)(?:no such function: |unsafe use of )(dqlite_(?:lock_row|lock_key|hash_key)|pg_\\w*advisory_xact_lock\\w*|hashtext\\w*)");
-
-	private static final String CALLERS = """
-			SELECT name, tbl_name FROM (SELECT * FROM main.sqlite_schema UNION ALL SELECT * FROM sqlite_temp_schema)
-			WHERE type = 'trigger' AND instr(lower(sql), ?1 || '(') AND (?1 GLOB 'dqlite_*' OR NOT instr(sql, 'dqlite_lock_'))""";
 
 	private LockingTriggers() {
 	}
@@ -41,7 +38,8 @@ final class LockingTriggers {
 		}
 		String function = missing.group(1).toLowerCase(Locale.ROOT);
 		try {
-			String triggers = SchemaStatements.rows(executor, Deadline.NEVER, CALLERS, function)
+			String triggers = SchemaStatements
+				.rows(executor, Deadline.NEVER, ObjectQueries.TRIGGERS_WITH_LOCK, function)
 				.stream()
 				.map((row) -> "the trigger " + row.get(0) + " on " + row.get(1))
 				.collect(Collectors.joining(", and in "));

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.DoBlock;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.DdlTarget;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
@@ -35,10 +36,6 @@ final class WholeLock {
 	private static final Set<String> SETTINGS = Set.of("SET", "RESET", "USE");
 
 	private static final Set<String> MAINTENANCE = Set.of("ANALYZE", "REINDEX");
-
-	private static final String SCHEMAS_WITH_NAME = """
-			SELECT 'temp' FROM sqlite_temp_schema WHERE name = ?1 COLLATE NOCASE
-			UNION ALL SELECT 'main' FROM main.sqlite_schema WHERE name = ?1 COLLATE NOCASE""";
 
 	private final StatementExecutor executor;
 
@@ -168,7 +165,8 @@ final class WholeLock {
 		if (this.created.contains(name)) {
 			return "temp";
 		}
-		List<List<String>> schemas = SchemaStatements.rows(this.executor, this.deadline, SCHEMAS_WITH_NAME, name);
+		List<List<String>> schemas = SchemaStatements.rows(this.executor, this.deadline,
+				ObjectQueries.SCHEMAS_WITH_NAME, name);
 		return schemas.isEmpty() ? "" : schemas.get(0).get(0);
 	}
 
