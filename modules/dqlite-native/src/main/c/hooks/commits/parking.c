@@ -118,7 +118,10 @@ bool parking_steps_aside(struct leader *holder)
 	if (parking->rows.level != WATCH_CHANGES || holder->close_cb != NULL || reservation_holder(holder->db) != NULL) {
 		return false;
 	}
-	schema_mark_statement_ended(&gateway_of(holder)->client.mark);
+	/* That would clear SQLite's error. So a query that has failed may keep the lock. */
+	if (holder->exec->status == RAFT_OK) {
+		schema_mark_statement_ended(&gateway_of(holder)->client.mark);
+	}
 	row_writer_end_statement(&parking->rows);
 	open_transaction(parking);
 	return parking_give_up_lock(holder);
