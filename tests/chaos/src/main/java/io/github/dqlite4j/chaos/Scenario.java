@@ -13,6 +13,7 @@ import io.github.dqlite4j.chaos.workload.AppendWorkload;
 import io.github.dqlite4j.chaos.workload.BankWorkload;
 import io.github.dqlite4j.chaos.workload.LocksWorkload;
 import io.github.dqlite4j.chaos.workload.NestedWorkload;
+import io.github.dqlite4j.chaos.workload.OutboxWorkload;
 import io.github.dqlite4j.chaos.workload.ParentsWorkload;
 import io.github.dqlite4j.chaos.workload.QueueWorkload;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
@@ -34,7 +35,7 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 		Duration duration, SharedCommit sharedCommit) {
 
 	static final List<Supplier<Workload>> ALL_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
-			AppendWorkload::new, VersionsWorkload::new, NestedWorkload::new);
+			AppendWorkload::new, VersionsWorkload::new, NestedWorkload::new, OutboxWorkload::new);
 
 	/**
 	 * With fewer applications, whose TLS handshakes would overwhelm a busy machine.

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * transactions in which each of them, run alone, would have read the same, and comes
  * after all that had ended before it began. This includes the reads of transactions in
  * doubt that were applied. A {@link Transaction.Glance} counts as a transaction of its
- * own.
+ * own. So does each {@link Transaction.Answer}, also that of a transaction which has
+ * failed or was rolled back.
  */
 public final class AppendChecker {
 
@@ -48,7 +49,7 @@ public final class AppendChecker {
 
 	/**
 	 * Check a history.
-	 * @param history the transactions; reads of those that were not applied are ignored
+	 * @param history the transactions
 	 * @param last the final content of the lists
 	 * @return the violations
 	 */
@@ -56,9 +57,9 @@ public final class AppendChecker {
 		AppendChecker checker = new AppendChecker(history, last);
 		checker.checkLists();
 		history.forEach(checker::checkPresence);
-		List<Operation<Transaction>> ordered = history.stream()
-			.filter(checker::counts)
-			.flatMap(AppendChecker::afterItsGlances)
+		List<Operation<Transaction>> ordered = Stream
+			.concat(history.stream().filter(checker::counts).flatMap(AppendChecker::afterItsGlances),
+					history.stream().flatMap(AppendChecker::answers))
 			.toList();
 		ordered.forEach(checker::checkReads);
 		checker.checkCycles(ordered);
@@ -66,9 +67,25 @@ public final class AppendChecker {
 	}
 
 	/**
-	 * A glance ends with its transaction, because it may see commits that are still
-	 * pending.
+	 * Return the answers as reads of what others have written. They have no start,
+	 * because a former leader may give old rows to a writer that then can't commit.
 	 */
+	private static Stream<Operation<Transaction>> answers(Operation<Transaction> operation) {
+		List<Append> own = appends(operation);
+		String client = operation.client() + ", an answer in a transaction that ended as " + operation.outcome();
+		return operation.value().answers().stream().map((answer) -> {
+			int list = answer.read().list();
+			Read ofOthers = new Read(list,
+					answer.read()
+						.elements()
+						.stream()
+						.filter((element) -> !own.contains(new Append(list, element)))
+						.toList());
+			return new Operation<>(client, Long.MIN_VALUE, answer.end(), Outcome.OK,
+					new Transaction(List.of(ofOthers)));
+		});
+	}
+
 	private static Stream<Operation<Transaction>> afterItsGlances(Operation<Transaction> operation) {
 		Outcome outcome = operation.outcome();
 		return Stream.concat(operation.value()

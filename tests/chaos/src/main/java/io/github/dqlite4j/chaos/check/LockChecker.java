@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.github.dqlite4j.chaos.check.Hold.Use;
 
@@ -66,6 +67,29 @@ public final class LockChecker {
 						"the counter of " + lock + " is " + value + " after " + expected + " increments"));
 			}
 		});
+		return violations;
+	}
+
+	/**
+	 * Check that nobody was shown an increment that is lost. A later holder may write the
+	 * same value again, so only earlier ones count.
+	 * @param all the holds of all transactions, however they have ended, in any order
+	 * @param committed those of committed transactions
+	 * @return the violations
+	 */
+	public static List<Violation> checkSeenValues(List<Hold> all, List<Hold> committed) {
+		List<Violation> violations = new ArrayList<>();
+		Set<Hold> applied = Set.copyOf(committed);
+		Map<String, Long> written = new HashMap<>();
+		for (Hold hold : inOrder(all)) {
+			long last = written.getOrDefault(hold.lock(), 0L);
+			if (hold.seen() > last) {
+				violations.add(new Violation(Anomaly.READ_BUT_LOST, hold + " came when only " + last + " was committed"));
+			}
+			if (hold.use() == Use.WRITES && applied.contains(hold)) {
+				written.merge(hold.lock(), hold.seen() + 1, Math::max);
+			}
+		}
 		return violations;
 	}
 

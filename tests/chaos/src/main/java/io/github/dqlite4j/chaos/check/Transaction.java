@@ -7,15 +7,16 @@ import java.util.List;
  *
  * @param accesses the accesses in their order, which take effect at its commit
  * @param glances its reads of lists that others could change before its commit
+ * @param answers all of its reads once more, which count however it ends
  */
-public record Transaction(List<Access> accesses, List<Glance> glances) {
+public record Transaction(List<Access> accesses, List<Glance> glances, List<Answer> answers) {
 
 	/**
 	 * Create a transaction that takes effect as a whole.
 	 * @param accesses the accesses in their order
 	 */
 	public Transaction(List<Access> accesses) {
-		this(accesses, List.of());
+		this(accesses, List.of(), List.of());
 	}
 
 	/**
@@ -39,6 +40,17 @@ public record Transaction(List<Access> accesses, List<Glance> glances) {
 	 * @param read what it has read
 	 */
 	public record Glance(long start, Access.Read read) {
+
+	}
+
+	/**
+	 * What a statement has shown its client. The elements of others must be committed by
+	 * then: they stay, and whoever begins to read later sees them too.
+	 *
+	 * @param end the end of the statement, as {@link System#nanoTime()}
+	 * @param read what it has read
+	 */
+	public record Answer(long end, Access.Read read) {
 
 	}
 

@@ -60,6 +60,13 @@ final class Holders {
 			.toList();
 	}
 
+	/**
+	 * Return the holds of all transactions, however they have ended.
+	 */
+	List<Hold> all() {
+		return this.history.operations().stream().flatMap((operation) -> operation.value().holds.stream()).toList();
+	}
+
 	Stream<Outcome> outcomes() {
 		return this.history.operations().stream().map(Operation::outcome);
 	}

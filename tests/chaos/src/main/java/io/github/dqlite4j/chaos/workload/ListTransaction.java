@@ -14,13 +14,15 @@ import io.github.dqlite4j.chaos.check.Access;
 import io.github.dqlite4j.chaos.check.Access.Append;
 import io.github.dqlite4j.chaos.check.Access.Read;
 import io.github.dqlite4j.chaos.check.Transaction;
+import io.github.dqlite4j.chaos.check.Transaction.Answer;
 import io.github.dqlite4j.chaos.check.Transaction.Glance;
 import io.github.dqlite4j.chaos.history.Outcome;
 
 /**
- * One random transaction on the lists, and its record in the history. What it reads
- * without the write lock, or learns from a violated constraint, must be true however it
- * ends. What else it reads with the lock must be true if it commits.
+ * One random transaction on the lists, and its record in the history. All that it is
+ * shown must be committed, however it ends. It must also be up to date if it is read
+ * without the write lock or learned from a violated constraint, or if the transaction
+ * commits.
  * <p>
  * With row locks, only the lists that it has written or locked stay as they are until its
  * commit. Each read of another list is a {@link Glance}.
@@ -47,10 +49,12 @@ final class ListTransaction {
 
 	private final List<Append> undone = new ArrayList<>();
 
-	/** The reads that must be true even if the transaction does not commit. */
+	/** The reads that must be up to date even if the transaction does not commit. */
 	private final List<Read> certain = new ArrayList<>();
 
 	private final List<Glance> glances = new ArrayList<>();
+
+	private final List<Answer> answers = new ArrayList<>();
 
 	private final boolean locksRows;
 
@@ -74,7 +78,7 @@ final class ListTransaction {
 				: this.client.attempt(this.mode, this::statements);
 		Outcome outcome = attempt.outcome();
 		this.lists.record(name(), attempt.start(), attempt.end(), outcome,
-				new Transaction(List.copyOf(this.accesses), List.copyOf(this.glances)));
+				new Transaction(List.copyOf(this.accesses), List.copyOf(this.glances), List.copyOf(this.answers)));
 		record(attempt, Outcome.FAILED, this.undone);
 		if (outcome != Outcome.OK && this.locksRows) {
 			this.certain.forEach((read) -> record(attempt, Outcome.OK, List.of(read)));
@@ -141,6 +145,7 @@ final class ListTransaction {
 	 * Note a read. As in PostgreSQL, a statement can't lock a row that does not exist.
 	 */
 	private void note(long start, Read read, boolean locks) {
+		this.answers.add(new Answer(System.nanoTime(), read));
 		boolean isHeld = (locks && !read.elements().isEmpty())
 				|| this.accesses.stream().anyMatch((access) -> access.list() == read.list());
 		if (this.locksRows && !isHeld) {

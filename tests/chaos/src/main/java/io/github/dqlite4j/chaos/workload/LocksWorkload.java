@@ -144,6 +144,7 @@ public final class LocksWorkload implements Workload {
 		List<Violation> violations = new ArrayList<>(this.holders.checkReceipts(receipts));
 		violations.addAll(LockChecker.checkExclusion(committed));
 		violations.addAll(LockChecker.checkCounters(committed, counters));
+		violations.addAll(LockChecker.checkSeenValues(this.holders.all(), committed));
 		return violations;
 	}
 

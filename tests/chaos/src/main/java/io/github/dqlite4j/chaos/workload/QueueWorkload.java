@@ -123,6 +123,11 @@ public final class QueueWorkload implements Workload {
 		committed.stream()
 			.filter((hold) -> hold.use() == Use.WRITES && !results.contains(hold.lock() + " by " + hold.receipt()))
 			.forEach((hold) -> violations.add(new Violation(Anomaly.WRONG_RESULT, hold + " has no result")));
+		Set<String> stored = jobs.stream().map(QueueWorkload::lock).collect(Collectors.toSet());
+		this.workers.all()
+			.stream()
+			.filter((hold) -> !stored.contains(hold.lock()))
+			.forEach((hold) -> violations.add(new Violation(Anomaly.READ_BUT_LOST, hold + " got a job that is lost")));
 		return violations;
 	}
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.chaos.check.Access.Append;
 import io.github.dqlite4j.chaos.check.Access.Read;
+import io.github.dqlite4j.chaos.check.Transaction.Answer;
 import io.github.dqlite4j.chaos.check.Transaction.Glance;
 import io.github.dqlite4j.chaos.history.Operation;
 import io.github.dqlite4j.chaos.history.Outcome;
@@ -37,7 +38,15 @@ class AppendCheckerTests {
 	 */
 	private void glancing(Outcome outcome, Append append, Read... reads) {
 		List<Glance> glances = Stream.of(reads).map((read) -> new Glance(50, read)).toList();
-		this.history.add(new Operation<>("client", 0, 100, outcome, new Transaction(List.of(append), glances)));
+		this.history.add(new Operation<>("client", 0, 100, outcome, new Transaction(List.of(append), glances, List.of())));
+	}
+
+	/**
+	 * A transaction from 0 to 100 that appends, and is shown a list at 50.
+	 */
+	private void answered(Outcome outcome, Append append, Read read) {
+		this.history.add(new Operation<>("client", 0, 100, outcome,
+				new Transaction(List.of(append), List.of(), List.of(new Answer(50, read)))));
 	}
 
 	private static Append append(int list, long element) {
@@ -281,6 +290,40 @@ class AppendCheckerTests {
 		during(0, 100, Outcome.ROLLED_BACK, append(1, 1));
 		glancing(Outcome.OK, append(2, 1), read(1, 1L));
 		assertThat(anomalies(Map.of(2, List.of(1L)))).contains(Anomaly.FAILED_BUT_APPLIED);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "ROLLED_BACK", "FAILED", "UNKNOWN", "NOT_FOUND" })
+	void answerIsAPromiseHoweverItsTransactionEnds(Outcome outcome) {
+		during(0, 100, Outcome.UNKNOWN, append(1, 1));
+		answered(outcome, append(1, 2), read(1, 1L, 2L));
+		assertThat(anomalies(Map.of(1, List.of(1L)))).isEmpty();
+		assertThat(anomalies(Map.of())).containsExactly(Anomaly.READ_BUT_LOST);
+	}
+
+	@Test
+	void findsAnAnswerWithACommitThatLaterReadersStillMiss() {
+		during(0, 100, Outcome.OK, append(1, 1));
+		answered(Outcome.ROLLED_BACK, append(2, 1), read(1, 1L));
+		during(49, 70, Outcome.OK, read(1));
+		assertThat(anomalies(Map.of(1, List.of(1L)))).isEmpty();
+		during(51, 70, Outcome.OK, read(1));
+		assertThat(anomalies(Map.of(1, List.of(1L)))).containsExactly(Anomaly.STALE_READ);
+	}
+
+	@Test
+	void findsAnAnswerWithACommitThatWasLostAndRepeated() {
+		transaction(append(1, 1));
+		transaction(append(1, 2));
+		answered(Outcome.FAILED, append(2, 1), read(1, 1L));
+		assertThat(anomalies(Map.of(1, List.of(2L, 1L)))).containsExactly(Anomaly.CONTRADICTING_ORDERS);
+	}
+
+	@Test
+	void answerInATransactionThatFailsMayBeOld() {
+		during(-2, -1, Outcome.OK, append(1, 1));
+		answered(Outcome.FAILED, append(1, 2), read(1, 2L));
+		assertThat(anomalies(Map.of(1, List.of(1L)))).isEmpty();
 	}
 
 	@Test

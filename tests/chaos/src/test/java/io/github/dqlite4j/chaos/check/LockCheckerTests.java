@@ -49,4 +49,15 @@ class LockCheckerTests {
 		return new Hold(from, "row", use, seen, from, to);
 	}
 
+	@Test
+	void holderThatFailsWasOnlyShownIncrementsThatStay() {
+		Hold writer = new Hold(1, "row", Use.WRITES, 0, 10, 20);
+		Hold shown = new Hold(2, "row", Use.READS, 1, 30, 40);
+		Hold later = new Hold(3, "row", Use.WRITES, 0, 50, 60);
+		assertThat(LockChecker.checkSeenValues(List.of(shown, writer), List.of(writer))).isEmpty();
+		assertThat(LockChecker.checkSeenValues(List.of(later, shown, writer), List.of(later)))
+			.extracting(Violation::anomaly)
+			.containsExactly(Anomaly.READ_BUT_LOST);
+	}
+
 }

@@ -23,6 +23,7 @@ import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@link QueueWorkload} and {@link LocksWorkload} find a lock that lets two
- * in, and what a faulty failover would leave behind.
+ * Tests that {@link QueueWorkload}, {@link LocksWorkload} and {@link OutboxWorkload} find
+ * a lock that lets two in, and what a faulty failover would leave behind.
  */
 @Tag("slow")
 class ExplicitLockWorkloadTests {
@@ -85,6 +86,7 @@ class ExplicitLockWorkloadTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			queue | DELETE FROM result WHERE job = (SELECT min(job) FROM result) | WRONG_RESULT
 			queue | DELETE FROM result                                           | LOST
+			queue | DELETE FROM result                                           | READ_BUT_LOST
 			queue | INSERT INTO result SELECT * FROM result                      | DOUBLED
 			locks | UPDATE counter SET value = value + 1 WHERE id = 5            | DOUBLED
 			locks | DELETE FROM receipt                                          | LOST
@@ -99,6 +101,24 @@ class ExplicitLockWorkloadTests {
 			assertThat(this.incidents.violations()).isEmpty();
 			client.prepare(damage);
 			assertThat(workload.verify(client)).extracting(Violation::anomaly).contains(expected);
+		}
+	}
+
+	@Test
+	void outboxHoldsEachKindOfAnswerAgainstTheFinalState() {
+		Workload workload = new OutboxWorkload();
+		try (Pool pool = pool(UnaryOperator.identity())) {
+			Client client = client(pool);
+			workload.prepare(client);
+			runClients(workload, pool);
+			assertThat(workload.verify(client)).isEmpty();
+			Awaiting.untilAsserted("each kind of answer is given", () -> {
+				runClients(workload, pool);
+				client.prepare("DELETE FROM message", "DELETE FROM sent");
+				assertThat(workload.verify(client).toString()).contains("a row of DELETE", "ROW_AFTER_WRITE",
+						"COUNT_OF_UPDATE", "COUNT_OF_UPSERT", "DUPLICATE_KEY", "COUNT_AFTER_DELETE");
+			});
+			assertThat(this.incidents.violations()).isEmpty();
 		}
 	}
 
