@@ -91,9 +91,30 @@ class VersionsUpgradeCheck {
 				migrate("fee", previous, new DqliteDriver());
 				migrate("toll", new DqliteDriver(), previous);
 			}
+			replaceBesideRenewedTriggers(previous, "before");
 			node.stop();
 			node.restartOn(UpgradeCheck.THIS_VERSION);
 			takeSteps(STEPS);
+			replaceBesideRenewedTriggers(previous, "after");
+		}
+	}
+
+	/**
+	 * The previous driver stores its own triggers with each change of a definition, and
+	 * this one renews them when it connects.
+	 */
+	private void replaceBesideRenewedTriggers(Driver previous, String name) throws SQLException {
+		String table = "rate_" + name;
+		String commit = "; CALL dolt_commit('-Am', 'Rates')";
+		run(previous, MAIN, "CREATE TABLE " + table + " (id INT PRIMARY KEY, price INT UNIQUE)");
+		run(previous, MAIN, "INSERT INTO " + table + " VALUES (1, 10)" + commit);
+		for (int id = 2; id < 4; id++) {
+			assertThat(prices(new DqliteDriver(), MAIN, table)).isEqualTo(Map.of(id - 1, 10));
+			run(previous, MAIN, "INSERT OR REPLACE INTO " + table + " (id, price) VALUES (" + id + ", 10)");
+			run(previous, MAIN, "ALTER TABLE " + table + " ADD COLUMN note" + id + " TEXT" + commit);
+			for (Driver driver : this.drivers) {
+				assertThat(prices(driver, MAIN, table + " AS OF 'HEAD~1'")).isEqualTo(Map.of(id - 1, 10));
+			}
 		}
 	}
 

@@ -23,6 +23,7 @@ import io.github.dqlite4j.versions.history.BranchVersions;
 import io.github.dqlite4j.versions.history.TableChange;
 import io.github.dqlite4j.versions.internal.branches.Branches;
 import io.github.dqlite4j.versions.internal.branches.IdRanges;
+import io.github.dqlite4j.versions.internal.branches.TriggerUpgrade;
 import io.github.dqlite4j.versions.internal.merging.MigrationRecorder;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,9 @@ final class VersionedConnection implements StatementHook {
 				hook.use(hook.versions.branchWith(hash));
 				hook.past = hook.versions.past(hash, version.at());
 				hook.connection.setReadOnly(true);
+			}
+			else if (hook.versions.branch().equals(Versions.MAIN) && !hook.connection.isReadOnly()) {
+				TriggerUpgrade.attempt(new Branches(databases, hook.database()), new Database(hook.connection));
 			}
 			return hook.driver().withHook(hook);
 		}

@@ -58,27 +58,38 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	/**
 	 * REPLACE fires no triggers for the rows that it displaces, so the triggers look for
 	 * them first, by each unique index in turn: statements without a loop are much faster
-	 * in the engine. {@code ON CONFLICT DO NOTHING} keeps the first image, because the
+	 * in the engine. <code>{hold}</code> keeps the first image by an upsert, because the
 	 * statement that fires a trigger would override OR IGNORE.
 	 */
 	private static final List<String> TRIGGERS = List.of("""
 			CREATE TRIGGER vc_{n}_d BEFORE DELETE ON {table} BEGIN
-			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) ON CONFLICT DO NOTHING; END""", """
+			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) {hold}; END""", """
 			CREATE TRIGGER vc_{n}_u BEFORE UPDATE ON {table} BEGIN
-			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) ON CONFLICT DO NOTHING; END""", """
+			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) {hold}; END""", """
 			CREATE TRIGGER vc_{n}_v BEFORE UPDATE ON {table} WHEN {moved} BEGIN {keep}
 			INSERT INTO vc_d_{n} (vc_old, {key: #}) SELECT 0, {key: new.#} WHERE NOT ({key and: new.# IS old.#})
-				ON CONFLICT DO NOTHING; END""", """
+				{hold}; END""", """
 			CREATE TRIGGER vc_{n}_b BEFORE INSERT ON {table} WHEN {displaced} BEGIN {keep} END""", """
 			CREATE TRIGGER vc_{n}_i AFTER INSERT ON {table} BEGIN
-			INSERT INTO vc_d_{n} (vc_old, {key: #}) VALUES (0, {key: new.#}) ON CONFLICT DO NOTHING; END""");
+			INSERT INTO vc_d_{n} (vc_old, {key: #}) VALUES (0, {key: new.#}) {hold}; END""");
+
+	/**
+	 * A write holds an image that it finds, as it would hold one that it has stored. An
+	 * inner transaction could otherwise commit a version and delete that image. The write
+	 * would then have none, and appear in all earlier versions.
+	 */
+	static final String HOLD = "ON CONFLICT DO UPDATE SET vc_old = vc_old";
 
 	private static final List<String> DISPLACED = List.of("EXISTS (SELECT 1 FROM {table} WHERE ", ")");
 
+	/**
+	 * Our engine runs a statement with this comment only if the write may use REPLACE. So
+	 * another write does not lock the rows that it merely collides with.
+	 */
 	private static final List<String> KEEP = List.of("""
 
-			INSERT INTO vc_d_{n} (vc_old, {all: #}) SELECT 1, {all: t.#} FROM {table} t WHERE\s""",
-			" ON CONFLICT DO NOTHING;");
+			INSERT INTO vc_d_{n} /* dqlite: if displaced */ (vc_old, {all: #})
+				SELECT 1, {all: t.#} FROM {table} t WHERE\s""", " " + HOLD + ";");
 
 	/**
 	 * The images that differ from the current row, which a commit moves.
@@ -240,12 +251,23 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	 * Return the statements that drop the triggers and the internal views of a history.
 	 */
 	static List<String> detach(int number) {
-		List<String> statements = new ArrayList<>();
-		List.of("d", "u", "v", "b", "i")
-			.forEach((trigger) -> statements.add("DROP TRIGGER IF EXISTS vc_" + number + "_" + trigger));
+		List<String> statements = new ArrayList<>(dropTriggers(number));
 		List.of("w", "u", "i", "s", "c")
 			.forEach((view) -> statements.add("DROP VIEW IF EXISTS vc_" + view + "_" + number));
 		return statements;
+	}
+
+	private static List<String> dropTriggers(int number) {
+		return Stream.of("d", "u", "v", "b", "i")
+			.map((trigger) -> "DROP TRIGGER IF EXISTS vc_" + number + "_" + trigger)
+			.toList();
+	}
+
+	/**
+	 * Return the statements that recreate all triggers.
+	 */
+	List<String> renewTriggers() {
+		return Stream.concat(dropTriggers(this.number).stream(), TRIGGERS.stream().map(this::fill)).toList();
 	}
 
 	/**
@@ -296,6 +318,7 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 			case "visible" ->
 				(this.columns.size() == this.shape.columns().size()) ? "" : " AND NOT (v.vc_from AND v.vc_to"
 						+ repeat(this.shape.columns(), "", " AND v.\"from_@\" IS v.\"to_@\" COLLATE BINARY") + ")";
+			case "hold" -> HOLD;
 			case "keep" -> displaced(KEEP, "");
 			case "moved" -> repeat(this.shape.conditional() ? this.shape.columns() : unique(), " OR ",
 					"new.# IS NOT old.# COLLATE BINARY");

@@ -79,6 +79,18 @@ public final class StoredFormat {
 	}
 
 	/**
+	 * Return the histories with a trigger that does not {@link HistoryTable#HOLD hold}
+	 * its images. A client before format 6 writes these whenever it changes a definition,
+	 * so no number could say that there are none.
+	 */
+	public static List<Integer> withEarlierTriggers(Database database) throws SQLException {
+		return database.query((row) -> row.getInt(1), """
+				SELECT DISTINCT CAST(substr(name, 4) AS INTEGER) FROM sqlite_schema WHERE type = 'trigger'
+				AND name GLOB 'vc_[0-9]*_[duvbi]' AND instr(sql, 'INSERT INTO vc_d_') AND NOT instr(sql, ?)""",
+				HistoryTable.HOLD);
+	}
+
+	/**
 	 * Add the tables of the current format, in the open transaction.
 	 */
 	static void addTables(Database database) throws SQLException {

@@ -53,16 +53,23 @@ public final class TrackedSchema {
 	}
 
 	/**
-	 * Detect changes of table definitions by clients without this module.
+	 * Detect changes of table definitions by clients without this module, and renew the
+	 * triggers of earlier formats. Each commit, merge and reset begins with this, under
+	 * the whole lock.
 	 * @return the names of the tables whose definition has changed since the last commit
 	 */
-	Set<String> detectChanges() throws SQLException {
+	public Set<String> detectChanges() throws SQLException {
 		Set<String> redefined = redefined();
-		if (redefined.isEmpty()) {
-			return redefined;
+		if (!redefined.isEmpty()) {
+			follow(redefined, false);
+			redefined = redefined();
 		}
-		follow(redefined, false);
-		return redefined();
+		for (int history : StoredFormat.withEarlierTriggers(this.database)) {
+			for (String table : this.database.strings("SELECT name FROM vc_live WHERE history = ?", history)) {
+				this.database.define(columns(history).sql(table, TableShape.of(this.database, table)).renewTriggers());
+			}
+		}
+		return redefined;
 	}
 
 	/**
