@@ -6,6 +6,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -16,11 +17,15 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
 
 /**
  * Leads several transactions of one database step by step. Like Spring, each rolls back
  * after an error.
+ * <p>
+ * A step is a statement, {@code commit} or {@code rollback}. Behind {@link #INNER}, the
+ * thread of the transaction runs it in auto-commit mode on a second connection.
  */
 final class Interleaving implements AutoCloseable {
 
@@ -28,21 +33,26 @@ final class Interleaving implements AutoCloseable {
 
 	static final String WAITS = "waits";
 
+	static final String INNER = "inner ";
+
 	/**
-	 * A scenario may create the tables {@code other} and {@code other_child}, and the
-	 * view {@code cheap}.
+	 * Commits and tags a version, and answers with its prices. For PostgreSQL, a tag is a
+	 * copy of the committed rows.
 	 */
-	private static final String[] SCHEMA = { "drop view if exists cheap", "drop table if exists other_child",
-			"drop table if exists other", "drop table if exists job", "drop table if exists tag",
-			"drop table if exists part", "drop table if exists item",
-			"create table item (id int primary key, code int, n int check (n < 90))",
-			"create unique index one_code on item (code) where code > 0", "create index by_n on item (n)",
-			"create table part (id int primary key, item int references item on delete cascade, n int)",
-			"create table tag (item int references item, name int, primary key (item, name))",
-			"create table job (id bigint primary key, due int, rank int, worker int)",
-			"create index by_due on job (due)", "insert into item values (1, 1, 10), (2, 2, 20), (3, 3, 30)",
-			"insert into part values (1, 1, 0), (2, 2, 0)",
-			"insert into job values (1, 30, 2, null), (2, 10, 4, null), (3, 20, 1, null), (4, 40, 3, null)" };
+	static final String VERSION = INNER + "version";
+
+	private static final String PRICES = "select * from price %s order by id";
+
+	private static final AtomicInteger lastTag = new AtomicInteger();
+
+	private final Subject subject;
+
+	/**
+	 * Our tags, or the rows that they must have.
+	 */
+	private final List<String> tags = new CopyOnWriteArrayList<>();
+
+	private final List<Connection> innerConnections = new ArrayList<>();
 
 	private final List<Connection> connections = new ArrayList<>();
 
@@ -60,22 +70,44 @@ final class Interleaving implements AutoCloseable {
 	 * Connect.
 	 * @param url that of the database if it is ours, and otherwise {@code null}
 	 */
-	Interleaving(Database database, String url) throws SQLException {
+	private Interleaving(Subject subject, Database database, String url) throws SQLException {
+		this.subject = subject;
 		this.administration = (url != null)
 				? new ClusterAdministration(NodeAddress.parseList(url.split("/")[2]), Awaiting.DEADLINE) : null;
 		this.database = (url != null) ? url.split("/")[3] : null;
 		this.observer = database.connect(true);
 		this.observer.setAutoCommit(true);
 		for (int i = 0; i < TRANSACTIONS; i++) {
-			Connection connection = database.connect(true);
-			if (database.isPostgreSql()) {
-				Sql.execute(connection, "set deadlock_timeout = '1ms'");
-				connection.commit();
-			}
-			this.connections.add(connection);
+			this.connections.add(connect(database, false));
+			this.innerConnections.add(connect(database, true));
 			this.threads.add(Executors.newSingleThreadExecutor());
 			this.answers.add(CompletableFuture.completedFuture(""));
 		}
+	}
+
+	static Interleaving onEngine(Subject subject) throws SQLException {
+		String url = SharedNode.createDatabase();
+		return new Interleaving(subject,
+				new Database(url + "?busyTimeout=5m&rowLocks=true&versions=" + subject.hasVersions()), url);
+	}
+
+	static Interleaving onPostgreSql(Subject subject, Database database) throws SQLException {
+		return new Interleaving(subject, database, null);
+	}
+
+	/**
+	 * PostgreSQL must meet rows in the order of their keys, and not in that of their last
+	 * changes.
+	 */
+	private static Connection connect(Database database, boolean autoCommit) throws SQLException {
+		Connection connection = database.connect(true);
+		connection.setAutoCommit(true);
+		if (database.isPostgreSql()) {
+			Sql.execute(connection, "set deadlock_timeout = '1ms'", "set enable_seqscan = off",
+					"set enable_bitmapscan = off");
+		}
+		connection.setAutoCommit(autoCommit);
+		return connection;
 	}
 
 	/**
@@ -85,8 +117,32 @@ final class Interleaving implements AutoCloseable {
 		for (int i = 0; i < TRANSACTIONS; i++) {
 			send(i, "rollback");
 		}
-		this.answers.forEach(CompletableFuture::join);
-		Sql.execute(this.observer, SCHEMA);
+		Awaiting.until("all have rolled back", () -> {
+			awaitBriefly();
+			if (this.administration == null && pending() > 0) {
+				// an inner transaction would wait for its outer one forever
+				Sql.rows(this.observer, "select pg_cancel_backend(pid) from pg_stat_activity "
+						+ "where cardinality(pg_blocking_pids(pid)) > 0");
+			}
+			return pending() == 0;
+		});
+		this.tags.clear();
+		Sql.execute(this.observer, this.subject.schema().toArray(String[]::new));
+		if (this.subject == Subject.COMMANDS) {
+			for (Connection connection : this.connections) {
+				Sql.execute(connection, "drop table if exists stage", "create temporary table stage (n int)");
+				connection.commit();
+			}
+		}
+		if (this.subject.hasVersions()) {
+			tag(this.observer);
+		}
+	}
+
+	private void awaitBriefly() {
+		CompletableFuture.allOf(this.answers.toArray(CompletableFuture[]::new))
+			.completeOnTimeout(null, 5, TimeUnit.MILLISECONDS)
+			.join();
 	}
 
 	/**
@@ -96,9 +152,7 @@ final class Interleaving implements AutoCloseable {
 	 */
 	List<String> step(int transaction, String sql) throws Exception {
 		send(transaction, sql);
-		CompletableFuture.allOf(this.answers.toArray(CompletableFuture[]::new))
-			.completeOnTimeout(null, 5, TimeUnit.MILLISECONDS)
-			.join();
+		awaitBriefly();
 		AtomicInteger calm = new AtomicInteger();
 		Awaiting.until("an answer or a wait after " + sql, () -> {
 			long pending = pending();
@@ -112,15 +166,18 @@ final class Interleaving implements AutoCloseable {
 	 * Run a statement on PostgreSQL, which fails with 55P03 if it has to wait.
 	 */
 	String answerAtOnce(int transaction, String sql) {
-		Connection connection = this.connections.get(transaction);
-		answer(connection, "set local lock_timeout = '1ms'");
-		return answer(connection, sql);
+		answer(transaction, sql.startsWith(INNER) ? INNER + "set lock_timeout = '1ms'" : "set local lock_timeout = '1ms'");
+		return answer(transaction, sql);
+	}
+
+	static boolean isViolation(String answer) {
+		return answer.startsWith("error 23");
 	}
 
 	List<String> committedRows() throws SQLException {
 		List<String> rows = new ArrayList<>();
-		for (String table : List.of("item", "part", "tag", "job")) {
-			rows.add(table + " " + Sql.rows(this.observer, "select * from " + table + " order by 1, 2"));
+		for (String content : this.subject.contents()) {
+			rows.add(content + " " + Sql.rows(this.observer, "select " + content).stream().sorted().toList());
 		}
 		if (this.administration != null) {
 			rows.addAll(Sql.rows(this.observer, "pragma foreign_key_check"));
@@ -128,6 +185,14 @@ final class Interleaving implements AutoCloseable {
 				.stream()
 				.filter((row) -> !row.equals("ok"))
 				.forEach(rows::add);
+		}
+		return rows;
+	}
+
+	List<String> taggedRows() throws SQLException {
+		List<String> rows = new ArrayList<>();
+		for (String tag : this.tags) {
+			rows.add(rowsOf(tag, this.observer));
 		}
 		return rows;
 	}
@@ -156,12 +221,26 @@ final class Interleaving implements AutoCloseable {
 	}
 
 	private void send(int transaction, String sql) {
-		Connection connection = this.connections.get(transaction);
 		this.answers.set(transaction,
-				CompletableFuture.supplyAsync(() -> answer(connection, sql), this.threads.get(transaction)));
+				CompletableFuture.supplyAsync(() -> answer(transaction, sql), this.threads.get(transaction)));
 	}
 
-	private static String answer(Connection connection, String sql) {
+	private String answer(int transaction, String step) {
+		boolean isInner = step.startsWith(INNER);
+		Connection connection = (isInner ? this.innerConnections : this.connections).get(transaction);
+		try {
+			return step.equals(VERSION) ? rowsOf(tag(connection), connection)
+					: run(connection, step.substring(isInner ? INNER.length() : 0));
+		}
+		catch (SQLException ex) {
+			if (!isInner && !step.equals("rollback")) {
+				answer(transaction, "rollback");
+			}
+			return (isInner ? INNER : "") + "error " + ex.getSQLState();
+		}
+	}
+
+	private static String run(Connection connection, String sql) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
 			switch (sql) {
 				case "commit" -> connection.commit();
@@ -171,23 +250,41 @@ final class Interleaving implements AutoCloseable {
 						// only PostgreSQL has the type void
 						return "locked " + Sql.rows(connection, sql).size();
 					}
-					return (sql.startsWith("select") || sql.startsWith("with") || sql.contains(" returning "))
-							? Sql.rows(connection, sql).toString() : "count " + statement.executeUpdate(sql);
+					if (sql.startsWith("select") || sql.startsWith("with") || sql.contains(" returning ")) {
+						return Sql.rows(connection, sql).toString();
+					}
+					int count = statement.executeUpdate(sql);
+					return sql.matches("(insert|update|delete) .*") ? "count " + count : "done";
 				}
 			}
 			return "ended";
 		}
-		catch (SQLException ex) {
-			answer(connection, "rollback");
-			return "error " + ex.getSQLState();
+	}
+
+	private String tag(Connection connection) throws SQLException {
+		String tag = "tag" + lastTag.incrementAndGet();
+		if (this.administration == null) {
+			tag = Sql.rows(connection, PRICES.formatted("")).toString();
 		}
+		else {
+			String hash = Sql.rows(connection, "call dolt_commit('--allow-empty', '-Am', 'prices')").get(0);
+			Sql.execute(connection, "call dolt_tag('" + tag + "', '" + hash + "')");
+		}
+		this.tags.add(tag);
+		return tag;
+	}
+
+	private String rowsOf(String tag, Connection connection) throws SQLException {
+		return (this.administration == null) ? tag
+				: Sql.rows(connection, PRICES.formatted("as of '" + tag + "'")).toString();
 	}
 
 	@Override
 	public void close() throws SQLException {
 		this.threads.forEach(ExecutorService::shutdownNow);
-		for (Connection connection : this.connections) {
-			connection.abort(Runnable::run);
+		for (int i = 0; i < TRANSACTIONS; i++) {
+			this.connections.get(i).abort(Runnable::run);
+			this.innerConnections.get(i).abort(Runnable::run);
 		}
 		this.observer.close();
 	}
