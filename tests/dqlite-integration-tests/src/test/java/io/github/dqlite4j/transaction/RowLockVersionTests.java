@@ -142,7 +142,8 @@ class RowLockVersionTests {
 	void innerCommitGoesOnBesideTheFirstChangeOfARow() throws Exception {
 		changePrices();
 		assertThat(new Nesting().run("update price set n = 51 where id = 5", COMMIT)).isEqualTo("done");
-		assertThat(this.versions.answerTo("select n from price as of 'inner' order by id")).isEqualTo("[11, 21, 40, 50]");
+		assertThat(this.versions.answerTo("select n from price as of 'inner' order by id"))
+			.isEqualTo("[11, 21, 40, 50]");
 		assertThat(this.versions.answerTo("select to_n from dolt_diff('HEAD', 'WORKING', 'price')")).isEqualTo("[51]");
 	}
 
@@ -152,7 +153,8 @@ class RowLockVersionTests {
 			"insert or ignore into price values (5, 9, 0)", "insert into price values (9, 9, 50)",
 			"update price set n = 50 where id = 1" })
 	void rowThatOnlyCollidesIsNotLocked(String write) throws Exception {
-		this.versions.runs(PRICES, "create unique index on price (n) where code = 0", "insert into price values (1, 1, 10), (5, 5, 50)", "select dolt_commit('-Am', 'prices')");
+		this.versions.runs(PRICES, "create unique index on price (n) where code = 0",
+				"insert into price values (1, 1, 10), (5, 5, 50)", "select dolt_commit('-Am', 'prices')");
 		SteppedClient first = client("versions=true").runs(write);
 		client("versions=true").runs("set lock_timeout = '1s'", "update price set n = 51 where id = 5", "commit");
 		first.runs("commit");
@@ -187,7 +189,8 @@ class RowLockVersionTests {
 		Nesting nesting = new Nesting();
 		assertThat(this.versions.answerTo(TRIGGERS)).isEqualTo(fixture("triggers-6.sql").toString());
 		assertThat(nesting.run("update price set n = 51 where id = 5", COMMIT)).isEqualTo("done");
-		assertThat(this.versions.answerTo("select n from price as of 'HEAD~1' order by id")).isEqualTo("[10, 20, 30, 50]");
+		assertThat(this.versions.answerTo("select n from price as of 'HEAD~1' order by id"))
+			.isEqualTo("[10, 20, 30, 50]");
 	}
 
 	@Test

@@ -166,7 +166,8 @@ final class Interleaving implements AutoCloseable {
 	 * Run a statement on PostgreSQL, which fails with 55P03 if it has to wait.
 	 */
 	String answerAtOnce(int transaction, String sql) {
-		answer(transaction, sql.startsWith(INNER) ? INNER + "set lock_timeout = '1ms'" : "set local lock_timeout = '1ms'");
+		answer(transaction,
+				sql.startsWith(INNER) ? INNER + "set lock_timeout = '1ms'" : "set local lock_timeout = '1ms'");
 		return answer(transaction, sql);
 	}
 
@@ -216,8 +217,18 @@ final class Interleaving implements AutoCloseable {
 			.stream()
 			.filter((open) -> open.database().equals(this.database))
 			.toList();
-		long waiting = listed.stream().filter(OpenConnection::waitsForLock).count();
-		return (listed.stream().mapToLong(OpenConnection::waiters).sum() >= waiting) ? waiting : -1;
+		List<OpenConnection> waiting = listed.stream().filter(OpenConnection::waitsForLock).toList();
+		long direct = waiting.stream().filter((one) -> !isBehindWholeLock(one, waiting)).count();
+		return (listed.stream().mapToLong(OpenConnection::waiters).sum() >= direct) ? waiting.size() : -1;
+	}
+
+	/**
+	 * A new writer queues behind a request for the whole lock, and no holder counts it.
+	 */
+	private static boolean isBehindWholeLock(OpenConnection waiter, List<OpenConnection> waiting) {
+		return waiter.lock().equals("none") && waiting.stream()
+			.anyMatch((other) -> other.statement().equals("BEGIN IMMEDIATE")
+					&& other.stateAge().compareTo(waiter.stateAge()) > 0);
 	}
 
 	private void send(int transaction, String sql) {

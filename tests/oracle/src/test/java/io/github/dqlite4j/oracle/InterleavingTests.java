@@ -47,7 +47,8 @@ class InterleavingTests {
 	@ParameterizedTest(name = "{0}; {1}")
 	@MethodSource
 	void locksAndWritesOfOneRowConflictAsInPostgreSql(String first, String second) throws Exception {
-		assertThat(run("A " + first + "; B " + second + "; A commit; B commit")).as(both::told).isEqualTo(Lockstep.SAME);
+		assertThat(run("A " + first + "; B " + second + "; A commit; B commit")).as(both::told)
+			.isEqualTo(Lockstep.SAME);
 	}
 
 	static Stream<Arguments> locksAndWritesOfOneRowConflictAsInPostgreSql() {
@@ -105,7 +106,8 @@ class InterleavingTests {
 		both.begin();
 		for (String step : steps.split("; *")) {
 			int transaction = step.charAt(0) - 'A';
-			assertThat(both.answers().get(transaction)).as("%s%nstill waits before %s", both.told(), step).isNotEqualTo(Interleaving.WAITS);
+			assertThat(both.answers().get(transaction)).as("%s%nstill waits before %s", both.told(), step)
+				.isNotEqualTo(Interleaving.WAITS);
 			String outcome = both.step(transaction, step.substring(2));
 			if (!outcome.equals(Lockstep.SAME)) {
 				return outcome;

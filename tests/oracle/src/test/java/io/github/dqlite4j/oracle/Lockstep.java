@@ -93,14 +93,15 @@ final class Lockstep implements AutoCloseable {
 	}
 
 	/**
-	 * Explain what does not depend on the rows: PostgreSQL has no versions, knows no outer
-	 * transaction, and lets its waiters race.
+	 * Explain what does not depend on the rows: PostgreSQL has no versions, knows no
+	 * outer transaction, and lets its waiters race.
 	 */
 	private @Nullable Divergence ofTiming(int transaction, String sql, List<String> before, List<String> expected) {
 		if (sql.equals(Interleaving.VERSION) && this.answers.get(transaction).matches("waits|inner error 25001")) {
 			return Divergence.WHOLE_LOCK;
 		}
-		if (differing(expected).anyMatch((one) -> this.answers.get(one).equals("inner error 25001") && waits(expected, one))) {
+		if (differing(expected)
+			.anyMatch((one) -> this.answers.get(one).equals("inner error 25001") && waits(expected, one))) {
 			return Divergence.OWN_LOCK;
 		}
 		boolean frees = expected.get(transaction).matches("ended|(inner )?error.*");

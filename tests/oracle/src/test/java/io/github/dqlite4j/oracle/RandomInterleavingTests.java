@@ -181,15 +181,18 @@ class RandomInterleavingTests {
 				this.oracle.answerAtOnce(transaction, "rollback");
 				return true;
 			}
-			if (answer.equals("inner error 40P01") || sql.equals(Interleaving.VERSION) && answer.equals("inner error 25001")) {
+			if (answer.equals("inner error 40P01")
+					|| sql.equals(Interleaving.VERSION) && answer.equals("inner error 25001")) {
 				return true;
 			}
 			String expected = this.oracle.answerAtOnce(transaction, sql);
 			boolean hasToWait = expected.endsWith("error 55P03");
-			if (answer.equals(expected) || hasToWait && (Interleaving.isViolation(answer) || answer.equals("inner error 25001"))) {
+			if (answer.equals(expected)
+					|| hasToWait && (Interleaving.isViolation(answer) || answer.equals("inner error 25001"))) {
 				return true;
 			}
-			assertThat(hasToWait ? sql.endsWith("for key share skip locked") : hasWaiter && sql.matches(".*( nowait| skip locked).*"))
+			assertThat(hasToWait ? sql.endsWith("for key share skip locked")
+					: hasWaiter && sql.matches(".*( nowait| skip locked).*"))
 				.as("%s%nPostgreSQL answers %s to %s", told(), expected, sql)
 				.isTrue();
 			return false;

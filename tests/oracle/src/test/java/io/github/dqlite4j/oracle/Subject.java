@@ -27,31 +27,33 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 	 * A scenario may create the tables {@code other} and {@code other_child}, and the
 	 * view {@code cheap}.
 	 */
-	static final Subject ROWS = new Subject("rows", List.of("drop view if exists cheap", "drop table if exists other_child",
-			"drop table if exists other", "drop table if exists job", "drop table if exists tag",
-			"drop table if exists part", "drop table if exists item",
-			"create table item (id int primary key, code int, n int check (n < 90))",
-			"create unique index one_code on item (code) where code > 0", "create index by_n on item (n)",
-			"create table part (id int primary key, item int references item on delete cascade, n int)",
-			"create table tag (item int references item, name int, primary key (item, name))",
-			"create table job (id bigint primary key, due int, rank int, worker int)",
-			"create index by_due on job (due)", "insert into item values (1, 1, 10), (2, 2, 20), (3, 3, 30)",
-			"insert into part values (1, 1, 0), (2, 2, 0)",
-			"insert into job values (1, 30, 2, null), (2, 10, 4, null), (3, 20, 1, null), (4, 40, 3, null)"),
+	static final Subject ROWS = new Subject("rows",
+			List.of("drop view if exists cheap", "drop table if exists other_child", "drop table if exists other",
+					"drop table if exists job", "drop table if exists tag", "drop table if exists part",
+					"drop table if exists item",
+					"create table item (id int primary key, code int, n int check (n < 90))",
+					"create unique index one_code on item (code) where code > 0", "create index by_n on item (n)",
+					"create table part (id int primary key, item int references item on delete cascade, n int)",
+					"create table tag (item int references item, name int, primary key (item, name))",
+					"create table job (id bigint primary key, due int, rank int, worker int)",
+					"create index by_due on job (due)", "insert into item values (1, 1, 10), (2, 2, 20), (3, 3, 30)",
+					"insert into part values (1, 1, 0), (2, 2, 0)",
+					"insert into job values (1, 30, 2, null), (2, 10, 4, null), (3, 20, 1, null), (4, 40, 3, null)"),
 			List.of("* from item", "* from part", "* from tag", "* from job"),
-			List.of("commit", "commit", "commit", "commit", "rollback",
-			"insert into item values (?, ?, 0)", "insert into item values (?, 1?, 0)",
-			"insert into item values (?, null, 0) on conflict do nothing",
-			"insert into item values (?, null, 1) on conflict (id) do update set n = item.n + 1 returning n",
-			"update item set n = n + ? where id = ?", "update item set n = n * 2 where id = ? returning n",
-			"update item set n = n - 1 where id = ? and n % 2 = 0", "update item set code = ? where id = ?",
-			"update item set id = ? where id = ?", "delete from item where id = ?", "insert into part values (?, ?, 0)",
-			"update part set n = n + 1 where id = ?", "update part set item = ? where id = ?",
-			"delete from part where id = ?", "insert into tag values (?, 1)",
-			"delete from tag where item = ? and name = 1", "select * from item order by id",
-			"select id from item where n > ?0 order by id", "select * from part order by id"),
+			List.of("commit", "commit", "commit", "commit", "rollback", "insert into item values (?, ?, 0)",
+					"insert into item values (?, 1?, 0)", "insert into item values (?, null, 0) on conflict do nothing",
+					"insert into item values (?, null, 1) on conflict (id) do update set n = item.n + 1 returning n",
+					"update item set n = n + ? where id = ?", "update item set n = n * 2 where id = ? returning n",
+					"update item set n = n - 1 where id = ? and n % 2 = 0", "update item set code = ? where id = ?",
+					"update item set id = ? where id = ?", "delete from item where id = ?",
+					"insert into part values (?, ?, 0)", "update part set n = n + 1 where id = ?",
+					"update part set item = ? where id = ?", "delete from part where id = ?",
+					"insert into tag values (?, 1)", "delete from tag where item = ? and name = 1",
+					"select * from item order by id", "select id from item where n > ?0 order by id",
+					"select * from part order by id"),
 			Set.of(Divergence.LONGER_WAIT, Divergence.RUNS_AGAIN, Divergence.EARLIER_FAILURE,
-					Divergence.EARLIER_DEADLOCK, Divergence.NO_WAIT_TO_SKIP, Divergence.SHARER_PASSES, Divergence.RACE));
+					Divergence.EARLIER_DEADLOCK, Divergence.NO_WAIT_TO_SKIP, Divergence.SHARER_PASSES,
+					Divergence.RACE));
 
 	/**
 	 * One statement gives a key to another row than the one that had it.
@@ -74,7 +76,8 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 	 */
 	static final Subject SEQUENCES = new Subject("sequences",
 			List.of("drop table if exists line", "drop table if exists entry", "drop sequence if exists ticket",
-					"create sequence ticket", "create table line (id bigint primary key default nextval('ticket'), n int)",
+					"create sequence ticket",
+					"create table line (id bigint primary key default nextval('ticket'), n int)",
 					"create table entry (id bigserial primary key, n int, ticket bigint unique)",
 					"insert into entry (n) values (1), (2), (3)"),
 			List.of("n from line", "n from entry", "count(ticket) from entry"),
@@ -95,9 +98,10 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 					"create table note (counter int references counter deferrable)",
 					"insert into counter values (1, 0), (2, 0), (3, 0), (4, 0), (5, 0)"),
 			List.of("* from counter", "* from note"),
-			List.of("commit", "commit", "commit", "rollback", "insert into note values (?)", "insert into note values (?)",
-					"update counter set n = n + 1 where id = ?", "set constraints all deferred",
-					"set constraints all immediate", "do $$ begin insert into note values (?); end $$",
+			List.of("commit", "commit", "commit", "rollback", "insert into note values (?)",
+					"insert into note values (?)", "update counter set n = n + 1 where id = ?",
+					"set constraints all deferred", "set constraints all immediate",
+					"do $$ begin insert into note values (?); end $$",
 					"do $$ begin if ? > 2 then update counter set n = n + 1 where id = ?; end if; end $$",
 					"insert into stage values (?)", "insert into note select n from stage",
 					"create index if not exists by_stage on stage (n)", "truncate stage",
@@ -122,12 +126,12 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 	/**
 	 * SQLite's {@code lower} knows only ASCII.
 	 */
-	static final Subject FOLDED_KEYS = new Subject("folded keys",
-			List.of("drop table if exists person", "create table person (id int, mail text)",
-					"create unique index one_mail on person (lower(mail))"),
+	static final Subject FOLDED_KEYS = new Subject("folded keys", List.of("drop table if exists person",
+			"create table person (id int, mail text)", "create unique index one_mail on person (lower(mail))"),
 			List.of("* from person"),
 			List.of("commit", "commit", "rollback", "insert into person values (?, $mail)",
-					"insert into person values (?, $mail)", "insert into person values (?, 'ANN') on conflict do nothing",
+					"insert into person values (?, $mail)",
+					"insert into person values (?, 'ANN') on conflict do nothing",
 					"update person set mail = $mail where id = ?", "delete from person where id = ?"),
 			Set.of(Divergence.RUNS_AGAIN, Divergence.RACE));
 
@@ -152,7 +156,8 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 
 	static final Subject INNER_TRANSACTIONS = new Subject("inner transactions",
 			List.of("drop table if exists audit", "drop table if exists account",
-					"create table account (id int primary key, n int)", "create table audit (account int references account)",
+					"create table account (id int primary key, n int)",
+					"create table audit (account int references account)",
 					"insert into account select n, 0 from generate_series(1, 10) as s(n)"),
 			List.of("* from account", "* from audit"),
 			List.of("commit", "commit", "commit", "rollback", "update account set n = n + 1 where id = ? + ?",
@@ -177,8 +182,8 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 			Set.of(Divergence.RACE, Divergence.WHOLE_LOCK));
 
 	/**
-	 * Histories of {@link #ROWS} with an even seed take half of their steps from here. {@code $lock}
-	 * becomes a locking clause.
+	 * Histories of {@link #ROWS} with an even seed take half of their steps from here.
+	 * {@code $lock} becomes a locking clause.
 	 */
 	private static final List<String> LOCKS = List.of("commit", "commit", "commit",
 			"select n from item where id = ? $lock", "select n from item where id = ? $lock",
@@ -198,7 +203,8 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 			"select pg_advisory_xact_lock_shared(? % 2)", "select pg_advisory_xact_lock(0, ? % 2)",
 			"select 1 where pg_try_advisory_xact_lock(2 + ? % 2)");
 
-	private static final List<String> MAILS = List.of("'Émile'", "'émile'", "'ÉMILE'", "'Zoë'", "'ZOË'", "'Ann'", "'ann'");
+	private static final List<String> MAILS = List.of("'Émile'", "'émile'", "'ÉMILE'", "'Zoë'", "'ZOË'", "'Ann'",
+			"'ann'");
 
 	static List<Subject> all() {
 		return List.of(ROWS, SHIFTED_KEYS, SEQUENCES, COMMANDS, BUSY_ROWS, FOLDED_KEYS, STORED_LOCKS,

@@ -84,7 +84,8 @@ public final class LockChecker {
 		for (Hold hold : inOrder(all)) {
 			long last = written.getOrDefault(hold.lock(), 0L);
 			if (hold.seen() > last) {
-				violations.add(new Violation(Anomaly.READ_BUT_LOST, hold + " came when only " + last + " was committed"));
+				violations
+					.add(new Violation(Anomaly.READ_BUT_LOST, hold + " came when only " + last + " was committed"));
 			}
 			if (hold.use() == Use.WRITES && applied.contains(hold)) {
 				written.merge(hold.lock(), hold.seen() + 1, Math::max);

@@ -38,7 +38,8 @@ class AppendCheckerTests {
 	 */
 	private void glancing(Outcome outcome, Append append, Read... reads) {
 		List<Glance> glances = Stream.of(reads).map((read) -> new Glance(50, read)).toList();
-		this.history.add(new Operation<>("client", 0, 100, outcome, new Transaction(List.of(append), glances, List.of())));
+		this.history
+			.add(new Operation<>("client", 0, 100, outcome, new Transaction(List.of(append), glances, List.of())));
 	}
 
 	/**
