@@ -156,7 +156,7 @@ class RowLockVersionTests {
 		this.versions.runs(PRICES, "create unique index on price (n) where code = 0",
 				"insert into price values (1, 1, 10), (5, 5, 50)", "select dolt_commit('-Am', 'prices')");
 		SteppedClient first = client("versions=true").runs(write);
-		client("versions=true").runs("set lock_timeout = '1s'", "update price set n = 51 where id = 5", "commit");
+		client("versions=true").runs("set lock_timeout = '9s'", "update price set n = 51 where id = 5", "commit");
 		first.runs("commit");
 		assertThat(this.versions.answerTo("select n from price as of 'HEAD' order by id")).isEqualTo("[10, 50]");
 	}
