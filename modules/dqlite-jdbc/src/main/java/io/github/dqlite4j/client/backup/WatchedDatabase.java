@@ -13,7 +13,6 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
-import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
@@ -52,18 +51,18 @@ final class WatchedDatabase implements Closeable {
 		if (!this.watcher.node().equals(dump.node())) {
 			throw new IOException("The leader has changed during the backup: run it again");
 		}
-		this.marked = version();
+		this.marked = version(this.watcher);
 	}
 
 	/**
 	 * Return whether nothing was committed since the mark.
 	 */
 	boolean isAsMarked() throws IOException {
-		return this.marked != null && this.marked == version();
+		return this.marked != null && this.marked == version(this.watcher);
 	}
 
-	private long version() throws IOException {
-		try (RowStream rows = this.watcher.query("PRAGMA data_version", Parameters.NONE, this::deadline)) {
+	private long version(Session session) throws IOException {
+		try (RowStream rows = session.query("PRAGMA data_version", Parameters.NONE, this::deadline)) {
 			if (!rows.next()) {
 				throw new IOException("The node does not tell whether the database '" + name() + "' has changed");
 			}
@@ -78,11 +77,7 @@ final class WatchedDatabase implements Closeable {
 	 * Return the first column of a query, which must be text.
 	 */
 	List<String> texts(String query) throws IOException {
-		return texts(this.watcher, query);
-	}
-
-	private List<String> texts(Session session, String query) throws IOException {
-		try (RowStream rows = session.query(query, Parameters.NONE, this::deadline)) {
+		try (RowStream rows = this.watcher.query(query, Parameters.NONE, this::deadline)) {
 			List<String> texts = new ArrayList<>();
 			while (rows.next()) {
 				texts.add(rows.row().getText(0));
@@ -103,8 +98,8 @@ final class WatchedDatabase implements Closeable {
 		this.lock = session;
 		try {
 			session.begin("BEGIN IMMEDIATE", deadline());
-			// after a read of the holder, the watcher sees the commits that were pending
-			texts(session, ObjectQueries.FIRST_NAME);
+			// the holder is told the version only when no commit is pending
+			version(session);
 		}
 		catch (EngineException ex) {
 			unlock();

@@ -19,11 +19,6 @@ public final class ObjectQueries {
 	public static final String RELOAD = "SELECT 1 FROM sqlite_master LIMIT 0";
 
 	/**
-	 * Reads a page of any database, even an empty one.
-	 */
-	public static final String FIRST_NAME = "SELECT name FROM sqlite_schema LIMIT 1";
-
-	/**
 	 * Selects the names of all objects, temporary ones too.
 	 */
 	public static final String NAMES = """

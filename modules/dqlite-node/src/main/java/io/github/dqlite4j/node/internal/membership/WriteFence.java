@@ -31,8 +31,6 @@ public final class WriteFence implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(WriteFence.class);
 
-	private static final String OVERFLOW = "SELECT abs(-9223372036854775807 - 1)";
-
 	private static final Duration PAUSE = Duration.ofMillis(1);
 
 	/**
@@ -95,18 +93,11 @@ public final class WriteFence implements AutoCloseable {
 	}
 
 	/**
-	 * A shared commit passes the lock on before it is durable. Only a statement that
-	 * fails waits for such commits and keeps the lock.
+	 * A shared commit passes the lock on before it is durable. The version of the data
+	 * depends on all such commits, so the leader tells it only after them.
 	 */
 	private static void awaitPendingCommits(NodeSession session) throws IOException {
-		try {
-			session.ask(Request.execute(OVERFLOW, Parameters.NONE), Response.Result.class);
-		}
-		catch (RefusedException ex) {
-			if (!ex.isAboutStatement()) {
-				throw ex;
-			}
-		}
+		session.ask(Request.query("PRAGMA data_version", Parameters.NONE), RowBatch.class);
 	}
 
 	private static void awaitLog(NodeEndpoint leader, DatabaseName database, Duration timeout) throws IOException {
