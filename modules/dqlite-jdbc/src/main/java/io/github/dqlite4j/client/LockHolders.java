@@ -30,17 +30,20 @@ final class LockHolders {
 	static Response.Failure name(Response.Failure failure, NodeConnection waiter) {
 		return switch (FailureKind.of(failure)) {
 			case BUSY -> new Response.Failure(failure.code(), withThread(failure.message()));
-			case CANCELLED -> new Response.Failure(failure.code(), waiter.lastWait().explain(failure.message()));
+			case CANCELLED ->
+				new Response.Failure(failure.code(), waiter.lastWait().explain(withThread(failure.message())));
 			default -> ((failure.code() & 0xff) == LOCKED)
 					? new Response.Failure(failure.code(), withThread(failure.message())) : failure;
 		};
 	}
 
 	/**
-	 * Describe the holder among the connections of a node, or return {@code null}.
+	 * Describe the holder of the whole lock among the connections of a node, or return
+	 * {@code null}. Only the node knows whose row a request waits for.
 	 */
 	static @Nullable String describe(List<OpenConnection> listed, String database) {
-		return among(listed, database).findFirst()
+		return among(listed, database).filter((open) -> !open.holdsRows())
+			.findFirst()
 			.map((open) -> withThread("connection " + open.id() + " (" + open.client() + ", from " + open.address()
 					+ ") for " + open.lockAge().toMillis() + " ms, whose last statement is: " + open.statement()))
 			.orElse(null);

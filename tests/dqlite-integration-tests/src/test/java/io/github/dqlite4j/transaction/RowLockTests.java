@@ -109,6 +109,28 @@ class RowLockTests {
 		}
 	}
 
+	/**
+	 * The second floor gets the key that the first one loses.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void childKeepsItsParentWhenKeysShift(boolean locksFirst) throws Exception {
+		Sql.execute(this.reader, "create table floor (no int primary key, name text)",
+				"create table office (id int primary key, floor int references floor on update cascade)",
+				"insert into floor values (1, 'Sales'), (2, 'Lab')");
+		String insert = "insert into office values (1, 1)";
+		SteppedClient first = client().runs(locksFirst ? "select name from floor where no = 1 for key share" : insert);
+		SteppedClient second = client().waitsIn("update floor set no = no - 1");
+		if (locksFirst) {
+			first.runs(insert);
+		}
+		first.runs("commit");
+		assertThat(second.answer()).isEqualTo("2");
+		second.runs("commit");
+		assertThat(Sql.rows(this.reader, "select no, name from office join floor on no = office.floor"))
+			.containsExactly("0|Sales");
+	}
+
 	@Test
 	void cycleFailsTheOneThatClosesIt() throws Exception {
 		SteppedClient first = client().runs(add(1, 1));

@@ -47,13 +47,20 @@ public final class ResponseWait {
 	 * Note that the node lists the request as waiting for the write lock. One thread at a
 	 * time may call this.
 	 * @param nanos the time since the last call, or since the request was sent
-	 * @param holder who holds the lock, if the node lists anybody
+	 * @param holder who holds the whole lock, if the node lists anybody
 	 */
 	public void waitedForLock(long nanos, @Nullable String holder) {
 		this.postponeDeadline.accept(nanos);
 		this.holder = (holder != null) ? holder : this.holder;
 		this.lockNanos += nanos;
 		this.interrupted |= this.lockNanos >= INTERRUPT_NANOS && this.thread.isInterrupted();
+	}
+
+	/**
+	 * Return whether the node has listed the request as waiting.
+	 */
+	public boolean hasWaitedForLock() {
+		return this.lockNanos != 0;
 	}
 
 	/**
@@ -67,11 +74,11 @@ public final class ResponseWait {
 	 * Add what is known of a wait for the write lock to the message of a timeout.
 	 */
 	public String explain(String message) {
-		if (this.lockNanos == 0) {
-			return message;
+		String start = this.interrupted ? ". The thread was interrupted while it waited" : ". It had waited";
+		if (this.holder != null) {
+			return message + start + " for the write lock, held by " + this.holder;
 		}
-		return message + (this.interrupted ? ". The thread was interrupted while it waited" : ". It had waited")
-				+ " for the write lock" + ((this.holder != null) ? ", held by " + this.holder : "");
+		return this.interrupted ? message + start + " for a lock" : message;
 	}
 
 }

@@ -2,6 +2,7 @@ package io.github.dqlite4j.client.net;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
@@ -48,6 +49,19 @@ public class EngineException extends Exception {
 				: new IOException(message);
 		explained.initCause(failure);
 		return explained;
+	}
+
+	/**
+	 * Add the time of all attempts to a failed wait for a row, because the node only
+	 * knows that of the last one. Other failures stay as they are.
+	 * @param attempts how often the statement was sent
+	 * @param waited the time since the first of them
+	 */
+	public EngineException afterAttempts(int attempts, Duration waited) {
+		boolean isOfRow = this.code == FailureKind.ROW_BUSY_CODE || this.code == FailureKind.ROW_TIMEOUT_CODE;
+		return (isOfRow && attempts > 1) ? new EngineException(new Response.Failure(this.code,
+				"waited " + waited.toMillis() + " ms in " + attempts + " attempts, of which the last " + getMessage()))
+				: this;
 	}
 
 	private static String printable(String message) {

@@ -86,6 +86,12 @@ public enum FailureKind {
 	public static final int NOT_AUTHORIZED_CODE = 23;
 
 	/**
+	 * The code for a first or auto-commit statement that has waited too long for a row.
+	 * Its kind is {@link #BUSY}.
+	 */
+	public static final int ROW_BUSY_CODE = 25861;
+
+	/**
 	 * The code for a transaction that has waited too long for a row of another one.
 	 */
 	public static final int ROW_TIMEOUT_CODE = 26374;

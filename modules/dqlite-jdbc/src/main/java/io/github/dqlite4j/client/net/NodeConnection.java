@@ -532,6 +532,10 @@ public final class NodeConnection implements Closeable {
 		boolean late = due != IDLE && due - now <= 0 && (this.closed || this.deadline.isOver());
 		boolean interrupted = this.waitingSince.get() != IDLE && this.wait.isInterrupted();
 		boolean overdue = due != OVERDUE && (late || interrupted) && this.dueAt.compareAndSet(due, OVERDUE);
+		if (overdue && !this.closed && this.wait.hasWaitedForLock()) {
+			// the node's answer to the cancellation says for which row it has waited
+			this.cancellation.enter(false);
+		}
 		if (overdue && !this.cancellation.cancel(true) || this.cancellation.isGraceOver()) {
 			close();
 		}

@@ -261,6 +261,11 @@ public final class SqlExceptions extends SqlErrors {
 	 */
 	public static SQLException refused(EngineException ex, Duration busyTimeout) {
 		return switch (ex.code()) {
+			case FailureKind.ROW_BUSY_CODE -> new SQLTransactionRollbackException(
+					"The statement waited for another transaction for longer than the busyTimeout of "
+							+ busyTimeout.toMillis() + " ms; nothing was executed" + detail(ex)
+							+ ". Shorten that transaction, or raise busyTimeout (spring.datasource.dqlite.busy-timeout)",
+					SqlState.SERIALIZATION_FAILURE, vendorCode(ex), visible(ex));
 			case FailureKind.ROW_TIMEOUT_CODE -> new SQLTransactionRollbackException(
 					"The transaction was rolled back, because it waited for another one for longer than the busyTimeout of "
 							+ busyTimeout.toMillis() + " ms" + detail(ex)

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.transaction;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -90,6 +91,8 @@ public final class Retry {
 		Backoff backoff = null;
 		Session waitingOn = null;
 		Deadline busy = Deadline.NEVER;
+		long waitingSince = 0;
+		int waits = 0;
 		this.fatal.undecided();
 		while (true) {
 			boolean inside = this.transaction.isBegun();
@@ -100,6 +103,8 @@ public final class Retry {
 				session = session(inside, commits, (backoff != null) ? backoff.leader() : deadline);
 				if (session != waitingOn) {
 					waitingOn = session;
+					waitingSince = System.nanoTime();
+					waits = 0;
 					busy = this.sessions.timeouts().beginLockWait();
 				}
 				if (!inside && (commits || this.transaction.mayWrite())) {
@@ -134,8 +139,11 @@ public final class Retry {
 				backoff = new Backoff(this.sessions.timeouts().ofLeaderSearch(deadline));
 			}
 			if (!mayRepeat(commits, inside, session, failure, deadline, busy, backoff)) {
-				throw report(commits, inside, failure, deadline);
+				throw report(commits, inside, (failure instanceof EngineException ex)
+						? ex.afterAttempts(waits + 1, Duration.ofNanos(System.nanoTime() - waitingSince)) : failure,
+						deadline);
 			}
+			waits += (FailureKind.of(failure) == FailureKind.BUSY) ? 1 : 0;
 		}
 	}
 
