@@ -5,18 +5,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
-import java.sql.Savepoint;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
@@ -51,9 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.engine.WatchedNode.DONE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 /**
  * What callers are told when commits that wait for their entry can't be made durable. The
@@ -104,11 +96,10 @@ class LostCommitTests {
 	@Test
 	void leaderThatStepsDownTellsEachCallerTheTruth() throws Exception {
 		startWithClosedGate();
-		// connecting reads, and so would wait once an insert has met a pending row
-		try (RawClient open = this.node.client("open"); Connection last = connect("gathered")) {
+		try (RawClient open = this.node.client("open")) {
 			FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
-			FutureTask<String> unchanged = transaction("unchanged", "INSERT OR IGNORE INTO t VALUES (2, 0)");
-			FutureTask<String> gathered = transaction(this.node, "gathered", () -> last, "INSERT INTO t VALUES (3, 0)");
+			FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
+			FutureTask<String> unchanged = transaction("unchanged", "UPDATE t SET v = 0 WHERE id = 1");
 			assertThat(open.exec("BEGIN; INSERT INTO t VALUES (4, 0)")).isEqualTo(DONE);
 			this.followers.forEach(NodeProcess::pause);
 			assertThat(sent.get()).isEqualTo("08007");
@@ -129,123 +120,52 @@ class LostCommitTests {
 	}
 
 	/**
-	 * Each act has a database and a thread of its own, and all share one loss.
+	 * The leader and its term stay the same. The rollback has not waited, so its session
+	 * must forget the pages of the commit.
 	 */
 	@Test
-	void nobodyActsOnACommitThatIsLost() throws Exception {
-		useSharedCluster();
-		Map<Act, WatchedNode> databases = new EnumMap<>(Act.class);
-		for (Act act : Act.values()) {
-			databases.put(act, new WatchedNode(this.leader));
-		}
-		gate.close();
-		CountDownLatch paused = new CountDownLatch(1);
-		CountDownLatch elected = new CountDownLatch(1);
-		Map<Act, FutureTask<Boolean>> readers = new EnumMap<>(Act.class);
-		try {
-			for (Act act : Act.values()) {
-				CountDownLatch read = new CountDownLatch(1);
-				FutureTask<Boolean> reader = new FutureTask<>(() -> readAndAct(act, databases.get(act), read,
-						(act == Act.LATE_ROLLBACK_AFTER_A_CANCEL) ? elected : paused));
-				readers.put(act, reader);
-				new Thread(reader).start();
-				Awaiting.until(act + " has read", () -> read.getCount() == 0 || reader.isDone());
-			}
-			this.followers.forEach(NodeProcess::pause);
-			paused.countDown();
-			Awaiting.until("all have acted",
-					() -> readers.keySet()
-						.stream()
-						.allMatch((act) -> act == Act.LATE_ROLLBACK_AFTER_A_CANCEL || readers.get(act).isDone()));
-			this.leader.kill();
-			endFaults();
-			String others = this.followers.get(0).address() + "," + this.followers.get(1).address();
-			for (WatchedNode database : databases.values()) {
-				assertThat(Sql.rows(database.url().replace(this.leader.address(), others) + "?leaderTimeout=4m",
-						"SELECT id FROM t"))
-					.containsExactly("1");
-			}
-		}
-		finally {
-			paused.countDown();
-			elected.countDown();
-		}
-		assertSoftly((softly) -> readers
-			.forEach((act, reader) -> softly.assertThatCode(reader::get).as(act.name()).doesNotThrowAnyException()));
-	}
-
-	private static boolean readAndAct(Act act, WatchedNode database, CountDownLatch read, CountDownLatch lost)
-			throws Exception {
-		String url = database.url() + "?leaderTimeout=5s";
-		try (Connection reader = DriverManager.getConnection(url);
-				Connection inner = DriverManager.getConnection(url)) {
-			FutureTask<String> paid = transaction(database, act.name(), "INSERT INTO t VALUES (2, 0)");
-			reader.setAutoCommit(false);
-			Savepoint savepoint = reader.setSavepoint();
-			assertThat(Sql.rows(reader, "SELECT id FROM t FOR UPDATE")).containsExactly("1", "2");
-			if (act == Act.ROLLBACK_AFTER_A_TIMEOUT) {
-				timeOut(reader);
-			}
-			else if (act.name().endsWith("AFTER_A_CANCEL")) {
-				cancel(reader);
-			}
-			read.countDown();
-			lost.await();
-			assertRestart(() -> {
-				switch (act) {
-					case INNER_WRITE -> Sql.execute(inner, "INSERT INTO t VALUES (3, 0)");
-					case CLOSE, CLOSE_AFTER_A_CANCEL -> reader.close();
-					case SAVEPOINT -> {
-						paid.get();
-						reader.rollback(savepoint);
-						reader.rollback();
-					}
-					default -> reader.rollback();
-				}
-			});
-			assertThat(reader.isClosed()).isEqualTo(act == Act.CLOSE || act == Act.CLOSE_AFTER_A_CANCEL);
-			if (!reader.isClosed()) {
-				// it has been told, and nothing may hide that
-				reader.rollback();
-			}
-			assertThat(paid.get()).isEqualTo("08007");
-			return true;
-		}
-	}
-
-	@Test
-	void rollbackAfterACancelSucceedsOnceWhatItHasReadIsDurable() throws Exception {
+	void sessionThatHasRolledBackKeepsNothingOfACommitThatATransferRefuses() throws Exception {
 		startWithClosedGate();
-		try (Connection reader = DriverManager.getConnection(this.node.url())) {
-			FutureTask<String> paid = transaction("paid", "INSERT INTO t VALUES (2, 0)");
-			reader.setAutoCommit(false);
-			assertThat(Sql.rows(reader, "SELECT id FROM t FOR UPDATE")).containsExactly("1", "2");
-			cancel(reader);
-			gate.open();
-			assertThat(paid.get()).isEqualTo("00000");
-			reader.rollback();
-		}
-	}
-
-	/**
-	 * The leader and its term stay the same.
-	 */
-	@Test
-	void rollbackAfterACancelReportsCommitsThatATransferHasRefused() throws Exception {
-		startWithClosedGate();
-		try (Connection reader = DriverManager.getConnection(this.node.url());
+		try (Connection writer = DriverManager.getConnection(this.node.url());
 				RawClient transfer = new RawClient(this.leader.address())) {
 			FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
 			FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
-			reader.setAutoCommit(false);
-			assertThat(Sql.rows(reader, "SELECT id FROM t FOR UPDATE")).containsExactly("1", "2", "3");
-			cancel(reader);
+			writer.setAutoCommit(false);
+			Sql.execute(writer, "INSERT INTO t VALUES (4, 0)");
+			writer.rollback();
 			beginTransferThatFails(transfer);
 			assertThat(sent.get()).isEqualTo("00000");
 			assertThat(gathered.get()).isEqualTo("40001");
 			assertThat(transfer.receive()).isEqualTo("failure 1 leadership transfer failed");
-			assertRestart(reader::rollback);
+			assertThat(Sql.rows(writer, "SELECT id FROM t")).containsExactly("1", "2");
+			Sql.execute(writer, "INSERT INTO t VALUES (5, 0)");
+			writer.commit();
 		}
+		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2", "5");
+	}
+
+	/**
+	 * Its count has not waited, but its new value is built on the commit.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void updateOnTopOfACommitThatATransferRefusesIsNotCommitted(boolean rowLocks) throws Exception {
+		startWithClosedGate();
+		try (Connection writer = DriverManager.getConnection(url(this.node, "writer") + "&rowLocks=" + rowLocks);
+				RawClient transfer = new RawClient(this.leader.address())) {
+			// the driver reads the schema now, and not behind a pending commit
+			Sql.execute(writer, "UPDATE t SET v = v + 1 WHERE id = 9");
+			FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
+			FutureTask<String> gathered = transaction("gathered", "UPDATE t SET v = 10 WHERE id = 1");
+			writer.setAutoCommit(false);
+			Sql.execute(writer, "UPDATE t SET v = v + 1 WHERE id = 1");
+			beginTransferThatFails(transfer);
+			assertThat(sent.get()).isEqualTo("00000");
+			assertThat(gathered.get()).isEqualTo("40001");
+			assertThat(transfer.receive()).isEqualTo("failure 1 leadership transfer failed");
+			assertRestart(writer::commit);
+		}
+		assertThat(this.node.number("SELECT v FROM t WHERE id = 1")).isZero();
 	}
 
 	@Test
@@ -259,14 +179,16 @@ class LostCommitTests {
 			this.node.awaitState("sent", "committing");
 			gathered.sendExec("CREATE TABLE lost (a)");
 			this.node.awaitState("gathered", "committing");
-			assertThat(open.exec("BEGIN; DELETE FROM t; INSERT INTO lost VALUES (1)")).isEqualTo(DONE);
+			assertThat(open.exec("BEGIN")).isEqualTo(DONE);
+			open.sendExec("DELETE FROM t; INSERT INTO lost VALUES (1)");
+			this.node.awaitState("open", "running");
 			beginTransferThatFails(transfer);
 
 			assertThat(sent.receive()).isEqualTo(DONE);
 			assertThat(gathered.receive()).isEqualTo(NOT_APPLIED);
+			assertThat(open.receive()).isEqualTo(NOT_APPLIED);
 			assertThat(transfer.receive()).isEqualTo("failure 1 leadership transfer failed");
 			assertThat(sent.exec("CREATE TABLE kept (b); INSERT INTO kept VALUES (2)")).isEqualTo(DONE);
-			assertThat(open.exec("COMMIT")).isEqualTo("failure 12 no database opened");
 			assertThat(gathered.exec("INSERT INTO lost VALUES (3)")).isEqualTo("failure 12 no database opened");
 		}
 		for (NodeProcess next : List.of(this.leader, this.followers.get(1))) {
@@ -426,26 +348,6 @@ class LostCommitTests {
 		gate.open();
 	}
 
-	private static void timeOut(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement()) {
-			statement.setQueryTimeout(1);
-			assertThatExceptionOfType(SQLTimeoutException.class)
-				.isThrownBy(() -> statement.execute("SELECT " + WatchedNode.ENDLESS));
-		}
-	}
-
-	private static void cancel(Connection connection) throws Exception {
-		try (Statement statement = connection.createStatement()) {
-			FutureTask<Boolean> endless = new FutureTask<>(() -> statement.execute("SELECT " + WatchedNode.ENDLESS));
-			new Thread(endless).start();
-			Awaiting.until("the statement is cancelled", () -> {
-				statement.cancel();
-				return endless.isDone();
-			});
-			assertThatException().isThrownBy(endless::get).withCauseInstanceOf(SQLTimeoutException.class);
-		}
-	}
-
 	private static void assertRestart(ThrowingCallable call) {
 		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(call)
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"));
@@ -467,25 +369,6 @@ class LostCommitTests {
 			.id();
 	}
 
-	/**
-	 * Open a connection that knows the table.
-	 */
-	private Connection connect(String name) throws SQLException {
-		Connection connection = DriverManager.getConnection(url(this.node, name));
-		connection.setAutoCommit(false);
-		Sql.execute(connection, "INSERT INTO t VALUES (9, 0)");
-		connection.rollback();
-		return connection;
-	}
-
-	private FutureTask<String> transaction(String name, String write) {
-		return transaction(this.node, name, write);
-	}
-
-	private static FutureTask<String> transaction(WatchedNode database, String name, String write) {
-		return transaction(database, name, () -> DriverManager.getConnection(url(database, name)), write);
-	}
-
 	private static String url(WatchedNode database, String name) {
 		return database.url() + "?leaderTimeout=5s&replay=false&applicationName=" + name;
 	}
@@ -494,10 +377,9 @@ class LostCommitTests {
 	 * Run a transaction until it waits for its commit.
 	 * @return its SQL state
 	 */
-	private static FutureTask<String> transaction(WatchedNode database, String name, Callable<Connection> connecting,
-			String write) {
+	private FutureTask<String> transaction(String name, String write) {
 		FutureTask<String> outcome = new FutureTask<>(() -> {
-			try (Connection connection = connecting.call()) {
+			try (Connection connection = DriverManager.getConnection(url(this.node, name))) {
 				connection.setAutoCommit(false);
 				Sql.execute(connection, write);
 				connection.commit();
@@ -508,28 +390,12 @@ class LostCommitTests {
 			}
 		});
 		new Thread(outcome).start();
-		awaitCommit(database, name);
+		awaitCommit(this.node, name);
 		return outcome;
 	}
 
 	private static void awaitCommit(WatchedNode database, String name) {
-		Awaiting.until(name + " commits",
-				() -> database.administration()
-					.connections(database.address())
-					.stream()
-					.anyMatch((connection) -> connection.client().startsWith(name + ",")
-							&& connection.state().equals("committing")));
-	}
-
-	/**
-	 * What a transaction does after it has read a commit. The late rollback comes when
-	 * there is a new leader.
-	 */
-	private enum Act {
-
-		ROLLBACK, SAVEPOINT, INNER_WRITE, CLOSE, ROLLBACK_AFTER_A_TIMEOUT, ROLLBACK_AFTER_A_CANCEL,
-		CLOSE_AFTER_A_CANCEL, LATE_ROLLBACK_AFTER_A_CANCEL
-
+		Awaiting.until(name + " commits", () -> database.isInState(name, "committing"));
 	}
 
 }

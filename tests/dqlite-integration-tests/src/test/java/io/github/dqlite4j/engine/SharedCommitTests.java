@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -76,7 +77,7 @@ class SharedCommitTests {
 		long entries = this.node.status("last_index");
 		List<RawClient> writers = new ArrayList<>();
 		for (int i = 0; i < 20; i++) {
-			writers.add(committing("UPDATE t SET v = v + 1"));
+			writers.add(committing("UPDATE t SET v = v + 1 WHERE id = 1"));
 		}
 		assertThat(this.node.status("last_index")).isEqualTo(entries + 1);
 		gate.takeLargestEntry();
@@ -124,8 +125,8 @@ class SharedCommitTests {
 	@Test
 	void readersDoNotSeePendingCommits() throws Exception {
 		RawClient sent = committing("UPDATE t SET v = 1");
-		RawClient gathered = waiting(client(), "CREATE TABLE u (a)");
 		committing("INSERT INTO t VALUES (2, 0)");
+		RawClient gathered = waiting(client(), "CREATE TABLE u (a)");
 		assertThat(this.node.number("SELECT sum(v + id) FROM t")).isEqualTo(1);
 		assertThat(client().query("SELECT * FROM u")).isEqualTo("failure 1 no such table: u");
 		gate.open();
@@ -136,27 +137,25 @@ class SharedCommitTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "SELECT v FROM t FOR UPDATE", "UPDATE t SET v = v",
+	@ValueSource(strings = { "SELECT v FROM t FOR UPDATE", "UPDATE t SET v = v", "UPDATE t SET v = v WHERE id = 1",
 			"INSERT INTO t VALUES (1, 9) ON CONFLICT DO NOTHING",
 			"INSERT INTO t VALUES (1, 9) ON CONFLICT DO UPDATE SET v = v + 1", "INSERT OR REPLACE INTO t VALUES (1, 9)",
 			"INSERT OR IGNORE INTO t VALUES (1, 9), (7, 9)",
 			"INSERT INTO t SELECT 7, 9 WHERE EXISTS (SELECT 1 FROM t WHERE v = 2)" })
 	void holderOfTheLockFindsEarlierCommitsOnAnotherConnection(String lock) throws Exception {
-		String url = this.node.url() + "?applicationName=reader";
-		try (Connection holder = DriverManager.getConnection(this.node.url());
-				Connection other = DriverManager.getConnection(url)) {
+		try (Connection holder = DriverManager.getConnection(this.node.url() + "?applicationName=holder");
+				Connection other = DriverManager.getConnection(this.node.url() + "?applicationName=reader")) {
 			Sql.number(other, "SELECT count(*) FROM t");
 			committing("UPDATE t SET v = 1");
-			waiting(client(), "UPDATE t SET v = 2");
+			waiting(client(), "UPDATE t SET v = 2 WHERE id = 1");
 			holder.setAutoCommit(false);
-			Sql.execute(holder, lock);
-			FutureTask<Long> read = new FutureTask<>(() -> Sql.number(other, "SELECT max(v) FROM t"));
+			FutureTask<Long> read = new FutureTask<>(() -> {
+				Sql.execute(holder, lock);
+				return Sql.number(other, "SELECT max(v) FROM t");
+			});
 			new Thread(read).start();
-			Awaiting.until("the read has arrived",
-					() -> this.node.administration()
-						.connections(this.node.address())
-						.stream()
-						.anyMatch((each) -> each.client().startsWith("reader") && each.statement().contains("max(v)")));
+			Awaiting.until("the lock or the read waits", () -> read.isDone()
+					|| this.node.isInState("holder", "committing") || this.node.isInState("reader", "running"));
 			try (RawClient impatient = client()) {
 				impatient.sendQuery("SELECT * FROM t");
 			}
@@ -166,19 +165,18 @@ class SharedCommitTests {
 	}
 
 	@Test
-	void writerThatHasSeenPendingCommitsEndsOrFailsOnlyAfterThem() throws Exception {
+	void commitsAndViolationsFollowPendingCommitsButARollbackDoesNot() throws Exception {
 		committing("INSERT INTO t VALUES (2, 0)");
-		RawClient unchanged = committing("UPDATE t SET v = 1 WHERE id = 3");
+		committing("UPDATE t SET v = 1 WHERE id = 1");
+		RawClient unchanged = committing("UPDATE t SET v = 1 WHERE id = 1");
+		assertThat(client().exec("UPDATE t SET v = 1 WHERE id = 3")).isEqualTo(DONE);
+		assertThat(client().exec("BEGIN; INSERT INTO t VALUES (4, 0); ROLLBACK")).isEqualTo(DONE);
 		RawClient alone = waiting(client(), "INSERT INTO t VALUES (2, 0)");
-		RawClient rolledBack = client();
-		assertThat(rolledBack.exec("BEGIN; DELETE FROM t")).isEqualTo(DONE);
-		waiting(rolledBack, "ROLLBACK");
 		RawClient inTransaction = client();
 		assertThat(inTransaction.exec("BEGIN; INSERT INTO t VALUES (3, 0)")).isEqualTo(DONE);
 		waiting(inTransaction, "INSERT INTO t VALUES (2, 0)");
 		gate.open();
 		assertThat(unchanged.receive()).isEqualTo(DONE);
-		assertThat(rolledBack.receive()).isEqualTo(DONE);
 		assertThat(alone.receive()).isEqualTo("failure 1555 UNIQUE constraint failed: t.id");
 		assertThat(inTransaction.receive()).isEqualTo("failure 1555 UNIQUE constraint failed: t.id");
 		assertThat(inTransaction.exec("COMMIT")).isEqualTo(DONE);
@@ -186,15 +184,43 @@ class SharedCommitTests {
 	}
 
 	@Test
-	void transactionThatTakesTheLockBeforeItsFirstWriteDoesNotWait() throws Exception {
-		committing("UPDATE t SET v = 1");
+	void transactionThatTakesTheLockBeforeItsFirstWriteDoesNotWaitForOtherRows() throws Exception {
+		committing("INSERT INTO t VALUES (2, 1)");
 		try (Connection connection = DriverManager.getConnection(this.node.url())) {
 			connection.setAutoCommit(false);
 			connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
-			assertThat(Sql.number(connection, "SELECT v FROM t")).isEqualTo(1);
+			assertThat(Sql.number(connection, "SELECT v FROM t WHERE id = 1")).isZero();
 			gate.open();
 			connection.commit();
 		}
+	}
+
+	/**
+	 * A handover and a backup rely on this.
+	 */
+	@Test
+	void holderOfTheLockIsToldTheVersionOfTheDataOnlyAfterAllPendingCommits() throws Exception {
+		committing("INSERT INTO t VALUES (2, 0)");
+		committing("INSERT INTO t VALUES (3, 0)");
+		RawClient holder = client();
+		assertThat(holder.exec("BEGIN IMMEDIATE")).isEqualTo(DONE);
+		holder.sendQuery("PRAGMA data_version");
+		this.node.awaitState("client 2", "committing");
+		gate.open();
+		assertThat(holder.receive()).isEqualTo(WatchedNode.ROWS);
+		assertThat(this.node.number("SELECT count(*) FROM t")).isEqualTo(3);
+	}
+
+	@Test
+	void writerWaitsForAPendingChangeOfTheSchema() throws Exception {
+		committing("CREATE TABLE u (a)");
+		RawClient writer = client();
+		assertThat(writer.exec("BEGIN")).isEqualTo(DONE);
+		writer.sendExec("INSERT INTO t VALUES (2, 0)");
+		this.node.awaitState("client 1", "running", Duration.ofMillis(500));
+		gate.open();
+		assertThat(writer.receive()).isEqualTo(DONE);
+		assertThat(writer.exec("INSERT INTO u VALUES (1); COMMIT")).isEqualTo(DONE);
 	}
 
 	@Test
@@ -245,7 +271,7 @@ class SharedCommitTests {
 	void commitOfAClientThatHasGoneIsKeptForThoseWhoHaveSeenIt() throws Exception {
 		committing("INSERT INTO t VALUES (2, 0)").close();
 		committing("INSERT INTO t VALUES (3, 0)").close();
-		RawClient last = committing("UPDATE t SET v = (SELECT count(*) FROM t)");
+		RawClient last = waiting(client(), "UPDATE t SET v = (SELECT count(*) FROM t)");
 		gate.open();
 		assertThat(last.receive()).isEqualTo(DONE);
 		assertThat(Sql.rows(this.node.url(), "SELECT v FROM t")).containsExactly("3", "3", "3");
@@ -253,15 +279,15 @@ class SharedCommitTests {
 
 	@Test
 	void databaseIsDeletedAfterItsPendingCommits() throws Exception {
-		committing("CREATE TABLE u (a)");
-		RawClient gathered = committing("CREATE TABLE w (a)");
+		committing("INSERT INTO t VALUES (2, 0)");
+		RawClient gathered = committing("INSERT INTO t VALUES (3, 0)");
 		RawClient deleting = client();
 		assertThat(deleting.exec("BEGIN IMMEDIATE; PRAGMA delete_database")).isEqualTo(DONE);
 		waiting(deleting, "COMMIT");
 		gate.open();
 		assertThat(gathered.receive()).isEqualTo(DONE);
 		assertThat(deleting.receive()).isEqualTo(DONE);
-		assertThat(gathered.query("SELECT * FROM w")).isEqualTo("failure 1 no such table: w");
+		assertThat(gathered.query("SELECT * FROM t")).isEqualTo("failure 1 no such table: t");
 		assertThat(this.node.number("SELECT count(*) FROM sqlite_master")).isZero();
 	}
 

@@ -116,6 +116,16 @@ final class WatchedNode {
 					.isPresent());
 	}
 
+	/**
+	 * Return whether a connection of the driver with this application name is in a state.
+	 */
+	boolean isInState(String application, String state) throws IOException, EngineException {
+		return administration().connections(address())
+			.stream()
+			.anyMatch((connection) -> connection.database().equals(this.database)
+					&& connection.client().startsWith(application + ",") && connection.state().equals(state));
+	}
+
 	void awaitGone(String name) {
 		Awaiting.until(name + " has gone", () -> connections(name).isEmpty());
 	}
