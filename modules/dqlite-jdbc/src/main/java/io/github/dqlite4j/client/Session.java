@@ -10,7 +10,6 @@ import io.github.dqlite4j.client.internal.LockMode;
 import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.internal.Resolution;
 import io.github.dqlite4j.client.internal.SessionIdentity;
-import io.github.dqlite4j.client.internal.Tenure;
 import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -98,13 +97,6 @@ public final class Session implements Closeable {
 	 */
 	public boolean hasSecondFunctions() {
 		return this.offered.hasSecondFunctions();
-	}
-
-	/**
-	 * Return the tenure of a node whose writers see pending commits, or {@code null}.
-	 */
-	public @Nullable Tenure tenure() {
-		return this.offered.tenure();
 	}
 
 	/**
@@ -482,8 +474,7 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Roll back the open transaction. This succeeds only when the commits that it has
-	 * seen are durable.
+	 * Roll back the open transaction.
 	 */
 	public void rollback(Deadline deadline) throws IOException, EngineException {
 		this.inTransaction = false;

@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.util.List;
 
 import io.github.dqlite4j.client.internal.SessionIdentity;
-import io.github.dqlite4j.client.internal.Tenure;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeConnection;
@@ -22,8 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The first exchange of a session. It introduces the client, opens the database, warms up
  * the connection, prepares the {@link SchemaCheck} and rejects engines that are too old,
- * all in one round trip. A second one names the session for its receipts, and asks a
- * leader that shares commits for its {@link Tenure}.
+ * all in one round trip. A second one names the session for its receipts.
  */
 final class SessionOpening {
 
@@ -97,7 +95,7 @@ final class SessionOpening {
 		connection.interruptible(false);
 		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
 		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
-		cluster.writeQueue().waitAtNode(opened.tenure() != null);
+		cluster.writeQueue().waitAtNode(opened.sharesCommits());
 		cluster.writeQueue().offerRowLocks(opened.hasRowLocks());
 		connection.observeBy(cluster.leaderWatch());
 		return new Session(cluster, connection, introduction, opened);
@@ -143,23 +141,16 @@ final class SessionOpening {
 							+ " Upgrade the nodes"));
 		}
 		long id = ((offered & RECEIPTS) != 0) ? random.nextLong(1, Long.MAX_VALUE) : 0;
-		boolean sharesCommits = (offered & SHARED_COMMIT) != 0;
-		if (sharesCommits) {
-			connection.append(Request.status());
-		}
 		if (id != 0) {
 			connection.expectAppliedIndex();
 			connection.append(Request.session(id));
-		}
-		if (connection.pendingBytes() > 0) {
 			connection.send(deadline);
 		}
-		Tenure tenure = sharesCommits ? Tenure.read(connection.identity().id(), connection.receive(deadline)) : null;
 		SessionIdentity identity = (id != 0 && connection.receive(deadline) instanceof RowBatch named)
 				? SessionIdentity.read(id, named) : null;
-		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(), tenure,
-				(offered & FUNCTIONS) != 0, (offered & SECOND_FUNCTIONS) != 0, (offered & RESERVATIONS) != 0,
-				(offered & ROW_LOCKS) != 0, identity);
+		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(),
+				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) != 0, (offered & SECOND_FUNCTIONS) != 0,
+				(offered & RESERVATIONS) != 0, (offered & ROW_LOCKS) != 0, identity);
 	}
 
 	/**
@@ -177,8 +168,7 @@ final class SessionOpening {
 	 * What a node has told a new session.
 	 *
 	 * @param members the members of the cluster
-	 * @param tenure its time as the leader, if it commits the transactions of its clients
-	 * together
+	 * @param sharesCommits whether it commits the transactions of its clients together
 	 * @param hasFunctions whether it has the functions of translated statements, and
 	 * checks the version of their schema
 	 * @param hasSecondFunctions whether it also has the second set of functions
@@ -186,7 +176,7 @@ final class SessionOpening {
 	 * @param hasRowLocks whether it can park transactions
 	 * @param identity the identity of the session, if its commits get receipts
 	 */
-	record Outcome(List<NodeInfo> members, @Nullable Tenure tenure, boolean hasFunctions, boolean hasSecondFunctions,
+	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions, boolean hasSecondFunctions,
 			boolean reservesLock, boolean hasRowLocks, @Nullable SessionIdentity identity) {
 	}
 

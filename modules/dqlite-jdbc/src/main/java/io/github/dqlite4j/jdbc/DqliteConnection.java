@@ -550,7 +550,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			if (!this.runner.takeRolledBackText()) {
 				requireManualCommit("rollback");
 			}
-			this.loan.endTransaction(() -> this.executor.transaction().rollback().asAsked(Deadline.NEVER));
+			this.executor.rollback(Deadline.NEVER);
 			return true;
 		});
 	}
@@ -594,11 +594,11 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	/**
 	 * A savepoint ends with its transaction. If that has to be repeated, an exception
-	 * here would hide the one that says so, and the next statement, the commit or the
-	 * rollback reports it.
+	 * here would hide the one that says so, and the next statement or the commit reports
+	 * it.
 	 */
 	private void leaveSavepoint(String sql) throws SQLException {
-		boolean unconfirmed = this.executor.transaction().isUnconfirmed();
+		boolean heldLocks = this.executor.transaction().seemsToHoldLocks();
 		try {
 			savepoint(sql);
 		}
@@ -606,7 +606,9 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			if (!this.executor.transaction().mustRestart()) {
 				throw ex;
 			}
-			this.executor.transaction().failedInSilence(unconfirmed);
+			if (heldLocks) {
+				this.executor.transaction().failedInSilence();
+			}
 		}
 	}
 
@@ -624,7 +626,6 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	/**
 	 * Close the connection. A statement of another thread has a short time to finish, and
 	 * is then aborted as by {@link #abort}.
-	 * @throws SQLException where {@link #rollback()} would; it is closed then too
 	 */
 	@Override
 	public void close() throws SQLException {
@@ -642,22 +643,12 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		}
 	}
 
-	private void end() throws SQLException {
-		Transaction transaction = this.executor.transaction();
-		try {
-			if (transaction.isUnconfirmed()) {
-				this.statements.forEach(DqliteStatement::interrupt);
-				transaction.rollback().toClose();
-			}
-		}
-		finally {
-			this.closed.set(true);
-			this.sessions.end();
-			transaction.ended();
-			this.loan.over();
-			this.runner.closed();
-			this.statements.forEach(DqliteStatement::abandon);
-		}
+	private void end() {
+		this.closed.set(true);
+		this.sessions.end();
+		this.executor.transaction().ended();
+		this.runner.closed();
+		this.statements.forEach(DqliteStatement::abandon);
 	}
 
 	private boolean lockedInTime() {
@@ -687,7 +678,6 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			this.lock.lock();
 			try {
 				this.executor.transaction().ended();
-				this.loan.over();
 				this.runner.closed();
 			}
 			finally {

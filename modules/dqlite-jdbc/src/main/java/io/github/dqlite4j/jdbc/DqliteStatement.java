@@ -197,10 +197,6 @@ public class DqliteStatement implements Statement, BatchEntries, DqliteWrapper {
 	@Override
 	public void cancel() throws SQLException {
 		requireOpen();
-		interrupt();
-	}
-
-	void interrupt() {
 		this.ending.lock();
 		try {
 			RowStream rows = this.streamed;

@@ -6,12 +6,10 @@ import java.sql.Statement;
 import java.util.Properties;
 import java.util.Set;
 
-import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
-import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,37 +38,19 @@ final class PoolLoan {
 
 	private boolean borrowed;
 
-	private @Nullable WritingLoan writing;
-
 	PoolLoan(DqliteConnection connection, SessionHolder sessions, Set<DqliteStatement> statements) {
 		this.connection = connection;
 		this.sessions = sessions;
 		this.executor = connection.executor();
 		this.statements = statements;
-		this.executor.transaction().beforeWriting(this::writes);
-	}
-
-	private void writes() {
-		if (this.borrowed && this.writing == null) {
-			this.writing = WritingLoan.begin();
-		}
 	}
 
 	/**
-	 * Note that the borrower can't be told anything more.
-	 */
-	void over() {
-		if (this.writing != null) {
-			this.writing.end();
-			this.writing = null;
-		}
-	}
-
-	/**
-	 * End a transaction in a way that a pool also does when it gets the connection back.
-	 * If that fails, HikariCP does not restore auto-commit, and the writes of the next
-	 * borrower would never be committed. So unless {@link #end()} follows, the failure
-	 * gets a second one of the class 08, which makes the pool drop the connection.
+	 * Commit because auto-commit is switched on, as a pool also does when it gets the
+	 * connection back. If that fails, HikariCP does not restore auto-commit, and the
+	 * writes of the next borrower would never be committed. So unless {@link #end()}
+	 * follows, the failure gets a second one of the class 08, which makes the pool drop
+	 * the connection.
 	 */
 	void endTransaction(Ending ending) throws SQLException {
 		try {
@@ -109,16 +89,11 @@ final class PoolLoan {
 			return false;
 		}
 		this.borrowed = false;
-		over();
 		closeResults();
-		try {
-			if (this.executor.transaction().isActive()) {
-				this.executor.transaction().rollback().asAsked(Deadline.NEVER);
-			}
+		if (this.executor.transaction().isActive()) {
+			this.executor.rollback(Deadline.NEVER);
 		}
-		finally {
-			restore(initial);
-		}
+		restore(initial);
 		return true;
 	}
 
@@ -126,8 +101,6 @@ final class PoolLoan {
 	 * The statements stay open, because a pool may keep them.
 	 */
 	private void closeResults() {
-		Transaction transaction = this.executor.transaction();
-		boolean unconfirmed = transaction.isUnconfirmed();
 		try {
 			for (DqliteStatement statement : this.statements) {
 				statement.getMoreResults(Statement.CLOSE_ALL_RESULTS);
@@ -135,9 +108,6 @@ final class PoolLoan {
 		}
 		catch (SQLException ex) {
 			logger.debug("Could not close a result that a borrower has left open: {}", ex.getMessage());
-			if (!transaction.isUnconfirmed()) {
-				transaction.failedInSilence(unconfirmed);
-			}
 		}
 	}
 

@@ -210,12 +210,8 @@ final class DqliteConnection implements Connection, Lifecycle, JdbcAccess {
 	public Mono<Void> preRelease() {
 		return this.link.end(() -> {
 			this.link.discardResults();
-			try {
-				this.transactions.rollback();
-			}
-			finally {
-				restoreSettings();
-			}
+			this.transactions.rollback();
+			restoreSettings();
 		});
 	}
 

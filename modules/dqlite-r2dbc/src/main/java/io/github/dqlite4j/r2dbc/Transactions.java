@@ -51,12 +51,6 @@ final class Transactions {
 	 */
 	private @Nullable SQLException failure;
 
-	/**
-	 * Whether the subscriber knows nothing of the failure. What the transaction has read
-	 * may be lost with it, so even a rollback reports it.
-	 */
-	private boolean untold;
-
 	Transactions(Connection jdbc, long lockWaitMillis, OuterTransactions outer, Worker worker) throws SQLException {
 		this.jdbc = jdbc;
 		this.outer = outer;
@@ -141,21 +135,19 @@ final class Transactions {
 
 	void requireUsable() throws SQLException {
 		if (this.failure != null) {
-			this.untold = false;
 			throw this.failure;
 		}
 	}
 
 	/**
 	 * Note a failure that no subscriber gets. If it is the loss of the transaction, the
-	 * next call reports it.
+	 * next statement or the commit reports it.
 	 */
 	void failedInSilence(Throwable ex) {
 		Throwable cause = (ex instanceof R2dbcException) ? ex.getCause() : ex;
 		if (!commitsEachStatement() && cause instanceof SQLException lost
 				&& SqlState.SERIALIZATION_FAILURE.equals(lost.getSQLState())) {
 			this.failure = lost;
-			this.untold = true;
 		}
 	}
 
@@ -202,32 +194,18 @@ final class Transactions {
 	}
 
 	void rollback() throws SQLException {
-		SQLException lost = this.untold ? this.failure : null;
-		try {
-			if (!this.jdbc.getAutoCommit()) {
-				this.jdbc.rollback();
-			}
-		}
-		catch (SQLTransactionRollbackException ex) {
-			// the transaction has ended all the same
-			lost = ex;
+		if (!this.jdbc.getAutoCommit()) {
+			this.jdbc.rollback();
 		}
 		ended();
-		if (lost != null) {
-			throw lost;
-		}
 	}
 
 	/**
 	 * Close the JDBC connection, which rolls back.
 	 */
 	void close() throws SQLException {
-		SQLException lost = this.untold ? this.failure : null;
 		forget();
 		this.jdbc.close();
-		if (lost != null) {
-			throw lost;
-		}
 	}
 
 	private void ended() throws SQLException {
@@ -256,7 +234,6 @@ final class Transactions {
 		}
 		this.scope = null;
 		this.failure = null;
-		this.untold = false;
 		this.open = null;
 	}
 
@@ -326,7 +303,6 @@ final class Transactions {
 		}
 		catch (SQLTransactionRollbackException ex) {
 			this.failure = ex;
-			this.untold = SqlState.SERIALIZATION_FAILURE.equals(ex.getSQLState());
 		}
 	}
 

@@ -36,6 +36,7 @@ import static io.github.dqlite4j.r2dbc.Database.await;
 import static io.github.dqlite4j.r2dbc.Database.query;
 import static io.github.dqlite4j.r2dbc.Database.update;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -158,7 +159,7 @@ class TransactionTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void rollbackThatReportsALossEndsTheTransaction(boolean asStatement) throws Exception {
+	void rollbackWhoseAnswerIsLostEndsTheTransaction(boolean asStatement) throws Exception {
 		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
 		try (CuttingProxy proxy = new CuttingProxy(node)) {
 			Connection behind = this.database
@@ -171,7 +172,7 @@ class TransactionTests {
 				.toFuture();
 			proxy.awaitLoss();
 			proxy.heal();
-			assertFails(Mono.fromFuture(rollback), R2dbcRollbackException.class, "40001");
+			await(Mono.fromFuture(rollback));
 			assertThat(behind.isAutoCommit()).isTrue();
 			await(update(behind, INSERT));
 			assertThat(this.database.ids()).containsExactly(1L);
@@ -206,28 +207,9 @@ class TransactionTests {
 		}
 	}
 
-	@Test
-	void closeReportsALoss() throws Exception {
-		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
-		try (CuttingProxy proxy = new CuttingProxy(node)) {
-			Connection behind = this.database
-				.connect(this.database.url().replace(node, proxy.address()) + "&replay=false&allowedNodes=");
-			await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
-			proxy.loseResponses();
-			CompletableFuture<Void> closed = Mono.from(behind.close()).toFuture();
-			proxy.awaitLoss();
-			proxy.heal();
-			assertFails(Mono.fromFuture(closed), R2dbcRollbackException.class, "40001");
-		}
-	}
-
-	/**
-	 * The node stays unreachable, so nothing can confirm what the transaction has read,
-	 * whether the cancellation or the loss ends its statement. A replay would first wait
-	 * for a leader.
-	 */
-	@Test
-	void rollbackReportsALossThatACancelledStatementHasMet() throws Exception {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void lossThatACancelledStatementHasMetFailsOnlyACommit(boolean commits) throws Exception {
 		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
 		try (CuttingProxy proxy = new CuttingProxy(node)) {
 			Connection behind = this.database
@@ -238,8 +220,29 @@ class TransactionTests {
 			proxy.awaitLoss();
 			cancelled.dispose();
 			proxy.close();
-			assertFails(behind.rollbackTransaction(), R2dbcRollbackException.class, "40001");
+			if (commits) {
+				assertThatExceptionOfType(R2dbcException.class).isThrownBy(() -> await(behind.commitTransaction()));
+			}
+			else {
+				await(behind.rollbackTransaction());
+			}
+			assertThat(behind.isAutoCommit()).isTrue();
+			assertThat(this.database.ids()).isEmpty();
 		}
+	}
+
+	@Test
+	void timedOutWaitForARowNamesItsTableAndHolder() {
+		String url = this.database.url() + "&rowLocks=true&applicationName=";
+		Connection holder = this.database.connect(url + "holder");
+		Connection waiter = this.database.connect(url + "waiter");
+		String insert = "insert into item (id) values (7)";
+		await(Flux.concat(holder.beginTransaction(), update(holder, insert),
+				waiter.setLockWaitTimeout(Duration.ofMillis(50))));
+		assertThatExceptionOfType(R2dbcRollbackException.class).isThrownBy(() -> await(update(waiter, insert)))
+			.withMessageMatching("(?s).*waited \\d+ ms for a row of item, which connection \\d+ \\(holder, .*")
+			.withMessageNotContaining("database is locked")
+			.matches((ex) -> "40001".equals(ex.getSqlState()));
 	}
 
 	@Test

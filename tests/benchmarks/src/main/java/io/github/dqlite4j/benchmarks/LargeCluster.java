@@ -94,7 +94,7 @@ final class LargeCluster implements AutoCloseable {
 		Cluster cluster = new Cluster(DqliteUrl.parse(this.url)
 			.withSecret(ClusterSecret.parse(Objects.requireNonNull(Setup.PRODUCTION.secret()))));
 		try (Session session = cluster.openSession(Deadline.after(Duration.ofMinutes(5)))) {
-			return Objects.requireNonNull(session.tenure()).term();
+			return session.term();
 		}
 	}
 

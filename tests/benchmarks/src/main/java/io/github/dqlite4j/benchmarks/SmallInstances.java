@@ -13,7 +13,7 @@ import java.util.Map;
 
 import io.github.dqlite4j.benchmarks.stack.StackApplication;
 import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.internal.Tenure;
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -24,6 +24,7 @@ import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.MemoryLimit;
@@ -132,11 +133,11 @@ final class SmallInstances implements AutoCloseable {
 	/**
 	 * Return the term of the leader, which grows with each election.
 	 */
-	long term() throws IOException {
+	long term() throws IOException, EngineException {
 		Deadline deadline = Deadline.after(TIMEOUT);
 		try (NodeConnection leader = new NodeConnector(1 << 20, this.tls, null).connect(administration().leader(),
 				deadline)) {
-			return Tenure.read(0, leader.exchange(Request.status(), deadline)).term();
+			return NodeReport.read(leader.exchange(Request.status(), RowBatch.class, deadline)).term();
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,7 +15,6 @@ import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.testing.CuttingProxy;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The answer to the rollback of a transaction with the write lock is lost, so nothing
- * confirms the commits that it has read.
+ * The answer to the rollback of a transaction with the write lock is lost. The end of its
+ * session rolls back too, so nothing fails.
  */
 class FailedRollbackTests {
 
@@ -54,7 +54,8 @@ class FailedRollbackTests {
 			Connection first = pool.getConnection();
 			first.setAutoCommit(false);
 			Sql.execute(first, "INSERT INTO t VALUES ('left')");
-			assertReportsTheLoss(first::close);
+			loseNextAnswer();
+			first.close();
 			try (Connection next = pool.getConnection()) {
 				Sql.execute(next, "INSERT INTO t VALUES ('next')");
 			}
@@ -63,17 +64,40 @@ class FailedRollbackTests {
 	}
 
 	@Test
-	void closeReportsItAndFreesTheLock() throws SQLException {
-		Connection connection = DriverManager.getConnection(this.url);
-		Sql.execute(connection, "BEGIN", "SELECT a FROM t FOR UPDATE");
-		assertReportsTheLoss(connection::close);
-		assertThat(connection.isClosed()).isTrue();
-		connection.close();
-		Sql.execute(this.url, "INSERT INTO t VALUES ('next')");
+	void rollbackSucceedsAndFreesTheLock() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(this.url)) {
+			connection.setAutoCommit(false);
+			Sql.execute(connection, "SELECT a FROM t FOR UPDATE", "INSERT INTO t VALUES ('left')");
+			loseNextAnswer();
+			connection.rollback();
+			Sql.execute(this.direct, "INSERT INTO t VALUES ('next')");
+			assertThat(Sql.rows(connection, "SELECT a FROM t")).containsExactly("next");
+		}
+	}
+
+	/**
+	 * The rollback to the savepoint keeps the loss to itself, so the application still
+	 * relies on its lock.
+	 */
+	@Test
+	void lossThatWasNotReportedFailsInnerWritesAndTheCommit() throws SQLException {
+		try (Connection outer = DriverManager.getConnection(this.url);
+				Connection inner = DriverManager.getConnection(this.url)) {
+			outer.setAutoCommit(false);
+			Sql.execute(outer, "SELECT a FROM t FOR UPDATE", "INSERT INTO t VALUES ('outer')");
+			Savepoint savepoint = outer.setSavepoint();
+			loseNextAnswer();
+			outer.rollback(savepoint);
+			assertThatExceptionOfType(SQLTransactionRollbackException.class)
+				.isThrownBy(() -> Sql.execute(inner, "INSERT INTO t VALUES ('inner')"))
+				.withMessageContaining("has lost its lock");
+			assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(outer::commit);
+		}
+		assertThat(Sql.rows(this.direct, "SELECT a FROM t")).isEmpty();
 	}
 
 	@Test
-	void closeReportsNothingIfTheLeaderIsFineAndRowsAreArriving() throws SQLException {
+	void closeFreesTheLockWhileRowsAreArriving() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(this.url)) {
 			Sql.execute(connection, "BEGIN", "INSERT INTO t VALUES ('left')");
 			Statement statement = connection.createStatement();
@@ -84,12 +108,9 @@ class FailedRollbackTests {
 		assertThat(Sql.rows(this.direct, "DELETE FROM t RETURNING a")).isEmpty();
 	}
 
-	private void assertReportsTheLoss(ThrowingCallable ending) {
+	private void loseNextAnswer() {
 		this.proxy.loseResponses();
-		CompletableFuture<Void> healed = CompletableFuture.runAsync(this.proxy::awaitLoss).thenRun(this.proxy::heal);
-		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(ending)
-			.withMessageContaining("Do not act on it");
-		healed.join();
+		CompletableFuture.runAsync(this.proxy::awaitLoss).thenRun(this.proxy::heal);
 	}
 
 }

@@ -197,11 +197,12 @@ class RefusedReplayTests extends ReplayCluster {
 	}
 
 	@Test
-	void rollbackTellsThatItsReadsDoNotHold() throws Exception {
+	void rollbackNeedsNoReplay() throws Exception {
 		run(WRITE, "SELECT n FROM counter");
 		changeLeader();
 		meanwhile("UPDATE counter SET n = 1");
-		assertRefused(Refusal.DIFFERENT_RESULT, this.connection::rollback);
+		this.connection.rollback();
+		assertThat(Sql.rows(this.connection, "SELECT DISTINCT n FROM counter")).containsExactly("1");
 	}
 
 	@Test

@@ -125,10 +125,6 @@ class NestedLockTests extends NestedConnections {
 		}
 	}
 
-	/**
-	 * Stepping aside has confirmed what it has read, so nothing speaks against acting on
-	 * it.
-	 */
 	@Test
 	void outerThatIsAsideDuringATransferRollsBackButDoesNotCommit() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
@@ -150,7 +146,7 @@ class NestedLockTests extends NestedConnections {
 	}
 
 	@Test
-	void writerThatHasLostItsLeaderIsToldByTheInnerWriteAndByItsRollback() throws Exception {
+	void writerThatHasLostItsLeaderRollsBackButAllowsNoInnerWrite() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
 		try (Connection first = DriverManager.getConnection(cluster.url("db"));
 				Connection second = DriverManager.getConnection(cluster.url("other"))) {
@@ -159,7 +155,7 @@ class NestedLockTests extends NestedConnections {
 			NodeProcess leader = cluster.leader();
 			leader.kill();
 			cluster.awaitOtherLeader(leader);
-			assertRestart(second::rollback);
+			second.rollback();
 			assertRestart(() -> execute(cluster.url("db"), "INSERT INTO t VALUES (1)"));
 			assertRestart(first::commit);
 			assertThat(number(first, "SELECT count(*) FROM t")).isZero();

@@ -2,7 +2,6 @@ package io.github.dqlite4j.reactive;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
@@ -20,17 +19,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
-import org.springframework.core.retry.RetryPolicy;
-import org.springframework.dao.CannotAcquireLockException;
-import org.springframework.dao.ConcurrencyFailureException;
-import org.springframework.dao.TransientDataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
-import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -39,20 +33,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * A transaction has read with the write lock and decides to roll back, and the answer is
- * lost. Its caller must get a failure that it can retry, in place of that decision.
+ * lost. Its caller learns of that decision, and of nothing else.
  */
 @Tag("slow")
 @Tag("boot-4.0")
 class TransactionManagerTests {
 
 	private static final String READ = "select count(*) from payment for update";
-
-	/**
-	 * As in the manual.
-	 */
-	private static final RetryPolicy RETRIES = RetryPolicy.builder()
-		.includes(TransientDataAccessException.class, SQLTransientException.class)
-		.build();
 
 	@AutoClose
 	private CuttingProxy proxy;
@@ -68,9 +55,6 @@ class TransactionManagerTests {
 		Sql.execute(direct, "create table payment (id integer primary key)", "insert into payment values (1)");
 	}
 
-	/**
-	 * The plain manager translates nothing, so there the cause is what can be retried.
-	 */
 	@ParameterizedTest
 	@CsvSource({ "true, true", "true, false", "false, true", "false, false" })
 	void withJdbc(boolean plain, boolean byException) {
@@ -85,8 +69,7 @@ class TransactionManagerTests {
 			}
 			status.setRollbackOnly();
 		}));
-		assertThat(failure).isInstanceOf(plain ? TransactionSystemException.class : CannotAcquireLockException.class);
-		assertCanBeRetried(failure);
+		assertIsTheDecision(failure, byException);
 	}
 
 	@ParameterizedTest
@@ -102,8 +85,7 @@ class TransactionManagerTests {
 				status.setRollbackOnly();
 				return byException ? Mono.error(new IllegalStateException("already paid")) : Mono.just(count);
 			})).blockLast(Awaiting.DEADLINE));
-			assertThat(failure).isInstanceOf(ConcurrencyFailureException.class);
-			assertCanBeRetried(failure);
+			assertIsTheDecision(failure, byException);
 		}
 		finally {
 			if (factory instanceof Disposable pool) {
@@ -117,9 +99,13 @@ class TransactionManagerTests {
 		CompletableFuture.runAsync(this.proxy::awaitLoss).thenRun(this.proxy::heal);
 	}
 
-	private static void assertCanBeRetried(Throwable failure) {
-		assertThat(failure).hasStackTraceContaining("Do not act on it");
-		assertThat(RETRIES.shouldRetry(failure)).isTrue();
+	private static void assertIsTheDecision(Throwable failure, boolean byException) {
+		if (byException) {
+			assertThat(failure).isInstanceOf(IllegalStateException.class).hasMessage("already paid");
+		}
+		else {
+			assertThat(failure).isNull();
+		}
 	}
 
 }

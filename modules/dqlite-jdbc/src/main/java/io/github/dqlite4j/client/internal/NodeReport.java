@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * What a node reports about its log and its write locks.
  *
  * @param raft its part in Raft
+ * @param term its term of Raft, or 0 if it does not tell
  * @param stalled for how long entries of its log have waited without any being applied
  * @param locks the use of its write locks since it started
  * @param lag on the leader, the number of entries that each other voter and standby
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param format the format of its log
  * @param archive the state of its archive, or {@code null} if its engine does not tell
  */
-public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed, long applied,
-		@Nullable DataUsage data, LogFormat format, @Nullable ArchiveState archive) {
+public record NodeReport(Raft raft, long term, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed,
+		long applied, @Nullable DataUsage data, LogFormat format, @Nullable ArchiveState archive) {
 
 	private static final String FREE_BYTES = "free_bytes:";
 
@@ -32,7 +33,7 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 	 * Create the report of a node that does not tell how far it has come.
 	 */
 	public NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag) {
-		this(raft, stalled, locks, lag, 0, 0, null, LogFormat.FIRST, null);
+		this(raft, 0, stalled, locks, lag, 0, 0, null, LogFormat.FIRST, null);
 	}
 
 	/**
@@ -55,8 +56,9 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 		}
 		LockUse locks = new LockUse(value(own, "lock_waits"), micros(own, "lock_wait_us"), value(own, "lock_timeouts"),
 				value(own, "lock_holds"), micros(own, "lock_hold_us"));
-		return new NodeReport(Raft.ofCode(value(own, "raft_state")), Duration.ofMillis(value(own, "stalled_ms")), locks,
-				Map.copyOf(lag), value(own, "commit_index"), value(own, "applied_index"), data(own),
+		return new NodeReport(Raft.ofCode(value(own, "raft_state")), own.getOrDefault("term", 0L),
+				Duration.ofMillis(value(own, "stalled_ms")), locks, Map.copyOf(lag), value(own, "commit_index"),
+				value(own, "applied_index"), data(own),
 				new LogFormat(own.getOrDefault("log_format", 1L), own.getOrDefault("newest_log_format", 1L)),
 				ArchiveState.ofCode(own.get("archive_state")));
 	}

@@ -24,8 +24,8 @@ class MemberStateTests {
 			"SPARE, FOLLOWER, 0, 1006, OK", "VOTER, CANDIDATE, 0, 5, ISOLATED", "VOTER, CANDIDATE, 0, 0, OK",
 			"VOTER, STOPPED, 0, 1006, STOPPED" })
 	void state(NodeRole role, NodeReport.Raft raft, long stalledSeconds, long committed, MemberState expected) {
-		NodeReport report = new NodeReport(raft, Duration.ofSeconds(stalledSeconds), NodeReport.LockUse.NONE, Map.of(),
-				5, 5, null, LogFormat.FIRST, null);
+		NodeReport report = new NodeReport(raft, 1, Duration.ofSeconds(stalledSeconds), NodeReport.LockUse.NONE,
+				Map.of(), 5, 5, null, LogFormat.FIRST, null);
 		assertThat(MemberState.of(role, report, committed)).isEqualTo(expected);
 	}
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 import io.github.dqlite4j.client.internal.NodeReport;
-import io.github.dqlite4j.client.internal.Tenure;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -88,8 +87,8 @@ public final class NodeProbe implements AutoCloseable {
 	 * Return the term in which the node leads, or 0 if it does not.
 	 */
 	long termAsLeader() throws IOException, EngineException {
-		long term = Tenure.read(0, status()).term();
-		return (NodeReport.read(status()).raft() == NodeReport.Raft.LEADER) ? term : 0;
+		NodeReport report = NodeReport.read(status());
+		return (report.raft() == NodeReport.Raft.LEADER) ? report.term() : 0;
 	}
 
 	private RowBatch status() throws IOException, EngineException {

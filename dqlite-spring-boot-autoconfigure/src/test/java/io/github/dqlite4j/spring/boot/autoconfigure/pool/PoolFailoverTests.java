@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 import javax.sql.DataSource;
@@ -47,7 +45,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for all supported pools on three nodes when the leader changes.
@@ -211,7 +208,7 @@ class PoolFailoverTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { HIKARI, TOMCAT })
-	void evictionDoesNotHideThatATransactionHasLostTheLeader(String type) {
+	void transactionThatHasLostTheLeaderDelaysNoEvictionAndReturnsQuietly(String type) {
 		this.contextRunner.withPropertyValues("spring.datasource.type=" + type).run((context) -> {
 			DataSource pool = context.getBean(DataSource.class);
 			JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
@@ -225,21 +222,11 @@ class PoolFailoverTests {
 				idle = physical(other);
 			}
 			transferLeadership();
-			Awaiting.until("the eviction has begun", DEADLINE, () -> isClosed(idle) || evictionWaits());
-			assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(used::close)
-				.withMessageContaining("Do not act on it");
 			Awaiting.until("the idle connection is closed", DEADLINE, () -> isClosed(idle));
+			used.close();
 			jdbc.update("INSERT INTO payment VALUES ('next')");
 			assertThat(jdbc.queryForList("SELECT * FROM payment", String.class)).containsExactly("next");
 		});
-	}
-
-	private static boolean evictionWaits() {
-		return Thread.getAllStackTraces()
-			.values()
-			.stream()
-			.flatMap(Arrays::stream)
-			.anyMatch((frame) -> frame.getClassName().endsWith(".pool.HikariConnectionPool"));
 	}
 
 	/**

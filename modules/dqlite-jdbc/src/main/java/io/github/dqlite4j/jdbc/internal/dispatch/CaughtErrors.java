@@ -183,7 +183,7 @@ public final class CaughtErrors {
 			return;
 		}
 		boolean lost = this.worked;
-		this.executor.transaction().rollback().asAsked(deadline);
+		this.executor.rollback(deadline);
 		if (lost) {
 			throw SqlExceptions.notCommitted(cause.exception);
 		}

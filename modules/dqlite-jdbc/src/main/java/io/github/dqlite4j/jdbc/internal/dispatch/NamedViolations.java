@@ -55,7 +55,7 @@ record NamedViolations(Runner runner, Deadline deadline) {
 				|| this.deadline.isOver()) {
 			return failure;
 		}
-		boolean unconfirmed = transaction.isUnconfirmed();
+		boolean heldLocks = transaction.seemsToHoldLocks();
 		try {
 			String description = search.run();
 			return (description == null) ? failure
@@ -65,8 +65,8 @@ record NamedViolations(Runner runner, Deadline deadline) {
 		}
 		catch (SQLException | RuntimeException ex) {
 			failure.addSuppressed(ex);
-			if (!transaction.isUsable()) {
-				transaction.failedInSilence(unconfirmed);
+			if (heldLocks && !transaction.isUsable()) {
+				transaction.failedInSilence();
 			}
 			return failure;
 		}

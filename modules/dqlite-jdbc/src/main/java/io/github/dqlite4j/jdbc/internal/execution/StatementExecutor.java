@@ -419,7 +419,7 @@ public final class StatementExecutor {
 				open(statement.words().contains("DEFERRED"), locks, deadline);
 			}
 			case COMMIT -> commit(deadline);
-			default -> this.transaction.rollback().asAsked(deadline);
+			default -> rollback(deadline);
 		}
 	}
 
@@ -612,7 +612,7 @@ public final class StatementExecutor {
 	}
 
 	/**
-	 * Roll back after a failure. This also succeeds if the session is lost.
+	 * Roll back. This also succeeds if the session is lost.
 	 */
 	public void rollback(Deadline deadline) {
 		this.transaction.rollback().run(deadline);

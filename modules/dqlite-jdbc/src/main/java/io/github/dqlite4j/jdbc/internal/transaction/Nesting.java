@@ -79,8 +79,8 @@ public final class Nesting {
 	private @Nullable SQLException loss;
 
 	/**
-	 * Why its session was lost with it. Others may then have written, and what it has
-	 * read may never have been committed, so its inner transactions must not write.
+	 * Why its session was lost with it. Others may then have written, so its inner
+	 * transactions must not write.
 	 */
 	private volatile @Nullable Exception exposure;
 

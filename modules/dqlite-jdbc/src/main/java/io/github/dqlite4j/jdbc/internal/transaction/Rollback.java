@@ -1,20 +1,16 @@
 package io.github.dqlite4j.jdbc.internal.transaction;
 
 import java.io.IOException;
-import java.sql.SQLException;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
-import io.github.dqlite4j.jdbc.internal.session.Backoff;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rolls back the transaction of a connection, and tells the application if what it has
- * read may be lost.
+ * Rolls back the transaction of a connection.
  */
 public final class Rollback {
 
@@ -43,56 +39,6 @@ public final class Rollback {
 		finally {
 			this.transaction.ended();
 		}
-	}
-
-	/**
-	 * Roll back because the application asks for it. It may act on what it has read, so
-	 * it must learn if that could be lost.
-	 * @param deadline when to give up
-	 * @throws SQLException if the transaction is {@link Transaction#isUnconfirmed()
-	 * unconfirmed} and stays so; it has ended then too
-	 */
-	public void asAsked(Deadline deadline) throws SQLException {
-		asAsked(true, deadline);
-	}
-
-	private void asAsked(boolean mayReplay, Deadline deadline) throws SQLException {
-		Session seenOn = this.transaction.unconfirmedOn();
-		boolean knowsOfEnd = !this.transaction.hasFailedInSilence()
-				&& (!this.transaction.isUsable() || this.sessions.wasClosedByCancel());
-		Exception lost = this.transaction.hasFailedInSilence() ? this.transaction.failure() : null;
-		try {
-			if (lost == null && seenOn != null) {
-				lost = seenOn.isClosed() ? endOfSession() : undo(deadline);
-				// an equal replay confirms what it has read
-				if (lost != null && mayReplay && this.transaction.failover()
-					.replay(lost, new Backoff(this.sessions.timeouts().ofLeaderSearch(deadline)), deadline)) {
-					lost = undo(deadline);
-				}
-			}
-		}
-		finally {
-			run(deadline);
-		}
-		if (lost != null && !(knowsOfEnd && seenOn != null
-				&& PendingCommits.areDurable(seenOn, this.sessions.cluster(), deadline))) {
-			throw this.transaction.failover()
-				.explain(
-						SqlExceptions.restart("it lost the leader while it had the write lock, so what it has read may "
-								+ "include commits that are lost. Do not act on it", lost));
-		}
-	}
-
-	private Exception endOfSession() {
-		SQLException failure = this.transaction.failure();
-		return (failure != null) ? failure : new IOException("its connection is closed");
-	}
-
-	/**
-	 * Like {@link #asAsked}, for a connection that is being closed.
-	 */
-	public void toClose() throws SQLException {
-		asAsked(false, Deadline.within(PendingCommits.PATIENCE));
 	}
 
 	/**

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.transaction;
 
 import java.sql.SQLException;
-import java.sql.SQLRecoverableException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.locks.Lock;
 
@@ -101,15 +100,6 @@ public final class Transaction {
 	 */
 	private boolean untold;
 
-	private Runnable beforeWriting = () -> {
-	};
-
-	/**
-	 * The session on which it may have seen {@link PendingCommits}, until they are
-	 * confirmed or the application knows that they may be lost.
-	 */
-	private @Nullable Session unconfirmed;
-
 	/**
 	 * The session on which others may be waiting for it.
 	 */
@@ -186,7 +176,6 @@ public final class Transaction {
 	 */
 	void steppedAside() {
 		this.state = State.ASIDE;
-		this.unconfirmed = null;
 		release();
 	}
 
@@ -250,28 +239,21 @@ public final class Transaction {
 	}
 
 	/**
-	 * Return whether the application may rely on commits that are not durable. The holder
-	 * of the write lock sees them, and only its own end confirms them.
+	 * Return whether the application takes the transaction for a holder of locks: it is
+	 * writing, or nobody has told it of the failure.
 	 */
-	public boolean isUnconfirmed() {
-		return this.untold || this.unconfirmed != null;
-	}
-
-	@Nullable Session unconfirmedOn() {
-		return this.unconfirmed;
-	}
-
-	boolean hasFailedInSilence() {
-		return this.untold;
+	public boolean seemsToHoldLocks() {
+		return this.untold || isWriting();
 	}
 
 	/**
-	 * Note that a failure was kept from the application, so that a rollback reports it.
-	 * @param unconfirmed what {@link #isUnconfirmed()} returned before the failure
+	 * Note that the failure of a transaction that {@link #seemsToHoldLocks()} was kept
+	 * from the application. Its inner transactions rely on those locks, so they must not
+	 * write.
 	 */
-	public void failedInSilence(boolean unconfirmed) {
-		this.untold = unconfirmed;
-		if (unconfirmed && this.failure != null) {
+	public void failedInSilence() {
+		this.untold = true;
+		if (this.failure != null) {
 			this.nesting.lostInSilence(this.failure);
 		}
 	}
@@ -293,13 +275,6 @@ public final class Transaction {
 	}
 
 	/**
-	 * Set what to call each time before a transaction asks for the write lock.
-	 */
-	public void beforeWriting(Runnable listener) {
-		this.beforeWriting = listener;
-	}
-
-	/**
 	 * Return whether the transaction writes, or may do so on its snapshot.
 	 */
 	boolean mayWrite() {
@@ -316,7 +291,6 @@ public final class Transaction {
 	public void permit(WriteQueue.Permit permit) {
 		this.permit = permit;
 		this.nesting.permitted();
-		this.beforeWriting.run();
 		if (this.state == State.READING) {
 			this.state = State.WRITING;
 		}
@@ -333,9 +307,6 @@ public final class Transaction {
 		if (this.state == State.WRITING && this.permit != null) {
 			this.writing = session;
 			session.setWriting(true);
-		}
-		if (this.state == State.WRITING && session.tenure() != null) {
-			this.unconfirmed = session;
 		}
 	}
 
@@ -390,11 +361,6 @@ public final class Transaction {
 	public SQLException broken(SQLException cause) {
 		this.state = State.BROKEN;
 		this.failure = cause;
-		if (cause instanceof SQLTransactionRollbackException || cause instanceof SQLRecoverableException
-				|| SqlExceptions.ENDS_NODES.equals(cause.getSQLState()) && this.sessions.current() == null) {
-			// these say that it must be repeated, or that its node is lost
-			this.unconfirmed = null;
-		}
 		if (this.sessions.current() == null) {
 			release();
 		}
@@ -413,7 +379,6 @@ public final class Transaction {
 		this.state = State.NONE;
 		this.failure = null;
 		this.untold = false;
-		this.unconfirmed = null;
 		this.savepoints.clear();
 		this.nesting.forgetAdvisoryLocks();
 		this.recording.end();

@@ -2,14 +2,12 @@ package io.github.dqlite4j.spring.internal.pool;
 
 import java.lang.reflect.Field;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
-import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +20,6 @@ import org.springframework.util.ReflectionUtils;
  * @param pool the pool
  */
 record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bounded {
-
-	private static final Duration WAIT_FOR_WRITERS = Duration.ofSeconds(30);
 
 	private static final @Nullable Field RUNNING_POOL = runningPoolField();
 
@@ -64,21 +60,11 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bou
 		}
 	}
 
-	/**
-	 * HikariCP also marks the connections that are lent, and then hides it if their
-	 * rollback reports a lost commit. So those that write must have returned first.
-	 * Without an eviction, each connection goes to the new leader by itself.
-	 */
 	@Override
 	public void evict() {
 		HikariPoolMXBean connections = this.pool.getHikariPoolMXBean();
-		try {
-			if (connections != null && WritingLoan.awaitOpenOnes(WAIT_FOR_WRITERS)) {
-				connections.softEvictConnections();
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+		if (connections != null) {
+			connections.softEvictConnections();
 		}
 	}
 
