@@ -189,6 +189,7 @@ class LostCommitTests {
 			assertThat(open.receive()).isEqualTo(NOT_APPLIED);
 			assertThat(transfer.receive()).isEqualTo("failure 1 leadership transfer failed");
 			assertThat(sent.exec("CREATE TABLE kept (b); INSERT INTO kept VALUES (2)")).isEqualTo(DONE);
+			assertThat(open.exec("COMMIT")).isEqualTo("failure 12 no database opened");
 			assertThat(gathered.exec("INSERT INTO lost VALUES (3)")).isEqualTo("failure 12 no database opened");
 		}
 		for (NodeProcess next : List.of(this.leader, this.followers.get(1))) {
