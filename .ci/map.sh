@@ -27,7 +27,7 @@ map() {
 		.github/*) affected=workflows subject=nothing ;;
 		.mvn/* | modules/dqlite-bom/* | tests/dqlite-test-support/*) affected=all subject=everything ;;
 		docs/upgrading/*) affected=${readers[upgrading]:-} subject='manual upgrading' ;;
-		docs/* | README.md | CONTRIBUTING.md | SECURITY.md)
+		docs/* | README.md | CHANGELOG.md | CONTRIBUTING.md | SECURITY.md)
 			affected=${readers[${1##*/}]:-} subject="manual ${1##*/}"
 			[ "$1" != docs/tutorial.md ] || affected+=' tutorial'
 			[ "$1" != docs/api.md ] || affected+=' api-calls'
