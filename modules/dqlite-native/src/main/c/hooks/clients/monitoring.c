@@ -192,7 +192,6 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "lock_timeouts", 0, locks->timeouts);
 	add_value(&table, "lock_holds", 0, locks->holds);
 	add_value(&table, "lock_hold_us", 0, locks->hold_ns / 1000);
-	add_value(&table, "abandonments", 0, locks->abandonments);
 	add_value(&table, "archive_state", 0, g->config->archive_state);
 	add_sizes(&table, node_of(g));
 	add_large_work(&table, node_of(g));
