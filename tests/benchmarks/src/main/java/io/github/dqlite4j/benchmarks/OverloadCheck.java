@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.benchmarks.Visitors.Visit;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 
@@ -59,9 +60,10 @@ public final class OverloadCheck {
 	 * @param args the options, which are described by {@link #USAGE}
 	 * @throws IOException if an instance does not start
 	 * @throws SQLException if the check of the data fails
+	 * @throws EngineException if the leader refuses to tell its term
 	 * @throws InterruptedException if the main thread is interrupted
 	 */
-	public static void main(String[] args) throws IOException, SQLException, InterruptedException {
+	public static void main(String[] args) throws IOException, SQLException, EngineException, InterruptedException {
 		Options options = Arguments.parseOrExit(USAGE, List.of(args), Options::of);
 		ChildProcess.stopAllAtExit();
 		PrintStream out = System.out;
@@ -81,7 +83,7 @@ public final class OverloadCheck {
 	}
 
 	private static void run(SmallInstances instances, String secret, Options options, PrintStream out)
-			throws IOException, SQLException, InterruptedException {
+			throws IOException, SQLException, EngineException, InterruptedException {
 		try (Visitors visitors = new Visitors(instances)) {
 			OverloadCheck check = new OverloadCheck(instances, visitors, options.clients());
 			visitors.trickle(STEADY_PER_SECOND);
@@ -95,7 +97,8 @@ public final class OverloadCheck {
 		}
 	}
 
-	private String measure(double cores, boolean bursts, boolean kills) throws IOException, InterruptedException {
+	private String measure(double cores, boolean bursts, boolean kills)
+			throws IOException, EngineException, InterruptedException {
 		warmUp();
 		int leader = this.instances.leader();
 		long term = this.instances.term();
