@@ -138,6 +138,10 @@ void row_log_roll_back_to(struct row_log *log, int savepoint)
 	}
 	log->length = end;
 	log->statement = end;
+	/* SQLite keeps the later ones if its rollback fails. */
+	for (int later = savepoint + 1; later < log->savepoint_count; later++) {
+		log->savepoints[later] = end;
+	}
 }
 
 /* A claim takes no more room than its change, so it can be written over the part of the log that has been read. */

@@ -273,6 +273,19 @@ TEST(writer_keeps_each_of_many_keys)
 	close_all();
 }
 
+/* SQLite forgets the later savepoints only if its own rollback succeeds. */
+TEST(log_outlasts_a_rollback_to_a_savepoint_that_has_failed)
+{
+	struct row_log log = { 0 };
+	const struct row_change change = { .action = KEY_LOCK, .key = 1 };
+	assert(row_log_begin_statement(&log, 1) && row_log_add(&log, &change, NULL, 0) && row_log_begin_statement(&log, 2));
+	row_log_roll_back_to(&log, 0);
+	assert(row_log_begin_statement(&log, 2));
+	row_log_roll_back_to(&log, 1);
+	assert(log.length == 0);
+	row_log_clear(&log);
+}
+
 /* Only a mistake in the queue of a node could let that happen. */
 TEST(changes_are_not_put_back_under_another_schema)
 {
