@@ -76,6 +76,21 @@ class FoldedKeyLockTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "delete from person where id = 1", "update person set email = 'other' where id = 1" })
+	void secondWriterWaitsForATwinThatIsBeingRemoved(String removal) throws Exception {
+		String twin = "insert into person values (2, 'émile@x.fr')";
+		this.first.runs(FIRST, "commit", removal);
+		this.second.waitsIn(twin);
+		this.first.runs("rollback");
+		assertThat(this.second.answer()).startsWith("23505");
+		this.second.runs("rollback");
+		this.first.runs(removal);
+		this.second.waitsIn(twin);
+		this.first.runs("commit");
+		assertThat(this.second.answer()).isEqualTo("1");
+	}
+
 	@Test
 	void secondWriterGoesOnAfterARollback() throws Exception {
 		this.first.runs(FIRST);

@@ -90,6 +90,23 @@ class StoredLockTests {
 		assertThat(waiter.answer()).isEqualTo("[1]");
 	}
 
+	/**
+	 * PostgreSQL would lock only the rows that the reader takes.
+	 */
+	@ParameterizedTest
+	@DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+	@ValueSource(strings = { "select id from open_seat order by id limit 1", "select id from open_seat where id < 3",
+			"select o.id from open_seat o join (values (1), (2)) v (id) on v.id = o.id",
+			"select * from (select id from open_seat) o where id < 3", "select id from untaken where id < 3" })
+	void readerOfAPartOfAViewMissesNoRow(String sql) throws Exception {
+		Sql.execute(this.owner, "create view open_seat as select id from seat where not taken for update skip locked",
+				"create view untaken as select id from seat where not taken and pg_try_advisory_xact_lock(id)");
+		SteppedClient holder = client(ROWS).runs(sql, "update seat set taken = true where id = 1");
+		SteppedClient waiter = client(ROWS).waitsIn(sql);
+		holder.runs("commit");
+		assertThat(waiter.answer()).isEqualTo("[2]");
+	}
+
 	@Test
 	void viewStillLocksAfterARename() throws Exception {
 		Sql.execute(this.owner, NEXT_SEAT, "alter table seat rename column taken to sold");

@@ -124,8 +124,7 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 			Set.of(Divergence.RACE, Divergence.OWN_LOCK, Divergence.EARLIER_DEADLOCK));
 
 	/**
-	 * SQLite's {@code lower} knows only ASCII, so a query checks the other letters. It
-	 * fails also in {@code DO NOTHING}, and at once for a row that is being deleted.
+	 * SQLite's {@code lower} knows only ASCII.
 	 */
 	static final Subject FOLDED_KEYS = new Subject("folded keys", List.of("drop table if exists person",
 			"create table person (id int, mail text)", "create unique index one_mail on person (lower(mail))"),
@@ -134,7 +133,7 @@ record Subject(String name, List<String> schema, List<String> contents, List<Str
 					"insert into person values (?, $mail)",
 					"insert into person values (?, 'ANN') on conflict do nothing",
 					"update person set mail = $mail where id = ?", "delete from person where id = ?"),
-			Set.of(Divergence.RUNS_AGAIN, Divergence.EARLIER_FAILURE, Divergence.RACE));
+			Set.of(Divergence.RUNS_AGAIN, Divergence.RACE));
 
 	/**
 	 * A view and a trigger take the locks.

@@ -64,6 +64,19 @@ final class LockedRows {
 			.anyMatch(AdvisoryLocks::occurIn);
 	}
 
+	/**
+	 * Return whether a query takes a lock for each row that it finds, however many.
+	 */
+	static boolean locksWithoutLimit(Query query) {
+		Stream<Expression> conditions = query.parts()
+			.stream()
+			.map((part) -> (part instanceof Query.Select select) ? select.where() : null)
+			.filter(Objects::nonNull);
+		return query.limit().isEmpty() && (!query.locking().clauses().isEmpty() || Stream
+			.concat(conditions, query.parts().stream().filter((part) -> !readsNoRows(part)).flatMap(LockedRows::items))
+			.anyMatch(AdvisoryLocks::occurIn));
+	}
+
 	private static boolean readsNoRows(Query.Part part) {
 		return !(part instanceof Query.Select select) || select.from().sources().isEmpty();
 	}

@@ -56,6 +56,11 @@ public final class Sources {
 	 */
 	private Query.@Nullable Select select;
 
+	/**
+	 * Whether the statement returns each row of its only source.
+	 */
+	private boolean returnsAllRows;
+
 	public Sources(Context context, Splice text) {
 		this.context = context;
 		this.text = text;
@@ -136,8 +141,10 @@ public final class Sources {
 		return new Relation(columns, relation.complete());
 	}
 
-	void from(Query.Select query, Scope scope) throws SQLException {
+	void from(Query whole, Query.Select query, Scope scope) throws SQLException {
 		this.select = query;
+		this.returnsAllRows = this.context.sequences().isMain(whole) && whole.limit().isEmpty() && query.where() == null
+				&& query.from().sources().size() == 1;
 		from(query.from(), scope);
 	}
 
@@ -307,6 +314,11 @@ public final class Sources {
 		this.context.ascend(LEVELS_OF_A_VIEW);
 		if (WrittenView.hasOutdatedLock(view)) {
 			this.context.locks().noteLockOfStoredView("A lock in the view " + source.name() + " after a RENAME");
+		}
+		if (!this.returnsAllRows && LockedRows.locksWithoutLimit(view.query())) {
+			// it would lock rows that the reader leaves, and others would skip these
+			this.context.locks()
+				.requireWhole("A condition, join or LIMIT on the view " + source.name() + ", which locks all its rows");
 		}
 		if (this.context.isStored()) {
 			if (!this.context.target().runsOnWrites()

@@ -151,7 +151,7 @@ public final class TranslatedQuery {
 	private void select(Query.Select select, Scope outer) throws SQLException {
 		Scope scope = outer.enter(this.context.analysis().of(select).names());
 		Expressions expressions = new Expressions(this.context, scope);
-		new Sources(this.context, this.text).from(select, scope);
+		new Sources(this.context, this.text).from(this.query, select, scope);
 		JoinKeys.put(this.context, this.text, scope, select.from(), select.where(), select.items());
 		if (this.query.order().isEmpty()) {
 			scope.findOnlyExtreme(select, this.context.analysis());

@@ -180,13 +180,17 @@ final class UniqueIgnoringCase {
 			equal.add(otherRow(written, columns.get(0), old));
 		}
 		String partial = (index.where() != null) ? "(" + index.where().place().text() + ") AND " : "";
-		String stored = "EXISTS (SELECT 1 FROM " + Quoting.identifier(written.name()) + " AS dqlite_old WHERE "
-				+ partial;
-		String twin = stored + String.join(" AND ", equal) + ")";
+		String stored = " FROM " + Quoting.identifier(written.name()) + " AS dqlite_old WHERE " + partial;
+		String twin = "EXISTS (SELECT 1" + stored + String.join(" AND ", equal) + ")";
 		if (this.context.target().rowLocks()) {
+			if (written.hasRowid() && written.column("_rowid_") == null) {
+				// another transaction may be removing the twin
+				twin = "(SELECT dqlite_lock_row('SHARE', 'WAIT', " + Quoting.literal(written.name())
+						+ ", dqlite_old._rowid_)" + stored + String.join(" AND ", equal) + ")";
+			}
 			// a key that the index already has keeps its twins out by itself
-			twin = "CASE WHEN iif(" + stored + String.join(" AND ", same) + "), 1, " + lock(index) + ") THEN " + twin
-					+ " END";
+			twin = "CASE WHEN iif(EXISTS (SELECT 1" + stored + String.join(" AND ", same) + "), 1, " + lock(index)
+					+ ") THEN " + twin + " END";
 		}
 		return "EXISTS (SELECT 1 FROM (SELECT " + String.join(", ", row) + ") AS dqlite_new WHERE " + partial + twin
 				+ ")";
