@@ -6,7 +6,7 @@ change 'src/sqliteInt.h', qr/^(?=  void \*pCommitArg; )/m,
 	"  struct tracer *pTracer;           /* or NULL */\n  const struct trace *pPendingTraces;  /* that its statement sees, or NULL */\n";
 change 'src/sqliteInt.h', qr/^(?=#endif \/\* SQLITEINT_H \*\/)/m, <<'C';
 /* The hooks of btree_traces_impl.h */
-#define OPFLAG_UNSEEN 0x100    /* OP_Column: only the updated row gets the value */
+#define OPFLAG_UNSEEN 0x100    /* OP_Column, OP_Function: only the updated row gets the value */
 struct VdbeCursor;
 static void traceWritePage(sqlite3*);
 static void traceUndo(Btree*);
@@ -18,7 +18,8 @@ static void traceFindEntry(sqlite3*, const VdbeOp*, const struct VdbeCursor*, co
 static void traceReadValues(sqlite3*, const VdbeOp*, const struct VdbeCursor*);
 static void traceBeginScan(sqlite3*, const struct VdbeCursor*, int, i64, const UnpackedRecord*);
 static void traceStep(sqlite3*, struct VdbeCursor*, int, int);
-static void traceCodeUnseenValues(Parse*, const Table*, int, int, int*, const int*);
+static void traceCodeUnseenValues(Parse*, const Table*, int, int, const ExprList*, int*, const int*);
+static void traceTryOtherSums(sqlite3*, sqlite3_context*);
 
 C
 change 'src/btreeInt.h', qr/^(?=  \/\* All fields above are zeroed when the cursor is allocated)/m, <<'C';
@@ -79,10 +80,12 @@ change 'src/vdbe.c', qr/(?=  rc = sqlite3BtreeTransferRow\()/, "  $hook traceRea
 change 'src/update.c', qr/^(?=  int hasFK; )/m, "  int addrNewRow;        /* The first instruction after the WHERE clause */\n";
 change 'src/update.c', qr/^(?=  rowsCodeMeet\(pParse, pTab, iDataCur\);)/m, "  addrNewRow = sqlite3VdbeCurrentAddr(v);\n";
 change 'src/update.c', qr/^(?=  \/\* Increment the row counter)/m, <<'C';
-  if( !isView && !pTrigger && !hasFK && !chngKey && !pUpsert && onError==OE_Default ){
-    traceCodeUnseenValues(pParse, pTab, iDataCur, addrNewRow, aXRef, aRegIdx);
+  if( !isView && !pTrigger && !hasFK && !chngKey && !pUpsert && !nChangeFrom && onError==OE_Default ){
+    traceCodeUnseenValues(pParse, pTab, iDataCur, addrNewRow, pChanges, aXRef, aRegIdx);
   }
 
 C
+change 'src/vdbe.c', qr/^(?=  \(\*pCtx->pFunc->xSFunc\)\(pCtx, pCtx->argc, pCtx->argv\);)/m,
+	"  if( db->pPendingTraces && (pOp->p5 & OPFLAG_UNSEEN) ) traceTryOtherSums(db, pCtx);\n";
 change 'src/insert.c', qr/pDb->pSchema->pSeqTab, OP_OpenRead\);\n\K/, "    sqlite3VdbeChangeP5(v, OPFLAG_BULKCSR);\n";
 1;

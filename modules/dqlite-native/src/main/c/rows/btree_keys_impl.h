@@ -208,23 +208,45 @@ static u64 rowsKeyOfValues(const struct row_watcher *watcher, const struct watch
 	return hash | 1;
 }
 
-/* The value points into the record. It is NULL if that is too short. */
-static Mem rowsColumn(const void *record, u32 size, int column)
+/* Goes through the columns of a record. One whose header is cut has none. */
+struct record_reader {
+	const u8 *bytes;
+	u32 size;
+	u32 header;
+	u32 type_at;
+	u64 value_at;
+};
+
+static struct record_reader rowsReadRecord(const void *record, u32 size)
 {
 	const u8 *bytes = record;
 	u32 header;
-	u32 type_at = getVarint32(bytes, header);
-	u64 value_at = header;
+	const u32 type_at = getVarint32(bytes, header);
+	return (struct record_reader){ .bytes = bytes, .size = size, .header = header <= size ? header : 0, .type_at = type_at, .value_at = header };
+}
+
+/* The value points into the record. It is NULL if that is too short. */
+static Mem rowsNextColumn(struct record_reader *reader)
+{
 	Mem value = { .flags = MEM_Null };
-	for (int i = 0; i <= column && type_at < header && header <= size; i++) {
+	if (reader->type_at < reader->header) {
 		u32 type;
-		type_at += getVarint32(bytes + type_at, type);
-		if (i == column && value_at + sqlite3VdbeSerialTypeLen(type) <= size) {
-			sqlite3VdbeSerialGet(bytes + value_at, type, &value);
+		reader->type_at += getVarint32(reader->bytes + reader->type_at, type);
+		if (reader->value_at + sqlite3VdbeSerialTypeLen(type) <= reader->size) {
+			sqlite3VdbeSerialGet(reader->bytes + reader->value_at, type, &value);
 		}
-		value_at += sqlite3VdbeSerialTypeLen(type);
+		reader->value_at += sqlite3VdbeSerialTypeLen(type);
 	}
 	return value;
+}
+
+static Mem rowsColumn(const void *record, u32 size, int column)
+{
+	struct record_reader reader = rowsReadRecord(record, size);
+	for (int i = 0; i < column; i++) {
+		rowsNextColumn(&reader);
+	}
+	return rowsNextColumn(&reader);
 }
 
 /* The values point into the record. */

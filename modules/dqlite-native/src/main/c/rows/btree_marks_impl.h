@@ -8,6 +8,8 @@ enum {
 	MOST_RECORD_BYTES = 128 * 1024,
 	LARGEST_RECORD = 1024,
 	FIRST_MARKS = 16,
+	MARKS_WITH_SPREAD = 64,
+	ANY_SPREAD = INT32_MAX,
 	RECORD_SLACK = 32, /* SQLite may read a few bytes beyond a record. */
 };
 
@@ -21,8 +23,9 @@ struct trace_mark {
 	i64 place; /* the rowid, or the offset of the entry's record */
 	Pgno root;
 	u32 hash;
-	u16 size; /* of that record */
-	u16 next; /* in its bucket */
+	u32 spread; /* the largest difference between an integer of the rewritten row and its old value, or ANY_SPREAD */
+	u16 size;   /* of that record */
+	u16 next;   /* in its bucket */
 	u8 kind;
 };
 
@@ -122,17 +125,18 @@ static bool traceMarkPutBack(struct trace *trace, const struct trace_mark *put, 
 	return false;
 }
 
-/* A row has a rowid, and an entry a record. */
-static void traceMark(struct trace *trace, const BtCursor *cursor, enum mark_kind kind, i64 rowid, const void *record, u32 size)
+/* A row has a rowid, and an entry a record. Returns the new mark, if there is one. */
+static struct trace_mark *traceMark(struct trace *trace, const BtCursor *cursor, enum mark_kind kind, i64 rowid, const void *record, u32 size)
 {
 	const Pgno root = cursor->pgnoRoot;
 	trace->covers_all |= root == SCHEMA_ROOT;
 	trace->schema = cursor->pBtree->db->aDb[0].pSchema->schema_cookie;
 	trace->roots |= traceBit(root);
 	if (!traceMakeRoom(trace, size)) {
-		return traceMarkTree(trace, root);
+		traceMarkTree(trace, root);
+		return NULL;
 	}
-	struct trace_mark mark = { .place = record != NULL ? trace->records_size : rowid, .root = root, .size = (u16)size, .kind = (u8)kind };
+	struct trace_mark mark = { .place = record != NULL ? trace->records_size : rowid, .root = root, .spread = ANY_SPREAD, .size = (u16)size, .kind = (u8)kind };
 	if (record != NULL) {
 		const Mem first = rowsColumn(record, size, 0);
 		mark.hash = traceHashValue(cursor, &first);
@@ -140,7 +144,7 @@ static void traceMark(struct trace *trace, const BtCursor *cursor, enum mark_kin
 		mark.hash = traceHashRowid(root, rowid);
 	}
 	if (kind == MARK_PUT && traceMarkPutBack(trace, &mark, record)) {
-		return;
+		return NULL;
 	}
 	if (record != NULL) {
 		memcpy(trace->records + trace->records_size, record, size);
@@ -149,6 +153,27 @@ static void traceMark(struct trace *trace, const BtCursor *cursor, enum mark_kin
 	mark.next = trace->buckets[mark.hash % TRACE_BUCKETS];
 	trace->marks[trace->count++] = mark;
 	trace->buckets[mark.hash % TRACE_BUCKETS] = (u16)trace->count;
+	return &trace->marks[trace->count - 1];
+}
+
+/* For btree_unseen_impl.h. The cursor is at the old row. */
+static u32 traceSpread(BtCursor *cursor, const BtreePayload *row)
+{
+	getCellInfo(cursor);
+	u32 old_size;
+	const void *old = sqlite3BtreePayloadFetch(cursor, &old_size);
+	struct record_reader before = rowsReadRecord(old, old_size);
+	struct record_reader after = rowsReadRecord(row->pData, (u32)row->nData);
+	u64 spread = 0;
+	while (after.type_at < after.header) {
+		const Mem from = rowsNextColumn(&before);
+		const Mem to = rowsNextColumn(&after);
+		if ((to.flags & MEM_Int) != 0) {
+			const u64 distance = (from.flags & MEM_Int) != 0 ? (u64)MAX(from.u.i, to.u.i) - (u64)MIN(from.u.i, to.u.i) : ANY_SPREAD;
+			spread = MAX(spread, distance);
+		}
+	}
+	return (u32)MIN(spread, ANY_SPREAD);
 }
 
 /* Returns NULL unless this is the main database of a connection with a tracer. */
@@ -169,7 +194,10 @@ SQLITE_PRIVATE int sqlite3BtreeInsert(BtCursor *cursor, const BtreePayload *row,
 		traceMark(&tracer->own, cursor, MARK_PUT, 0, row->pKey, (u32)row->nKey);
 	} else {
 		const bool is_there = cursor->eState == CURSOR_VALID && (cursor->curFlags & BTCF_ValidNKey) != 0 && cursor->info.nKey == row->nKey;
-		traceMark(&tracer->own, cursor, is_there ? MARK_REWRITTEN : MARK_PUT, row->nKey, NULL, 0);
+		struct trace_mark *mark = traceMark(&tracer->own, cursor, is_there ? MARK_REWRITTEN : MARK_PUT, row->nKey, NULL, 0);
+		if (mark != NULL && is_there && tracer->own.count <= MARKS_WITH_SPREAD) {
+			mark->spread = traceSpread(cursor, row);
+		}
 	}
 	tracer->is_marked = true;
 	const int rc = btreeInsertUnmarked(cursor, row, flags, seek_result);

@@ -56,6 +56,8 @@ struct tracer {
 	uint64_t follows;    /* the newest one whose rows it has only overwritten, or whose locks it has taken for a write */
 
 	/* For btree_traces_impl.h */
+	uint64_t row_changer; /* the newest commit that has changed the last row that was read */
+	uint64_t row_spread;  /* the sum of those of its marks */
 	uint32_t effort;
 	bool is_marked;
 };

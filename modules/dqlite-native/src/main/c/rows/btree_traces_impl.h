@@ -7,6 +7,7 @@
 
 #include "btree_keys_impl.h"
 #include "btree_marks_impl.h"
+#include "btree_unseen_impl.h"
 
 /* The marks that a statement may look at. That takes about as long as a commit. */
 enum { MOST_EFFORT = 500 * 1000 };
@@ -176,12 +177,16 @@ static void traceReadValues(sqlite3 *db, const VdbeOp *op, const VdbeCursor *cur
 {
 	struct mark_walk walk;
 	if (cursor->isTable && traceBeginWalk(&walk, db, cursor)) {
-		const bool is_unseen = op->opcode == OP_Column && (op->p5 & OPFLAG_UNSEEN) != 0;
+		struct tracer *tracer = walk.tracer;
 		const i64 rowid = sqlite3BtreeIntegerKey(cursor->uc.pCursor);
 		traceWalkByRowid(&walk, rowid);
+		tracer->row_changer = tracer->row_spread = 0;
 		for (const struct trace_mark *mark; (mark = traceNextMark(&walk)) != NULL;) {
-			traceRaise(is_unseen ? &walk.tracer->follows : &walk.tracer->depends_on, mark->place == rowid ? walk.trace->number : 0);
+			tracer->row_changer = mark->place == rowid ? walk.trace->number : tracer->row_changer;
+			tracer->row_spread += mark->place == rowid ? mark->spread : 0;
 		}
+		const bool is_unseen = op->opcode == OP_Column && (op->p5 & OPFLAG_UNSEEN) != 0;
+		traceRaise(is_unseen ? &tracer->follows : &tracer->depends_on, tracer->row_changer);
 	}
 }
 
@@ -269,37 +274,6 @@ static void traceStep(sqlite3 *db, VdbeCursor *of, int direction, int has_ended)
 	}
 }
 
-static bool traceChecksChangedColumns(const Table *table, int *changed)
-{
-	for (int i = 0; table->pCheck != NULL && i < table->pCheck->nExpr; i++) {
-		if (sqlite3ExprReferencesUpdatedColumn(table->pCheck->a[i].pExpr, changed, false)) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/*
- * UPDATE counter SET n = n + 1 WHERE id = 1 counts one row, whatever a pending commit has made of n. So the columns that it reads for its
- * new row don't count, if only that row gets them: whoever reads it meets the same mark. The caller knows that no trigger, foreign key or
- * conflict clause sees them. `from` is the first instruction after the WHERE, and `indexes` says which indexes change.
- */
-static void traceCodeUnseenValues(Parse *parse, const Table *table, int cursor, int from, int *changed, const int *indexes)
-{
-	bool is_seen = parse->pToplevel != NULL || parse->nErr > 0 || parse->db->mallocFailed || !HasRowid(table) ||
-		       (table->tabFlags & TF_HasGenerated) != 0 || traceChecksChangedColumns(table, changed);
-	for (const Index *index = table->pIndex; index != NULL; index = index->pNext) {
-		is_seen |= *indexes++ != 0;
-	}
-	for (int i = 0; i < table->nCol; i++) {
-		is_seen |= table->aCol[i].notNull == OE_Ignore;
-	}
-	for (int at = from; !is_seen && at < sqlite3VdbeCurrentAddr(parse->pVdbe); at++) {
-		VdbeOp *op = sqlite3VdbeGetOp(parse->pVdbe, at);
-		op->p5 |= op->opcode == OP_Column && op->p1 == cursor ? OPFLAG_UNSEEN : 0;
-	}
-}
-
 void btree_traces_open(sqlite3 *db, struct tracer *tracer)
 {
 	db->pTracer = tracer;
@@ -310,6 +284,7 @@ void btree_traces_show(sqlite3 *db, const struct trace *oldest)
 {
 	db->pPendingTraces = oldest;
 	db->pTracer->effort = 0;
+	db->pTracer->row_changer = 0;
 }
 
 bool btree_traces_may_meet(sqlite3_stmt *stmt, const struct trace *trace)

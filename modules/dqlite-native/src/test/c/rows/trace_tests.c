@@ -23,6 +23,15 @@ static struct client writer;
 static struct client prober;
 static struct client twin;
 
+/* It stands for the engine's function, which checks the range of a type. */
+static void convert(sqlite3_context *context, __attribute__((unused)) int count, sqlite3_value **arguments)
+{
+	sqlite3_result_value(context, arguments[0]);
+	if (sqlite3_value_int64(arguments[0]) < 0 || sqlite3_value_int64(arguments[0]) > sqlite3_value_int64(arguments[1])) {
+		sqlite3_result_error(context, "out of range", -1);
+	}
+}
+
 static void open_all(bool has_row_locks)
 {
 	database_create(&database);
@@ -30,6 +39,9 @@ static void open_all(bool has_row_locks)
 	client_open(&writer, &database, has_row_locks);
 	client_open(&prober, &database, has_row_locks);
 	client_open(&twin, &twin_database, false);
+	for (sqlite3 **db = (sqlite3 *[]){ writer.db, prober.db, twin.db, NULL }; *db != NULL; db++) {
+		assert(sqlite3_create_function(*db, "dqlite_convert", 2, SQLITE_UTF8, NULL, convert, NULL, NULL) == SQLITE_OK);
+	}
 	assert(sqlite3_exec(writer.db, schema, NULL, NULL, NULL) == SQLITE_OK && sqlite3_exec(twin.db, schema, NULL, NULL, NULL) == SQLITE_OK);
 }
 
@@ -60,6 +72,11 @@ static const char *const writes[] = {
 	"UPDATE p SET n = n + 1 WHERE id = #",
 	"UPDATE p SET n = n + 1 WHERE code = 'c#' AND n % 2 = 0",
 	"UPDATE p SET n = n + 1 WHERE id = # RETURNING n",
+	"UPDATE p SET n = dqlite_convert(n + #, 50) WHERE id = ~",
+	"UPDATE p SET n = dqlite_convert(n - #, 50) WHERE id = ~",
+	"UPDATE p SET n = 100 / (n % 3) WHERE id = ~",
+	"UPDATE few SET n = dqlite_convert(n + #, 50)",
+	"UPDATE few SET n = iif(# < 9, NULL, #.5) WHERE id = ~",
 	"UPDATE p SET cap = n WHERE id = #",
 	"UPDATE p SET cap = cap + 9 WHERE id = #",
 	"UPDATE p SET code = code, kind = kind, n = # WHERE id = #",
@@ -226,6 +243,13 @@ TEST(statements_depend_only_on_what_they_meet)
 		{ "UPDATE p SET n = 0 WHERE id = 1", "UPDATE p SET n = n + 1 WHERE id = 1", FOLLOWS },
 		{ "UPDATE p SET n = 0 WHERE id = 1", "UPDATE p SET n = n + 1 WHERE code = 'c1'", FOLLOWS },
 		{ "UPDATE p SET n = 0 WHERE id = 1", "UPDATE p SET n = n + 1 WHERE id = 1 AND n < 5", WAITS },
+		{ "UPDATE p SET n = 0 WHERE id = 1", "UPDATE p SET n = 5 WHERE id = 1", FOLLOWS },
+		{ "UPDATE p SET n = 0 WHERE id = 1", "UPDATE p SET n = 1 / (n - 1) WHERE id = 1", WAITS },
+		{ "UPDATE p SET n = 0 WHERE id = 9", "UPDATE p SET n = dqlite_convert(n + 20, 29) WHERE id = 9", FOLLOWS },
+		{ "UPDATE p SET n = 0 WHERE id = 9", "UPDATE p SET n = dqlite_convert(n + 20, 28) WHERE id = 9", WAITS },
+		{ "UPDATE p SET n = 20 WHERE id = 9", "UPDATE p SET n = dqlite_convert(n - 9, 99) WHERE id = 9", FOLLOWS },
+		{ "UPDATE p SET n = 20 WHERE id = 9", "UPDATE p SET n = dqlite_convert(n - 10, 99) WHERE id = 9", WAITS },
+		{ "UPDATE p SET n = 20.5 WHERE id = 9", "UPDATE p SET n = dqlite_convert(n + 1, 99) WHERE id = 9", WAITS },
 		{ "UPDATE p SET n = 0 WHERE id = 1", "UPDATE p SET cap = n WHERE id = 1", WAITS },
 		{ "UPDATE p SET n = 0 WHERE id = 1", "SELECT count(*) FROM p", GOES_ON },
 		{ "UPDATE p SET id = 1, code = 'c1', n = 0 WHERE id = 1", "INSERT INTO c VALUES (2, 1, 0)", GOES_ON },

@@ -79,6 +79,8 @@ class DurableAnswerTests {
 			new Case(OPEN, List.of(OPEN + " on conflict do nothing"), "0", "1"),
 			new Case(OPEN, List.of("insert into entry (note) select code from account"), "4", "3"),
 			// violations, and their absence
+			new Case("update account set balance = 0 where id = 1",
+					List.of("update account set balance = balance + 2147483640 where id = 1"), "1", "22003"),
 			new Case(RAISE, List.of(OWN_WRITE, "select 1 / (balance - 11) from account where id = 1"), "22012", "[-1]"),
 			new Case(OPEN, List.of("insert into account values (4, 'e', 0)"), "23505", "1"),
 			new Case(OPEN, List.of(OWN_WRITE, "insert into account values (5, 'd', 0)"), "23505", "1"),
