@@ -92,6 +92,15 @@ class FoldedKeyLockTests {
 	}
 
 	@Test
+	void termMayHaveParentheses() throws Exception {
+		this.first.runs("create table city (name text)", "create unique index on city ((lower((name))))", "commit",
+				"insert into city values ('Öl')");
+		this.second.waitsIn("insert into city values ('öl')");
+		this.first.runs("commit");
+		assertThat(this.second.answer()).startsWith("23505");
+	}
+
+	@Test
 	void secondWriterGoesOnAfterARollback() throws Exception {
 		this.first.runs(FIRST);
 		this.second.waitsIn("insert into person values (2, 'émile@x.fr')");

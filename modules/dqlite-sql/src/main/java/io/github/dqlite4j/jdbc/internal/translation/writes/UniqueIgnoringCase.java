@@ -54,9 +54,8 @@ final class UniqueIgnoringCase {
 		this.table = table;
 		if (table != null && context.backend().hasTextFunctions()) {
 			for (Statement.Index index : table.indexes()) {
-				if (index.unique() && index.terms().stream().anyMatch((term) -> folded(term) != null)
-						&& index.terms()
-							.stream()
+				if (index.unique() && terms(index).stream().anyMatch((term) -> folded(term) != null)
+						&& terms(index).stream()
 							.allMatch((term) -> term instanceof Expression.Name || folded(term) != null)) {
 					this.indexes.add(index);
 				}
@@ -64,10 +63,14 @@ final class UniqueIgnoringCase {
 		}
 	}
 
+	private static List<Expression> terms(Statement.Index index) {
+		return index.terms().stream().map(Expression::bare).toList();
+	}
+
 	private static Expression.@Nullable Name folded(Expression term) {
 		return (term instanceof Expression.Call call && (call.name().equals("LOWER") || call.name().equals("UPPER"))
-				&& call.arguments().size() == 1 && call.arguments().get(0) instanceof Expression.Name name) ? name
-						: null;
+				&& call.arguments().size() == 1 && call.arguments().get(0).bare() instanceof Expression.Name name)
+						? name : null;
 	}
 
 	private static String column(Expression term) {
@@ -104,7 +107,7 @@ final class UniqueIgnoringCase {
 	 * Return the columns of the terms and of the condition.
 	 */
 	private List<String> columns(Statement.Index index) {
-		List<String> names = new ArrayList<>(index.terms().stream().map(UniqueIgnoringCase::column).toList());
+		List<String> names = new ArrayList<>(terms(index).stream().map(UniqueIgnoringCase::column).toList());
 		if (index.where() != null) {
 			SqlTokens.all(index.where().place().text()).forEach((token) -> names.add(token.name()));
 		}
@@ -119,7 +122,7 @@ final class UniqueIgnoringCase {
 	private void requireNew(Statement.Index index, Map<String, String> values, String message) throws SQLException {
 		List<String> key = new ArrayList<>(List.of(index.name()));
 		StringBuilder beyondAscii = new StringBuilder();
-		for (Expression term : index.terms()) {
+		for (Expression term : terms(index)) {
 			if (!(StatementParser
 				.expression(values.getOrDefault(column(term), "NULL")) instanceof Expression.Literal literal)
 					|| literal.kind() == Expression.Literal.Kind.NULL) {
@@ -158,7 +161,7 @@ final class UniqueIgnoringCase {
 		List<String> equal = new ArrayList<>();
 		List<String> missed = new ArrayList<>();
 		List<String> same = new ArrayList<>();
-		for (Expression term : index.terms()) {
+		for (Expression term : terms(index)) {
 			String name = Quoting.identifier(column(term));
 			if (term instanceof Expression.Call call) {
 				String function = call.name().toLowerCase(Locale.ROOT);
@@ -203,7 +206,7 @@ final class UniqueIgnoringCase {
 	 */
 	private static String lock(Statement.Index index) {
 		StringJoiner key = new StringJoiner(" || ',' || ");
-		for (Expression term : index.terms()) {
+		for (Expression term : terms(index)) {
 			String value = "dqlite_new." + Quoting.identifier(column(term));
 			// values that any affinity or collation takes for equal must have one text
 			key.add((term instanceof Expression.Call call)
