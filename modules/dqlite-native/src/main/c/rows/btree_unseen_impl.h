@@ -44,7 +44,11 @@ static bool traceOnlyAdds(Expr *value, int column)
 /* `changed` has the place of each column in `values`, or -1, and `indexes` says which indexes change. */
 static bool traceMayFailOnValues(const Table *table, const ExprList *values, int *changed, const int *indexes)
 {
-	bool may_fail = !HasRowid(table) || (table->tabFlags & (TF_HasGenerated | TF_Strict)) != 0;
+	/* A generated column counts as changed, but has no place. */
+	if (!HasRowid(table) || (table->tabFlags & (TF_HasGenerated | TF_Strict)) != 0) {
+		return true;
+	}
+	bool may_fail = false;
 	for (const Index *index = table->pIndex; index != NULL; index = index->pNext) {
 		may_fail |= *indexes++ != 0;
 	}
