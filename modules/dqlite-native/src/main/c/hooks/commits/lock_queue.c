@@ -281,7 +281,8 @@ bool lock_queue_goes_on(struct exec *exec, raft_timer_cb timer_ended)
 {
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
-	const uint64_t left = lock_queue_timeout(exec);
+	/* Without row locks, the first timer is the deadline. */
+	const uint64_t left = parking->rows.db != NULL ? lock_queue_timeout(exec) : 0;
 	if (left > 0 && raft_state(leader->raft) == RAFT_LEADER) {
 		raft_timer_stop(leader->raft, &exec->timer);
 		if (raft_timer_start(leader->raft, &exec->timer, left, 0, timer_ended) == RAFT_OK) {
