@@ -31,8 +31,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that followers apply entries which are shared by commits that grow and shrink a
- * database. A gate holds one entry back, so that the next commits always gather. For more
- * random databases, set {@code -Ddqlite.test.cases} and {@code -Ddqlite.test.seed}.
+ * database. A gate holds one entry back, so that the next commits always gather. Writers
+ * wait for a change of the schema, so a {@code DROP} or {@code VACUUM} ends its entry.
+ * For more random databases, set {@code -Ddqlite.test.cases} and
+ * {@code -Ddqlite.test.seed}.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 @Tag("slow")
@@ -68,14 +70,15 @@ class ResizingCommitTests {
 	}
 
 	/**
-	 * The drop changes a page that the {@code VACUUM} cuts off.
+	 * The delete changes pages that the {@code VACUUM} cuts off.
 	 */
 	@Test
-	void lastTableIsDroppedInTheEntryOfAVacuum() throws Exception {
+	void lastTableIsEmptiedInTheEntryOfAVacuum() throws Exception {
 		WatchedNode database = newDatabase();
-		commitTogether(database, List.of("UPDATE t SET v = 1", "DROP TABLE t", VACUUM));
+		Sql.execute(database.url(), "/* verbatim */ " + insert("d", new Rows(20, 0), 0));
+		commitTogether(database, List.of(empty(tablesOf(database), "a"), "DELETE FROM d", VACUUM));
 		assertThat(this.entries).isEqualTo(2);
-		assertThat(database.number("PRAGMA page_count")).isEqualTo(1);
+		assertThat(database.number("PRAGMA page_count")).isEqualTo(1 + TABLES.size());
 		compareMembersAndStopThem();
 	}
 
@@ -88,18 +91,21 @@ class ResizingCommitTests {
 		Random random = new Random(Long.getLong("dqlite.test.seed", 1));
 		for (int i = 0; i < Integer.getInteger("dqlite.test.cases", 12); i++) {
 			WatchedNode database = newDatabase();
-			Map<String, Rows> tables = this.model.get(nameOf(database));
-			Sql.execute(database.url(), "DROP TABLE t");
+			Map<String, Rows> tables = tablesOf(database);
 			for (int round = random.nextInt(6); round >= 0; round--) {
 				List<String> writes = new ArrayList<>();
 				boolean empties = random.nextInt((round == 0) ? 2 : 6) == 0;
 				for (String table : TABLES) {
-					writes.add(empties ? drop(tables, table) : change(tables, table, random));
+					writes.add(empties ? empty(tables, table) : change(tables, table, random));
 				}
-				writes.addAll(Collections.nCopies(random.nextInt(3), VACUUM));
 				Collections.shuffle(writes, random);
-				if (random.nextBoolean()) {
+				if (random.nextInt(3) > 0) {
 					writes.add(VACUUM);
+				}
+				else if (round == 0) {
+					String table = TABLES.get(random.nextInt(TABLES.size()));
+					tables.remove(table);
+					writes.add("DROP TABLE " + table);
 				}
 				commitTogether(database, writes);
 			}
@@ -108,21 +114,20 @@ class ResizingCommitTests {
 		compareMembersAndStopThem();
 	}
 
-	private static String drop(Map<String, Rows> tables, String table) {
-		String drop = "DROP TABLE " + table;
+	private static String empty(Map<String, Rows> tables, String table) {
+		Rows old = tables.put(table, new Rows(0, 0));
 		// the same commit may also grow the database first
-		return (tables.remove(table) != null) ? drop : create(table) + insert(table, new Rows(5, 0), 0) + "; " + drop;
+		return ((old.count() > 0) ? "" : insert(table, new Rows(5, 0), 0) + "; ") + "DELETE FROM " + table;
 	}
 
 	private static String change(Map<String, Rows> tables, String table, Random random) {
-		Rows old = tables.getOrDefault(table, new Rows(0, 0));
-		int choice = tables.containsKey(table) ? random.nextInt(5) : 0;
+		Rows old = tables.get(table);
+		int choice = (old.count() > 0) ? random.nextInt(5) : 0;
 		if (choice <= 1) {
-			String create = tables.containsKey(table) ? "" : create(table);
 			// above 1 MB, a commit keeps the write lock
 			int more = 1 + random.nextInt((random.nextInt(20) == 0) ? 600 : 30);
 			tables.put(table, new Rows(old.count() + more, old.version()));
-			return create + insert(table, tables.get(table), old.count());
+			return insert(table, tables.get(table), old.count());
 		}
 		if (choice == 2) {
 			tables.put(table, new Rows(old.count(), old.version() + 1));
@@ -133,11 +138,7 @@ class ResizingCommitTests {
 			tables.put(table, new Rows(1 + random.nextInt(old.count() - 1), old.version()));
 			return "DELETE FROM " + table + " WHERE id > " + tables.get(table).count();
 		}
-		return drop(tables, table);
-	}
-
-	private static String create(String table) {
-		return "CREATE TABLE " + table + " (id INTEGER PRIMARY KEY, version INTEGER, body TEXT); ";
+		return empty(tables, table);
 	}
 
 	private static String insert(String table, Rows rows, int present) {
@@ -152,7 +153,19 @@ class ResizingCommitTests {
 	private WatchedNode newDatabase() throws Exception {
 		WatchedNode database = new WatchedNode(this.cluster.leader());
 		this.model.put(nameOf(database), new TreeMap<>());
+		StringBuilder schema = new StringBuilder("BEGIN; DROP TABLE t; ");
+		for (String table : TABLES) {
+			schema.append("CREATE TABLE " + table + " (id INTEGER PRIMARY KEY, version INTEGER, body TEXT); ");
+			tablesOf(database).put(table, new Rows(0, 0));
+		}
+		try (RawClient client = database.client("creator")) {
+			assertThat(client.exec(schema + "COMMIT")).isEqualTo(DONE);
+		}
 		return database;
+	}
+
+	private Map<String, Rows> tablesOf(WatchedNode database) {
+		return this.model.get(nameOf(database));
 	}
 
 	private static String nameOf(WatchedNode database) {
@@ -213,8 +226,8 @@ class ResizingCommitTests {
 		for (String table : tables.keySet()) {
 			Rows rows = tables.get(table);
 			assertThat(Sql.rows(connection,
-					"/* verbatim */ SELECT count(*), max(id), sum(version = " + rows.version() + " AND body = "
-							+ body(table, "id") + ") FROM " + table))
+					"/* verbatim */ SELECT count(*), coalesce(max(id), 0), count(*) FILTER (WHERE version = "
+							+ rows.version() + " AND body = " + body(table, "id") + ") FROM " + table))
 				.containsExactly(rows.count() + "|" + rows.count() + "|" + rows.count());
 		}
 	}
