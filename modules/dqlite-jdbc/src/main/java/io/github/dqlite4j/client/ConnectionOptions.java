@@ -571,6 +571,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		public ConnectionOptions build() {
 			boolean versions = !Collections.disjoint(this.values.keySet(), Set.of(OptionKey.BRANCH, OptionKey.AT))
 					|| Boolean.TRUE.equals(get(OptionKey.VERSIONS));
+			boolean verbatim = get(OptionKey.VERBATIM);
+			boolean strict = (Boolean) this.values.getOrDefault(OptionKey.STRICT, !verbatim);
 			return new ConnectionOptions(this.nodes, new DatabaseName(this.database), get(OptionKey.CONNECT_TIMEOUT),
 					get(OptionKey.LEADER_TIMEOUT), get(OptionKey.READ_TIMEOUT), get(OptionKey.BUSY_TIMEOUT),
 					get(OptionKey.TRANSACTION_MODE), get(OptionKey.STATEMENT_CACHE_SIZE),
@@ -579,7 +581,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
-					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD),
+					strict, verbatim, get(OptionKey.SLOW_QUERY_THRESHOLD),
 					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS),
 					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
 					this.values.containsKey(OptionKey.READ_TIMEOUT), get(OptionKey.ROW_LOCKS));

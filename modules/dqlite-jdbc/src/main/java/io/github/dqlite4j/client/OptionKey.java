@@ -75,11 +75,11 @@ public enum OptionKey {
 
 	STRICT("strict",
 			"Whether to follow PostgreSQL's rules, and refuse values such as a text that is too long for its column: true or false",
-			SettingText::flag, false, ConnectionOptions::strict),
+			SettingText::flag, true, ConnectionOptions::strict),
 
 	ABORT_ON_ERROR("abortOnError",
 			"Whether a transaction can only be rolled back after an error, as in PostgreSQL: true or false",
-			SettingText::flag, false, ConnectionOptions::abortOnError),
+			SettingText::flag, true, ConnectionOptions::abortOnError),
 
 	LEGACY_KEY_LABEL("legacyKeyLabel",
 			"Whether a generated key has the label GENERATED_KEY instead of the name of its column: true or false",
@@ -104,7 +104,7 @@ public enum OptionKey {
 
 	ROW_LOCKS("rowLocks",
 			"Whether transactions with READ COMMITTED lock only their rows, so that others write while they pause: true or false",
-			SettingText::flag, false, ConnectionOptions::rowLocks),
+			SettingText::flag, true, ConnectionOptions::rowLocks),
 
 	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
 			SettingText::flag, false, ConnectionOptions::verbatim),
