@@ -1,8 +1,5 @@
 # For an application that uses the stand-alone nodes of kubernetes.yaml or dqlite.service.
 # Together with the options of those nodes, this is the configuration of docs/production.md.
 spring.datasource.dqlite:
-  strict: true
-  abort-on-error: true
-  row-locks: true
   secret: ${DQLITE_SECRET}
   nodes: dqlite-0.dqlite:9001,dqlite-1.dqlite:9001,dqlite-2.dqlite:9001 # the addresses in --join
