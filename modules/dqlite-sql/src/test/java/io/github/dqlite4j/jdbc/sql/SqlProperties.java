@@ -154,9 +154,9 @@ final class SqlProperties {
 				SchemaRules.plan(StatementParser.read(sql).tree(), statement);
 				return sql;
 			});
-			for (int mode = 0; mode < 4 && Translator.concerns(statement); mode++) {
+			for (boolean bundled : Translator.concerns(statement) ? List.of(true, false) : List.<Boolean>of()) {
 				Translator translator = new Translator((schema, name) -> TABLES.get(name.toLowerCase(Locale.ROOT)),
-						Target.ofStatements(mode % 2 == 0, Target.Strictness.of(mode >= 2)));
+						Target.ofStatements(bundled));
 				rewrite(sql, () -> translate(translator, statement));
 			}
 		}

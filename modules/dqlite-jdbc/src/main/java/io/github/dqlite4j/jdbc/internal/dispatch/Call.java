@@ -28,8 +28,8 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 	 */
 	public static final Object[] NO_ARGUMENTS = {};
 
-	static Call ofStep(Origin origin, Deadline deadline) {
-		return new Call(origin, NO_ARGUMENTS, GeneratedKeys.none(), deadline, null, null);
+	static Call ofStep(Deadline deadline) {
+		return new Call(Origin.STEP, NO_ARGUMENTS, GeneratedKeys.none(), deadline, null, null);
 	}
 
 	Call with(@Nullable Object[] values) {
@@ -52,7 +52,7 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 	}
 
 	boolean isStep() {
-		return this.origin == Origin.STEP || this.origin == Origin.STRICT_STEP;
+		return this.origin == Origin.STEP;
 	}
 
 	/**
@@ -113,12 +113,7 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 		/**
 		 * A change of the schema.
 		 */
-		STEP,
-
-		/**
-		 * A change of the schema that wants values checked as on a strict connection.
-		 */
-		STRICT_STEP
+		STEP
 
 	}
 

@@ -37,7 +37,7 @@ final class EmptyCopy implements AutoCloseable {
 		this.runner = new Runner(new Cluster(ConnectionOptions.builder()
 			.nodes(NodeAddress.parseList(node))
 			.database("copy")
-			.strict(options.strict())
+			.verbatim(options.verbatim())
 			.declaredTypeGuard(options.declaredTypeGuard())
 			.maxMessageSize(options.maxMessageSize())
 			.build()), new ReentrantLock());
@@ -99,7 +99,7 @@ final class EmptyCopy implements AutoCloseable {
 			}
 		});
 		this.runner.dispatch(statement,
-				Call.ofStep(Call.Origin.STEP, Deadline.NEVER).with(new Object[statement.parameterCount()]));
+				Call.ofStep(Deadline.NEVER).with(new Object[statement.parameterCount()]));
 		return sent;
 	}
 

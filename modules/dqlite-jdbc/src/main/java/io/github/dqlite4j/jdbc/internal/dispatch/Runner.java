@@ -211,7 +211,7 @@ public final class Runner {
 	 * in PostgreSQL.
 	 */
 	private boolean commitsTogether(List<SqlStatement> text, Call call) {
-		return options().strict() && isScriptThatWrites(text) && fitsInTransaction(text, call);
+		return !options().verbatim() && isScriptThatWrites(text) && fitsInTransaction(text, call);
 	}
 
 	private static boolean isScriptThatWrites(List<SqlStatement> text) {
@@ -246,7 +246,7 @@ public final class Runner {
 			}
 		}
 		catch (SQLSyntaxErrorException ex) {
-			throw options().strict() ? SqlExceptions.precise(ex) : ex;
+			throw options().verbatim() ? ex : SqlExceptions.precise(ex);
 		}
 		finally {
 			if (results.size() < text.size()) {
@@ -387,8 +387,7 @@ public final class Runner {
 	}
 
 	Result translateAndSend(SqlStatement statement, Call call) throws SQLException {
-		return this.translations.run(statement, call.arguments(), call.origin() == Call.Origin.STRICT_STEP,
-				call.deadline(),
+		return this.translations.run(statement, call.arguments(), call.deadline(),
 				(translated) -> (translated.translation().copy() != null
 						&& statement.kind() == StatementKind.DEFINITION) ? TableCopies.run(this, statement, call)
 								: bindAndSend(translated, call));

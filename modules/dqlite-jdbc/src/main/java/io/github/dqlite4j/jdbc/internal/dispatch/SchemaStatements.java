@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Selection;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
@@ -59,7 +60,7 @@ final class SchemaStatements implements SchemaSession {
 	private boolean inBlock;
 
 	SchemaStatements(Runner runner, Deadline deadline) {
-		this(runner, Call.ofStep(Call.Origin.STEP, deadline));
+		this(runner, Call.ofStep(deadline));
 	}
 
 	private SchemaStatements(Runner runner, Call call) {
@@ -87,12 +88,7 @@ final class SchemaStatements implements SchemaSession {
 			return change;
 		}
 		return (session) -> {
-			if (session.isStrict()) {
-				throw doubt.refusal();
-			}
-			Objects.<SchemaChange>requireNonNullElse(change, (steps) -> steps.executeWithoutRules(statement.sql()))
-				.run(session);
-			SqlLog.once(SqlLog.warning(doubt, statement));
+			throw doubt.refusal();
 		};
 	}
 
@@ -126,7 +122,7 @@ final class SchemaStatements implements SchemaSession {
 	 * says that the commit is in doubt
 	 */
 	static void run(Runner runner, SqlStatement statement, SchemaChange change, Deadline deadline) throws SQLException {
-		run(runner, statement, change, Call.ofStep(Call.Origin.STEP, deadline));
+		run(runner, statement, change, Call.ofStep(deadline));
 	}
 
 	/**
@@ -194,7 +190,7 @@ final class SchemaStatements implements SchemaSession {
 	@Override
 	public void execute(String sql) throws SQLException {
 		for (SqlStatement statement : SchemaNames.parse(sql)) {
-			this.runner.dispatch(statement, Call.ofStep(Call.Origin.STEP, this.deadline), this);
+			this.runner.dispatch(statement, Call.ofStep(this.deadline), this);
 		}
 	}
 
@@ -253,10 +249,10 @@ final class SchemaStatements implements SchemaSession {
 	private <T> T query(SqlStatement written, Runner.RowReader<T> reader) throws SQLException {
 		SqlStatement query = WritingWith.asQuery(written);
 		StatementGuard.check(query);
-		Call step = Call.ofStep(Call.Origin.STEP, this.deadline);
+		Call step = Call.ofStep(this.deadline);
 		return (this.inBlock ? this.call : step).observe(query, List.<@Nullable Object[]>of(step.arguments()),
 				() -> this.runner.translations()
-					.run(query, step.arguments(), false, this.deadline,
+					.run(query, step.arguments(), this.deadline,
 							(translated) -> this.runner.read(translated, step, reader)));
 	}
 
@@ -267,17 +263,8 @@ final class SchemaStatements implements SchemaSession {
 
 	@Override
 	public void executeWithoutRules(String sql) throws SQLException {
-		send(sql, Call.Origin.STEP);
-	}
-
-	@Override
-	public void executeStrictly(String sql) throws SQLException {
-		send(sql, Call.Origin.STRICT_STEP);
-	}
-
-	private void send(String sql, Call.Origin origin) throws SQLException {
 		for (SqlStatement statement : SchemaNames.parse(sql)) {
-			this.runner.translateAndSend(statement, Call.ofStep(origin, this.deadline));
+			this.runner.translateAndSend(statement, Call.ofStep(this.deadline));
 		}
 	}
 
@@ -327,6 +314,16 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
+	public String translateOrRefuse(String definition) throws SQLException {
+		Translated translated = this.runner.translations().ofCurrentSchema(SchemaNames.parse(definition).get(0));
+		Doubt doubt = translated.translation().doubt();
+		if (doubt != null) {
+			throw doubt.refusal();
+		}
+		return translated.statement().sql();
+	}
+
+	@Override
 	public List<List<String>> rows(String query, Object... parameters) throws SQLException {
 		this.runner.sending(SqlStatement.ofCatalog(query, parameters.length));
 		return rows(this.executor, this.deadline, query, parameters);
@@ -363,11 +360,6 @@ final class SchemaStatements implements SchemaSession {
 			});
 		}
 		return texts;
-	}
-
-	@Override
-	public boolean isStrict() {
-		return this.runner.options().strict();
 	}
 
 	@Override

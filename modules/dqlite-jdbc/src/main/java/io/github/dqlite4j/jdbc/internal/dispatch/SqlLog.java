@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -17,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what statements become, and warns of those that a strict connection would refuse.
+ * Logs what statements become, and warns of those that have another effect than it seems.
  */
 final class SqlLog {
 
@@ -38,8 +37,7 @@ final class SqlLog {
 	static String warning(Doubt doubt, SqlStatement statement) {
 		String sql = SqlTokens.withoutValues(statement.sql());
 		return doubt.problem() + ". " + DialectAdvice.sentence(doubt.remedy())
-				+ (Translator.isStored(statement) ? ". This definition follows the rules of SQLite: "
-						: ". The statement ran by the rules of SQLite, which strict=true prevents: ")
+				+ ". This definition follows the rules of SQLite: "
 				+ ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);
 	}
 

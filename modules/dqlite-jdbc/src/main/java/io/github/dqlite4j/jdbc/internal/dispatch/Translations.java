@@ -31,7 +31,6 @@ import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
-import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Strictness;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.EarlierCtes;
 import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
@@ -116,11 +115,10 @@ final class Translations {
 	/**
 	 * Translate a statement and run it. If the schema has changed in between, nothing was
 	 * executed, and both are repeated.
-	 * @param strictly whether values are checked as on a strict connection
 	 */
-	<T> T run(SqlStatement statement, @Nullable Object[] arguments, boolean strictly, Deadline deadline,
+	<T> T run(SqlStatement statement, @Nullable Object[] arguments,  Deadline deadline,
 			Execution<T> execution) throws SQLException {
-		return run(statement, () -> strictly ? strictly(statement, deadline) : of(statement, arguments, deadline),
+		return run(statement, () -> of(statement, arguments, deadline),
 				execution);
 	}
 
@@ -135,10 +133,6 @@ final class Translations {
 			catalog.earlier = earlier;
 			Translation translation = this.schemas.dateStyle()
 				.translate(translator(catalog), part, call.arguments(), null);
-			Doubt doubt = translation.doubt();
-			if (doubt != null) {
-				throw doubt.refusal();
-			}
 			return accept(translation, part, -1);
 		}, execution);
 	}
@@ -288,26 +282,6 @@ final class Translations {
 	}
 
 	/**
-	 * Translate a statement without parameters as a strict connection would. The caller
-	 * has the write lock, so the schema does not change.
-	 */
-	private Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
-		this.tables.outdated();
-		this.tables.check(deadline);
-		boolean strict = this.sessions.cluster().options().strict();
-		Translator translator = new Translator(new Reading(this.tables, deadline),
-				Target.ofStatements(this.sessions.hasFunctions(), strict ? Strictness.STRICT : Strictness.EXACT)
-					.withSecondFunctions(this.sessions.hasSecondFunctions())
-					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()));
-		Translation translation = translator.translate(statement, new Object[0], null);
-		Doubt doubt = translation.doubt();
-		if (doubt != null && strict) {
-			throw doubt.refusal();
-		}
-		return accept(translation, statement, -1);
-	}
-
-	/**
 	 * Return the text to store for a column or constraint that a step adds.
 	 */
 	String ofPart(TableDefinition part, Map<String, String> others) throws SQLException {
@@ -345,7 +319,7 @@ final class Translations {
 	private Translator translator(Catalog catalog) {
 		ConnectionOptions options = this.sessions.cluster().options();
 		return new Translator(catalog,
-				Target.ofStatements(this.functions, Strictness.of(options.strict()))
+				Target.ofStatements(this.functions)
 					.withSecondFunctions(this.secondFunctions)
 					.withRowLocks(this.rowLocks)
 					.withUnicodeOrder(options.unicodeOrder()),
@@ -390,12 +364,12 @@ final class Translations {
 	}
 
 	/**
-	 * Refuse a translation with a doubt if the connection is strict. A definition only
+	 * Refuse a translation with a doubt. A definition only
 	 * gets a warning: a release has accepted it, and an applied script can't be edited.
 	 */
 	private Translated accept(Translation translation, SqlStatement original, int schemaVersion) throws SQLException {
 		Doubt doubt = translation.doubt();
-		if (doubt != null && this.sessions.cluster().options().strict() && !Translator.isStored(original)) {
+		if (doubt != null &&  !Translator.isStored(original)) {
 			throw doubt.refusal();
 		}
 		SqlStatement sent = translation.statement();

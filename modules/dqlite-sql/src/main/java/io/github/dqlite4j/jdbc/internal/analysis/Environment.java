@@ -50,7 +50,7 @@ public interface Environment {
 	/**
 	 * Return whether the rules of PostgreSQL apply where SQLite has others.
 	 */
-	boolean isStrict();
+	boolean hasPostgresRules();
 
 	/**
 	 * Return whether the engine can convert between local times and instants.

@@ -315,9 +315,9 @@ public final class JoinedTables {
 	 * Return whether the engine would give a star other columns. For {@code a.*} it takes
 	 * a shared column from either table.
 	 */
-	public boolean mustList(@Nullable String table, boolean strict) {
+	public boolean mustList(@Nullable String table, boolean sharedFirst) {
 		return (table != null)
-				? this.joins.containsKey(table) || isSetReturning(table) || strict && !this.merged.isEmpty()
+				? this.joins.containsKey(table) || isSetReturning(table) || sharedFirst && !this.merged.isEmpty()
 				: this.reordered || this.withJsonEach || this.items.stream().anyMatch(FromItem::isDistinctOn);
 	}
 

@@ -261,7 +261,7 @@ final class QueryAnalyzer {
 	/**
 	 * Find the result column that has a name as its label. In
 	 * {@code SELECT CAST(id AS text) … ORDER BY id}, SQLite sorts by the table's column,
-	 * so the label only goes before that with {@code strict}. It never goes before a
+	 * so the label only goes before that by PostgreSQL's rules. It never goes before a
 	 * column that only SQLite has, such as those of {@code json_each}.
 	 */
 	private Binding.@Nullable ResultColumn byLabel(Expression.Name name, RowType row, Namespace names)
@@ -269,7 +269,7 @@ final class QueryAnalyzer {
 		boolean isColumn = names.tables().hasColumn(name.name());
 		boolean mayBeHidden = names.tables().find(name) == Binding.Unresolved.UNCERTAIN
 				|| name.name().equalsIgnoreCase("rowid");
-		if (!row.complete() || mayBeHidden || isColumn && !this.analysis.environment().isStrict()) {
+		if (!row.complete() || mayBeHidden || isColumn && !this.analysis.environment().hasPostgresRules()) {
 			return null;
 		}
 		int named = row.indexOf(name.name());

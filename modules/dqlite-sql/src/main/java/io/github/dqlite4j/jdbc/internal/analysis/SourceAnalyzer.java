@@ -58,7 +58,7 @@ final class SourceAnalyzer {
 	 * @param outer the namespace of their queries, which do not see each other
 	 */
 	void from(Query.From from, Namespace names, Namespace outer) throws SQLException {
-		from(from, names, outer, this.analysis.environment().isStrict());
+		from(from, names, outer, this.analysis.environment().hasPostgresRules());
 	}
 
 	private void from(Query.From from, Namespace names, Namespace outer, boolean sharedFirst) throws SQLException {

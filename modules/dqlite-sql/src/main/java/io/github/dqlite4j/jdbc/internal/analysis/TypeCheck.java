@@ -186,7 +186,7 @@ public final class TypeCheck {
 	}
 
 	/**
-	 * These need no guard, because a strict connection checks each value that it stores.
+	 * These need no guard, because the driver checks each value that it stores.
 	 */
 	private void store(Table table, List<String> columns, List<Facts> values) {
 		for (int i = 0; i < values.size() && values.size() == columns.size(); i++) {

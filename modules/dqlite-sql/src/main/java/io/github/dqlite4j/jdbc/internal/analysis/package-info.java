@@ -5,7 +5,7 @@
  * clauses in the order in which SQL makes names visible: WITH, FROM, the result columns,
  * and the rest. {@code SourceAnalyzer} puts the tables into a {@link Namespace}.
  * {@code ExpressionAnalyzer} gives each name its {@link Binding} and each expression its
- * {@link Facts}. With {@code strict}, {@link TypeCheck} and {@code GroupingCheck} report
+ * {@link Facts}. {@link TypeCheck} and {@code GroupingCheck} report
  * what PostgreSQL would refuse.
  * <p>
  * {@code AnalysisTests} are beside this package. The answers are tested in

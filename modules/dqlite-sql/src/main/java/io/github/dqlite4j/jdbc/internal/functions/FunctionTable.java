@@ -55,7 +55,7 @@ final class FunctionTable {
 		add("ATAN2", "float float -> float", Trait.PLATFORM_DEPENDENT, Trait.UNTYPED_IN_DDL);
 		add("COT", "float -> float", (args) -> "(1.0 / tan(" + args.get(0) + "))", Trait.PLATFORM_DEPENDENT);
 		add("TO_HEX", "bigint -> text", Trait.NEEDS_TYPE);
-		// a fraction with strict, and otherwise an integer
+		// a fraction, but an integer by the rules of SQLite
 		add("RANDOM", "-> any", Trait.VOLATILE);
 	}
 

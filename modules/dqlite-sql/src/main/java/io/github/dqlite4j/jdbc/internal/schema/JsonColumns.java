@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The declaration of a {@code JSON} or {@code JSONB} column. SQLite gives those names
- * numeric affinity, and would store the document {@code 19.90} as the double 19.9. So
- * with {@code strict}, a new column is stored as {@code JSON_TEXT}, which keeps its text.
- * Without it, drivers leave comparisons to the engine, which needs the affinity to find
- * that 10 is above 9.
+ * numeric affinity, and would store the document {@code 19.90} as the double 19.9. So a
+ * new column is stored as {@code JSON_TEXT}, which keeps its text.
  * <p>
  * Earlier drivers know that type in any case, while they would take {@code JSONB_TEXT}
  * for a plain text. So only the case tells which name the application has written.

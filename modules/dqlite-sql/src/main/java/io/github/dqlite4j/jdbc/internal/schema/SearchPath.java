@@ -92,11 +92,9 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 	/**
 	 * Refuse a name whose object is in another schema.
 	 * @param written the schema in the name; empty if it has none
-	 * @param strict whether that includes the confusion of an announced schema and
-	 * {@code public}
-	 * @return a warning of that confusion, or {@code null}
+	 * @return a warning if it is found as {@link #unrecorded}, or {@code null}
 	 */
-	public @Nullable String check(String written, Schemas.Member object, boolean strict) throws SQLException {
+	public @Nullable String check(String written, Schemas.Member object) throws SQLException {
 		String actual = this.schemas.of(object);
 		if (actual == null || finds(written, actual)
 				|| written.isEmpty() && (object.isHistory() || this.mapped.contains(object))) {
@@ -111,10 +109,6 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 		String asked = written.isEmpty() ? current() : written;
 		String problem = "The " + object.kind().word() + " " + asked + "." + object.name() + " does not exist, only "
 				+ actual + "." + object.name();
-		if (!strict && (actual.equals(Schemas.PUBLIC) && this.announced.contains(asked)
-				|| asked.equals(Schemas.PUBLIC) && this.announced.contains(actual))) {
-			return problem + ". The statement ran on that one, which strict=true prevents: correct the schema";
-		}
 		throw SqlErrors.syntax(problem + ": write that name" + (written.isEmpty() ? ", or add " + actual
 				+ " to the search_path. Without search_path and spring.datasource.hikari.schema, all schemas are searched"
 				: "") + earlierRelease(asked, actual), SqlState.UNDEFINED_TABLE);

@@ -48,12 +48,6 @@ public final class SpellingUses {
 
 	private final Set<String> inKeys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-	private final Map<String, List<String>> checks = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
-	private final Map<String, Set<String>> neighbours = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
-	private final Map<String, String> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
 	private final Map<String, Set<String>> warnings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	/**
@@ -101,22 +95,13 @@ public final class SpellingUses {
 				used.add(column);
 			}
 		}
-		if (used.size() == 1 && isAboutSpelling(tokens, used.get(0).type().kind())) {
-			this.checks.computeIfAbsent(used.get(0).name(), (name) -> new ArrayList<>()).add(check);
-			return;
-		}
-		noteTexts(tokens);
-		used.removeIf((column) -> !column.type().kind().isTemporal() || column.type().kind() == Kind.DATE);
-		for (Table.Column column : used) {
-			used.stream()
-				.filter((other) -> other != column && other.type().kind() == column.type().kind())
-				.forEach((other) -> this.neighbours.computeIfAbsent(column.name(), (name) -> new TreeSet<>())
-					.add(other.name()));
+		if (used.size() != 1 || !isAboutSpelling(tokens, used.get(0).type().kind())) {
+			noteTexts(tokens);
 		}
 	}
 
 	/**
-	 * Another spelling must not be a way around any other CHECK.
+	 * Such a CHECK names its texts on purpose.
 	 */
 	private static boolean isAboutSpelling(List<SqlToken> check, Kind kind) {
 		return check.stream()
@@ -163,7 +148,6 @@ public final class SpellingUses {
 		if (token != null && token.text().startsWith("'")) {
 			Object stored = new StoredValues(column.type(), column.fullName(), false).apply(token.name());
 			if (!token.name().equals(String.valueOf(stored))) {
-				this.texts.putIfAbsent(column.name(), token.name());
 				this.warnings.computeIfAbsent(column.name(), (name) -> new TreeSet<>())
 					.add("%1$s compares %2$s with %3$s, and misses that value in its stored form %4$s. Drop it, and define it again with %5$s IN (%4$s, %3$s)"
 						.formatted(describe(definition), column.fullName(), token.text(),
@@ -182,7 +166,8 @@ public final class SpellingUses {
 	}
 
 	/**
-	 * Name the definitions that have a {@link #comparedText} for a column, once in a JVM.
+	 * Name the definitions that compare a column with a text, such as {@code Y}, that the
+	 * stored form of its value does not equal. Each is named once in a JVM.
 	 */
 	public void warnOfComparedText(String column) {
 		this.warnings.getOrDefault(column, Set.of()).stream().filter(warned::add).forEach(logger::warn);
@@ -200,28 +185,6 @@ public final class SpellingUses {
 	 */
 	public boolean isInKey(String column) {
 		return this.inKeys.contains(column);
-	}
-
-	/**
-	 * Return the conditions of CHECK that are only about the spelling of a column.
-	 */
-	public List<String> checks(String column) {
-		return this.checks.getOrDefault(column, List.of());
-	}
-
-	/**
-	 * Return the times that a CHECK may compare a time with.
-	 */
-	public Set<String> neighbours(String column) {
-		return this.neighbours.getOrDefault(column, Set.of());
-	}
-
-	/**
-	 * Return a text, such as {@code Y}, that stored SQL compares a column with, and that
-	 * the stored form of its value does not equal.
-	 */
-	public @Nullable String comparedText(String column) {
-		return this.texts.get(column);
 	}
 
 	/**

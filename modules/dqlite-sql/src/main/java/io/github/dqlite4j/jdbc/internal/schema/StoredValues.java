@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type of the column
  * @param name its name, for errors
- * @param strict whether to refuse a value that is not valid
+ * @param checks whether to refuse a value that is not valid, and to fit it to the size of
+ * the type. The literals of a stored expression and foreign rows are not checked
  */
-public record StoredValues(SqlType type, String name, boolean strict) implements Slot.Conversion {
+public record StoredValues(SqlType type, String name, boolean checks) implements Slot.Conversion {
 
 	/**
 	 * The name of a value that is cast, and not stored.
@@ -60,8 +61,8 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	/**
 	 * Return the digits to which a column rounds times, or -1.
 	 */
-	public static int digits(SqlType type, boolean strict) {
-		return (strict && type.kind() != Kind.DATE && type.size() < MICROSECONDS) ? type.size() : -1;
+	public static int digits(SqlType type, boolean checks) {
+		return (checks && type.kind() != Kind.DATE && type.size() < MICROSECONDS) ? type.size() : -1;
 	}
 
 	@Override
@@ -75,37 +76,22 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 		}
 		Object plain = TypedText.plain(value);
 		boolean hasZone = value instanceof TypedText typed && typed.instant() != null;
-		if ((this.strict || hasZone) && this.type.kind() == Kind.TIMESTAMP && TypedText.kindOf(value) == Kind.INSTANT
+		if ((this.checks || hasZone) && this.type.kind() == Kind.TIMESTAMP && TypedText.kindOf(value) == Kind.INSTANT
 				&& !TimeValue.isUtc(ZoneId.systemDefault())) {
 			Difference.INSTANT_WITHOUT_ZONE.appliesTo(this.name);
 		}
 		return switch (this.type.kind()) {
 			case DECIMAL -> decimal(value);
 			case INTEGER -> integer(value);
-			case DATE, TIME, TIMESTAMP, INSTANT -> (plain instanceof String || this.strict)
-					? new TimeValue(value).stored(this.type.kind(), digits(this.type, this.strict), refusal()) : plain;
+			case DATE, TIME, TIMESTAMP, INSTANT -> (plain instanceof String || this.checks)
+					? new TimeValue(value).stored(this.type.kind(), digits(this.type, this.checks), refusal()) : plain;
 			case BOOLEAN -> convert(plain, "boolean", -1);
 			case UUID -> convert(plain, "uuid", -1);
 			case JSON -> (this.type.copied() && !isNumber(plain)) ? plain : json(plain);
-			case TEXT -> (this.strict && this.type.size() > 0) ? convert(plain, "text", this.type.size()) : plain;
-			case DOUBLE -> this.strict ? convert(plain, "double", -1) : plain;
+			case TEXT -> (this.checks && this.type.size() > 0) ? convert(plain, "text", this.type.size()) : plain;
+			case DOUBLE -> this.checks ? convert(plain, "double", -1) : plain;
 			default -> plain;
 		};
-	}
-
-	/**
-	 * Convert a parameter. PostgreSQL refuses a text for a time, a boolean or a UUID, and
-	 * programs that bind one here expect to read it back as it is.
-	 */
-	public @Nullable Object ofParameter(Object value) throws SQLException {
-		if (!this.strict && this.type.kind().isTemporal() && isBeyond9999(value)) {
-			Difference.FAR_YEAR.appliesTo(this.name);
-		}
-		if (!this.strict && this.type.kind() == Kind.INSTANT && TimeValue.endsWithOffset(value)) {
-			Difference.STORED_OFFSET.appliesTo(this.name);
-		}
-		boolean spelled = this.type.kind().isTemporal() || hasSpellings(this.type.kind());
-		return (value instanceof String && spelled && !this.strict) ? value : apply(value);
 	}
 
 	/**
@@ -117,7 +103,7 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	}
 
 	private @Nullable String refusal() {
-		return (this.strict && !this.type.copied()) ? this.name : null;
+		return (this.checks && !this.type.copied()) ? this.name : null;
 	}
 
 	private @Nullable Object convert(Object value, String kind, int size) throws SQLException {
@@ -147,7 +133,7 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 					: Decimals.number(Decimals.fit(Decimals.of(plain), 0, this.type.scale(), "near", this.name));
 		}
 		boolean asText = this.type.keepsText();
-		if (!this.strict && !(value instanceof TypedText typed && typed.kind() == Kind.DECIMAL) && (!isNumber(plain)
+		if (!this.checks && !(value instanceof TypedText typed && typed.kind() == Kind.DECIMAL) && (!isNumber(plain)
 				|| !asText && (plain instanceof Long || plain instanceof Double && this.type.scale() < 0))) {
 			return plain;
 		}
@@ -157,7 +143,7 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 							+ this.name + " needs. Write it with a point, as in 12.50",
 					SqlState.INVALID_TEXT_REPRESENTATION);
 		}
-		BigDecimal number = Decimals.fit(Decimals.of(plain), this.strict ? Math.max(this.type.size(), 0) : 0,
+		BigDecimal number = Decimals.fit(Decimals.of(plain), this.checks ? Math.max(this.type.size(), 0) : 0,
 				this.type.scale(), asText ? "text" : "exact", this.name);
 		return asText ? (this.type.isTrimmed() ? number.stripTrailingZeros() : number).toPlainString()
 				: Decimals.number(number);
@@ -166,11 +152,11 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	private @Nullable Object integer(Object value) throws SQLException {
 		Object plain = TypedText.plain(value);
 		boolean decimal = TypedText.kindOf(value) == Kind.DECIMAL;
-		if (decimal || !this.strict && plain instanceof String text && text.length() > Decimals.DOUBLE_DIGITS
+		if (decimal || !this.checks && plain instanceof String text && text.length() > Decimals.DOUBLE_DIGITS
 				&& isNumber(text)) {
 			plain = Decimals.number(Decimals.fit(Decimals.of(plain), 0, decimal ? 0 : -1, "exact", this.name));
 		}
-		return this.strict ? convert(plain, "integer", this.type.size()) : plain;
+		return this.checks ? convert(plain, "integer", this.type.size()) : plain;
 	}
 
 	/**
@@ -183,21 +169,21 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 				Number stored = (number instanceof Long) ? number : Double.valueOf(text);
 				throw SqlErrors.data("The JSON number " + SqlErrors.shorten(text) + " would be stored as " + stored
 						+ " in " + this.name
-						+ ". Run ALTER COLUMN … TYPE jsonb with strict, declare the column as JSON_TEXT, or put the number into an object",
+						+ ". Run ALTER COLUMN … TYPE jsonb, declare the column as JSON_TEXT, or put the number into an object",
 						SqlState.INVALID_PARAMETER_VALUE);
 			}
 		}
-		if (this.strict && (!this.type.keepsText() || this.name.equals(CAST)) && isLongFraction(plain)) {
+		if (this.checks && (!this.type.keepsText() || this.name.equals(CAST)) && isLongFraction(plain)) {
 			Difference.JSON_NUMBER.appliesTo(this.name);
 		}
-		String repeated = (this.strict && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
+		String repeated = (this.checks && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
 		if (repeated != null) {
 			throw SqlErrors.data(
 					"The key " + SqlErrors.shorten(repeated) + " occurs twice in an object of " + this.name
 							+ ". SQLite would read its first value, and PostgreSQL its last: remove one",
 					SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE);
 		}
-		return this.strict ? convert(plain, "json", -1) : plain;
+		return this.checks ? convert(plain, "json", -1) : plain;
 	}
 
 	private static boolean isLongFraction(Object plain) {

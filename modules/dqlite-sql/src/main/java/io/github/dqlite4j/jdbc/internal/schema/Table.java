@@ -454,7 +454,7 @@ public final class Table {
 		}
 
 		/**
-		 * Treat a value as a strict connection treats a parameter for this column.
+		 * Treat a value as the driver treats a parameter for this column.
 		 * @param value a {@code Long}, {@code Double}, {@code String} or {@code byte[]}
 		 * @throws SQLException if it would be refused
 		 */

@@ -159,11 +159,4 @@ public record TimeValue(Object value) {
 		}
 	}
 
-	/**
-	 * Return whether a value is the text of a time with another offset than that of UTC.
-	 */
-	public static boolean endsWithOffset(Object value) {
-		return value instanceof String text && WITH_OFFSET.matcher(text).find();
-	}
-
 }

@@ -12,7 +12,7 @@ import io.github.dqlite4j.jdbc.internal.values.Decimals;
 /**
  * The declaration of a {@code NUMERIC} column that allows more digits than a number of
  * SQLite has. Such a column is <em>wide</em> if it stores texts, and <em>narrow</em> if
- * it stores numbers and refuses what does not fit. With {@code strict}, a new one is
+ * it stores numbers and refuses what does not fit. On the bundled engine, a new one is
  * wide: {@code numeric(38,2)} is stored as {@code Decimal_Text(38,2)}.
  */
 public final class WideDecimals {

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the schema that a script creates for its tables. Whoever runs the script
- * announces the first one to the driver, so that it may be confused with {@code public}
- * without {@code strict}.
+ * announces the first one to the driver, which takes it for {@code public} if the
+ * database does not record it.
  */
 public final class CreateSchema {
 

@@ -18,10 +18,10 @@ public final class Placeholders {
 
 	/**
 	 * Give each parameter its number.
-	 * @param strict whether to replace double quotes too, because the engine takes an
+	 * @param requotes whether to replace double quotes too, because the engine takes an
 	 * unknown name in them for a text
 	 */
-	public static String numbered(String sql, boolean strict) throws SQLException {
+	public static String numbered(String sql, boolean requotes) throws SQLException {
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
 		SqlTokens tokens = new SqlTokens(sql);
 		while (!tokens.isAtEnd()) {
@@ -33,7 +33,7 @@ public final class Placeholders {
 				String number = "?" + tokens.takeParameter();
 				text.put(new Place(sql, start, tokens.previousEnd()), number);
 			}
-			else if (strict && isInDoubleQuotes(tokens)) {
+			else if (requotes && isInDoubleQuotes(tokens)) {
 				String name = Quoting.identifier(tokens.takeName());
 				text.put(new Place(sql, start, tokens.previousEnd()), name);
 			}

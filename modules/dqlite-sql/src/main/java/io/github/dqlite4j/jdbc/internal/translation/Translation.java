@@ -39,8 +39,6 @@ public final class Translation {
 
 	private final List<ResultColumn> results;
 
-	private final boolean strict;
-
 	private final boolean relabels;
 
 	private final @Nullable Kind[] kinds;
@@ -63,7 +61,6 @@ public final class Translation {
 		this.slots = slots.toArray(Slot[]::new);
 		this.usesClock = slots.stream().anyMatch(Translation::isClock);
 		this.results = results;
-		this.strict = context.isStrictStatement();
 		this.relabels = results.stream().anyMatch((result) -> result.label() != null);
 		this.kinds = context.arguments().usedKinds();
 		this.zone = context.slots().usedZone();
@@ -78,16 +75,14 @@ public final class Translation {
 	 * Create a translation that fits all values.
 	 */
 	Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
-		this(statement, slots, doubt, List.of(), false);
+		this(statement, slots, doubt, List.of());
 	}
 
-	private Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt, List<ResultColumn> results,
-			boolean strict) {
+	private Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt, List<ResultColumn> results) {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
 		this.usesClock = slots.stream().anyMatch(Translation::isClock);
 		this.results = results;
-		this.strict = strict;
 		this.relabels = false;
 		this.kinds = new Kind[0];
 		this.zone = null;
@@ -109,7 +104,7 @@ public final class Translation {
 	}
 
 	/**
-	 * Return how to read a query of plain columns, with the classes of {@code strict}.
+	 * Return how to read a query of plain columns.
 	 */
 	public static Translation ofColumns(SqlStatement query, Table table, List<String> names) {
 		List<ResultColumn> results = names.stream().map((name) -> {
@@ -119,7 +114,7 @@ public final class Translation {
 			boolean typed = time || List.of(Kind.DECIMAL, Kind.BOOLEAN, Kind.UUID, Kind.ARRAY).contains(type.kind());
 			return new ResultColumn(typed ? type : null, time, false, false, false, null, ResultType.UNKNOWN);
 		}).toList();
-		return new Translation(query, List.of(), null, results, true);
+		return new Translation(query, List.of(), null, results);
 	}
 
 	static List<Slot> slots(int values) {
@@ -170,7 +165,7 @@ public final class Translation {
 	 */
 	public boolean isTimeOfDay(int column) {
 		SqlType type = resultType(column);
-		return this.strict && type != null && type.kind() == Kind.TIME;
+		return type != null && type.kind() == Kind.TIME;
 	}
 
 	/**

@@ -142,7 +142,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		if (statement.has(SqlStatement.Trait.VERBATIM) || statement.parameterCount() > MAX_PARAMETERS) {
 			return Translation.none(unchanged(statement), arguments.length);
 		}
-		String sql = Placeholders.numbered(statement.sql(), this.target.isStrict());
+		String sql = Placeholders.numbered(statement.sql(), true);
 		if (hasParameterZero(sql)) {
 			return Translation.none(unchanged(statement), arguments.length);
 		}
@@ -230,7 +230,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	}
 
 	private DdlTranslator definitions() {
-		return new DdlTranslator(this.catalog, this.target.isStrict(), this.guardsTypes);
+		return new DdlTranslator(this.catalog, this.guardsTypes);
 	}
 
 	/**

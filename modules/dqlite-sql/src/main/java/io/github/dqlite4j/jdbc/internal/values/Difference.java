@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A difference from PostgreSQL that ordinary statements meet, so that even {@code strict}
- * does not refuse them. Each is a warning once in a JVM.
+ * A difference from PostgreSQL that ordinary statements meet, so that the driver does
+ * not refuse them. Each is a warning once in a JVM.
  */
 public enum Difference {
 
@@ -42,8 +42,8 @@ public enum Difference {
 					+ "Round it first, as in round(x::numeric, 2)"),
 
 	JSON_NUMBER(
-			"A JSON document that is only a number is held as a double if its column was created without strict or by an earlier release. Its last digits can then change, also in comparisons. Objects and arrays are not affected. "
-					+ "If you store such numbers there, run ALTER COLUMN … TYPE jsonb with strict. Read those that it has with getString before that change, and write them again after it"),
+			"A JSON document that is only a number is held as a double if its column is stored with the type JSON or JSONB. Its last digits can then change, also in comparisons. Objects and arrays are not affected. "
+					+ "If you store such numbers there, run ALTER COLUMN … TYPE jsonb. Read those that it has with getString before that change, and write them again after it"),
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 
@@ -77,10 +77,7 @@ public enum Difference {
 			"An instant counts as its time in UTC in a column without a zone, while now() and literals are local there. "
 					+ "Declare TIMESTAMP WITH TIME ZONE"),
 
-	STORED_OFFSET(
-			"A String is stored with its offset, so an index sorts it by its local time, and can hide it from another spelling of that instant. Bind an OffsetDateTime, or set strict=true"),
-
-	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions, and without strict in comparisons. Declare VARCHAR or cast to it, and trim the values"),
+	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions. Declare VARCHAR or cast to it, and trim the values"),
 
 	UUID_AS_BYTES(
 			"A UUID of the application is stored as text, which joins and keys tell from these 16 bytes. If they are a UUID, write its text"),
@@ -90,8 +87,6 @@ public enum Difference {
 
 	VIEW_COLUMNS(
 			"The columns of a view follow those of its table, where PostgreSQL keeps them. List them in the view, each with an alias"),
-
-	FAR_YEAR("A time after the year 9999 is stored, but counts as earlier than all others. Use NULL or 9999-12-31"),
 
 	TEXT_AS_NUMBER(
 			"A String parameter beside a number is not checked: if it is no number, it equals none, and a calculation takes its first digits or 0. Bind a number"),
@@ -120,8 +115,8 @@ public enum Difference {
 
 	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
 
-	STORED_CASE("A CHECK, a generated column, and without strict a trigger, can only change the case of ASCII letters. "
-			+ "With strict, a row that needs more is refused. Change the case in the statement"),
+	STORED_CASE("A CHECK or a generated column can only change the case of ASCII letters. "
+			+ "A row that needs more is refused. Change the case in the statement"),
 
 	STORED_DIGITS("A CHECK, generated column or trigger calculates decimals with 15 digits. "
 			+ "A longer result is rounded or refused, although a column could hold it. Calculate such values in the statement"),

@@ -10,13 +10,6 @@ import java.util.function.BooleanSupplier;
  */
 public final class GeneratedSql {
 
-	/**
-	 * Follows the name in a call that the dialect writes for a function of HQL, as it
-	 * does {@code date_part} for {@code year}. Without {@code strict}, any other call of
-	 * a function that SQLite lacks changes the classes of a statement's results.
-	 */
-	public static final String CALL_MARK = "/*hql*/";
-
 	private static volatile BooleanSupplier recognizer = () -> false;
 
 	private GeneratedSql() {

@@ -110,7 +110,7 @@ class AnalysisTests {
 		}
 
 		@Override
-		public boolean isStrict() {
+		public boolean hasPostgresRules() {
 			return true;
 		}
 

@@ -97,7 +97,7 @@ class TranslatorTests {
 	@Test
 	void engineWithoutTheCollationFailsInsteadOfGivingAnotherOrder() throws SQLException {
 		SqlStatement statement = SqlParser.parse("select 'a' < 'B'").get(0);
-		Target target = Target.ofStatements(false, Target.Strictness.LENIENT).withUnicodeOrder(true);
+		Target target = Target.ofStatements(false).withUnicodeOrder(true);
 		assertThat(new Translator((schema, name) -> null, target).translate(statement, new Object[0], null)
 			.statement()
 			.sql()).contains("COLLATE dqlite_unicode");
@@ -109,15 +109,15 @@ class TranslatorTests {
 	@Test
 	void comparisonOfTimesGetsAWiderConditionForAnIndex() throws SQLException {
 		String query = "select id from item where created <= '2024-03-01 10:00:00'";
-		Target strict = new Target(Target.Use.STATEMENT, Target.Strictness.STRICT);
-		String test = translate(strict, List.of(), query).statement().sql().split(" where ", 2)[1];
-		assertThat(translate(strict, List.of("CREATE INDEX made ON item (created)"), query).statement().sql())
+		Target target = new Target(Target.Use.STATEMENT);
+		String test = translate(target, List.of(), query).statement().sql().split(" where ", 2)[1];
+		assertThat(translate(target, List.of("CREATE INDEX made ON item (created)"), query).statement().sql())
 			.contains(test, "created <= ");
 		assertThat(test).doesNotContain("created <= ");
 	}
 
 	private static Translation translate(String sql, Object... values) throws SQLException {
-		return translate(new Target(Target.Use.STATEMENT, Target.Strictness.LENIENT), List.of(), sql, values);
+		return translate(new Target(Target.Use.STATEMENT), List.of(), sql, values);
 	}
 
 	private static Translation translate(Target target, List<String> indexes, String sql, Object... values)

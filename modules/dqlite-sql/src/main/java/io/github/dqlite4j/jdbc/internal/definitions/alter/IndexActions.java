@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
@@ -44,15 +43,6 @@ public final class IndexActions {
 
 	private static void drop(StoredSchema catalog, ObjectName name, @Nullable ObjectName table, boolean ifExists,
 			boolean cascade) throws SQLException {
-		SchemaObject index = catalog.named(name);
-		if (table == null && index != null && index.is("index") && !cascade && !catalog.session().isStrict()) {
-			// also if a foreign key needs it, because the script may create it again
-			catalog.session().executeStored(List.of(index.drop()));
-			if (!SortIndexes.isSortIndex(index)) {
-				SortIndexes.align(catalog, new ObjectName(index.schema(), index.table()));
-			}
-			return;
-		}
 		StoredTable owner = (table != null) ? catalog.find(table) : owner(catalog, name, false);
 		if (owner != null) {
 			TableAlteration alteration = new TableAlteration(catalog, owner);

@@ -108,16 +108,12 @@ public final class Renaming {
 		}
 	}
 
-	/**
-	 * A program for SQLite renames its copies of tables, and should not pay for the name
-	 * of their primary keys.
-	 */
 	private static List<Clause> constraints(TableAlteration alteration) throws SQLException {
 		return alteration.draft()
 			.clauses()
 			.stream()
 			.filter((clause) -> clause.is(Kind.UNIQUE) || clause.is(Kind.FOREIGN_KEY) || clause.is(Kind.CHECK)
-					|| clause.is(Kind.PRIMARY_KEY) && alteration.session().isStrict())
+					|| clause.is(Kind.PRIMARY_KEY) )
 			.toList();
 	}
 

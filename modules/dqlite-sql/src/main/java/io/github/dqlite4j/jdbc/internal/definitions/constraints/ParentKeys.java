@@ -15,8 +15,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks foreign keys against the tables that they refer to.
@@ -24,8 +22,6 @@ import org.slf4j.LoggerFactory;
  * @param catalog the tables
  */
 public record ParentKeys(StoredSchema catalog) {
-
-	private static final Logger logger = LoggerFactory.getLogger(ParentKeys.class);
 
 	/**
 	 * Return why a key can't work, or {@code null} if it can.
@@ -77,18 +73,13 @@ public record ParentKeys(StoredSchema catalog) {
 	}
 
 	/**
-	 * Check a key that was declared with its table or column. SQLite lets the parent come
-	 * later, so only a strict connection refuses that.
+	 * Check a key that was declared with its table or column. 
 	 */
 	public void checkDeclared(ForeignKey key) throws SQLException {
 		warnOfFullMatch(key, new TableDraft(key.child()));
 		SQLException fault = fault(key);
-		if (fault != null
-				&& (this.catalog.session().isStrict() || SqlState.UNDEFINED_COLUMN.equals(fault.getSQLState()))) {
-			throw fault;
-		}
 		if (fault != null) {
-			logger.warn("{}. Until then, {} takes no rows", fault.getMessage(), key.child().name());
+			throw fault;
 		}
 	}
 

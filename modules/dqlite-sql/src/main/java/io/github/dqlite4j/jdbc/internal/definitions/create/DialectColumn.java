@@ -129,9 +129,7 @@ final class DialectColumn {
 			this.added.add(EnumColumn.check((custom != null) ? custom : this.name, this.name, labels));
 			return EnumColumn.type(custom);
 		}
-		// SQLite has always accepted the word without a size, and stored any number
-		if (this.type.isUnsigned() && (this.type.irregular() || this.table.surroundings().isStrict())
-				&& !this.table.isOnlyKey(this.name)) {
+		if (this.type.isUnsigned() && !this.table.isOnlyKey(this.name)) {
 			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
 		}
 		String plain = plainType();
@@ -141,7 +139,7 @@ final class DialectColumn {
 						"a text that looks like a number is stored as one, so '007' becomes 7: correct the name, or declare TEXT");
 		}
 		String json = JsonColumns.keepingText(plain);
-		if (!json.equals(plain) && this.table.surroundings().isStrict()) {
+		if (!json.equals(plain) ) {
 			return json;
 		}
 		boolean widens = WideDecimals.isNarrow(plain) && this.column.identity() == null
@@ -151,7 +149,7 @@ final class DialectColumn {
 
 	/**
 	 * SQLite accepts {@code text array} as the name of a type, and stores any value. That
-	 * stays so without {@code strict}, for elements that an array can't have, and for a
+	 * stays so for elements that an array can't have, and for a
 	 * default that is no array.
 	 */
 	private boolean isArray() throws SQLException {
@@ -159,8 +157,7 @@ final class DialectColumn {
 			return this.type.array();
 		}
 		String words = this.type.name();
-		if (!this.table.surroundings().isStrict()
-				|| ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) == null
+		if (ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) == null
 						&& elementLabels().isEmpty()) {
 			return false;
 		}

@@ -38,7 +38,7 @@ public record DialectTable(String sql, List<String> before, List<String> after, 
 		if (table.items().size() == 1 && table.items().get(0).place().isEmpty() && table.body().end() < whole.end()) {
 			throw Refusals.unsupported("A table without columns", "declare its first column in CREATE TABLE");
 		}
-		if (table.body().end() == whole.end() || lacksItem(table, surroundings)) {
+		if (table.body().end() == whole.end() || lacksItem(table)) {
 			// the engine names the mistake
 			return new DialectTable(whole.text(), List.of(), List.of(), false);
 		}
@@ -76,13 +76,10 @@ public record DialectTable(String sql, List<String> before, List<String> after, 
 	}
 
 	/**
-	 * Return whether a comma has nothing before or behind it. H2 used to allow one at the
-	 * end.
+	 * Return whether a comma has nothing before or behind it. 
 	 */
-	private static boolean lacksItem(TableDefinition table, SchemaLookup surroundings) {
-		List<Boolean> missing = table.items().stream().map((item) -> item.place().isEmpty()).toList();
-		int empty = missing.indexOf(true);
-		return empty >= 0 && (empty == 0 || empty < missing.size() - 1 || surroundings.isStrict());
+	private static boolean lacksItem(TableDefinition table) {
+		return table.items().stream().anyMatch((item) -> item.place().isEmpty());
 	}
 
 	/**

@@ -28,14 +28,10 @@ public interface SchemaLookup {
 	 */
 	String freeSequenceName(String wanted) throws SQLException;
 
-	boolean isStrict();
-
 	/**
 	 * Return whether new decimals keep all their digits.
 	 */
-	default boolean widensDecimals() {
-		return isStrict();
-	}
+	boolean widensDecimals();
 
 	/**
 	 * Warn of a construct when the statement runs.
@@ -71,13 +67,8 @@ public interface SchemaLookup {
 			}
 
 			@Override
-			public boolean isStrict() {
-				return session.isStrict();
-			}
-
-			@Override
 			public boolean widensDecimals() {
-				return session.isStrict() && session.hasFunctions();
+				return  session.hasFunctions();
 			}
 
 		};
@@ -112,7 +103,7 @@ public interface SchemaLookup {
 		}
 
 		@Override
-		public boolean isStrict() {
+		public boolean widensDecimals() {
 			this.asked = true;
 			return false;
 		}

@@ -77,7 +77,7 @@ public final class Views {
 
 	/**
 	 * SQLite does not look at a new view. Applied scripts may create one before its
-	 * tables and columns, or with SQL that only {@code strict} refuses. The statements
+	 * tables and columns, or with SQL that only PostgreSQL's rules refuse. The statements
 	 * that use such a view fail.
 	 */
 	private static void requireRunnable(SchemaSession session, String name) throws SQLException {
@@ -90,7 +90,7 @@ public final class Views {
 			boolean comesLater = (reason.startsWith("no such table") || reason.startsWith("no such column"))
 					&& !DialectAdvice.isIn(reason) && !CatalogViews.mayBeAsked(reason);
 			SchemaObject view = new StoredSchema(session).named(new ObjectName("", name));
-			if (!comesLater && !(session.isStrict() && view != null && new StoredSchema(session).isReadable(view))) {
+			if (!comesLater && !( view != null && new StoredSchema(session).isReadable(view))) {
 				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);
 			}
 			logger.warn("{}. It is created all the same", message);

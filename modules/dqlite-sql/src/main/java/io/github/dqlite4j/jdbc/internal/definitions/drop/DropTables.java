@@ -21,8 +21,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A DROP TABLE. SQLite would first delete the rows, and with them those of other tables
@@ -37,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * @param cascade whether to drop the foreign keys and views that depend on them
  */
 public record DropTables(List<ObjectName> names, boolean ifExists, boolean cascade) implements SchemaChange {
-
-	private static final Logger logger = LoggerFactory.getLogger(DropTables.class);
 
 	/**
 	 * Read the rest of the statement.
@@ -95,11 +91,11 @@ public record DropTables(List<ObjectName> names, boolean ifExists, boolean casca
 	}
 
 	/**
-	 * A view stays unless the statement says CASCADE, because SQLite lets it wait for a
-	 * new table of the name.
+	 * Without CASCADE, a view may only wait for a new table of the name while foreign
+	 * keys are not enforced.
 	 */
 	private void dropViews(StoredSchema catalog, StoredTable table) throws SQLException {
-		if (this.cascade || catalog.session().isStrict() && ForeignKeyChecks.of(catalog.session()).enforced()) {
+		if (this.cascade || ForeignKeyChecks.of(catalog.session()).enforced()) {
 			Set<SchemaObject> views = catalog.viewsOf(table.name());
 			if (!this.cascade && !views.isEmpty()) {
 				throw SqlErrors.state(
@@ -112,8 +108,7 @@ public record DropTables(List<ObjectName> names, boolean ifExists, boolean casca
 	}
 
 	/**
-	 * Refuse to drop a table that rows refer to. A strict connection also refuses it
-	 * without rows.
+	 * Refuse to drop a table that a foreign key refers to, even without rows.
 	 */
 	private static void requireUnused(StoredSchema catalog, ForeignKey key) throws SQLException {
 		TableDraft parent = new TableDraft(catalog.get(key.parentName()).object());
@@ -124,11 +119,7 @@ public record DropTables(List<ObjectName> names, boolean ifExists, boolean casca
 		if (used && !key.changesChildren() && !key.deferred()) {
 			throw ExistingRowErrors.ofForeignKey(message);
 		}
-		if (used && key.changesChildren() || catalog.session().isStrict()) {
-			throw SqlErrors.state(message, SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
-		}
-		logger.warn("The table {} is dropped although the foreign key {} refers to it. That fails "
-				+ "in a database with such rows. To change a table, use ALTER TABLE", key.parent(), key);
+		throw SqlErrors.state(message, SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 	}
 
 }

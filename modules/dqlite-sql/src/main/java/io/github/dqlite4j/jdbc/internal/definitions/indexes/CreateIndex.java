@@ -104,10 +104,7 @@ public final class CreateIndex {
 			String message = "Rows of " + this.table
 					+ " differ only in the case of letters beyond ASCII, which the unique index " + this.name
 					+ " forbids. Change or delete them";
-			if (session.isStrict()) {
-				throw new SQLIntegrityConstraintViolationException(message, SqlState.UNIQUE_VIOLATION);
-			}
-			logger.warn("{}. The index is created all the same, which strict=true prevents", message);
+			throw new SQLIntegrityConstraintViolationException(message, SqlState.UNIQUE_VIOLATION);
 		}
 	}
 

@@ -278,10 +278,7 @@ public final class Rebuild {
 
 	private void fill(String insert, boolean calculates) throws SQLException {
 		try {
-			if (!this.conversions.isEmpty()) {
-				this.session.executeStrictly(insert);
-			}
-			else if (calculates) {
+			if (calculates || !this.conversions.isEmpty()) {
 				this.session.executeWithoutRules(insert);
 			}
 			else {

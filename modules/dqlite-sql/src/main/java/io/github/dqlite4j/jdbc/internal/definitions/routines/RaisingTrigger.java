@@ -278,11 +278,12 @@ final class RaisingTrigger {
 		for (String column : columns) {
 			new TableDraft(this.table.object()).column(column);
 		}
-		session.executeStrictly("CREATE TRIGGER "
+		String sql = session.translateOrRefuse("CREATE TRIGGER "
 				+ Quoting.name(new StoredSchema(session).freeName(this.table.name() + "." + this.origin.name()))
 				+ (this.trigger.events().before() ? " BEFORE " : " AFTER ") + (truncates ? "DELETE" : this.verb)
 				+ (columns.isEmpty() ? "" : " OF " + ObjectName.list(columns)) + " ON " + name + " BEGIN "
 				+ this.origin.note() + " SELECT " + (truncates ? "NULL" : choice + " END") + "; END");
+		session.executeStored(List.of(sql));
 	}
 
 	/**

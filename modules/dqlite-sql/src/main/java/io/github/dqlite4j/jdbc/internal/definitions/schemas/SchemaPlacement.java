@@ -224,7 +224,7 @@ public final class SchemaPlacement {
 		}
 		String actual = this.path.schemas().of(object);
 		if (actual != null && !this.path.finds(written, actual) && !(written.isEmpty() && isTemporary(object))) {
-			String warning = this.path.check(written, object, this.session.isStrict());
+			String warning = this.path.check(written, object);
 			if (warning != null) {
 				this.warnings.accept(warning);
 			}

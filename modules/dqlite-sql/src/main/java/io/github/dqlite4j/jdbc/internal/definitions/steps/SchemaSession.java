@@ -27,12 +27,6 @@ public interface SchemaSession extends StoredStatements {
 	void executeWithoutRules(String sql) throws SQLException;
 
 	/**
-	 * Like {@link #executeWithoutRules}, but values are checked as on a strict
-	 * connection.
-	 */
-	void executeStrictly(String sql) throws SQLException;
-
-	/**
 	 * Return the text to store for a column or constraint.
 	 * @param part its tree, in the spelling of SQLite
 	 * @param others the declared types of the other columns of its table
@@ -45,9 +39,9 @@ public interface SchemaSession extends StoredStatements {
 	String translate(String definition) throws SQLException;
 
 	/**
-	 * Return whether the connection refuses what PostgreSQL refuses.
+	 * Like {@link #translate(String)}, but refuse what may not give PostgreSQL's answer.
 	 */
-	boolean isStrict();
+	String translateOrRefuse(String definition) throws SQLException;
 
 	/**
 	 * Return whether the node has the functions whose names begin with {@code dqlite_}.

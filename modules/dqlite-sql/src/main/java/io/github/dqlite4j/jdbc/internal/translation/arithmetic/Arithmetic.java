@@ -12,7 +12,6 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
-import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
@@ -51,7 +50,7 @@ public final class Arithmetic {
 		boolean declared = left.isDeclaredDouble() || right.isDeclaredDouble();
 		if (!declared && (isDecimalBeside(left, right) || isDecimalBeside(right, left))) {
 			boolean translated = left.isWide() || right.isWide()
-					|| context.isStrictTrigger() && !left.is(Form.DIGITS) && !right.is(Form.DIGITS);
+					|| context.isTrigger() && !left.is(Form.DIGITS) && !right.is(Form.DIGITS);
 			if (!translated && (left.column() != null && left.is(Kind.DECIMAL)
 					|| right.column() != null && right.is(Kind.DECIMAL))) {
 				context.findings()
@@ -139,9 +138,8 @@ public final class Arithmetic {
 						List.of(left, right)), plain.with(left.sql(), right.sql())), Kind.DATE);
 		}
 		if (operator.equals("+") && left.is(Kind.DATE) && right.is(Kind.TIME)) {
-			return context.findings()
-				.note(Feature.DIALECT_SYNTAX, Value.of("(substr(" + CalendarTimes.wall(context, left)
-						+ ", 1, 11) || substr(" + CalendarTimes.wall(context, right) + ", 12))", Kind.TIMESTAMP));
+			return Value.of("(substr(" + CalendarTimes.wall(context, left)
+						+ ", 1, 11) || substr(" + CalendarTimes.wall(context, right) + ", 12))", Kind.TIMESTAMP);
 		}
 		if (subtracts && (isTimeLiteral(left) || isTimeLiteral(right))) {
 			return Intervals.between(context, typedLike(context, right, left), typedLike(context, left, right), null);

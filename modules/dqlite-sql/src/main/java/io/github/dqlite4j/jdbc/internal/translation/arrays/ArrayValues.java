@@ -236,7 +236,7 @@ public final class ArrayValues {
 						|| source == Kind.INTEGER && target == source)) {
 			Value element = element(type(value), "atom");
 			String checked = context
-				.strictly(() -> element.withSql(Coercions.stored(context, element, type.elements(), name)))
+				.byPostgresRules(() -> element.withSql(Coercions.stored(context, element, type.elements(), name)))
 				.sql();
 			return overElements(value, "NULL", "SELECT json_group_array(" + checked + ") FROM json_each(dqlite_left)");
 		}

@@ -13,7 +13,7 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * The rules for a column that is declared like {@code TEXT ARRAY}, without brackets.
- * Without {@code strict} it holds any text, and it once did with it. So statements that
+ * Stored without its named CHECK, it holds any text. So statements that
  * were written for a text still run on such an array, where others are refused.
  */
 public final class TextualArrays {

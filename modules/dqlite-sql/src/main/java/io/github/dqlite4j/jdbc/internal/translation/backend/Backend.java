@@ -19,7 +19,7 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	static Backend of(Target target, Slots slots) {
 		return switch (target.use()) {
 			case STATEMENT, INSERTED_DEFAULT ->
-				new BundledEngine(slots, target.isStrictStatement(), target.secondFunctions());
+				new BundledEngine(slots, target.isQueryOrWrite(), target.secondFunctions());
 			case OTHER_ENGINE, SQLITE_TABLE, LITERAL_DEFAULT -> new PlainSqlite(slots, null);
 			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')");
 			// SQLite allows no other clock here. The end of its second is not before any
@@ -157,8 +157,8 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	String lastSpelling(String time);
 
 	/**
-	 * Which reading of the clock is meant. They only differ in a strict statement on the
-	 * bundled engine.
+	 * Which reading of the clock is meant. They only differ in a statement on the bundled
+	 * engine.
 	 */
 	enum Moment {
 

@@ -7,49 +7,58 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * the schema.
  *
  * @param use where the SQL runs
- * @param strictness how closely the connection follows PostgreSQL
+ * @param keepsSqliteRules whether a trigger or index gets neither PostgreSQL's rules nor
+ * guards. That is for SQL that must have the bytes of a stored view or index
  * @param unicodeOrder whether the {@code TextOrder} applies; never for a part of the
  * schema
  * @param secondFunctions whether the engine {@linkplain Backend#hasSecondFunctions has
  * the second set of functions}; only for a statement
  * @param rowLocks whether locks name their rows and keys; only for a statement
  */
-public record Target(Use use, Strictness strictness, boolean unicodeOrder, boolean secondFunctions, boolean rowLocks) {
+public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean secondFunctions, boolean rowLocks) {
 
 	/**
 	 * Create a target that sorts texts by code point.
 	 */
-	public Target(Use use, Strictness strictness) {
-		this(use, strictness, false, use == Use.STATEMENT, false);
+	public Target(Use use) {
+		this(use, false, false, use == Use.STATEMENT, false);
 	}
 
 	/**
 	 * Return the target of a connection's statements.
 	 * @param bundledEngine whether its node has the {@code dqlite_} functions
 	 */
-	public static Target ofStatements(boolean bundledEngine, Strictness strictness) {
-		return new Target(bundledEngine ? Use.STATEMENT : Use.OTHER_ENGINE, strictness);
+	public static Target ofStatements(boolean bundledEngine) {
+		return new Target(bundledEngine ? Use.STATEMENT : Use.OTHER_ENGINE);
+	}
+
+	/**
+	 * Return this target for SQL that {@linkplain #keepsSqliteRules keeps the rules of
+	 * SQLite}.
+	 */
+	public Target withSqliteRules() {
+		return new Target(this.use, true, this.unicodeOrder, this.secondFunctions, this.rowLocks);
 	}
 
 	/**
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.strictness, option, this.secondFunctions, this.rowLocks);
+		return new Target(this.use, this.keepsSqliteRules, option, this.secondFunctions, this.rowLocks);
 	}
 
 	/**
 	 * Return this target for a node with or without the second set of functions.
 	 */
 	public Target withSecondFunctions(boolean offered) {
-		return new Target(this.use, this.strictness, this.unicodeOrder, offered, this.rowLocks);
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered, this.rowLocks);
 	}
 
 	/**
 	 * Return this target for a connection with or without row locks.
 	 */
 	public Target withRowLocks(boolean offered) {
-		return new Target(this.use, this.strictness, this.unicodeOrder, this.secondFunctions, offered);
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, this.secondFunctions, offered);
 	}
 
 	/**
@@ -64,9 +73,8 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder, boole
 	 * Return whether PostgreSQL's rules apply to all expressions. In a table or index,
 	 * {@code StoredSql} decides that for each one.
 	 */
-	public boolean isStrict() {
-		return this.strictness != Strictness.LENIENT
-				&& (!isDefinition() || this.use == Use.TRIGGER || this.use == Use.LITERAL_DEFAULT);
+	public boolean hasPostgresRules() {
+		return isQueryOrWrite() || this.use == Use.LITERAL_DEFAULT;
 	}
 
 	/**
@@ -77,11 +85,10 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder, boole
 	}
 
 	/**
-	 * Return whether this is a query or write of a strict connection, or of a trigger
-	 * that one creates.
+	 * Return whether this is a query or write of the application, or of a trigger.
 	 */
-	public boolean isStrictStatement() {
-		return isStrict() && !isDefinition() || isStrictTrigger();
+	public boolean isQueryOrWrite() {
+		return !isDefinition() || isTrigger();
 	}
 
 	/**
@@ -89,7 +96,7 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder, boole
 	 * answer.
 	 */
 	public boolean failsClosed() {
-		return runsOnWrites() && this.strictness == Strictness.STRICT;
+		return runsOnWrites() && !this.keepsSqliteRules;
 	}
 
 	/**
@@ -99,8 +106,8 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder, boole
 		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE;
 	}
 
-	public boolean isStrictTrigger() {
-		return this.use == Use.TRIGGER && isStrict();
+	public boolean isTrigger() {
+		return this.use == Use.TRIGGER && !this.keepsSqliteRules;
 	}
 
 	/**
@@ -143,32 +150,6 @@ public record Target(Use use, Strictness strictness, boolean unicodeOrder, boole
 
 		/** A literal default, which is converted like a value that is inserted. */
 		LITERAL_DEFAULT
-
-	}
-
-	/**
-	 * How closely PostgreSQL's rules are followed.
-	 */
-	public enum Strictness {
-
-		/** Only wrong results are corrected. */
-		LENIENT,
-
-		/**
-		 * PostgreSQL's rules apply, but what the driver does not understand still runs.
-		 * This is for the steps of DDL on a lenient connection.
-		 */
-		EXACT,
-
-		/** The connection has the option {@code strict}. */
-		STRICT;
-
-		/**
-		 * Return the strictness for a value of the option {@code strict}.
-		 */
-		public static Strictness of(boolean strict) {
-			return strict ? STRICT : LENIENT;
-		}
 
 	}
 

@@ -20,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
-import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +43,7 @@ public record Calls(Context context, Scope scope) {
 		SqlType result = ResultTypes.ofCall(this.context, call, arguments);
 		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, result, search);
 		if (ofArrays != null) {
-			return this.context.findings().note(Feature.DIALECT_SYNTAX, ofArrays);
+			return ofArrays;
 		}
 		Value bytes = ByteCalls.trimmedBytes(this.context, call.name(), arguments);
 		if (bytes != null) {
@@ -60,7 +59,7 @@ public record Calls(Context context, Scope scope) {
 					foreign.sql()));
 		}
 		if (foreign != null) {
-			return isGenerated(call) ? foreign : this.context.findings().note(Feature.DIALECT_SYNTAX, foreign);
+			return foreign;
 		}
 		Value ofIntervals = calls.ofIntervals();
 		if (ofIntervals != null) {
@@ -79,16 +78,12 @@ public record Calls(Context context, Scope scope) {
 					arguments);
 		}
 		Value value = new SqliteCalls(this.context, call, arguments, text, result).translate();
-		return this.context.isStrict() ? fraction(this.context, call, value) : value;
-	}
-
-	private static boolean isGenerated(Expression.Call call) {
-		return call.place().sql().startsWith(GeneratedSql.CALL_MARK, call.place().start() + call.name().length());
+		return this.context.hasPostgresRules() ? fraction(this.context, call, value) : value;
 	}
 
 	/**
 	 * SQLite's {@code random()} is any integer, which is of no use as a factor. So there
-	 * it is a fraction even without {@code strict}.
+	 * it is a fraction even in a definition.
 	 */
 	public static Value fraction(Context context, Expression expression, Value value) {
 		boolean random = expression instanceof Expression.Call call && call.name().equals("RANDOM")

@@ -452,7 +452,7 @@ public final class DialectCalls {
 	 */
 	private Value array() throws SQLException {
 		Value value = this.arguments.get(0);
-		EnumOrder order = this.context.isStrict() ? value.labels() : null;
+		EnumOrder order = this.context.hasPostgresRules() ? value.labels() : null;
 		SqlType type = ((order != null) ? ArrayType.ofEnum(order.labels()) : ArrayValues.collecting(value)).sqlType();
 		String item = ArrayValues.item(this.context, value);
 		Value texts = text(

@@ -15,7 +15,6 @@ import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
-import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
@@ -105,12 +104,12 @@ public record Operators(Context context) {
 	 * Note an operator that SQLite has too, but for other values.
 	 */
 	Value respelled(Value value) {
-		if (!this.context.isStrict()) {
+		if (!this.context.hasPostgresRules()) {
 			this.context.findings()
 				.doubtIfLeftAsWritten("SQLite takes JSON and arrays for texts in || and -",
 						"cast an operand, which makes the driver translate this part");
 		}
-		return this.context.findings().note(Feature.DIALECT_SYNTAX, value);
+		return value;
 	}
 
 	private Value operand(Expression expression, Value value, String operator, Value other) {

@@ -134,7 +134,7 @@ public final class SqliteCalls {
 			if (name.equals("COUNT")) {
 				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
 			}
-			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.isStrict()) {
+			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.hasPostgresRules()) {
 				sql.add(CopiedValues.ifValid(argument, "substr(" + Texts.text(this.context, argument) + ", 1, 1)"));
 			}
 			else if (name.startsWith("CONCAT")) {
@@ -161,7 +161,7 @@ public final class SqliteCalls {
 			// SQLite counts a negative start from the end, and only it has negative
 			// lengths
 			boolean backwards = sql.size() == 3 && this.arguments.get(2).origin().beginsWithMinus();
-			String part = (fromEnd && !backwards && this.context.isStrict())
+			String part = (fromEnd && !backwards && this.context.hasPostgresRules())
 					? TextSql.substring(sql.get(0), sql.get(1), (sql.size() == 3) ? sql.get(2) : null) : write(sql);
 			return result(part);
 		}
@@ -234,7 +234,7 @@ public final class SqliteCalls {
 		}
 		if (sums && value.is(Kind.INTEGER)) {
 			// in PostgreSQL, a sum has the next wider type
-			boolean decimal = value.isBigint() && this.context.isStrictStatement();
+			boolean decimal = value.isBigint() && this.context.isQueryOrWrite();
 			return Value.of(write(List.of(value.sql())), decimal ? SqlType.decimal(0) : SqlType.BIGINT, Form.STORED);
 		}
 		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.backend().hasExactDecimals()) {

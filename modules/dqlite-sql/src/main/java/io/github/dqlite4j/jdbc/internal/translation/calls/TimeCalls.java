@@ -81,7 +81,7 @@ public final class TimeCalls {
 			return null;
 		}
 		SqlType type = new SqlType(time.kind(), (int) Math.min(count, MICROSECONDS), -1, false);
-		return this.context.strictly(() -> time.derived(Coercions.stored(this.context, time, type, this.name)));
+		return this.context.byPostgresRules(() -> time.derived(Coercions.stored(this.context, time, type, this.name)));
 	}
 
 	private String literal(int index, String what) throws SQLException {

@@ -69,7 +69,7 @@ public final class Casts {
 						: Coercions.time(context,
 								(type.kind() == Kind.INSTANT) ? TimeSql.ofText(context, value) : value, type, CAST,
 								true);
-				boolean spelled = value.is(Form.NOW) && (type.kind() == Kind.INSTANT || !context.isStrict());
+				boolean spelled = value.is(Form.NOW) && (type.kind() == Kind.INSTANT || !context.hasPostgresRules());
 				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
 			}
 			case BOOLEAN ->
@@ -102,7 +102,7 @@ public final class Casts {
 			return (value.known() != null && declared.equalsIgnoreCase("text"))
 					? Value.of(value.sql(), type, value.form()).knownAs(value.known()) : value;
 		}
-		return context.strictly(() -> {
+		return context.byPostgresRules(() -> {
 			boolean number = value.is(Kind.INTEGER) || value.is(Kind.DECIMAL) || value.is(Kind.BOOLEAN);
 			if (type.kind() == Kind.DOUBLE || type.kind() == Kind.INTEGER && !value.is(Kind.DECIMAL)) {
 				String sql = (value.known() != null && !number) ? Coercions.known(context, value, type, CAST)
@@ -148,7 +148,7 @@ public final class Casts {
 		if (labels.isEmpty() && !context.isDefinition()) {
 			Difference.AS_WRITTEN.appliesTo("A cast to " + declared);
 		}
-		else if (context.isStrictStatement() && value.known() != null && !labels.isEmpty()) {
+		else if (context.isQueryOrWrite() && value.known() != null && !labels.isEmpty()) {
 			same = same.withSql(context.derive(value, (given) -> new EnumOrder(labels).checked(given, declared)));
 		}
 		return labels.isEmpty() ? same : same.sortedBy(new EnumOrder(labels));
@@ -171,7 +171,7 @@ public final class Casts {
 		StringBuilder sql = new StringBuilder("CASE lower(trim(" + stored + ", char(9, 10, 11, 12, 13, 32)))");
 		Conversions.TRUE_WORDS.forEach((word) -> sql.append(" WHEN '" + word + "' THEN 1"));
 		Conversions.FALSE_WORDS.forEach((word) -> sql.append(" WHEN '" + word + "' THEN 0"));
-		String invalid = !context.isStrict() ? stored : context.backend()
+		String invalid = !context.hasPostgresRules() ? stored : context.backend()
 			.failure(SqlState.INVALID_TEXT_REPRESENTATION, "A value of the cast is not a boolean: use true or false");
 		return sql + " ELSE iif((" + stored + ") IS NULL, NULL, " + invalid + ") END";
 	}
@@ -218,7 +218,7 @@ public final class Casts {
 		String sql = value.is(Kind.DECIMAL) ? DecimalSql.round(context, value, "0", 0, "nearest").sql() : value.sql();
 		boolean given = value.column() != null || value.known() != null || value.is(Kind.DECIMAL);
 		if (given && value.is(Kind.DOUBLE)) {
-			return Coercions.converted(context, sql, type, context.isStrict() ? type.size() : Long.SIZE, CAST);
+			return Coercions.converted(context, sql, type, context.hasPostgresRules() ? type.size() : Long.SIZE, CAST);
 		}
 		return (given && !value.is(Kind.INTEGER)) ? Coercions.checked(context, sql, "integer", type.size(), CAST) : sql;
 	}

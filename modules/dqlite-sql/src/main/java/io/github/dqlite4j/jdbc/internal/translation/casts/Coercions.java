@@ -57,17 +57,17 @@ public final class Coercions {
 		if (literal instanceof String text && (type.kind() == Kind.BINARY || type.kind() == Kind.BYTEA)) {
 			return context.derive(value, (given) -> StoredValues.bytes(text, type.kind()));
 		}
-		StoredValues stored = new StoredValues(type, name, context.isStrict());
+		StoredValues stored = new StoredValues(type, name, context.hasPostgresRules());
 		if (literal instanceof TypedText number && !type.keepsText()) {
 			// as it is written, unless the column changes it
-			boolean free = type.kind() == Kind.DECIMAL && type.scale() < 0 && !context.isStrict();
+			boolean free = type.kind() == Kind.DECIMAL && type.scale() < 0 && !context.hasPostgresRules();
 			Object converted = free ? number.text() : stored.apply(number);
 			// the engine reads a literal with a point as a double
 			boolean changes = converted instanceof Long whole && Math.abs(whole) > EXACT_IN_A_DOUBLE;
 			return (changes || converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0)
 					? SqlLiterals.of(converted) : value.sql();
 		}
-		return context.derive(value, (literal != null || name.equals(CAST)) ? stored : stored::ofParameter);
+		return context.derive(value, stored);
 	}
 
 	/**
@@ -129,7 +129,7 @@ public final class Coercions {
 	 * are left as they are: a copy with better ones would no longer equal the column.
 	 */
 	static void warnOfJsonNumber(Context context, Value value) {
-		if (value.is(Kind.JSON) && value.column() != null && !value.type().keepsText() && context.isStrictStatement()) {
+		if (value.is(Kind.JSON) && value.column() != null && !value.type().keepsText() && context.isQueryOrWrite()) {
 			Difference.JSON_NUMBER.appliesTo(value.column().fullName());
 		}
 	}
@@ -143,7 +143,7 @@ public final class Coercions {
 		if (json.origin().doubleText() != DoubleText.POSSIBLE) {
 			return Conversions.EXACT;
 		}
-		if (context.isStrictStatement() && !json.is(Kind.UNKNOWN)) {
+		if (context.isQueryOrWrite() && !json.is(Kind.UNKNOWN)) {
 			Difference.JSON_NUMBER.appliesTo(name);
 		}
 		return Conversions.DOUBLE_TEXT;
@@ -185,31 +185,31 @@ public final class Coercions {
 					: StoredDecimals.stored(context, value, type);
 		}
 		boolean asText = type.keepsText();
-		if (!context.isStrict() && (value.is(Kind.TEXT)
+		if (!context.hasPostgresRules() && (value.is(Kind.TEXT)
 				|| !asText && (value.is(Kind.INTEGER) || type.scale() < 0 && !value.is(Form.DIGITS)))) {
 			return value.sql();
 		}
-		String storage = asText ? "text" : (type.scale() >= 0 || context.isStrict()) ? "exact" : "near";
+		String storage = asText ? "text" : (type.scale() >= 0 || context.hasPostgresRules()) ? "exact" : "near";
 		return (asText && !context.backend().hasExactDecimals() && value.is(Form.DIGITS)) ? value.sql()
 				: DecimalSql.fit(context, value, type, storage, name).sql();
 	}
 
 	static String checked(Context context, String sql, String kind, int size, @Nullable String name) {
-		return context.isStrict() ? context.backend().convert(sql, kind, size, name) : sql;
+		return context.hasPostgresRules() ? context.backend().convert(sql, kind, size, name) : sql;
 	}
 
 	static String converted(Context context, String sql, SqlType type, int size, String name) {
 		return context.backend()
 			.convert(sql, type.kind().name().toLowerCase(Locale.ROOT), size,
-					(context.isStrict() && !type.copied()) ? name : null);
+					(context.hasPostgresRules() && !type.copied()) ? name : null);
 	}
 
 	static String time(Context context, Value value, SqlType type, String name, boolean casts) throws SQLException {
-		int digits = StoredValues.digits(type, context.isStrict());
+		int digits = StoredValues.digits(type, context.hasPostgresRules());
 		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
-				|| context.isStrictTrigger() && !value.is(Kind.INSTANT) && value.origin()
+				|| context.isTrigger() && !value.is(Kind.INSTANT) && value.origin()
 					.hasPart((part) -> part instanceof Expression.Literal word && word.value().equals("now"));
-		if (context.isStrictTrigger() && !casts && shifts && !value.is(Form.SPELLED)) {
+		if (context.isTrigger() && !casts && shifts && !value.is(Form.SPELLED)) {
 			TimeSql.warnOfStoredZone(context);
 		}
 		if (type.kind() == Kind.INSTANT) {

@@ -13,7 +13,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 
 /**
- * With {@code strict}, refuses a calculation with integers that exceeds 64 bits, where
+ * Refuses a calculation with integers that exceeds 64 bits, where
  * SQLite would go on with a double. {@code id + 1} becomes {@code dqlite_bigint(id + 1)},
  * if the sizes of the operands allow an overflow.
  * <p>
@@ -72,7 +72,7 @@ public final class OverflowGuards {
 	 * Return a value with its guard, if it needs one. Its operands must have come before.
 	 */
 	public Value apply(Expression expression, Value value) {
-		if (!this.context.isStrictStatement() || !this.context.backend().hasSecondFunctions()
+		if (!this.context.isQueryOrWrite() || !this.context.backend().hasSecondFunctions()
 				|| !isInteger(expression, value)) {
 			return value;
 		}

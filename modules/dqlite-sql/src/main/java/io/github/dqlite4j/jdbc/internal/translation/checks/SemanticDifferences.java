@@ -181,7 +181,7 @@ public record SemanticDifferences(Context context) {
 
 	public void inOperation(Expression.Binary binary, Value left, Value right) {
 		Target target = this.context.target();
-		if (target.strictness() == Target.Strictness.STRICT
+		if (!target.keepsSqliteRules()
 				&& (target.runsOnWrites() || target.use() == Target.Use.INDEX) && dropsFraction(binary, left, right)) {
 			Difference.STORED_DIVISION.appliesTo("A division with floor, ceil, trunc, sign or nullif");
 		}
@@ -207,7 +207,7 @@ public record SemanticDifferences(Context context) {
 	 */
 	public void ordered(Expression term, Value value) {
 		Table.Column column = value.column();
-		if (this.context.isStrictStatement() && value.is(Kind.TEXT) && value.known() == null
+		if (this.context.isQueryOrWrite() && value.is(Kind.TEXT) && value.known() == null
 				&& EnumOrder.forSorting(value) == null && !(term.bare() instanceof Expression.Unary)
 				&& !this.context.target().unicodeOrder() && !this.context.analysis().of(term).byCodePoint()) {
 			Difference.TEXT_ORDER.appliesTo((column != null) ? column.fullName() : "A calculated text");
@@ -247,7 +247,7 @@ public record SemanticDifferences(Context context) {
 	}
 
 	private void textBesideNumber(List<Value> operands) {
-		if (this.context.isStrictStatement() && operands.stream()
+		if (this.context.isQueryOrWrite() && operands.stream()
 			.anyMatch((value) -> value.is(Kind.TEXT) && value.known() != null && value.known().parameter() > 0)) {
 			operands.stream()
 				.filter(Value::isNumber)

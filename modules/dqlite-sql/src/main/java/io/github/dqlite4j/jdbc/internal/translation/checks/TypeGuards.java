@@ -8,7 +8,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -38,8 +37,7 @@ public final class TypeGuards {
 	 */
 	public Value apply(Expression expression, Value value) {
 		Map<Expression, Guard> guards = this.context.analysis().types().guards();
-		if (guards.isEmpty() || this.context.isDefinition()
-				|| this.context.target().strictness() != Target.Strictness.STRICT) {
+		if (guards.isEmpty() || this.context.isDefinition()) {
 			return value;
 		}
 		this.values.put(expression, value);

@@ -43,14 +43,14 @@ public final class CommonType {
 			.map(Value::column)
 			.filter(Objects::nonNull)
 			.forEach((column) -> Casts.warnOfWrittenType(column.declaredType()));
-		List<Value> values = (context.isStrict() && !context.isDefinition()) ? SqlLiterals.besideNumbers(given) : given;
+		List<Value> values = context.isDefinition() ? given : SqlLiterals.besideNumbers(given);
 		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
 			return unifyNumbers(context,
 					DecimalSql.withAllDigits(context, values.stream().map(SqlLiterals::unquoted).toList()));
 		}
 		List<Value> typed = typed(values);
 		boolean soft = hasSoftDouble(typed);
-		if ((context.isStrict() || soft) && !context.isDefinition()
+		if (!context.isDefinition()
 				&& typed.stream()
 					.map(Value::kind)
 					.collect(Collectors.toSet())
@@ -71,7 +71,7 @@ public final class CommonType {
 		boolean converts = times || StoredValues.hasSpellings(widest.kind());
 		boolean alike = typed.stream()
 			.allMatch((value) -> value.kind() == widest.kind() || times && value.kind().isTemporal()
-					|| widest.is(Kind.JSON) && context.isStrictStatement() && value.is(Kind.TEXT)
+					|| widest.is(Kind.JSON) && context.isQueryOrWrite() && value.is(Kind.TEXT)
 							&& value.known() != null
 					|| converts && value.known() != null
 							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)

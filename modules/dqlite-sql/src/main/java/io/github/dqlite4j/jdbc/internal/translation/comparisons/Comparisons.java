@@ -92,7 +92,7 @@ public final class Comparisons {
 			.findFirst()
 			.orElse(null);
 		// only a column makes a number of a text by itself
-		boolean quoted = context.isStrict() && operands.stream()
+		boolean quoted = context.hasPostgresRules() && operands.stream()
 			.allMatch((value) -> value.known() != null && (value.text() != null || !value.is(Kind.TEXT)));
 		boolean withNumber = operands.stream()
 			.anyMatch((value) -> value.isNumber() && value.column() == null && (quoted || value.known() == null))

@@ -29,7 +29,7 @@ public final class NullOrder {
 	}
 
 	public static String words(Context context, Expression term, Value value) {
-		return (context.isStrictStatement() && !isNeverNull(value)) ? Query.nullsHighest(term) : "";
+		return (context.isQueryOrWrite() && !isNeverNull(value)) ? Query.nullsHighest(term) : "";
 	}
 
 	public static boolean isNeverNull(Value value) {

@@ -37,8 +37,6 @@ public final class DdlTranslator {
 
 	private final Catalog catalog;
 
-	private final boolean strict;
-
 	private final boolean guardsTypes;
 
 	private final StoredSql stored;
@@ -47,11 +45,10 @@ public final class DdlTranslator {
 	 * Create the translator of one definition.
 	 * @param guardsTypes whether {@link DeclaredTypeGuard} applies
 	 */
-	public DdlTranslator(Catalog catalog, boolean strict, boolean guardsTypes) {
+	public DdlTranslator(Catalog catalog,  boolean guardsTypes) {
 		this.catalog = catalog;
-		this.strict = strict;
 		this.guardsTypes = guardsTypes;
-		this.stored = new StoredSql(catalog, strict);
+		this.stored = new StoredSql(catalog);
 	}
 
 	/**
@@ -79,10 +76,9 @@ public final class DdlTranslator {
 		if (words.indexOf("TABLE") == 1 || words.indexOf("TABLE") == 2) {
 			return table(TableDefinition.parse(sql), Map.of(), translates);
 		}
-		String named = (translates && words.get(0).equals("CREATE") && this.strict) ? Placeholders.numbered(sql, true)
-				: sql;
-		String plain = (translates && words.get(0).equals("CREATE"))
-				? new DependentObjects(this.catalog, this.strict, this.stored).definition(named) : named;
+		boolean creates = translates && words.get(0).equals("CREATE");
+		String named = creates ? Placeholders.numbered(sql, true) : sql;
+		String plain = creates ? new DependentObjects(this.catalog, this.stored).definition(named) : named;
 		return (plain.equals(named) && words.contains("VIEW")) ? TextCasts.replace(named) : plain;
 	}
 
@@ -98,7 +94,7 @@ public final class DdlTranslator {
 		Splice text = new Splice(table.place());
 		// the engine refuses more columns
 		if (translates && !table.isVirtual() && table.columns().size() <= Limits.COLUMNS) {
-			if (ids != null && this.strict) {
+			if (ids != null) {
 				ids.requireSupported();
 			}
 			putExpressions(table, new Table(table, others), text);

@@ -48,10 +48,9 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * their expressions, and keeps the first doubt.
  *
  * @param catalog the tables
- * @param strict whether a strict connection defines the object
  * @param stored translates the expressions
  */
-record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
+record DependentObjects(Catalog catalog,  StoredSql stored) {
 
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
@@ -173,7 +172,7 @@ record DependentObjects(Catalog catalog, boolean strict, StoredSql stored) {
 			else {
 				boolean needed = this.stored.check(context, part,
 						() -> new StatementTranslator(context, translated, scope).translate(parsed.tree()));
-				if (needed || this.strict && context.findings().firstDoubt() == null) {
+				if (needed ||  context.findings().firstDoubt() == null) {
 					text.put(part, StoredSql.checked(context, translated.text()));
 				}
 			}

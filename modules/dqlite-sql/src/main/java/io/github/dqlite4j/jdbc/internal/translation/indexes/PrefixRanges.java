@@ -40,7 +40,7 @@ public final class PrefixRanges {
 	public static @Nullable String ofPattern(Context context, Scope scope, Expression.Like like, Value rows,
 			Value pattern, @Nullable Value escape) throws SQLException {
 		boolean glob = like.operator().equals("GLOB");
-		boolean anyCase = !glob && !context.isStrict();
+		boolean anyCase = !glob && !context.hasPostgresRules();
 		boolean byEngine = !anyCase && rows.column() != null && pattern.known() != null
 				&& (escape == null || escape.text() != null);
 		if (like.negated() || byEngine

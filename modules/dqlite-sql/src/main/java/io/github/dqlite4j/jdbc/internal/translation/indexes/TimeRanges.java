@@ -1,7 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation.indexes;
 
 import java.sql.SQLException;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
-import io.github.dqlite4j.jdbc.type.TemporalText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +52,7 @@ final class TimeRanges {
 		if (isShifted(rows)) {
 			return nearby(new IndexKey(rows.sql(), Fit.SAME, false), operator, value);
 		}
-		if (dates ? !TimeComparison.mayHaveTime(rows) && !this.others.hasTimeOfDay(value) || value.column() != null
+		if (dates ? !TimeComparison.mayHaveTime(rows)  || value.column() != null
 				: !TimeComparison.isInHand(value) && !value.is(Kind.TEXT) && !this.context.backend().convertsTimes()) {
 			return null;
 		}
@@ -73,10 +71,6 @@ final class TimeRanges {
 				ranges.add(rows.sql() + " = " + value.sql());
 			}
 			return String.join(" OR ", ranges);
-		}
-		if (mayHaveOffset(value) && this.times.isStoredAsGiven(value)) {
-			firsts.add(this.context.derive(value, (text) -> edgeOfAnyOffset(text, true)));
-			lasts.add(this.context.derive(value, (text) -> edgeOfAnyOffset(text, false)));
 		}
 		return operator.startsWith(">") ? rows.sql() + " >= " + extreme("min", firsts)
 				: rows.sql() + " <= " + lastOfDay(Objects.requireNonNull(rows.column()), extreme("max", lasts), value);
@@ -127,21 +121,6 @@ final class TimeRanges {
 		String literal = value.text();
 		return mayHaveT() && value.is(Kind.TEXT) && value.known() != null
 				&& (literal == null || TimeOperands.hasOffset(literal));
-	}
-
-	/**
-	 * A program that binds offsets has probably stored them, so widen its range by the
-	 * largest one. For another text, return an edge that widens nothing.
-	 */
-	private static Object edgeOfAnyOffset(Object given, boolean first) {
-		TemporalText.Parts parts = TimeValue.parse(given);
-		if (parts == null || parts.date() == null || !TimeValue.endsWithOffset(given)) {
-			return first ? "~" : "";
-		}
-		String time = TemporalText.of(parts.offsetDateTime()
-			.withOffsetSameInstant(first ? ZoneOffset.MIN : ZoneOffset.MAX)
-			.toLocalDateTime());
-		return first ? time : time.startsWith("+") ? "~" : time.replace(' ', 'T');
 	}
 
 	private boolean mayHaveT() {

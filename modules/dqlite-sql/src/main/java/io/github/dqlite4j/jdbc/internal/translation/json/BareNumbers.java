@@ -11,9 +11,10 @@ import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Documents that are only a number, where JSON is not compared by value. In a column with
- * numeric affinity, the engine finds that 10 is above 9, and that 1.0 is 1. Programs rely
- * on that, so it also holds for a {@linkplain JsonColumns column that keeps its text}.
+ * Documents that are only a number, in a definition that does not compare JSON by value.
+ * In a column with
+ * numeric affinity, the engine finds that 10 is above 9, and that 1.0 is 1. That
+ * also holds for a {@linkplain JsonColumns column that keeps its text}.
  * <p>
  * {@code ORDER BY doc} becomes
  * {@code ORDER BY iif(doc = CAST(doc AS NUMERIC), CAST(doc AS NUMERIC), doc)}.
@@ -42,17 +43,6 @@ public final class BareNumbers {
 	public static @Nullable List<String> forms(Context context, List<Value> operands, boolean orders) {
 		return operands.stream().noneMatch((value) -> areTexts(context, value)) ? null
 				: operands.stream().map((value) -> orders ? nearest(value) : exact(context, value)).toList();
-	}
-
-	/**
-	 * Return an equality that an index on such a column can serve, or {@code null} if it
-	 * has none. All numbers begin with a minus or a digit.
-	 */
-	static @Nullable String search(Context context, Value left, Value right) {
-		Value column = (left.isIndexedColumn() && areTexts(context, left)) ? left : right;
-		return (!column.isIndexedColumn() || !areTexts(context, column)) ? null
-				: "(%s = %s OR %s >= '-' AND %3$s < ':' AND %s = %s)".formatted(left.sql(), right.sql(), column.sql(),
-						exact(context, left), exact(context, right));
 	}
 
 	/**

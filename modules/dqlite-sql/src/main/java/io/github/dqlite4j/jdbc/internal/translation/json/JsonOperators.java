@@ -48,7 +48,7 @@ public final class JsonOperators {
 	 * Translate {@code ->}. With a path of SQLite, the result follows its rules.
 	 */
 	public static Value part(Context context, Value key, String sql) {
-		boolean typed = context.isStrictStatement() && !String.valueOf(key.text()).startsWith("$");
+		boolean typed = context.isQueryOrWrite() && !String.valueOf(key.text()).startsWith("$");
 		return Value.of(sql, typed ? Kind.JSON : Kind.UNKNOWN);
 	}
 
@@ -60,7 +60,7 @@ public final class JsonOperators {
 		if (!areDocuments(operands)) {
 			return null;
 		}
-		if (!context.isStrictStatement()) {
+		if (!context.isQueryOrWrite()) {
 			return context.failsClosed() ? withoutBlanks(context, operands) : null;
 		}
 		SqlType type = SqlType.of(Kind.JSON).copiedIf(CopiedValues.occurIn(operands));
@@ -75,7 +75,7 @@ public final class JsonOperators {
 	 * Return a document in the one spelling of its value, and any other value as it is.
 	 */
 	public static Value byValue(Context context, Value value) throws SQLException {
-		return (value.is(Kind.JSON) && context.isStrictStatement())
+		return (value.is(Kind.JSON) && context.isQueryOrWrite())
 				? value.derived(CopiedValues.ifValid(value,
 						JsonSql.canonical(RepeatedOperands.inSubquery(value), context.backend().hasExactDecimals())))
 				: BareNumbers.areTexts(context, value) ? value.derived(BareNumbers.exact(context, value)) : value;
@@ -106,7 +106,7 @@ public final class JsonOperators {
 		String failure = context.backend()
 			.failure(SqlState.INVALID_PARAMETER_VALUE,
 					"The operator - removes a key from an object, or an item from an array. Ask jsonb_typeof first");
-		if (right.is(Kind.INTEGER) && context.isStrict()) {
+		if (right.is(Kind.INTEGER) && context.hasPostgresRules()) {
 			return Value.of(JsonSql.withoutItem(operand(left), operand(right), failure), Kind.JSON);
 		}
 		if (context.target().isInTable() && (right.is(Kind.TEXT) || right.is(Kind.ARRAY))) {
@@ -142,9 +142,9 @@ public final class JsonOperators {
 	private static boolean isDocument(Context context, Value value) {
 		String text = value.text();
 		if (text != null) {
-			return JsonSyntax.isValid(text) && (context.isStrict() || text.strip().matches("(?s)[\\[{].*"));
+			return JsonSyntax.isValid(text) && (context.hasPostgresRules() || text.strip().matches("(?s)[\\[{].*"));
 		}
-		return value.is(Kind.JSON) || context.isStrict() && value.known() != null && fits(value)
+		return value.is(Kind.JSON) || context.hasPostgresRules() && value.known() != null && fits(value)
 				|| value.is(Kind.UNKNOWN) && value.is(Form.UNTYPED) && value.column() == null;
 	}
 
@@ -219,8 +219,8 @@ public final class JsonOperators {
 	 * Return {@code =} or {@code <>} of documents, or {@code null} for any other test.
 	 */
 	public static @Nullable String compare(Context context, Value left, String operator, Value right) {
-		if (!context.isStrictStatement()) {
-			return (operator.equals("=") && !context.isDefinition()) ? BareNumbers.search(context, left, right) : null;
+		if (!context.isQueryOrWrite()) {
+			return null;
 		}
 		if (!operator.equals("=") && !operator.equals("<>") || !areDocuments(List.of(left, right))
 				|| CopiedValues.occurIn(List.of(left, right))) {
@@ -266,7 +266,7 @@ public final class JsonOperators {
 	 */
 	public static Value length(Context context, String document) {
 		String length = "json_array_length(" + document + ")";
-		return Value.of(context.isStrictStatement() ? "iif(json_type(" + document + ") <> 'array', "
+		return Value.of(context.isQueryOrWrite() ? "iif(json_type(" + document + ") <> 'array', "
 				+ context.backend()
 					.failure(SqlState.INVALID_PARAMETER_VALUE,
 							"jsonb_array_length got JSON that is no array. Ask jsonb_typeof first")
@@ -290,7 +290,7 @@ public final class JsonOperators {
 	}
 
 	/**
-	 * Without {@code strict}, the result of {@code ->} has no type. It is JSON beside
+	 * In a table, index or view, the result of {@code ->} has no type. It is JSON beside
 	 * other JSON or a key.
 	 */
 	public static Value asOperand(Expression written, Value value, Value other) {
@@ -350,7 +350,7 @@ public final class JsonOperators {
 			Value time = ClockSql.precise(context, value);
 			return "replace(" + TimeSql.text(context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
 		}
-		if (value.is(Kind.DOUBLE) && (context.isStrict() || value.soft()) && !context.isDefinition()) {
+		if (value.is(Kind.DOUBLE) && !context.isDefinition()) {
 			return "json(" + Texts.text(context, value) + ")";
 		}
 		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(context, value);

@@ -148,10 +148,10 @@ public final class Context {
 	}
 
 	/**
-	 * Apply a rule as if the connection were strict. No older program depends on what
-	 * only another database parses.
+	 * Apply a rule with PostgreSQL's meaning, also in a definition. This is for what only
+	 * another database parses, or what SQLite would calculate in another way.
 	 */
-	public Value strictly(Rule rule) throws SQLException {
+	public Value byPostgresRules(Rule rule) throws SQLException {
 		boolean before = this.exact;
 		this.exact = true;
 		try {
@@ -173,16 +173,20 @@ public final class Context {
 		return this.original;
 	}
 
-	public boolean isStrict() {
-		return this.target.isStrict() || this.exact;
+	/**
+	 * Return whether PostgreSQL's rules apply here. In a table, an index, a default or
+	 * the stored query of a view, they only do {@link #byPostgresRules on request}.
+	 */
+	public boolean hasPostgresRules() {
+		return this.target.hasPostgresRules() || this.exact;
 	}
 
-	public boolean isStrictStatement() {
-		return this.target.isStrictStatement();
+	public boolean isQueryOrWrite() {
+		return this.target.isQueryOrWrite();
 	}
 
-	public boolean isStrictTrigger() {
-		return this.target.isStrictTrigger();
+	public boolean isTrigger() {
+		return this.target.isTrigger();
 	}
 
 	public boolean failsClosed() {
@@ -193,7 +197,7 @@ public final class Context {
 	 * Return whether the node can refuse invalid values, and should.
 	 */
 	public boolean checksOnNode() {
-		return isStrict() && this.backend.checksValues();
+		return hasPostgresRules() && this.backend.checksValues();
 	}
 
 	public @Nullable Table table(@Nullable String schema, String name) throws SQLException {

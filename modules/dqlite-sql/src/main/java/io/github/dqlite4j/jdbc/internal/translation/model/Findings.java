@@ -74,12 +74,6 @@ public final class Findings {
 	 */
 	public enum Feature {
 
-		/**
-		 * An expression that SQLite lacks. No older program reads the results of such a
-		 * statement.
-		 */
-		DIALECT_SYNTAX,
-
 		/** An array, which would be taken for its JSON if it were left as written. */
 		ARRAY,
 

@@ -278,8 +278,8 @@ public final class Scope {
 	/**
 	 * Return whether the engine would not give the columns of {@link #star}.
 	 */
-	public boolean mustList(@Nullable String table, boolean strict) {
-		return this.withKeys || this.names.isReturned(table) || tables().mustList(table, strict)
+	public boolean mustList(@Nullable String table, boolean sharedFirst) {
+		return this.withKeys || this.names.isReturned(table) || tables().mustList(table, sharedFirst)
 				|| !this.localTimes.isEmpty()
 						&& this.names.star(table).columns().stream().anyMatch((column) -> toInstant(column) != null);
 	}

@@ -95,14 +95,13 @@ public final class DecimalSql {
 	/**
 	 * Return values that are compared or mixed, with long literals in the form of a
 	 * {@code BigDecimal} parameter. Beside a double they stay as they are. So they do
-	 * beside a narrow {@code NUMERIC} without {@code strict}, which stores such a literal
-	 * as a double.
+	 * beside a narrow {@code NUMERIC} in a definition, where such a literal is a double.
 	 */
 	public static List<Value> withAllDigits(Context context, List<Value> operands) throws SQLException {
 		List<Value> exact = new ArrayList<>(operands.size());
 		for (Value value : operands) {
 			boolean decimal = value.is(Kind.DECIMAL)
-					&& (context.isStrict() || value.is(Form.DIGITS) || scale(value) >= 0);
+					&& (context.hasPostgresRules() || value.is(Form.DIGITS) || scale(value) >= 0);
 			boolean quoted = value.text() != null && SqlLiterals.unquoted(value).isNumber();
 			if (!decimal && !quoted && !value.is(Kind.INTEGER) && !value.is(Kind.NULL)) {
 				return operands;
@@ -137,10 +136,11 @@ public final class DecimalSql {
 	}
 
 	/**
-	 * Without {@code strict}, a column of numbers can hold a text such as {@code ''}.
+	 * Return whether a definition must expect a text such as {@code ''} in a column of
+	 * numbers.
 	 */
 	public static boolean mayBeText(Context context, Value value) {
-		return !context.isStrict() && value.known() == null && !value.is(Form.DIGITS)
+		return !context.hasPostgresRules() && value.known() == null && !value.is(Form.DIGITS)
 				&& (value.is(Kind.DECIMAL) || value.is(Kind.INTEGER));
 	}
 
@@ -229,7 +229,7 @@ public final class DecimalSql {
 			return fits ? Value.of(number(context, value), SqlType.decimal(type.scale()), Form.STORED)
 					: round(context, value, Integer.toString(type.scale()), type.scale(), "nearest").softIf(false);
 		}
-		int precision = context.isStrict() ? Math.max(type.size(), 0) : 0;
+		int precision = context.hasPostgresRules() ? Math.max(type.size(), 0) : 0;
 		return result("dqlite_fit(" + argument(context, value) + ", " + precision + ", " + type.scale() + ", '"
 				+ storage + "', " + Quoting.literal(name) + ")", type.scale(), false);
 	}

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calculates with values whose type is not known, as in a table that SQLite's
  * {@code CREATE TABLE … AS} has made. Numbers give the same answer as integers, decimals
- * or doubles, but for the last digits and for {@code 10 / 4}. So a strict connection
+ * or doubles, but for the last digits and for {@code 10 / 4}. So the driver
  * warns of the first, and lets the node refuse the second and all other values.
  * <p>
  * In {@code x / 4}, the operand becomes
@@ -44,8 +44,7 @@ public final class UntypedOperands {
 	}
 
 	private static boolean isCheckedOnNode(Context context) {
-		return context.target().use() == Target.Use.STATEMENT
-				&& context.target().strictness() == Target.Strictness.STRICT;
+		return context.target().use() == Target.Use.STATEMENT;
 	}
 
 	private static String declared(Value value) {
@@ -117,7 +116,7 @@ public final class UntypedOperands {
 	 * {@code Timestamp} is compared correctly with both.
 	 */
 	public static void typeAsTimes(Context context, List<Value> operands) {
-		if (context.isStrictStatement() && !context.isDefinition() && operands.stream().anyMatch(UntypedOperands::isNum)
+		if (!context.isDefinition() && operands.stream().anyMatch(UntypedOperands::isNum)
 				&& operands.stream().allMatch((value) -> isNum(value) || localTime(value) != null)
 				&& operands.stream().anyMatch((value) -> String.valueOf(value.text()).contains(":"))) {
 			operands.replaceAll((value) -> {

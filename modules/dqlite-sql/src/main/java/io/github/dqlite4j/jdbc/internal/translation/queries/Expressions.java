@@ -290,7 +290,7 @@ public final class Expressions {
 	 */
 	private Value exactCast(Expression operand, String type) throws SQLException {
 		if (Interval.isType(type)) {
-			return this.context.findings().note(Feature.DIALECT_SYNTAX, interval(operand));
+			return interval(operand);
 		}
 		Value given = orArray(operand);
 		if (JsonPaths.isCast(operand, type)) {
@@ -299,9 +299,8 @@ public final class Expressions {
 		if (given.is(Kind.ARRAY) || ArrayType.isWritten(type)) {
 			return ArrayValues.cast(this.context, given, type);
 		}
-		Value value = this.context.findings()
-			.note(Feature.DIALECT_SYNTAX, Casts.exactCast(this.context,
-					Calls.fraction(this.context, operand, given).from(given.origin()), type));
+		Value value = Casts.exactCast(this.context,
+					Calls.fraction(this.context, operand, given).from(given.origin()), type);
 		return (value.known() != null && given.origin().beginsWithMinus()) ? value.withSql("(" + value.sql() + ")")
 				: value;
 	}
@@ -309,7 +308,7 @@ public final class Expressions {
 	private Value cast(Expression.Cast cast) throws SQLException {
 		String declared = cast.type().text();
 		if (Interval.isType(declared)) {
-			return this.context.findings().note(Feature.DIALECT_SYNTAX, interval(cast.operand()));
+			return interval(cast.operand());
 		}
 		if (JsonPaths.isCast(cast.operand(), declared)) {
 			return of(cast.operand());
@@ -385,7 +384,7 @@ public final class Expressions {
 			return null;
 		}
 		return value.isClock()
-				? this.context.findings().note(Feature.DIALECT_SYNTAX, ClockSql.read(this.context, value))
+				? ClockSql.read(this.context, value)
 				: Value.of(SystemValue.USER_NAME, Kind.TEXT);
 	}
 

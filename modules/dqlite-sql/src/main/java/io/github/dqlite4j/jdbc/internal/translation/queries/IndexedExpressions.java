@@ -13,7 +13,9 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Use;
+import io.github.dqlite4j.jdbc.internal.translation.model.Arguments;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
@@ -79,8 +81,8 @@ public final class IndexedExpressions {
 		}
 		if (value.is(Form.JSON_PART)) {
 			String part = Texts.jsonValue(this.context, value);
-			return this.context.indexes().has(part)
-					? new IndexKey("(" + part + ")", Fit.SAME, !this.context.isStrict(), null, true) : null;
+			return this.context.indexes().has(part) ? new IndexKey("(" + part + ")", Fit.SAME, false, null, true)
+					: null;
 		}
 		if (!value.is(Form.DIGITS) && this.context.indexes().has(value.sql()) && storedCast(expression) == null) {
 			return new IndexKey("(" + value.sql() + ")", Fit.SAME, !value.is(Kind.JSON));
@@ -88,9 +90,8 @@ public final class IndexedExpressions {
 		if (value.is(Kind.DATE) && Set.of("CAST", "DATE").contains(operation(expression))) {
 			return day(expression);
 		}
-		boolean checked = expression instanceof Expression.Call || this.context.isStrict();
 		String same = isCalendarPart(expression) ? asInIndex(expression, this.scope)
-				: (checked && this.context.backend().checksValues()) ? ofCast(expression, this.scope) : null;
+				: this.context.backend().checksValues() ? ofCast(expression, this.scope) : null;
 		if (same != null && this.context.indexes().has(same)) {
 			return new IndexKey("(" + same + ")", Fit.SAME, true);
 		}
@@ -149,7 +150,8 @@ public final class IndexedExpressions {
 			return null;
 		}
 		try {
-			Context context = StatementEnvironment.newStoredContext(Catalog.NONE, Use.INDEX, false);
+			Context context = StatementEnvironment.newContext(Catalog.NONE, new Target(Use.INDEX).withSqliteRules(),
+					Arguments.none());
 			Value value = new Expressions(context, scope).of(expression);
 			return context.slots().isEmpty() ? value : null;
 		}

@@ -18,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
-import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
@@ -82,7 +81,7 @@ final class KeyedCopy {
 		return analysis.of(this.source).row().fields().size() < Limits.COLUMNS / 2
 				&& this.items.stream().allMatch((item) -> item.expression() != null || canList(item.name()))
 				&& analysis.expressions().stream().noneMatch(this::needsStoredTable) && !hasIndexHint()
-				&& !seesOwnChanges() && !(analysis.hasWholeRow() && hasNaturalJoin());
+				&&  !(analysis.hasWholeRow() && hasNaturalJoin());
 	}
 
 	private boolean hasNaturalJoin() {
@@ -121,26 +120,6 @@ final class KeyedCopy {
 			rest.next();
 		}
 		return rest.isAt("INDEXED") || rest.isAt("NOT", "INDEXED");
-	}
-
-	/**
-	 * Without {@code strict}, a subquery in SET or RETURNING sees the rows that its
-	 * statement has changed so far.
-	 */
-	private boolean seesOwnChanges() {
-		Analysis analysis = this.context.analysis();
-		Stream<Query.Source> targets = Stream.concat(
-				analysis.clauses(Statement.Change.class)
-					.stream()
-					.filter((each) -> !each.assignments().isEmpty() && each.from().sources().isEmpty()
-							|| !each.returning().isEmpty())
-					.map(Statement.Change::target),
-				analysis.clauses(Statement.Insert.class)
-					.stream()
-					.filter((each) -> !each.upserts().isEmpty() || !each.returning().isEmpty())
-					.map(Statement.Insert::target));
-		return !this.context.isStrict() && targets
-			.anyMatch((target) -> this.context.sources().stream().anyMatch(target.name()::equalsIgnoreCase));
 	}
 
 	/**

@@ -86,8 +86,7 @@ final class LateralQuery {
 	 * @param alias that of {@link #table()}
 	 */
 	Value item(String alias) {
-		return this.context.findings()
-			.note(Feature.DIALECT_SYNTAX, unpacked(this.rows.relation().at(0), null, alias + ".value", 0));
+		return unpacked(this.rows.relation().at(0), null, alias + ".value", 0);
 	}
 
 	Relation relation(Query.Source source) {
@@ -96,7 +95,7 @@ final class LateralQuery {
 		for (RowType.Field field : this.context.analysis().of(source).row().fields()) {
 			Relation.Output inner = this.rows.relation().columns().get(columns.size());
 			Value value = unpacked(inner.value(), field.facts().collation(), row, columns.size());
-			columns.add(new Relation.Output(field.name(), this.context.findings().note(Feature.DIALECT_SYNTAX, value),
+			columns.add(new Relation.Output(field.name(), value,
 					1, field.name().equals(inner.name()) ? inner.label() : null));
 		}
 		return new Relation(columns, true);

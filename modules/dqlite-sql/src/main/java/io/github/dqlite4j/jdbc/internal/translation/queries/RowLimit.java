@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the number of LIMIT or OFFSET. SQLite ignores a negative one, so
- * {@code LIMIT (SELECT count(*) - 100 FROM log)} would give all rows of a short log. With
- * {@code strict} it fails. The driver checks a parameter, so {@code LIMIT ?} keeps its
+ * {@code LIMIT (SELECT count(*) - 100 FROM log)} would give all rows of a short log. Here
+ * it fails. The driver checks a parameter, so {@code LIMIT ?} keeps its
  * text and its plan.
  *
  * @param context the statement
@@ -37,7 +37,7 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 	 * and does not come to mean all rows.
 	 */
 	public static void put(Context context, Splice text, Statement.Change change, Scope scope) throws SQLException {
-		if (!context.isStrictStatement() || context.isDefinition()) {
+		if (context.isDefinition()) {
 			return;
 		}
 		for (Expression term : change.limit()) {
@@ -56,14 +56,14 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		Value count = new Expressions(this.context, scope).of(this.term);
 		this.context.analysis().types().limit(this.term);
 		if (this.context.isDefinition()) {
-			if (this.context.isStrictTrigger() && mayBeNegative()) {
+			if (this.context.isTrigger() && mayBeNegative()) {
 				Difference.STORED_LIMIT.appliesTo("A calculated LIMIT or OFFSET");
 			}
 			return DecimalSql.number(this.context, count);
 		}
 		boolean rounds = count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL);
 		String sql = DecimalSql.number(this.context, rounds ? Casts.exactCast(this.context, count, "bigint") : count);
-		if (this.context.isStrictStatement() && !count.is(Kind.NULL)) {
+		if (!count.is(Kind.NULL)) {
 			sql = checked(count, sql, -1L);
 		}
 		// NULL is no limit, which the engine writes as -1

@@ -25,7 +25,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
-import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
@@ -54,9 +53,7 @@ final class SetReturningFunctions {
 		this.context = context;
 		this.function = function.toLowerCase(Locale.ROOT);
 		Expressions expressions = new Expressions(context, scope);
-		this.argument = context.findings()
-			.note(Feature.DIALECT_SYNTAX,
-					this.function.equals("unnest") ? expressions.orArray(argument) : expressions.of(argument));
+		this.argument = this.function.equals("unnest") ? expressions.orArray(argument) : expressions.of(argument);
 		RepeatedOperands.inSubquery(this.argument);
 	}
 

@@ -114,7 +114,7 @@ public final class Sources {
 
 	/**
 	 * Return the positions of the decimals that keep all their digits from step to step.
-	 * That needs {@code strict}, because a long series of products then fails.
+	 * That needs a node that checks them, because a long series of products must fail.
 	 */
 	private List<Integer> exactColumns(Relation first) {
 		return IntStream.range(0, this.context.checksOnNode() ? first.columns().size() : 0)
@@ -358,7 +358,6 @@ public final class Sources {
 				throw Unsupported.of("Reading " + name + ", a write without RETURNING,", "Add RETURNING to it");
 			}
 			this.text.put(source.place(), "(" + rows.query(this.context.slots()) + ")" + alias);
-			this.context.findings().note(Feature.DIALECT_SYNTAX);
 			return rows.relation();
 		}
 		List<MaterializedCte> hidden = earlier.insertedInto(name);

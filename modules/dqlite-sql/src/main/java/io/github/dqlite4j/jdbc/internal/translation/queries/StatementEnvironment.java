@@ -50,10 +50,9 @@ public final class StatementEnvironment implements Environment {
 
 	/**
 	 * Return the context of a part of the schema.
-	 * @param strict whether a strict connection defines it
 	 */
-	public static Context newStoredContext(Catalog catalog, Target.Use use, boolean strict) {
-		return newContext(catalog, new Target(use, Target.Strictness.of(strict)), Arguments.none());
+	public static Context newStoredContext(Catalog catalog, Target.Use use) {
+		return newContext(catalog, new Target(use), Arguments.none());
 	}
 
 	@Override
@@ -101,8 +100,8 @@ public final class StatementEnvironment implements Environment {
 	}
 
 	@Override
-	public boolean isStrict() {
-		return this.context.isStrict();
+	public boolean hasPostgresRules() {
+		return this.context.hasPostgresRules();
 	}
 
 	@Override
@@ -112,7 +111,7 @@ public final class StatementEnvironment implements Environment {
 
 	@Override
 	public boolean checksStatement() {
-		return this.context.isStrictStatement() || this.context.failsClosed();
+		return this.context.isQueryOrWrite() || this.context.failsClosed();
 	}
 
 	private record TableName(@Nullable String schema, String name) {

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.model.Arguments;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
@@ -47,12 +48,12 @@ public record WritableView(Relation relation, @Nullable String query) {
 			return PLAIN;
 		}
 		List<Table.Column> read = new ArrayList<>();
-		Context context = StatementEnvironment.newStoredContext((schema, name) -> {
+		Context context = StatementEnvironment.newContext((schema, name) -> {
 			Table found = catalog.table(schema, name);
 			read.addAll((found != null) ? found.columns() : List.of());
 			// a later index must not change the translation
 			return (found != null && found.view() == null) ? new Table(found.sql(), List.of()) : found;
-		}, Target.Use.TRIGGER, false);
+		}, new Target(Target.Use.TRIGGER).withSqliteRules(), Arguments.none());
 		context.locks().setInView(true);
 		try {
 			context.analysis().add(view.query(), Namespace.empty());

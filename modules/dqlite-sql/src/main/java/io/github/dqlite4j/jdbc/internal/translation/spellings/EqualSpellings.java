@@ -137,9 +137,9 @@ public final class EqualSpellings {
 			return Stream.concat(list(context, type, standard).stream(), Stream.of(SqlLiterals.of(value.text())))
 				.toList();
 		}
-		Slot.Conversion stored = once(new StoredValues(type, "the value in the comparison", context.isStrict()));
+		Slot.Conversion stored = once(new StoredValues(type, "the value in the comparison", true));
 		Set<String> items = new LinkedHashSet<>(List.of(context.derive(value, stored)));
-		if (!context.isStrict() || type.kind() != Kind.INSTANT || context.slots().isInUtc()) {
+		if (type.kind() != Kind.INSTANT || context.slots().isInUtc()) {
 			// as it is written, an instant is one of UTC
 			items.add(value.sql());
 		}

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.SpellingUses;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -20,15 +19,12 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
-import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a text for a boolean, a UUID or a time in another form than the usual one where
  * its table {@linkplain SpellingUses tells spellings apart}. A key gets the spelling that
- * its parent or its twin already has. A CHECK or a trigger may need the spelling of the
- * statement.
+ * its parent or its twin already has. 
  * <p>
  * For a unique boolean, the value {@code 'true'} becomes
  * {@code coalesce(…, (SELECT dqlite_key0 FROM … WHERE dqlite_key0 IN ('true', 't', …)), 1)},
@@ -69,48 +65,21 @@ public final class KeptSpellings {
 	 * Return whether a value may be stored in another form than the usual one.
 	 */
 	public boolean concerns(Table.@Nullable Column column, Value value) {
-		if (this.table == null || column == null || OtherSpellings.of(column.type().kind()).isEmpty()) {
-			return false;
-		}
-		String name = column.name();
-		if (!uses().isInKey(name) && (this.context.isStrict() || uses().checks(name).isEmpty()
-				&& uses().neighbours(name).isEmpty() && uses().comparedText(name) == null)) {
-			return false;
-		}
-		return (value.known() != null) ? EqualSpellings.isOther(this.context, value.known(), column.type().kind())
-				: !this.context.isStrict() && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN)
-						|| value.is(Kind.TIME) && value.column() == null || value.is(Form.SPELLED));
+		return this.table != null && column != null && !OtherSpellings.of(column.type().kind()).isEmpty()
+				&& uses().isInKey(column.name()) && value.known() != null
+				&& EqualSpellings.isOther(this.context, value.known(), column.type().kind());
 	}
 
 	/**
 	 * Note a value of the current row.
 	 * @param stored the SQL for its usual form
-	 * @return that, or the SQL for the value as it is written if stored SQL needs it
 	 */
-	public String note(Table.Column column, Value value, String stored) throws SQLException {
-		if (!concerns(column, value)) {
-			return stored;
+	public void note(Table.Column column, Value value, String stored) throws SQLException {
+		if (concerns(column, value)) {
+			List<String> others = new ArrayList<>(EqualSpellings.list(this.context, column.type(), value));
+			others.remove(stored);
+			this.notes.put(column.name(), others);
 		}
-		String sql = this.context.isStrict() ? stored : asNeeded(column, value, stored);
-		List<String> others = new ArrayList<>();
-		if (uses().isInKey(column.name())) {
-			others.addAll((value.known() != null) ? EqualSpellings.list(this.context, column.type(), value)
-					: List.of(stored, value.sql()));
-			others.remove(sql);
-		}
-		this.notes.put(column.name(), others);
-		return sql;
-	}
-
-	private String asNeeded(Table.Column column, Value value, String stored) {
-		if (uses().comparedText(column.name()) != null) {
-			return value.sql();
-		}
-		List<String> checks = uses().checks(column.name());
-		return checks.isEmpty() ? stored
-				: "iif((SELECT NOT ((" + String.join(") AND (", checks) + ")) FROM (SELECT " + stored + " AS "
-						+ Quoting.identifier(column.name()) + ") AS " + Quoting.identifier(column.table()) + "), "
-						+ value.sql() + ", " + stored + ")";
 	}
 
 	/**
@@ -124,8 +93,7 @@ public final class KeptSpellings {
 	}
 
 	/**
-	 * Give the noted values of a row the spellings that its keys and its other times
-	 * have.
+	 * Give the noted values of a row the spellings that its keys have.
 	 * @param row the SQL of each assigned column
 	 * @param others what {@link #takeNotes} has returned
 	 * @param target the name under which an update sees the other columns; {@code null}
@@ -142,9 +110,6 @@ public final class KeptSpellings {
 			if (uses().isInKey(column.name())) {
 				usual.put(column.name(), row.containsKey(column.name()) ? row.get(column.name())
 						: (target != null) ? old(target, column.name()) : defaultOf(column));
-			}
-			if (target != null && others.containsKey(column.name()) && !this.context.isStrict()) {
-				likeNeighbours(row, column, target);
 			}
 		}
 		others.values().removeIf(List::isEmpty);
@@ -174,31 +139,6 @@ public final class KeptSpellings {
 		return (StatementParser.expression(sql) instanceof Expression.Name name
 				&& Stream.of("TRUE", "FALSE", "CURRENT_DATE", "CURRENT_TIME", "CURRENT_TIMESTAMP")
 					.noneMatch(name::isWord)) ? Quoting.literal(name.name()) : sql;
-	}
-
-	/**
-	 * Two times compare as texts if they have the same separator, and are the same text
-	 * when they are equal.
-	 */
-	private void likeNeighbours(Map<String, String> row, Table.Column column, String target) {
-		String time = Objects.requireNonNull(row.get(column.name()));
-		Kind kind = column.type().kind();
-		StringBuilder equal = new StringBuilder();
-		StringBuilder separated = new StringBuilder();
-		for (String name : uses().neighbours(column.name())) {
-			if (!row.containsKey(name)) {
-				String other = old(target, name);
-				equal.append(" WHEN " + TimeSql.byValue(this.context, kind, other) + " = "
-						+ TimeSql.byValue(this.context, kind, "dqlite_time") + " THEN " + other);
-				separated
-					.append(" WHEN " + other + " GLOB '????-??-??[T ]*' THEN replace(replace(dqlite_time, 'T', ' '), "
-							+ "' ', substr(" + other + ", 11, 1))");
-			}
-		}
-		if (!equal.isEmpty()) {
-			row.put(column.name(), "(SELECT CASE" + equal + separated + " ELSE dqlite_time END FROM (SELECT " + time
-					+ " AS dqlite_time))");
-		}
 	}
 
 	/**

@@ -7,12 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SpellingUses;
-import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -34,7 +32,7 @@ public final class KeyLookups {
 	/**
 	 * The parameters of each such key. Its literals and defaults tell no rows apart.
 	 */
-	private final List<List<Part>> keys = new ArrayList<>();
+	private final List<List<Slot>> keys = new ArrayList<>();
 
 	private KeyLookups() {
 	}
@@ -55,14 +53,11 @@ public final class KeyLookups {
 			if (key.columns().stream().noneMatch(spelled::contains)) {
 				continue;
 			}
-			List<Part> parts = new ArrayList<>();
+			List<Slot> parts = new ArrayList<>();
 			for (String name : key.columns()) {
 				int number = PrintedSql.parameter(row.getOrDefault(name, "NULL"));
 				if (number > 0) {
-					parts.add(new Part(context.slots().all().get(number - 1),
-							(spelled.contains(name) && !context.isStrict())
-									? new StoredValues(Objects.requireNonNull(table.column(name)).type(), name, false)
-									: null));
+					parts.add(context.slots().all().get(number - 1));
 				}
 			}
 			lookups.keys.add(parts);
@@ -75,7 +70,7 @@ public final class KeyLookups {
 	 * @param executions the arguments of each row
 	 */
 	public boolean areIndependent(List<@Nullable Object[]> executions) throws SQLException {
-		for (List<Part> key : this.keys) {
+		for (List<Slot> key : this.keys) {
 			Set<List<Object>> seen = new HashSet<>();
 			for (@Nullable
 			Object[] arguments : executions) {
@@ -87,11 +82,11 @@ public final class KeyLookups {
 		return true;
 	}
 
-	private static boolean addIfNew(Set<List<Object>> seen, List<Part> key, @Nullable Object[] arguments)
+	private static boolean addIfNew(Set<List<Object>> seen, List<Slot> key, @Nullable Object[] arguments)
 			throws SQLException {
 		List<Object> values = new ArrayList<>(key.size());
-		for (Part part : key) {
-			if (part.slot.source() > arguments.length) {
+		for (Slot part : key) {
+			if (part.source() > arguments.length) {
 				// the value of a sequence is not among the arguments
 				continue;
 			}
@@ -120,20 +115,6 @@ public final class KeyLookups {
 		String text = value.toString().strip();
 		return Decimals.isNumeric(text) ? (Object) Math.abs(Double.parseDouble(text))
 				: TimeValue.withoutZeros(text).toLowerCase(Locale.ROOT);
-	}
-
-	/**
-	 * A parameter in a key.
-	 *
-	 * @param usual gives it the usual spelling, if it is sent as it was written
-	 */
-	private record Part(Slot slot, @Nullable StoredValues usual) {
-
-		@Nullable Object value(@Nullable Object[] arguments) throws SQLException {
-			Object value = this.slot.value(arguments);
-			return (value != null && this.usual != null) ? this.usual.apply(value) : value;
-		}
-
 	}
 
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the operands of each {@link TimeComparison}, so that it also finds the rows that
- * are not of their column's kind: epochs, times in a column of dates, and instants among
+ * are not of their column's kind: epochs, and instants among
  * local times or the reverse. Earlier releases, Hibernate and programs for SQLite store
  * those.
  * <p>
@@ -57,7 +57,7 @@ public final class TimeOperands {
 					(other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
 		}
 		return (this.subject == null || this.context.isDefinition()) ? forms
-				: besideNumbers(this.subject, operands, besideTimes(this.subject, operands, forms));
+				: besideNumbers(this.subject, operands, forms);
 	}
 
 	/**
@@ -70,8 +70,7 @@ public final class TimeOperands {
 			Value value = operands.get(i);
 			String literal = value.text();
 			if (value.is(Kind.TEXT) && ((literal != null) ? TimeValue.parse(literal) == null
-					: value.known() == null || !this.context.isStrict()
-							&& EqualSpellings.isOther(this.context, value.known(), Kind.TIMESTAMP))) {
+					: value.known() == null)) {
 				forms.set(i,
 						"iif(typeof(%1$s) <> 'text' AND CAST(%2$s AS NUMERIC) = (%2$s), CAST(%2$s AS NUMERIC), %3$s)"
 							.formatted(rows.sql(), value.sql(), forms.get(i)));
@@ -81,36 +80,13 @@ public final class TimeOperands {
 	}
 
 	/**
-	 * Programs for SQLite keep times in columns of dates. Such a row is compared with the
-	 * time of a text that has one.
-	 */
-	private List<String> besideTimes(Value rows, List<Value> operands, List<String> forms) throws SQLException {
-		if (this.times.form() != TimeForm.DATE || rows.column() == null
-				|| operands.stream().noneMatch(this::hasTimeOfDay)) {
-			return forms;
-		}
-		TimeComparison local = new TimeComparison(this.context, rows, TimeForm.LOCAL, false);
-		for (int i = 0; i < operands.size(); i++) {
-			forms.set(i, "iif(length(" + rows.sql() + ") > " + TimeValue.DATE_LENGTH + ", "
-					+ local.operand(operands.get(i)) + ", " + forms.get(i) + ")");
-		}
-		return forms;
-	}
-
-	public boolean hasTimeOfDay(Value value) {
-		return !this.context.isStrict() && value.is(Kind.TEXT) && value.known() != null && EqualSpellings
-			.isOther(this.context, Objects.requireNonNull(TimeLiterals.standard(value).known()), Kind.DATE);
-	}
-
-	/**
 	 * Return an operand for the rows that are not of their column's kind, if it is
 	 * another one for them: instants in a column without a zone, as Hibernate stores
 	 * them, and local times that an earlier release stored in a column of instants.
 	 */
 	public @Nullable String other(Value value, UnaryOperator<Object> edge) throws SQLException {
 		Value rows = this.subject;
-		if (rows == null || rows.column() == null || !TimeComparison.isInHand(value) || value.is(Kind.NULL)
-				|| this.times.isStoredAsGiven(value)) {
+		if (rows == null || rows.column() == null || !TimeComparison.isInHand(value) || value.is(Kind.NULL)) {
 			return null;
 		}
 		if (rows.is(Kind.INSTANT) && this.times.form() == TimeForm.UTC) {
@@ -124,7 +100,7 @@ public final class TimeOperands {
 		}
 		if (!rows.is(Kind.TIMESTAMP) || this.times.form() != TimeForm.LOCAL
 				|| !(value.is(Kind.MOMENT)
-						|| value.is(Kind.INSTANT) && value.known() != null && this.context.isStrictStatement()
+						|| value.is(Kind.INSTANT) && value.known() != null && this.context.isQueryOrWrite()
 						|| value.is(Form.NOW) && this.times.isNowLocal())
 				|| this.context.slots().isInUtc()) {
 			return null;

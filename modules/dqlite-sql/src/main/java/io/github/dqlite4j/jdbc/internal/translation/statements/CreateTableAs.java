@@ -22,7 +22,6 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
-import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
@@ -122,16 +121,16 @@ public record CreateTableAs(String schema, String name, String definition, int q
 		if (cast != null && value.is(Kind.DECIMAL) && SqlType.declared(cast).scale() >= 0) {
 			return StoredType.of(cast);
 		}
-		if (cast != null && value.kind().isTemporal() && SqlType.declared(cast).size() >= 0 && context.isStrict()) {
-			return StoredType.of(calculated(context, value) + "(" + SqlType.declared(cast).size() + ")");
+		if (cast != null && value.kind().isTemporal() && SqlType.declared(cast).size() >= 0) {
+			return StoredType.of(calculated(value) + "(" + SqlType.declared(cast).size() + ")");
 		}
 		String declared = (cast != null) ? cast : (column != null) ? column.declaredType() : "";
 		String json = JsonColumns.keepingText(SqlType.withoutCopied(declared));
-		if (JsonColumns.writtenName(json) != null && context.isStrict()) {
+		if (JsonColumns.writtenName(json) != null) {
 			return StoredType.of(json);
 		}
 		if (column == null || cast != null) {
-			return StoredType.of(calculated(context, value));
+			return StoredType.of(calculated(value));
 		}
 		if (value.is(Kind.INTEGER) && value.type().size() >= Integer.SIZE) {
 			return StoredType.of(value.isInt() ? "INT" : "BIGINT");
@@ -171,18 +170,17 @@ public record CreateTableAs(String schema, String name, String definition, int q
 	/**
 	 * Return the type with which a calculated column is read as its query would be.
 	 */
-	private static String calculated(Context context, Value value) {
-		boolean typed = context.isStrict() || context.findings().has(Feature.DIALECT_SYNTAX);
+	private static String calculated(Value value) {
 		return value.is(Form.UNTYPED) ? "" : switch (value.kind()) {
 			case INTEGER -> "BIGINT";
 			case DOUBLE -> "REAL";
 			case TEXT -> "TEXT";
 			case DECIMAL -> (value.is(Form.DIGITS) && (value.column() != null || value.known() != null))
-					? "DECIMAL_TEXT" : (context.isStrict() || !value.soft()) ? "NUMERIC" : "";
-			case BOOLEAN, DATE, TIME, TIMESTAMP, UUID, BYTEA -> typed ? value.kind().name() : "";
-			case MOMENT -> typed ? "TIMESTAMP" : "";
-			case INSTANT -> typed ? "TIMESTAMPTZ" : "";
-			case JSON -> typed ? "JSON_TEXT" : "";
+					? "DECIMAL_TEXT" : "NUMERIC";
+			case BOOLEAN, DATE, TIME, TIMESTAMP, UUID, BYTEA -> value.kind().name();
+			case MOMENT -> "TIMESTAMP";
+			case INSTANT -> "TIMESTAMPTZ";
+			case JSON -> "JSON_TEXT";
 			default -> "";
 		};
 	}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param time whether it is a date or time
  * @param local whether it is an instant whose text is in the zone of the JVM
  * @param interval whether it is an interval
- * @param json whether it is JSON in a strict statement
+ * @param json whether it is JSON
  * @param label what PostgreSQL calls it, if that is not the engine's name
  * @param values what its values are, however they are read
  */

@@ -147,18 +147,10 @@ public final class StatementTranslator {
 		if (value.is(Kind.ARRAY) && index < 0) {
 			throw Unsupported.of("An array beside a * of unknown columns", "List the columns");
 		}
-		if (value.is(Form.DIGITS) && (index < 0 || !isDecimal(value))) {
+		if (value.is(Form.DIGITS) && (index < 0 || !value.is(Kind.DECIMAL))) {
 			return value.soft() ? "CAST(" + value.sql() + " AS REAL)" : DecimalSql.loose(this.context, value);
 		}
-		return (this.context.isStrict() && value.is(Form.NOW)) ? ClockSql.now(this.context) : value.sql();
-	}
-
-	/**
-	 * What only literals and integers make a decimal stays a double for programs that
-	 * expect one.
-	 */
-	private boolean isDecimal(Value value) {
-		return value.is(Kind.DECIMAL) && (!value.soft() || this.context.isStrict());
+		return value.is(Form.NOW) ? ClockSql.now(this.context) : value.sql();
 	}
 
 	private List<ResultColumn> types(List<Value> values, Relation relation, RowType row) throws SQLException {
@@ -166,23 +158,21 @@ public final class StatementTranslator {
 		if (parts != null) {
 			parts.returns(relation);
 		}
-		boolean strict = this.context.isStrictStatement();
 		List<ResultColumn> types = new ArrayList<>();
 		for (Value value : relation.complete() ? values : List.<Value>of()) {
 			// a plus before a column asks for its stored value
-			boolean exact = strict && !(value.origin().node() instanceof Expression.Unary sign
+			boolean exact = !(value.origin().node() instanceof Expression.Unary sign
 					&& sign.operator().equals("+") && sign.operand() instanceof Expression.Name);
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
-			boolean calculated = (exact || this.context.findings().has(Feature.DIALECT_SYNTAX) && value.known() == null)
-					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
+			boolean calculated = exact && (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
+			boolean typed = value.is(Kind.DECIMAL) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
 					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value)
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
 			boolean local = value.is(Kind.INSTANT) && row.at(types.size()).has(Facts.Trait.SERIES);
 			String label = relation.columns().get(types.size()).label();
 			types.add(new ResultColumn(type, value.kind().isTemporal(), local, value.interval() != null,
-					exact && value.is(Kind.JSON), strict ? label : null, resultType(value, label)));
+					exact && value.is(Kind.JSON), label, resultType(value, label)));
 		}
 		return types;
 	}

@@ -52,13 +52,10 @@ public final class StoredSql {
 
 	private final Catalog catalog;
 
-	private final boolean strict;
-
 	private @Nullable Doubt doubt;
 
-	public StoredSql(Catalog catalog, boolean strict) {
+	public StoredSql(Catalog catalog) {
 		this.catalog = catalog;
-		this.strict = strict;
 	}
 
 	/**
@@ -103,7 +100,7 @@ public final class StoredSql {
 	 * @param column the generated column, or {@code null}
 	 */
 	public String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
-		String sql = Placeholders.numbered(written.place().text(), this.strict);
+		String sql = Placeholders.numbered(written.place().text(), true);
 		checkTypes(sql, table);
 		String exact = exact(context(Use.TABLE), sql, written.place(), table, column);
 		if (exact != null) {
@@ -121,11 +118,7 @@ public final class StoredSql {
 		}
 		boolean rounds = column != null && column.type().kind() == SqlType.Kind.INTEGER
 				&& value.is(SqlType.Kind.DECIMAL);
-		if (rounds && !this.strict) {
-			context.findings()
-				.doubt("A generated column of whole numbers keeps a fraction", expression.place(), "round the value");
-		}
-		String translated = (column != null && (column.type().kind() == SqlType.Kind.DECIMAL || rounds && this.strict)
+		String translated = (column != null && (column.type().kind() == SqlType.Kind.DECIMAL || rounds)
 				&& (value.is(SqlType.Kind.DECIMAL) || column.type().isWide()))
 						? ArrayValues.stored(context, value, column.type(), column.fullName()) : value.sql();
 		note(context, written.place());
@@ -135,8 +128,7 @@ public final class StoredSql {
 	}
 
 	/**
-	 * Translate an expression that SQLite would calculate in another way. Programs
-	 * without {@code strict} may rely on that way, so for them it is only a doubt.
+	 * Translate an expression that SQLite would calculate in another way. 
 	 * @return {@code null} if it is left to the other rules
 	 */
 	private @Nullable String exact(Context context, String sql, Place part, Table table, Table.@Nullable Column column)
@@ -149,11 +141,7 @@ public final class StoredSql {
 				|| foreign && expression.walk().stream().noneMatch(Expression.Like.class::isInstance)) {
 			return null;
 		}
-		if (!this.strict) {
-			note(difference, part);
-			return null;
-		}
-		Value value = context.strictly(() -> new Expressions(context, scope(table)).of(expression));
+		Value value = context.byPostgresRules(() -> new Expressions(context, scope(table)).of(expression));
 		return stored(context, value, part, column);
 	}
 
@@ -161,7 +149,7 @@ public final class StoredSql {
 	 * Warn of operands of the wrong type, as in {@code CHECK (made > 1900000000)}.
 	 */
 	public void checkTypes(String sql, Table table) throws SQLException {
-		Expression expression = this.strict ? StatementParser.expression(DialectRewriter.expression(sql)) : null;
+		Expression expression = StatementParser.expression(DialectRewriter.expression(sql));
 		if (expression != null) {
 			context(Use.TABLE).analysis().add(expression, Namespace.of(RowType.of(table), table.name()));
 		}
@@ -238,7 +226,7 @@ public final class StoredSql {
 		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
 		if (array != null) {
 			Context context = StatementEnvironment.newStoredContext(
-					new ElementLabels(ArrayValues.type(Value.of(column)).labels()), Use.DEFAULT, this.strict);
+					new ElementLabels(ArrayValues.type(Value.of(column)).labels()), Use.DEFAULT);
 			Value given = new Expressions(context, new Scope()).orArray(array);
 			return "(" + ArrayValues.stored(context, given, column.type(), column.fullName()) + ")";
 		}
@@ -279,7 +267,7 @@ public final class StoredSql {
 		StoredMeaning meaning = new StoredMeaning(table);
 		// what is translated as a whole gets its booleans that way
 		boolean whole = isForeign(written, DialectRewriter.expression(written))
-				|| unique && this.strict && meaning.in(expression) != null;
+				|| unique && meaning.in(expression) != null;
 		String sql = whole ? written : meaning.withBooleans(expression);
 		Place part = sql.equals(written) ? expression.place() : new Place(sql, 0, sql.length());
 		String exact = unique ? exact(context(Use.INDEX), part.text(), part, table, null) : null;
@@ -299,7 +287,7 @@ public final class StoredSql {
 		if (expression != null) {
 			boolean needed = check(context, part, () -> new Expressions(context, scope).of(expression));
 			if (needed && context.target().runsOnWrites()
-					|| context.isStrictTrigger() && context.findings().firstDoubt() == null) {
+					|| context.isTrigger() && context.findings().firstDoubt() == null) {
 				return stored(context, new Expressions(context, scope).of(expression), part, null);
 			}
 		}
@@ -335,7 +323,7 @@ public final class StoredSql {
 
 	public Context context(Use use) {
 		boolean readsTables = use == Use.VIEW || use == Use.TRIGGER;
-		return StatementEnvironment.newStoredContext(readsTables ? this.catalog : Catalog.NONE, use, this.strict);
+		return StatementEnvironment.newStoredContext(readsTables ? this.catalog : Catalog.NONE, use);
 	}
 
 	/**

@@ -117,7 +117,7 @@ public final class CaseFolding {
 	static String stored(Context context, boolean lower, Value value) {
 		String text = value.sql();
 		String function = lower ? "lower" : "upper";
-		if (!context.isStrictTrigger() || value.origin().isBoundToRows()) {
+		if (!context.isTrigger() || value.origin().isBoundToRows()) {
 			return function + "(iif(" + missesLetter(lower, text) + ", "
 					+ context.backend().failure(SqlState.NOT_SUPPORTED, MISSED) + ", " + text + "))";
 		}

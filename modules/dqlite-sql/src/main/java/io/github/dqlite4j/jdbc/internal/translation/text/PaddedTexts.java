@@ -24,8 +24,7 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ignores the blanks at the end of a {@code CHAR(n)} in tests for equality, with
- * {@code strict}. Values are stored as they are given, so {@code code = 'AB'} becomes
+ * Ignores the blanks at the end of a {@code CHAR(n)} in tests for equality. Values are stored as they are given, so {@code code = 'AB'} becomes
  * {@code code IN ('AB', 'AB ')} for a {@code CHAR(3)}. A value that fills its column
  * keeps the plain SQL.
  */
@@ -76,7 +75,7 @@ public final class PaddedTexts {
 	 * Return the n of a {@code CHAR(n)} whose blanks are ignored, and otherwise 0.
 	 */
 	private static int width(Context context, Value value) {
-		return (value.column() != null && context.isStrictStatement() && !context.isDefinition()
+		return (value.column() != null && !context.isDefinition()
 				&& isPadded(value.column()) && value.type().size() <= WIDEST) ? Math.max(value.type().size(), 0) : 0;
 	}
 

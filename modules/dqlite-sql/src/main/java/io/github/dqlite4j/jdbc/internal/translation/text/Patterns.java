@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates LIKE and ILIKE.
  * <p>
- * SQLite's LIKE ignores case. So with {@code strict}, {@code name LIKE 'a%'} becomes
+ * SQLite's LIKE ignores case. So {@code name LIKE 'a%'} becomes
  * {@code (name) GLOB 'a*'}.
  */
 public final class Patterns {
@@ -57,7 +57,7 @@ public final class Patterns {
 			return "(" + folded.apply(value.withSql(Texts.text(context, value))) + (like.negated() ? " NOT" : "")
 					+ " LIKE " + folded.apply(pattern) + (none ? "" : " ESCAPE " + character) + ")";
 		}
-		if (!like.operator().equals("LIKE") || !context.isStrict()) {
+		if (!like.operator().equals("LIKE") || !context.hasPostgresRules()) {
 			if (hasOtherPattern(like)) {
 				context.findings().doubtIfLeftAsWritten(STORED_LIKE, REMEDY);
 			}

@@ -62,7 +62,7 @@ public final class Texts {
 		if (!value.is(Kind.INSTANT) || !context.backend().convertsTimes()) {
 			return text(context, value);
 		}
-		return TimeSql.text(context, context.isStrict() ? ClockSql.precise(context, value) : value);
+		return TimeSql.text(context, context.hasPostgresRules() ? ClockSql.precise(context, value) : value);
 	}
 
 	/**
@@ -84,17 +84,17 @@ public final class Texts {
 		if (isOfSeries(value)) {
 			return TimeSql.text(context, value);
 		}
-		if (value.is(Form.JSON_PART) && !context.isStrict() && value.inner() != null) {
+		if (value.is(Form.JSON_PART) && !context.hasPostgresRules() && value.inner() != null) {
 			return value.inner().sql();
 		}
 		if (value.is(Kind.BYTEA)) {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
-		if (value.is(Kind.DOUBLE) && (context.isStrictStatement() || value.soft())) {
-			if (context.isStrictStatement() && !value.origin().has(Trait.VOLATILE)) {
+		if (value.is(Kind.DOUBLE) && (context.isQueryOrWrite() || value.soft())) {
+			if (context.isQueryOrWrite() && !value.origin().has(Trait.VOLATILE)) {
 				Difference.DOUBLE_AS_TEXT.appliesTo((value.column() != null) ? value.column().fullName() : "A double");
 			}
-			return "rtrim(replace((" + ((context.isDefinition() || !context.isStrictStatement()) ? value.sql()
+			return "rtrim(replace((" + (context.isDefinition() ? value.sql()
 					: SHORTEST.formatted(value.sql())) + ") || 'e', '.0e', 'e'), 'e')";
 		}
 		if (value.is(Kind.BOOLEAN)) {
@@ -145,7 +145,7 @@ public final class Texts {
 		}
 		String json = document.sql() + " -> " + key.sql();
 		String text = "CASE WHEN typeof(" + plain + ") IN ('integer', 'real') THEN " + json + " ELSE " + plain + " END";
-		return context.isStrict()
+		return context.hasPostgresRules()
 				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
 				: Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
 	}
@@ -154,7 +154,7 @@ public final class Texts {
 	 * Return a part of JSON as a number if it is one.
 	 */
 	public static String jsonValue(Context context, Value part) {
-		return (context.isStrict() && part.inner() != null) ? part.inner().sql() : part.sql();
+		return (context.hasPostgresRules() && part.inner() != null) ? part.inner().sql() : part.sql();
 	}
 
 	/**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The current time.
  * <p>
- * With {@code strict}, {@code now()} becomes {@code coalesce(?, dqlite_now())}, whose
+ * In a statement, {@code now()} becomes {@code coalesce(?, dqlite_now())}, whose
  * parameter is the time of the transaction.
  */
 public final class ClockSql {
@@ -32,10 +32,10 @@ public final class ClockSql {
 			return Value.of(sql, SqlType.of(Kind.INSTANT), Form.NOW);
 		}
 		if (name.isWord("CURRENT_DATE")) {
-			return Value.of(context.isStrict() ? "substr(" + localNow(context) + ", 1, 10)" : sql, Kind.DATE);
+			return Value.of(context.hasPostgresRules() ? "substr(" + localNow(context) + ", 1, 10)" : sql, Kind.DATE);
 		}
 		if (name.isWord("CURRENT_TIME")) {
-			return Value.of(context.isStrict() ? "substr(" + localNow(context) + ", 12)" : sql, Kind.TIME);
+			return Value.of(context.hasPostgresRules() ? "substr(" + localNow(context) + ", 12)" : sql, Kind.TIME);
 		}
 		return null;
 	}

@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc.internal.translation.time;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -15,7 +14,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +76,7 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 
 	private static boolean mayBeTime(Context context, Value value) {
 		if (value.known() != null && value.known().literal() instanceof String text) {
-			return context.isStrict() || TimeValue.parse(new TimeValue(text).value()) != null
+			return context.hasPostgresRules() || TimeValue.parse(new TimeValue(text).value()) != null
 					|| TimeLiterals.standard(value) != value;
 		}
 		return value.kind().isTemporal() || value.is(Kind.NULL) || value.is(Kind.TEXT) && value.column() == null;
@@ -97,7 +95,7 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 	public String operand(Value value, UnaryOperator<Object> edge) throws SQLException {
 		if (value.known() != null) {
 			return this.context.derive(TimeLiterals.standard(value), (given) -> edge
-				.apply(isStoredAsGiven(value) ? asGiven(given) : spelled(given, this.form == TimeForm.UTC)));
+				.apply(spelled(given, this.form == TimeForm.UTC)));
 		}
 		if (this.form == TimeForm.DATE) {
 			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN "
@@ -121,24 +119,12 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 		return date.column() != null && date.column().use() != Table.Use.BEFORE_OTHERS;
 	}
 
-	/**
-	 * Return whether a value is a text that would be stored without applying a zone.
-	 */
-	public boolean isStoredAsGiven(Value value) {
-		return value.is(Kind.TEXT) && value.known() != null && value.known().parameter() > 0
-				&& this.form == TimeForm.UTC && !this.context.isStrict();
-	}
-
-	private static Object asGiven(Object text) throws SQLException {
-		return Objects.requireNonNull(Conversions.convert(TypedText.plain(text), "utc", -1, null));
-	}
-
 	public String utcNow() {
 		return ClockSql.withoutZone(ClockSql.now(this.context));
 	}
 
 	public boolean isNowLocal() {
-		return this.context.isStrict() && this.form == TimeForm.LOCAL && this.subject != null
+		return this.context.hasPostgresRules() && this.form == TimeForm.LOCAL && this.subject != null
 				&& this.subject.kind().isTemporal() && !this.subject.is(Form.SPELLED);
 	}
 
@@ -158,7 +144,7 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 	 */
 	public Object spelled(Object given, boolean utc) throws SQLException {
 		TimeValue time = new TimeValue(given);
-		String name = (this.context.isStrict() && !mayBeInCopy(given)
+		String name = (this.context.hasPostgresRules() && !mayBeInCopy(given)
 				|| this.orders && StoredValues.isBeyond9999(given)) ? NAME : null;
 		if (this.form == TimeForm.DATE || this.form == TimeForm.TIME) {
 			return time.stored(this.form == TimeForm.DATE ? Kind.DATE : Kind.TIME, -1, name);
@@ -182,7 +168,7 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 	 * times of UTC.
 	 */
 	private boolean isLocalBeside(Table.Column column, TypedText instant) {
-		if (column.type().kind() != Kind.TIMESTAMP || !this.context.isStrictStatement()
+		if (column.type().kind() != Kind.TIMESTAMP || !this.context.isQueryOrWrite()
 				|| this.context.slots().isInUtc()) {
 			return false;
 		}

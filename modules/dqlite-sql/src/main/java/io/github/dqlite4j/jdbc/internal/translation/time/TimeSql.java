@@ -33,7 +33,7 @@ public final class TimeSql {
 		}
 		warnOfStoredZone(context);
 		if (value.is(Form.NOW)) {
-			return context.isStrict() ? ClockSql.localNow(context) : value.sql();
+			return context.hasPostgresRules() ? ClockSql.localNow(context) : value.sql();
 		}
 		return value.is(Form.SPELLED) ? value.sql() : context.backend().toLocal(value.sql(), value.isClock());
 	}

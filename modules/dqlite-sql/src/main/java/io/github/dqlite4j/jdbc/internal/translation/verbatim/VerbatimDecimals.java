@@ -221,7 +221,7 @@ public record VerbatimDecimals(Catalog catalog, boolean calculates, Target.Use u
 	}
 
 	@Override
-	public boolean isStrict() {
+	public boolean hasPostgresRules() {
 		return false;
 	}
 

@@ -82,8 +82,10 @@ public final class Assignments {
 		}
 		Value given = Value.of(parameter.place().text(), Kind.UNKNOWN)
 			.knownAs(new Value.Known(parameter.number(), null));
-		return this.spellings.note(column, given, this.context.slots()
-			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null)));
+		String sql = this.context.slots()
+			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null));
+		this.spellings.note(column, given, sql);
+		return sql;
 	}
 
 	/**
@@ -117,8 +119,8 @@ public final class Assignments {
 		}
 		// a key may hold the literal as it is written
 		Value written = (value != given && given.known() != null) ? value.knownAs(given.known()) : value;
-		String sql = this.spellings.note(column, written,
-				ArrayValues.stored(this.context, value, column.type(), column.fullName()));
+		String sql = ArrayValues.stored(this.context, value, column.type(), column.fullName());
+		this.spellings.note(column, written, sql);
 		if (!needsValue(column) || value.known() != null && value.known().literal() != null) {
 			return sql;
 		}
@@ -129,7 +131,7 @@ public final class Assignments {
 	}
 
 	private Slot.Conversion conversion(Table.Column column) {
-		StoredValues stored = new StoredValues(column.type(), column.fullName(), this.context.isStrict());
+		StoredValues stored = new StoredValues(column.type(), column.fullName(), true);
 		if (numbersNull(column)) {
 			return new NumberedKey(stored);
 		}
@@ -138,12 +140,12 @@ public final class Assignments {
 				if (value instanceof byte[]) {
 					Difference.ADDRESS_AS_BYTES.appliesTo(column.fullName());
 				}
-				return stored.ofParameter(value);
+				return stored.apply(value);
 			};
 		}
-		return !PaddedTexts.isPadded(column) ? stored::ofParameter : (value) -> {
+		return !PaddedTexts.isPadded(column) ? stored : (value) -> {
 			notePadding(column, value);
-			return stored.ofParameter(value);
+			return stored.apply(value);
 		};
 	}
 
@@ -185,11 +187,11 @@ public final class Assignments {
 	}
 
 	private boolean numbersNull(Table.Column column) {
-		return this.context.isStrictStatement() && this.table != null && column.name().equals(this.table.rowidAlias());
+		return this.table != null && column.name().equals(this.table.rowidAlias());
 	}
 
 	boolean needsValue(Table.Column column) {
-		return column.nullableKey() && this.context.isStrict();
+		return column.nullableKey();
 	}
 
 	/**
@@ -253,9 +255,7 @@ public final class Assignments {
 				&& !text.strip()
 					.matches("(?i)-?infinity|epoch|today|tomorrow|yesterday|now(\\(\\))?|-?\\d++(\\.\\d++)?")
 				&& !isDefault(text, column)) {
-			if (this.context.isStrict()) {
-				new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
-			}
+			new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
 			this.context.findings()
 				.doubt("A text that is no valid date or time is stored in " + column.fullName(), new Place("", 0, 0),
 						"write NULL, or a date such as 2026-11-21");
@@ -275,7 +275,7 @@ public final class Assignments {
 
 		@Override
 		public @Nullable Object apply(Object value) throws SQLException {
-			return this.stored.ofParameter(value);
+			return this.stored.apply(value);
 		}
 
 		@Override

@@ -66,14 +66,8 @@ public final class OwnChanges {
 		if (!isReadSince(mark) || !update.from().sources().isEmpty() || this.context.sequences().needsQuery()) {
 			return;
 		}
-		if (this.context.isStrict()) {
-			this.text.put(update.assignments().get(update.assignments().size() - 1).value().place().behind(),
-					" FROM (SELECT NULL AS dqlite_dual)");
-		}
-		else {
-			doubt("SET", update.assignments().get(0).value().place(), mark,
-					"calculate the values in UPDATE … FROM (SELECT …)");
-		}
+		this.text.put(update.assignments().get(update.assignments().size() - 1).value().place().behind(),
+				" FROM (SELECT NULL AS dqlite_dual)");
 	}
 
 	public void inReturning(List<Query.Item> items, int mark) {

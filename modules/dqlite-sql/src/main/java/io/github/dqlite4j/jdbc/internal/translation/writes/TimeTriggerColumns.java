@@ -39,7 +39,7 @@ final class TimeTriggerColumns {
 	TimeTriggerColumns(Context context, @Nullable Table table) {
 		this.context = context;
 		// the stored triggers serve the writes of other triggers
-		this.table = context.isStrictTrigger() ? null : table;
+		this.table = context.isTrigger() ? null : table;
 	}
 
 	private List<TimeTrigger> triggers(boolean onInsert) {

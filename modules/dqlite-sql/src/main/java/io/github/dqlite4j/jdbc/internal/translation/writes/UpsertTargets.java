@@ -74,7 +74,7 @@ public final class UpsertTargets {
 	 */
 	private static @Nullable Expression stored(Expression part, Table table, boolean condition) {
 		try {
-			return StatementParser.expression(new StoredSql(Catalog.NONE, true).ofIndex(part, table, true, condition));
+			return StatementParser.expression(new StoredSql(Catalog.NONE).ofIndex(part, table, true, condition));
 		}
 		catch (SQLException ex) {
 			return null;
@@ -91,7 +91,7 @@ public final class UpsertTargets {
 			String missing = column.place().text() + " IS NULL";
 			String value = "ifnull(" + column.place().text() + ", 0)";
 			Expression wide = StoredDecimals.occurIn(column, table) ? StatementParser.expression(value) : null;
-			value = (wide != null) ? new StoredSql(Catalog.NONE, true).ofIndex(wide, table, true, false) : value;
+			value = (wide != null) ? new StoredSql(Catalog.NONE).ofIndex(wide, table, true, false) : value;
 			terms.addAll(List.of(Table.signature(missing), Table.signature(value)));
 			pairs.add(missing + ", " + value);
 		}

@@ -67,7 +67,7 @@ class DeclaredTypeGuardTests {
 	 * A verbatim statement has no other change.
 	 */
 	private static String rewrite(String sql) throws SQLException {
-		return new Translator((schema, name) -> null, new Target(Target.Use.STATEMENT, Target.Strictness.LENIENT))
+		return new Translator((schema, name) -> null, new Target(Target.Use.STATEMENT))
 			.translate(SqlParser.parse(SqlParser.verbatim(sql)).get(0), new Object[0], null)
 			.statement()
 			.sql();

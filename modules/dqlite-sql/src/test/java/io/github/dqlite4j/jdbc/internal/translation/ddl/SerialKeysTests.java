@@ -76,7 +76,6 @@ class SerialKeysTests {
 			""")
 	void startIsReadAndStored(String type, long first) throws SQLException {
 		String sql = "create table t (id " + type + " primary key)";
-		assertThat(rewrite(sql, true)).isEqualTo(rewrite(sql));
 		assertThat(StoredIdentity.firstId(TableDefinition.parse(rewrite(sql)))).isEqualTo(first);
 	}
 
@@ -90,19 +89,15 @@ class SerialKeysTests {
 					int identity(99999999999999999999, -1)                     | 'START WITH 99999999999999999999, INCREMENT BY -1'
 					serial, b serial                                           | The column b can't be SERIAL
 					""")
-	void whatHasNoEffectIsOnlyRefusedOnRequest(String type, String message) throws SQLException {
+	void whatHasNoEffectIsOnlyAcceptedVerbatim(String type, String message) throws SQLException {
 		String sql = "create table t (id " + type + ", primary key (id))";
-		assertThat(rewrite(sql)).startsWith("create table t (id INTEGER PRIMARY KEY AUTOINCREMENT");
-		assertThatExceptionOfType(SQLFeatureNotSupportedException.class).isThrownBy(() -> rewrite(sql, true))
+		assertThat(rewrite(SqlParser.verbatim(sql))).startsWith("create table t (id INTEGER PRIMARY KEY AUTOINCREMENT");
+		assertThatExceptionOfType(SQLFeatureNotSupportedException.class).isThrownBy(() -> rewrite(sql))
 			.withMessageContaining(message);
 	}
 
 	private static String rewrite(String sql) throws SQLException {
-		return rewrite(sql, false);
-	}
-
-	private static String rewrite(String sql, boolean strict) throws SQLException {
-		return new Translator((schema, name) -> null, new Target(Target.Use.STATEMENT, Target.Strictness.of(strict)))
+		return new Translator((schema, name) -> null, new Target(Target.Use.STATEMENT))
 			.translate(SqlParser.parse(sql).get(0), new Object[0], null)
 			.statement()
 			.sql();
