@@ -74,8 +74,6 @@ final class Translations {
 
 	private boolean functions;
 
-	private boolean secondFunctions;
-
 	private boolean rowLocks;
 
 	/**
@@ -301,7 +299,6 @@ final class Translations {
 			this.path = this.schemas.names();
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
-			this.secondFunctions = this.sessions.hasSecondFunctions();
 			this.rowLocks = RowLocks.areOffered(this.sessions.cluster());
 		}
 	}
@@ -312,7 +309,6 @@ final class Translations {
 	 */
 	private boolean hasSameFunctions() {
 		return this.functions == this.sessions.hasFunctions()
-				&& this.secondFunctions == this.sessions.hasSecondFunctions()
 				&& this.rowLocks == RowLocks.areOffered(this.sessions.cluster());
 	}
 
@@ -320,7 +316,6 @@ final class Translations {
 		ConnectionOptions options = this.sessions.cluster().options();
 		return new Translator(catalog,
 				Target.ofStatements(this.functions)
-					.withSecondFunctions(this.secondFunctions)
 					.withRowLocks(this.rowLocks)
 					.withUnicodeOrder(options.unicodeOrder()),
 				options.declaredTypeGuard());

@@ -27,7 +27,7 @@ public final class TimeFunctions {
 	 * Add an interval, or return {@code null} if that is left to SQLite's functions.
 	 */
 	static @Nullable Value add(Context context, Value time, Interval interval) {
-		if (!context.backend().hasSecondFunctions() || !isPlain(time) || !interval.hasDate() && !interval.hasTime()) {
+		if (!context.backend().convertsTimes() || !isPlain(time) || !interval.hasDate() && !interval.hasTime()) {
 			return null;
 		}
 		boolean instant = time.is(Kind.INSTANT);
@@ -44,7 +44,7 @@ public final class TimeFunctions {
 	 * @param instants whether they are taken in UTC, or else as local times
 	 */
 	static Interval between(Context context, Value from, Value to, boolean instants) {
-		if (!context.backend().hasSecondFunctions()) {
+		if (!context.backend().convertsTimes()) {
 			return Interval.between(spelled(context, from, instants), spelled(context, to, instants));
 		}
 		return Interval
@@ -56,7 +56,7 @@ public final class TimeFunctions {
 	 */
 	public static String epoch(Context context, Value time) {
 		boolean instant = time.is(Kind.INSTANT);
-		return (context.backend().hasSecondFunctions() && isPlain(time))
+		return (context.backend().convertsTimes() && isPlain(time))
 				? "(" + microseconds(context, time, instant) + " / 1e6)"
 				: Objects.requireNonNull(CalendarSql.field(spelled(context, time, instant), "epoch"));
 	}

@@ -18,8 +18,7 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	 */
 	static Backend of(Target target, Slots slots) {
 		return switch (target.use()) {
-			case STATEMENT, INSERTED_DEFAULT ->
-				new BundledEngine(slots, target.isQueryOrWrite(), target.secondFunctions());
+			case STATEMENT, INSERTED_DEFAULT -> new BundledEngine(slots, target.isQueryOrWrite());
 			case OTHER_ENGINE, SQLITE_TABLE, LITERAL_DEFAULT -> new PlainSqlite(slots, null);
 			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')");
 			// SQLite allows no other clock here. The end of its second is not before any
@@ -42,16 +41,9 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 
 	/**
 	 * Return whether it changes the case beyond ASCII, and has calculated patterns,
-	 * regular expressions and digests.
+	 * regular expressions, digests and the containment of JSON.
 	 */
 	boolean hasTextFunctions();
-
-	/**
-	 * Return whether it has the second set of functions, which {@code engine.md} lists.
-	 * The leader may lack them during an upgrade, so what runs without them must keep a
-	 * form that does.
-	 */
-	boolean hasSecondFunctions();
 
 	/**
 	 * Return whether it refuses an invalid value with a clear error, as {@link #convert}

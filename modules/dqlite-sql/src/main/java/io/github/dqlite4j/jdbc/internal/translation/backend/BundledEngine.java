@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param slots the parameters of the statement
  * @param keepsTime whether {@code now()} stays the same in a transaction
- * @param hasSecondFunctions whether the node offers the second set of functions
  */
-record BundledEngine(Slots slots, boolean keepsTime, boolean hasSecondFunctions) implements Backend {
+record BundledEngine(Slots slots, boolean keepsTime) implements Backend {
 
 	@Override
 	public boolean hasExactDecimals() {

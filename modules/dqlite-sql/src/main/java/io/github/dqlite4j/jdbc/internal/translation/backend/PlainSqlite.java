@@ -42,11 +42,6 @@ public record PlainSqlite(Slots slots, @Nullable String storedClock) implements 
 	}
 
 	@Override
-	public boolean hasSecondFunctions() {
-		return false;
-	}
-
-	@Override
 	public boolean checksValues() {
 		return false;
 	}

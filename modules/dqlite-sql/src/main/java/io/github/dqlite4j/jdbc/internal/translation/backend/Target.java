@@ -11,17 +11,15 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * guards. That is for SQL that must have the bytes of a stored view or index
  * @param unicodeOrder whether the {@code TextOrder} applies; never for a part of the
  * schema
- * @param secondFunctions whether the engine {@linkplain Backend#hasSecondFunctions has
- * the second set of functions}; only for a statement
  * @param rowLocks whether locks name their rows and keys; only for a statement
  */
-public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean secondFunctions, boolean rowLocks) {
+public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder,  boolean rowLocks) {
 
 	/**
 	 * Create a target that sorts texts by code point.
 	 */
 	public Target(Use use) {
-		this(use, false, false, use == Use.STATEMENT, false);
+		this(use, false, false, false);
 	}
 
 	/**
@@ -37,28 +35,21 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	 * SQLite}.
 	 */
 	public Target withSqliteRules() {
-		return new Target(this.use, true, this.unicodeOrder, this.secondFunctions, this.rowLocks);
+		return new Target(this.use, true, this.unicodeOrder,  this.rowLocks);
 	}
 
 	/**
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.keepsSqliteRules, option, this.secondFunctions, this.rowLocks);
-	}
-
-	/**
-	 * Return this target for a node with or without the second set of functions.
-	 */
-	public Target withSecondFunctions(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered, this.rowLocks);
+		return new Target(this.use, this.keepsSqliteRules, option,  this.rowLocks);
 	}
 
 	/**
 	 * Return this target for a connection with or without row locks.
 	 */
 	public Target withRowLocks(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, this.secondFunctions, offered);
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder,  offered);
 	}
 
 	/**

@@ -67,7 +67,7 @@ final class ByteCalls {
 			return null;
 		}
 		String cuts = "(instr(dqlite_right, substr(dqlite_left, %s, 1)) > 0)";
-		boolean limited = context.backend().hasSecondFunctions();
+		boolean limited = context.backend().checksValues();
 		String rest = "substr(dqlite_left, max(a), min(z) - max(a) + 1)";
 		String query = ("(WITH RECURSIVE dqlite_cut(a, z) AS (SELECT 1, length(dqlite_left) UNION ALL "
 				+ "SELECT a + %1$s, z - 1 + %1$s FROM dqlite_cut WHERE a <= z AND (%1$s OR %2$s)%3$s) "

@@ -33,7 +33,7 @@ record DistributionCalls(Context context, Expression.Call call, List<Value> argu
 	Value variance() throws SQLException {
 		Value value = number(0);
 		boolean exact = value.is(Kind.INTEGER) || value.is(Kind.DECIMAL);
-		if (!this.context.backend().hasSecondFunctions()) {
+		if (!this.context.backend().hasExactDecimals()) {
 			return Value.of(withoutFunctions(), exact ? Kind.DECIMAL : Kind.DOUBLE);
 		}
 		String function = name().endsWith("_pop") ? "var_pop" : "var_samp";
@@ -57,7 +57,7 @@ record DistributionCalls(Context context, Expression.Call call, List<Value> argu
 	Value percentile() throws SQLException {
 		Value value = number(0);
 		String fraction = (this.arguments.get(1).known() != null) ? this.arguments.get(1).sql() : number(1).sql();
-		if (!this.context.backend().hasSecondFunctions()) {
+		if (!this.context.backend().hasExactDecimals()) {
 			return Value.of(withoutFunctions(), Kind.DOUBLE);
 		}
 		if (!"desc".equals(this.arguments.get(2).text())) {

@@ -46,7 +46,7 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 		String flags = flags(2, "i");
 		String text = text(0);
 		Spelling plain = () -> RegexSql.matches(text, syntax().apply(literal(1)), flags.contains("i"));
-		if (!this.context.backend().hasSecondFunctions()) {
+		if (!hasMatcher()) {
 			return withWarning(plain.sql());
 		}
 		return unlessIndexed(ifSupported(plain), () -> {
@@ -81,8 +81,7 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 			return withWarning(plainReplace());
 		}
 		String plain = ifSupported(this::plainReplace);
-		if (plain != null && (!this.context.backend().hasSecondFunctions()
-				|| !RegexSql.replacesByCharacter(literal(1)) && !RegexSql.hasAsciiClass(literal(1)))) {
+		if (plain != null && !RegexSql.replacesByCharacter(literal(1)) && !RegexSql.hasAsciiClass(literal(1))) {
 			return withWarning(plain);
 		}
 		return unlessIndexed(plain, this::compiledReplace);

@@ -72,7 +72,7 @@ public final class OverflowGuards {
 	 * Return a value with its guard, if it needs one. Its operands must have come before.
 	 */
 	public Value apply(Expression expression, Value value) {
-		if (!this.context.isQueryOrWrite() || !this.context.backend().hasSecondFunctions()
+		if (!this.context.isQueryOrWrite() || !this.context.backend().checksValues()
 				|| !isInteger(expression, value)) {
 			return value;
 		}

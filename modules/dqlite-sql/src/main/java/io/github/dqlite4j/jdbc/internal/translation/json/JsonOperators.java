@@ -248,7 +248,7 @@ public final class JsonOperators {
 		if (!whole.is(Kind.JSON) && !part.is(Kind.JSON) && !ofParts) {
 			throw Unsupported.of("The operator @> or <@ on anything but JSON", "Cast a document with ::jsonb");
 		}
-		if (context.backend().hasSecondFunctions()) {
+		if (context.backend().hasTextFunctions()) {
 			// json() is slow, and only needed to respell or refuse what is no standard
 			// text
 			return Value.of("coalesce(dqlite_json_contains(%1$s, %2$s), dqlite_json_contains(json(%1$s), json(%2$s)))"

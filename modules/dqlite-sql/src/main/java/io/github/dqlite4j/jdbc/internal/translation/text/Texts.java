@@ -111,7 +111,7 @@ public final class Texts {
 
 	public static String initcap(Context context, String text) {
 		Backend backend = context.backend();
-		return backend.hasSecondFunctions()
+		return backend.hasTextFunctions()
 				? "dqlite_initcap(" + text + ", " + context.slots().constant(Words.characters()) + ")"
 				: TextSql.initcap(text, backend.caseFunction(true), backend.caseFunction(false));
 	}
@@ -132,7 +132,7 @@ public final class Texts {
 	}
 
 	public static String reverse(Context context, String text) {
-		return context.backend().hasSecondFunctions() ? "dqlite_reverse(" + text + ")" : TextSql.reverse(text);
+		return context.backend().hasTextFunctions() ? "dqlite_reverse(" + text + ")" : TextSql.reverse(text);
 	}
 
 	/**
