@@ -38,7 +38,6 @@ final class EmptyCopy implements AutoCloseable {
 			.nodes(NodeAddress.parseList(node))
 			.database("copy")
 			.verbatim(options.verbatim())
-			.declaredTypeGuard(options.declaredTypeGuard())
 			.maxMessageSize(options.maxMessageSize())
 			.build()), new ReentrantLock());
 	}

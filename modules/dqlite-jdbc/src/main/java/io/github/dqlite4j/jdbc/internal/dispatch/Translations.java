@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -313,12 +312,10 @@ final class Translations {
 	}
 
 	private Translator translator(Catalog catalog) {
-		ConnectionOptions options = this.sessions.cluster().options();
 		return new Translator(catalog,
 				Target.ofStatements(this.functions)
 					.withRowLocks(this.rowLocks)
-					.withUnicodeOrder(options.unicodeOrder()),
-				options.declaredTypeGuard());
+					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()));
 	}
 
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,

@@ -46,21 +46,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param catalog the tables
  * @param target what the SQL is for
- * @param guardsTypes whether the declared types that engines treat specially are replaced
  */
-public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
+public record Translator(Catalog catalog, Target target) {
 
 	/**
 	 * The engine's limit.
 	 */
 	private static final int MAX_PARAMETERS = 250_000;
-
-	/**
-	 * Create the translator of a connection with the usual options.
-	 */
-	public Translator(Catalog catalog, Target target) {
-		this(catalog, target, true);
-	}
 
 	/**
 	 * Return whether a kind of statement can have expressions to translate.
@@ -230,7 +222,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 	}
 
 	private DdlTranslator definitions() {
-		return new DdlTranslator(this.catalog, this.guardsTypes);
+		return new DdlTranslator(this.catalog);
 	}
 
 	/**

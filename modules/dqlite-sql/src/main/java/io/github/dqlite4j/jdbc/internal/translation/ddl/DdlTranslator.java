@@ -37,17 +37,13 @@ public final class DdlTranslator {
 
 	private final Catalog catalog;
 
-	private final boolean guardsTypes;
-
 	private final StoredSql stored;
 
 	/**
 	 * Create the translator of one definition.
-	 * @param guardsTypes whether {@link DeclaredTypeGuard} applies
 	 */
-	public DdlTranslator(Catalog catalog,  boolean guardsTypes) {
+	public DdlTranslator(Catalog catalog) {
 		this.catalog = catalog;
-		this.guardsTypes = guardsTypes;
 		this.stored = new StoredSql(catalog);
 	}
 
@@ -99,9 +95,7 @@ public final class DdlTranslator {
 			}
 			putExpressions(table, new Table(table, others), text);
 		}
-		if (this.guardsTypes) {
-			DeclaredTypeGuard.put(table, text);
-		}
+		DeclaredTypeGuard.put(table, text);
 		return (ids != null) ? ids.write(text) : text.text();
 	}
 
