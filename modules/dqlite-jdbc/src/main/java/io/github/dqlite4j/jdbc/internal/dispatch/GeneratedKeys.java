@@ -172,11 +172,9 @@ public final class GeneratedKeys {
 		Insertion insertion = this.requested ? Insertion.of(statement) : null;
 		this.singleRow = insertion != null && insertion.singleRow();
 		this.lookup = null;
-		boolean typed = runner.options().typedKeys();
 		this.ofUpdate = this.requested && statement.kind() == StatementKind.UPDATE;
 		if (insertion == null) {
-			if (statement.kind() == StatementKind.RETURNING
-					&& (typed || translated.translation().returnsWideDecimals())) {
+			if (statement.kind() == StatementKind.RETURNING) {
 				this.types = translated.translation();
 			}
 			return statement;
@@ -198,10 +196,7 @@ public final class GeneratedKeys {
 		String rowid = columns.isEmpty() ? ROWID_LABEL
 				: (this.singleRow && table != null) ? asRowid(columns, table) : null;
 		label((rowid != null) ? List.of(rowid) : columns);
-		// as it is stored, a wide decimal would be a String
-		typed |= rowid == null && table != null
-				&& columns.stream().map(table::column).anyMatch((column) -> column != null && column.type().isWide());
-		this.types = (typed && rowid == null && table != null) ? typesOf(columns, insertion, table) : null;
+		this.types = (rowid == null && table != null) ? typesOf(columns, insertion, table) : null;
 		return (rowid != null) ? statement : returning(statement, columns);
 	}
 

@@ -288,13 +288,6 @@ public final class Translation {
 	}
 
 	/**
-	 * Return whether a result column is a wide decimal.
-	 */
-	public boolean returnsWideDecimals() {
-		return this.results.stream().anyMatch((result) -> result.type() != null && result.type().isWide());
-	}
-
-	/**
 	 * Gives the times that a statement takes as parameters.
 	 */
 	@FunctionalInterface
