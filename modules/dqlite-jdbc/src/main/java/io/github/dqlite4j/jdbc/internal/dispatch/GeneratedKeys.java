@@ -85,14 +85,9 @@ public final class GeneratedKeys {
 	private boolean returned;
 
 	/**
-	 * Whether the key has the label of the rowid, whatever its column is.
+	 * The table, if the driver has chosen the key of its single new row.
 	 */
-	private boolean legacyLabel;
-
-	/**
-	 * The table, if earlier releases gave its key the label of the rowid.
-	 */
-	private @Nullable String relabelled;
+	private @Nullable String chosenOf;
 
 	/**
 	 * Whether keys were requested of an UPDATE or DELETE. It returns none, because a
@@ -185,8 +180,7 @@ public final class GeneratedKeys {
 		if (columns.isEmpty()) {
 			columns = translated.translation().generation().keys();
 		}
-		this.relabelled = (columns.isEmpty() && this.singleRow) ? insertion.table() : null;
-		this.legacyLabel = runner.options().legacyKeyLabel() && columns.isEmpty() && this.singleRow;
+		this.chosenOf = (columns.isEmpty() && this.singleRow) ? insertion.table() : null;
 		if (columns.isEmpty() && table != null) {
 			columns = keyOf(table);
 		}
@@ -390,14 +384,13 @@ public final class GeneratedKeys {
 	}
 
 	/**
-	 * Warn if the application lists labels that earlier releases did not have. Spring's
-	 * {@code KeyHolder} copies them into a map, where the driver can't see a look-up of
-	 * the former label. Nor can that map have both, because {@code getKey()} accepts only
+	 * Warn if the application lists the label of a key that the driver has chosen. Spring's
+	 * {@code KeyHolder} copies them into a map, where the driver can't see a look-up of another one. Nor can that map have all columns, because {@code getKey()} accepts only
 	 * one entry.
 	 */
 	public void labelsRead() {
-		if (this.relabelled != null && !this.legacyLabel && !this.names.contains(ROWID_LABEL)) {
-			Difference.KEY_LABEL.appliesTo(this.relabelled + "." + this.names.get(0));
+		if (this.chosenOf != null &&  !this.names.contains(ROWID_LABEL)) {
+			Difference.KEY_LABEL.appliesTo(this.chosenOf + "." + this.names.get(0));
 		}
 	}
 
@@ -410,8 +403,7 @@ public final class GeneratedKeys {
 		}
 		// a batch that has failed has only got as far as the rowids
 		int known = (this.lookup != null) ? 0 : this.keys.size();
-		List<String> labels = (this.legacyLabel && this.names.size() == 1) ? List.of(ROWID_LABEL) : this.names;
-		return RowStream.of(RowsEncoder.encode(labels, this.keys.subList(0, known)));
+		return RowStream.of(RowsEncoder.encode(this.names, this.keys.subList(0, known)));
 	}
 
 }
