@@ -389,7 +389,7 @@ public final class GeneratedKeys {
 	 * one entry.
 	 */
 	public void labelsRead() {
-		if (this.chosenOf != null &&  !this.names.contains(ROWID_LABEL)) {
+		if (this.chosenOf != null && !this.names.contains(ROWID_LABEL)) {
 			Difference.KEY_LABEL.appliesTo(this.chosenOf + "." + this.names.get(0));
 		}
 	}

@@ -74,7 +74,7 @@ final class PreparedBatch {
 			return runInTurn(original, executions);
 		}
 		return this.runner.translations()
-			.run(original, TypedText.typical(executions), false, this.call.deadline(),
+			.run(original, TypedText.typical(executions), this.call.deadline(),
 					(translated) -> bindAndRun(translated, executions, this.call.deadline()));
 	}
 

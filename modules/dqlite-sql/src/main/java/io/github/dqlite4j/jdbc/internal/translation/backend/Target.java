@@ -13,7 +13,7 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * schema
  * @param rowLocks whether locks name their rows and keys; only for a statement
  */
-public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder,  boolean rowLocks) {
+public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean rowLocks) {
 
 	/**
 	 * Create a target that sorts texts by code point.
@@ -35,21 +35,21 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder,  b
 	 * SQLite}.
 	 */
 	public Target withSqliteRules() {
-		return new Target(this.use, true, this.unicodeOrder,  this.rowLocks);
+		return new Target(this.use, true, this.unicodeOrder, this.rowLocks);
 	}
 
 	/**
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.keepsSqliteRules, option,  this.rowLocks);
+		return new Target(this.use, this.keepsSqliteRules, option, this.rowLocks);
 	}
 
 	/**
 	 * Return this target for a connection with or without row locks.
 	 */
 	public Target withRowLocks(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder,  offered);
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered);
 	}
 
 	/**
