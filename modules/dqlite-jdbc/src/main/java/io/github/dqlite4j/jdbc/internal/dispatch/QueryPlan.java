@@ -42,7 +42,7 @@ final class QueryPlan {
 	 */
 	static Result run(Runner runner, SqlStatement statement, Call call) throws SQLException {
 		runner.translations().checkSchema(call.deadline());
-		return runner.translations().run(statement, call.arguments(), false, call.deadline(), (translated) -> {
+		return runner.translations().run(statement, call.arguments(), call.deadline(), (translated) -> {
 			SqlStatement sent = translated.statement();
 			boolean plain = statement.words().indexOf("QUERY") != 1;
 			SqlStatement query = new SqlStatement(plain ? PREFIX + sent.sql().substring(EXPLAIN.length()) : sent.sql(),

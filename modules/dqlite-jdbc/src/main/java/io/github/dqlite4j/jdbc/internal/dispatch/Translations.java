@@ -113,7 +113,7 @@ final class Translations {
 	 * Translate a statement and run it. If the schema has changed in between, nothing was
 	 * executed, and both are repeated.
 	 */
-	<T> T run(SqlStatement statement, @Nullable Object[] arguments,  Deadline deadline,
+	<T> T run(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline,
 			Execution<T> execution) throws SQLException {
 		return run(statement, () -> of(statement, arguments, deadline),
 				execution);
@@ -361,7 +361,7 @@ final class Translations {
 	 */
 	private Translated accept(Translation translation, SqlStatement original, int schemaVersion) throws SQLException {
 		Doubt doubt = translation.doubt();
-		if (doubt != null &&  !Translator.isStored(original)) {
+		if (doubt != null && !Translator.isStored(original)) {
 			throw doubt.refusal();
 		}
 		SqlStatement sent = translation.statement();

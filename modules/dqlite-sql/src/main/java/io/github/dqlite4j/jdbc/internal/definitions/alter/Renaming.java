@@ -113,7 +113,7 @@ public final class Renaming {
 			.clauses()
 			.stream()
 			.filter((clause) -> clause.is(Kind.UNIQUE) || clause.is(Kind.FOREIGN_KEY) || clause.is(Kind.CHECK)
-					|| clause.is(Kind.PRIMARY_KEY) )
+					|| clause.is(Kind.PRIMARY_KEY))
 			.toList();
 	}
 

@@ -139,7 +139,7 @@ final class DialectColumn {
 						"a text that looks like a number is stored as one, so '007' becomes 7: correct the name, or declare TEXT");
 		}
 		String json = JsonColumns.keepingText(plain);
-		if (!json.equals(plain) ) {
+		if (!json.equals(plain)) {
 			return json;
 		}
 		boolean widens = WideDecimals.isNarrow(plain) && this.column.identity() == null

@@ -68,7 +68,7 @@ public interface SchemaLookup {
 
 			@Override
 			public boolean widensDecimals() {
-				return  session.hasFunctions();
+				return session.hasFunctions();
 			}
 
 		};

@@ -50,7 +50,7 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * @param catalog the tables
  * @param stored translates the expressions
  */
-record DependentObjects(Catalog catalog,  StoredSql stored) {
+record DependentObjects(Catalog catalog, StoredSql stored) {
 
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
@@ -172,7 +172,7 @@ record DependentObjects(Catalog catalog,  StoredSql stored) {
 			else {
 				boolean needed = this.stored.check(context, part,
 						() -> new StatementTranslator(context, translated, scope).translate(parsed.tree()));
-				if (needed ||  context.findings().firstDoubt() == null) {
+				if (needed || context.findings().firstDoubt() == null) {
 					text.put(part, StoredSql.checked(context, translated.text()));
 				}
 			}

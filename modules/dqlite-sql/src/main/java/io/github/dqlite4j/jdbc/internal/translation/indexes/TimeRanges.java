@@ -52,7 +52,7 @@ final class TimeRanges {
 		if (isShifted(rows)) {
 			return nearby(new IndexKey(rows.sql(), Fit.SAME, false), operator, value);
 		}
-		if (dates ? !TimeComparison.mayHaveTime(rows)  || value.column() != null
+		if (dates ? !TimeComparison.mayHaveTime(rows) || value.column() != null
 				: !TimeComparison.isInHand(value) && !value.is(Kind.TEXT) && !this.context.backend().convertsTimes()) {
 			return null;
 		}

@@ -81,7 +81,7 @@ final class KeyedCopy {
 		return analysis.of(this.source).row().fields().size() < Limits.COLUMNS / 2
 				&& this.items.stream().allMatch((item) -> item.expression() != null || canList(item.name()))
 				&& analysis.expressions().stream().noneMatch(this::needsStoredTable) && !hasIndexHint()
-				&&  !(analysis.hasWholeRow() && hasNaturalJoin());
+				&& !(analysis.hasWholeRow() && hasNaturalJoin());
 	}
 
 	private boolean hasNaturalJoin() {
