@@ -28,15 +28,15 @@ class AnalysisTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
-			select price from t, u ; u.price
-			select x.id from t, u x ; u.id
-			select id from t join u using (id) ; t.id
-			select j.price from (t join u using (id)) j ; u.price
-			select a from (select qty a from t) ; t.qty
+			select price from t, u                             ; u.price
+			select x.id from t, u x                            ; u.id
+			select id from t join u using (id)                 ; t.id
+			select j.price from (t join u using (id)) j        ; u.price
+			select a from (select qty a from t)                ; t.qty
 			with t (qty) as (select price from u) select qty from t ; u.price
-			select b.n from v a, v b ; t.name
-			select other from t ; MISSING
-			select other from t, json_each('[]') ; UNCERTAIN
+			select b.n from v a, v b                           ; t.name
+			select other from t                                ; MISSING
+			select other from t, json_each('[]')               ; UNCERTAIN
 			""")
 	void nameHasItsColumn(String sql, String expected) throws SQLException {
 		Expression name = first(sql);
@@ -46,14 +46,14 @@ class AnalysisTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
-			select floor(qty) / 2 from t ; DOUBLE
-			select (select qty * price from u) from t ; DECIMAL
+			select floor(qty) / 2 from t                       ; DOUBLE
+			select (select qty * price from u) from t          ; DECIMAL
 			select case when true then null else made end from t ; TIMESTAMP
 			select a from (select 1 a union select price from u) ; DECIMAL
 			with recursive r (n) as (select 1 union select n + 1 from r) select n from r ; INTEGER
-			select current_date + ?1 ; DATE
-			select made - made from t ; INTERVAL
-			select qty in (select id from u) from t ; BOOLEAN
+			select current_date + ?1                           ; DATE
+			select made - made from t                          ; INTERVAL
+			select qty in (select id from u) from t            ; BOOLEAN
 			""")
 	void expressionHasItsType(String sql, Kind expected) throws SQLException {
 		assertThat(this.analysis.of(first(sql)).type().kind()).isEqualTo(expected);
@@ -61,14 +61,14 @@ class AnalysisTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
-			select n from v ; nocase ; []
-			select cast(name as text) from t ; nocase ; []
-			select name || 'collate random()' from t ; ; []
+			select n from v                                    ; nocase ; []
+			select cast(name as text) from t                   ; nocase ; []
+			select name || 'collate random()' from t           ;        ; []
 			select lower(name collate "C") from t              ; C      ; [COLLATE]
-			select 1 + abs(random()) ; ; [VOLATILE]
-			select (select max(luck) from v) ; ; [VOLATILE, SUBQUERY]
-			select max(qty, 1) from t ; ; []
-			select rank() over (order by max(qty)) from t ; ; [AGGREGATE, WINDOW]
+			select 1 + abs(random())                           ;        ; [VOLATILE]
+			select (select max(luck) from v)                   ;        ; [VOLATILE, SUBQUERY]
+			select max(qty, 1) from t                          ;        ; []
+			select rank() over (order by max(qty)) from t      ;        ; [AGGREGATE, WINDOW]
 			""")
 	void expressionHasItsCollationAndTraits(String sql, String collation, String traits) throws SQLException {
 		Facts facts = this.analysis.of(first(sql));
