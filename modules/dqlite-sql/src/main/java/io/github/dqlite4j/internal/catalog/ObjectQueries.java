@@ -98,6 +98,31 @@ public final class ObjectQueries {
 			UNION ALL SELECT 'main' FROM main.sqlite_schema WHERE name = ?1 COLLATE NOCASE""";
 
 	/**
+	 * Has a row if a table has an index or a trigger. The parameters are its type, its
+	 * name and that of the table.
+	 */
+	public static final String PART_OF_TABLE = """
+			SELECT 1 FROM main.sqlite_schema WHERE type = ?1 AND tbl_name = ?3 COLLATE NOCASE
+			AND lower(name) IN (lower(?2), lower(?3 || '.' || ?2))""";
+
+	/**
+	 * Has a row if a table has a column.
+	 */
+	public static final String COLUMN_WITH_NAME = "SELECT 1 FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE";
+
+	/**
+	 * Has a row if an extension was created. It needs the table of definitions.
+	 */
+	public static final String EXTENSION_WITH_NAME = """
+			SELECT 1 FROM main.dqlite_definition WHERE kind = 'extension' AND name = ? COLLATE NOCASE""";
+
+	/**
+	 * Has a row if a word occurs in any definition of the main database.
+	 */
+	public static final String DEFINITION_WITH_WORD = """
+			SELECT 1 FROM main.sqlite_schema WHERE instr(lower(name || ' ' || ifnull(sql, '')), lower(?)) LIMIT 1""";
+
+	/**
 	 * The names and tables of the triggers that call a function of locks. A translated
 	 * one has the function of PostgreSQL only in a label.
 	 */

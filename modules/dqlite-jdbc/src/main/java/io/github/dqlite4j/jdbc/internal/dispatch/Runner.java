@@ -161,7 +161,7 @@ public final class Runner {
 	}
 
 	private boolean needsWholeLock(List<SqlStatement> text, Call call) throws SQLException {
-		return WholeLock.isNeededBy(text, this.executor, call.deadline());
+		return WholeLock.isNeededBy(text, this.executor, call);
 	}
 
 	/**
@@ -240,7 +240,7 @@ public final class Runner {
 				Result result = this.errors.run(statement, call.hook() != null,
 						this.slow.timed(statement, 1, () -> dispatch(statement, call)));
 				results.add(result);
-				if (mayHaveChanged(statement, result)) {
+				if (mayHaveChanged(statement, result.updateCount())) {
 					this.errors.wrote();
 				}
 			}
@@ -259,9 +259,9 @@ public final class Runner {
 		return text.get(0).withSql(text.stream().map(SqlStatement::sql).collect(Collectors.joining("; ")));
 	}
 
-	private static boolean mayHaveChanged(SqlStatement statement, Result result) {
+	private static boolean mayHaveChanged(SqlStatement statement, long count) {
 		return statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)
-				|| (statement.kind().countsRows() ? result.updateCount() > 0 : statement.kind().writes());
+				|| (statement.kind().countsRows() ? count > 0 : statement.kind().writes());
 	}
 
 	/**
@@ -504,7 +504,6 @@ public final class Runner {
 	 * @return the update counts
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
-		this.errors.wrote();
 		try {
 			return this.errors.run(statement, call.hook() != null,
 					this.slow.timed(statement, executions.size(), () -> runPrepared(statement, executions, call)));
@@ -520,14 +519,24 @@ public final class Runner {
 		boolean ownTransaction = Atomically.isAlone(this.executor);
 		return Atomically.run(this.executor, needsWholeLock(List.of(statement), call), call.deadline(), () -> {
 			try {
-				return call.observe(statement, executions,
+				long[] counts = call.observe(statement, executions,
 						() -> new PreparedBatch(this, this.sequences.values(), statement, call, ownTransaction)
 							.run(executions));
+				noteChanges(statement, counts);
+				return counts;
 			}
 			catch (BatchUpdateException ex) {
+				noteChanges(statement, ex.getLargeUpdateCounts());
 				throw Atomically.isUndone(this.executor, ownTransaction) ? undone(executions.size(), ex) : ex;
 			}
 		});
+	}
+
+	private void noteChanges(SqlStatement statement, long[] counts) {
+		if (Arrays.stream(counts)
+			.anyMatch((count) -> count != Statement.EXECUTE_FAILED && mayHaveChanged(statement, count))) {
+			this.errors.wrote();
+		}
 	}
 
 	/**

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.DoBlock;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.DdlTarget;
@@ -26,7 +25,8 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 /**
  * Tells from what statements write whether they must ask for the whole lock. Only a
  * change of a definition of the main database does, because its steps rely on the rows
- * and definitions that they have read. A temporary table belongs to its connection.
+ * and definitions that they have read. A temporary table belongs to its connection, and
+ * {@link IdleDefinitions} change nothing.
  * <p>
  * The statements of a text or a DO block are judged together, before the first one runs.
  * Two transactions that ask after a write would deadlock.
@@ -39,26 +39,26 @@ final class WholeLock {
 
 	private final StatementExecutor executor;
 
-	private final Deadline deadline;
+	private final Call call;
 
 	/**
 	 * The temporary objects that earlier statements of the text will have created.
 	 */
 	private final Set<String> created = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-	private WholeLock(StatementExecutor executor, Deadline deadline) {
+	private WholeLock(StatementExecutor executor, Call call) {
 		this.executor = executor;
-		this.deadline = deadline;
+		this.call = call;
 	}
 
 	/**
 	 * Return whether one of some statements may change a definition of the main database.
 	 * This may read the schema, but begins no transaction.
 	 */
-	static boolean isNeededBy(List<SqlStatement> text, StatementExecutor executor, Deadline deadline)
+	static boolean isNeededBy(List<SqlStatement> text, StatementExecutor executor, Call call)
 			throws SQLException {
 		return text.stream().anyMatch(RowLocks::mayDefine) && (executor.transaction().rowLocks().isWholeAnyway()
-				|| !executor.transaction().isUsable() || new WholeLock(executor, deadline).isNeededBy(text));
+				|| !executor.transaction().isUsable() || new WholeLock(executor, call).isNeededBy(text));
 	}
 
 	private boolean isNeededBy(List<SqlStatement> text) throws SQLException {
@@ -91,7 +91,12 @@ final class WholeLock {
 				|| tree instanceof Definition.AlterTable alter && alter.actions().isEmpty()) {
 			return !SchemaStatements.hasNoEffect(statement);
 		}
-		return !changesOnlyTemporary(tree, statement) && !statement.createsTemporaryTable();
+		if (changesOnlyTemporary(tree, statement) || statement.createsTemporaryTable()) {
+			return false;
+		}
+		// a hook must see the statement if the schema changes before it runs
+		return this.call.hookFor(statement) != null
+				|| !new IdleDefinitions(this.executor, this.call.deadline()).include(tree);
 	}
 
 	private boolean changesOnlyTemporary(Statement tree, SqlStatement statement) throws SQLException {
@@ -165,7 +170,7 @@ final class WholeLock {
 		if (this.created.contains(name)) {
 			return "temp";
 		}
-		List<List<String>> schemas = SchemaStatements.rows(this.executor, this.deadline,
+		List<List<String>> schemas = SchemaStatements.rows(this.executor, this.call.deadline(),
 				ObjectQueries.SCHEMAS_WITH_NAME, name);
 		return schemas.isEmpty() ? "" : schemas.get(0).get(0);
 	}

@@ -53,7 +53,13 @@ public final class Extensions {
 			throw Refusals.unsupported("The extension " + written,
 					"there are no extensions: remove the statement, and store the values of its types as TEXT or JSON");
 		}
-		return (session) -> new StoredDefinitions(session, KIND).put(name, CREATE + Quoting.name(name));
+		String definition = CREATE + Quoting.name(name);
+		return (session) -> {
+			StoredDefinitions stored = new StoredDefinitions(session, KIND);
+			if (!stored.all().contains(definition)) {
+				stored.put(name, definition);
+			}
+		};
 	}
 
 	/**
