@@ -147,8 +147,7 @@ public final class ReleasedData {
 	}
 
 	private static void verifyDecimalsAndCopies(String url) throws SQLException {
-		try (Connection connection = DriverManager
-			.getConnection(url + (url.contains("?") ? "&" : "?") + "strict=true")) {
+		try (Connection connection = DriverManager.getConnection(url)) {
 			expect(connection, "SELECT rate, total FROM loan ORDER BY rate", "1.50|12345678901234567890.10", "10|9.00");
 			expectFailure(connection, "INSERT INTO loan (rate) VALUES (1.500)", "23505");
 			expect(connection, "SELECT total + 0.01, due + 1 FROM saved_loan WHERE total > 10",
@@ -172,8 +171,7 @@ public final class ReleasedData {
 	}
 
 	private static void verifyTextArray(String url) throws SQLException {
-		try (Connection connection = DriverManager
-			.getConnection(url + (url.contains("?") ? "&" : "?") + "strict=true")) {
+		try (Connection connection = DriverManager.getConnection(url)) {
 			Sql.execute(connection, "INSERT INTO post VALUES (3, '{b,c}')");
 			// only the column's named check lets an array be read as a text
 			expect(connection, "SELECT id FROM post WHERE tags LIKE '%c%' AND 'b' = ANY (tags)", "3");
@@ -183,7 +181,7 @@ public final class ReleasedData {
 
 	/**
 	 * Verify the rows of the tables and views in the database {@code store} of the
-	 * fixture {@code defaults}. They are those that its release has read without any
+	 * fixture {@code defaults}. The values are those that its release has read without any
 	 * setting.
 	 * @param url the URL of the database
 	 * @throws SQLException if a statement fails
@@ -214,23 +212,27 @@ public final class ReleasedData {
 	}
 
 	/**
-	 * The comments say what the same release does with {@code strict}.
+	 * These views have no mark. The comments say what they gave by the rules of SQLite.
 	 */
 	private static void verifyViewsOfDefaults(Connection connection) throws SQLException {
 		// the same rows
 		expect(connection, "SELECT * FROM turnover ORDER BY total", "Ann|50", "bob|500");
 		expect(connection, "SELECT * FROM doubled ORDER BY code NULLS LAST", "invalid|24", "spelled|3.0", "valid|2",
 				"null|6000000000");
-		// refuses UNION before INTERSECT, and the order of JSON
+		// the same rows, because PostgreSQL's rules refuse them
 		expect(connection, "SELECT * FROM mixed_sets ORDER BY id", "1", "3");
 		expect(connection, "SELECT * FROM by_details", "3", "2", "1");
-		// fails with 22012 and 21000
-		expect(connection, "SELECT * FROM piece_price ORDER BY id", "1|10", "2|20", "3|null");
-		expect(connection, "SELECT * FROM first_purchase ORDER BY id", "1|30", "2|500", "3|null");
-		// no row, 0 and 2
-		expect(connection, "SELECT * FROM a_names", "Ann");
-		expect(connection, "SELECT * FROM a_name_count", "1");
-		expect(connection, "SELECT * FROM first_note", "3");
+		// NULL for the division by zero, and the first row of the subquery
+		expectFailure(connection, "SELECT * FROM piece_price", "22012");
+		expect(connection, "SELECT * FROM piece_price WHERE id < 3 ORDER BY id", "1|10", "2|20");
+		expectFailure(connection, "SELECT * FROM first_purchase", "21000");
+		// Ann, 1 and 3
+		expect(connection, "SELECT * FROM a_names");
+		expect(connection, "SELECT * FROM a_name_count", "0");
+		expect(connection, "SELECT * FROM first_note", "2");
+		expect(connection, "/* verbatim */ SELECT * FROM piece_price ORDER BY id", "1|10", "2|20", "3|null");
+		expect(connection, "/* verbatim */ SELECT * FROM first_purchase ORDER BY id", "1|30", "2|500", "3|null");
+		expect(connection, "/* verbatim */ SELECT * FROM a_names, a_name_count, first_note", "Ann|1|3");
 	}
 
 	private static void verifyTypes(Connection connection) throws SQLException {

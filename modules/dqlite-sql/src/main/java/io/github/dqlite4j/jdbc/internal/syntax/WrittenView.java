@@ -25,10 +25,29 @@ public final class WrittenView {
 	/** Stands before the comment of a query that was translated for such triggers. */
 	public static final String FOR_TRIGGERS = "/* for its triggers */ ";
 
+	private static final String MARK = " /* postgresql */";
+
 	private static final Pattern COMMENT = Pattern.compile("/\\* means \\((\\p{XDigit}{1,8})\\) (.*?) \\*/ $",
 			Pattern.DOTALL);
 
 	private WrittenView() {
+	}
+
+	/**
+	 * Return a CREATE VIEW with the comment behind its name that says that it was written
+	 * for the rules of PostgreSQL. The engine keeps that through all renames.
+	 */
+	public static String marked(String definition) throws SQLException {
+		if (!(StatementParser.read(definition).tree() instanceof Statement.Derived view) || isMarked(view)) {
+			return definition;
+		}
+		int end = view.written().head().name().place().end();
+		return definition.substring(0, end) + MARK + definition.substring(end);
+	}
+
+	public static boolean isMarked(Statement.Derived view) {
+		Place name = view.written().head().name().place();
+		return name.sql().startsWith(MARK, name.end());
 	}
 
 	/**

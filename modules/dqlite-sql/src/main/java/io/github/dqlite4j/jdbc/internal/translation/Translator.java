@@ -31,6 +31,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.NamedLocks;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
+import io.github.dqlite4j.jdbc.internal.translation.queries.UnmarkedViews;
 import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
 import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
@@ -142,7 +143,7 @@ public record Translator(Catalog catalog, Target target) {
 		if (parsed.tree() instanceof Statement.Unknown unknown) {
 			return new Translation(unchanged(statement), Translation.slots(arguments.length), unknown.doubt());
 		}
-		Context context = StatementEnvironment.newContext(this.catalog, this.target,
+		Context context = StatementEnvironment.newContext(new UnmarkedViews(this.catalog, this.target), this.target,
 				new Arguments(Translation.kinds(statement.parameterCount(), arguments, earlier), arguments));
 		context.original(statement.sql());
 		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));

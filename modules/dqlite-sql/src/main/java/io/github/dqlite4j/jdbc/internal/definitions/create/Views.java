@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * Runs CREATE VIEW, CREATE TABLE … AS and DROP VIEW.
  * <p>
  * {@code CREATE OR REPLACE VIEW v AS …} becomes {@code DROP VIEW IF EXISTS "v"} and
- * {@code CREATE VIEW v AS …}. Then {@code SELECT * FROM `v` LIMIT 0} checks its names,
+ * {@code CREATE VIEW v AS …}, with its {@linkplain WrittenView#marked mark}. Then
+ * {@code SELECT * FROM `v` LIMIT 0} checks its names,
  * which SQLite would only do on first use.
  */
 public final class Views {
@@ -68,7 +69,7 @@ public final class Views {
 		}
 		if (derived.view()) {
 			return (session) -> {
-				session.executeWithoutRules(create);
+				session.executeWithoutRules(WrittenView.marked(create));
 				requireRunnable(session, name);
 			};
 		}
@@ -105,7 +106,7 @@ public final class Views {
 		List<SchemaObject> triggers = new StoredSchema(session)
 			.objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE", name);
 		session.executeWithoutRules("DROP VIEW IF EXISTS " + Quoting.name(name));
-		session.executeWithoutRules(create);
+		session.executeWithoutRules(WrittenView.marked(create));
 		session.rows("SELECT 1 FROM pragma_table_info(?)", name);
 		requireRunnable(session, name);
 		session.executeStored(triggers.stream().map(SchemaObject::sql).toList());

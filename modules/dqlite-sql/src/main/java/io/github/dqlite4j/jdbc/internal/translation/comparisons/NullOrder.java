@@ -5,6 +5,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 
 /**
@@ -29,7 +30,11 @@ public final class NullOrder {
 	}
 
 	public static String words(Context context, Expression term, Value value) {
-		return (context.isQueryOrWrite() && !isNeverNull(value)) ? Query.nullsHighest(term) : "";
+		String words = (context.isQueryOrWrite() && !isNeverNull(value)) ? Query.nullsHighest(term) : "";
+		if (!words.isEmpty()) {
+			context.findings().note(Feature.NULL_ORDER);
+		}
+		return words;
 	}
 
 	public static boolean isNeverNull(Value value) {

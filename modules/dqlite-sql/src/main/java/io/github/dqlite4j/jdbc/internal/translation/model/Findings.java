@@ -87,7 +87,13 @@ public final class Findings {
 		RANDOM_VALUE,
 
 		/** A collation that {@code unicodeOrder} has added. */
-		TEXT_COLLATION
+		TEXT_COLLATION,
+
+		/** A sort key whose NULL the engine would put at the other end. */
+		NULL_ORDER,
+
+		/** A subquery that fails if it has several rows. */
+		SINGLE_ROW
 
 	}
 

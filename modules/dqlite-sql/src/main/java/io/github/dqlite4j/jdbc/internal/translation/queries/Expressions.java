@@ -468,6 +468,7 @@ public final class Expressions {
 		boolean single = rows.relation().complete() && rows.relation().columns().size() == 1;
 		String sql = rows.write((index, value) -> single ? value.sql() : DecimalSql.number(this.context, value));
 		if (single && !subquery.exists() && this.context.checksOnNode() && rows.mayBeSeveral()) {
+			this.context.findings().note(Feature.SINGLE_ROW);
 			sql = "WITH dqlite_rows(dqlite_value) AS (" + sql
 					+ ") SELECT CASE WHEN count(*) > 1 THEN dqlite_fail('21000', "
 					+ "'A subquery that is used as a value has more than one row. Narrow it, or add LIMIT 1') "
