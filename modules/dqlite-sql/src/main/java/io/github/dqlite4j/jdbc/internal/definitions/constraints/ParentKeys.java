@@ -73,7 +73,7 @@ public record ParentKeys(StoredSchema catalog) {
 	}
 
 	/**
-	 * Check a key that was declared with its table or column. 
+	 * Check a key that was declared with its table or column.
 	 */
 	public void checkDeclared(ForeignKey key) throws SQLException {
 		warnOfFullMatch(key, new TableDraft(key.child()));

@@ -76,7 +76,7 @@ public record DialectTable(String sql, List<String> before, List<String> after, 
 	}
 
 	/**
-	 * Return whether a comma has nothing before or behind it. 
+	 * Return whether a comma has nothing before or behind it.
 	 */
 	private static boolean lacksItem(TableDefinition table) {
 		return table.items().stream().anyMatch((item) -> item.place().isEmpty());

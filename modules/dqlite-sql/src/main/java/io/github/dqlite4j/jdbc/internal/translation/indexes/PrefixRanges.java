@@ -10,7 +10,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
 import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
-import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.SpellingLookup;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
@@ -37,25 +36,23 @@ public final class PrefixRanges {
 	/**
 	 * Return the condition for an index, or {@code null}.
 	 */
-	public static @Nullable String ofPattern(Context context, Scope scope, Expression.Like like, Value rows,
+	public static @Nullable String ofPattern(Context context, Expression.Like like, Value rows,
 			Value pattern, @Nullable Value escape) throws SQLException {
 		boolean glob = like.operator().equals("GLOB");
-		boolean anyCase = !glob && !context.hasPostgresRules();
-		boolean byEngine = !anyCase && rows.column() != null && pattern.known() != null
+		boolean byEngine = rows.column() != null && pattern.known() != null
 				&& (escape == null || escape.text() != null);
 		if (like.negated() || byEngine
 				|| !glob && !(like.operator().equals("LIKE") && context.backend().hasTextFunctions())
 				|| escape != null && escape.known() == null || !applies(context, rows, like.pattern())) {
 			return null;
 		}
-		String character = (escape != null) ? escape.sql() : anyCase ? "''" : "'\\'";
+		String character = (escape != null) ? escape.sql() : "'\\'";
 		// the added wildcard keeps the pattern from ending with its escape character
 		String whole = glob ? pattern.sql()
 				: "dqlite_glob((" + pattern.sql() + ") || iif(" + character + " = '%', '__', '%'), " + character + ")";
 		return ranges(context, rows,
 				"(SELECT substr(pattern, 1, instr(replace(replace(pattern, '?', '*'), '[', '*') || '*', '*') - 1) "
-						+ "FROM (SELECT CAST(" + whole + " AS TEXT) AS pattern))",
-				anyCase, scope.wantsFirstBy(like.value()));
+						+ "FROM (SELECT CAST(" + whole + " AS TEXT) AS pattern))");
 	}
 
 	/**
@@ -64,7 +61,7 @@ public final class PrefixRanges {
 	public static @Nullable String ofStart(Context context, Value rows, Expression written, Value start)
 			throws SQLException {
 		return (start.is(Kind.TEXT) && applies(context, rows, written))
-				? ranges(context, rows, "(" + start.sql() + ")", false, false) : null;
+				? ranges(context, rows, "(" + start.sql() + ")") : null;
 	}
 
 	/**
@@ -92,27 +89,22 @@ public final class PrefixRanges {
 
 	/**
 	 * Return the condition for a prefix.
-	 * @param inOrder whether it must be one range, which the engine can read in order
 	 */
-	private static String ranges(Context context, Value rows, String prefix, boolean anyCase, boolean inOrder)
-			throws SQLException {
+	private static String ranges(Context context, Value rows, String prefix) throws SQLException {
 		IndexKey key = rows.indexed();
 		String term = (key != null) ? key.sql() : rows.sql();
 		SpellingLookup lookup = SpellingLookup.of(context, rows);
 		if (key != null && key.isFolded()) {
 			String folded = key.function() + "(" + prefix + ")";
 			return (lookup != null)
-					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')", false)
+					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')")
 					: Ranges.between(term, extreme("min", "first", folded, key),
 							extreme("max", "last", folded, key) + SpellingLookup.END);
 		}
 		if (lookup != null) {
-			return anyCase ? spellings(term, lookup, prefix, "json_array(upper(%1$s), lower(%1$s))", inOrder)
-					: Ranges.between(term, prefix, end(lookup, prefix));
+			return Ranges.between(term, prefix, end(lookup, prefix));
 		}
-		String range = anyCase
-				? Ranges.between(term, "upper(" + prefix + ")", "lower(" + prefix + ")" + SpellingLookup.END)
-				: Ranges.between(term, prefix, prefix + SpellingLookup.END);
+		String range = Ranges.between(term, prefix, prefix + SpellingLookup.END);
 		return (key != null && key.ofJson()) ? range + " OR " + Ranges.numbers(term) : range;
 	}
 
@@ -132,14 +124,13 @@ public final class PrefixRanges {
 	 * Return the ranges of the spellings of a prefix that the index has.
 	 * @param choices the format for the spellings of one character
 	 */
-	private static String spellings(String term, SpellingLookup lookup, String prefix, String choices,
-			boolean inOrder) {
+	private static String spellings(String term, SpellingLookup lookup, String prefix, String choices) {
 		String found = "("
 				+ lookup.starts("SELECT " + prefix, choices.formatted("substr(goal, length(start) + 1, 1)"),
 						"value <> ''")
 				+ "SELECT start FROM dqlite_starts WHERE length(start) = length(goal) ORDER BY start ";
 		List<String> ranges = new ArrayList<>();
-		for (int i = 0; !inOrder && i < RANGES - 1; i++) {
+		for (int i = 0; i < RANGES - 1; i++) {
 			String spelling = found + "LIMIT 1 OFFSET " + i + ")";
 			ranges.add(Ranges.between(term, spelling, spelling + SpellingLookup.END));
 		}

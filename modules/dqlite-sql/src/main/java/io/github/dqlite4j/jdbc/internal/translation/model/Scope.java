@@ -69,11 +69,6 @@ public final class Scope {
 
 	private Expression.@Nullable Call onlyExtreme;
 
-	/**
-	 * The first term of ORDER BY, if the query has a limit.
-	 */
-	private @Nullable Expression firstBy;
-
 	public Scope() {
 		this(Namespace.empty());
 	}
@@ -305,14 +300,6 @@ public final class Scope {
 							|| analysis.binding(name) instanceof Binding.Column column && tables().contains(column))) {
 			this.onlyExtreme = call;
 		}
-	}
-
-	public void takeFirstBy(Expression term) {
-		this.firstBy = term;
-	}
-
-	public boolean wantsFirstBy(Expression term) {
-		return this.firstBy != null && Table.signature(this.firstBy).equals(Table.signature(term));
 	}
 
 	public boolean isOnlyExtreme(Expression.Call call) {

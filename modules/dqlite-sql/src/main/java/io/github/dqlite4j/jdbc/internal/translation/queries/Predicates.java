@@ -284,7 +284,7 @@ public final class Predicates {
 		String test = like(like, value, pattern, escape);
 		IndexConditions searches = this.expressions.searches(like);
 		return (searches != null) ? searches.and(value,
-				PrefixRanges.ofPattern(this.context, this.scope, like, value, pattern, escape), test) : test;
+				PrefixRanges.ofPattern(this.context, like, value, pattern, escape), test) : test;
 	}
 
 	private String like(Expression.Like like, Value value, Value pattern, @Nullable Value escape) throws SQLException {

@@ -156,9 +156,6 @@ public final class TranslatedQuery {
 		if (this.query.order().isEmpty()) {
 			scope.findOnlyExtreme(select, this.context.analysis());
 		}
-		else if (!this.query.limit().isEmpty()) {
-			scope.takeFirstBy(select.meant(this.query.order().get(0)));
-		}
 		SetReturningFunctions.inColumns(this.context, this.text, select, scope);
 		this.context.sequences().useNumbering(numbering(select, outer, expressions));
 		SelectList results = new SelectList(expressions, scope, select.items(), true);

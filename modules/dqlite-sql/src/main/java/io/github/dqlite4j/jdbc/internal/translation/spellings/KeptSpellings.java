@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores a text for a boolean, a UUID or a time in another form than the usual one where
  * its table {@linkplain SpellingUses tells spellings apart}. A key gets the spelling that
- * its parent or its twin already has. 
+ * its parent or its twin already has.
  * <p>
  * For a unique boolean, the value {@code 'true'} becomes
  * {@code coalesce(…, (SELECT dqlite_key0 FROM … WHERE dqlite_key0 IN ('true', 't', …)), 1)},

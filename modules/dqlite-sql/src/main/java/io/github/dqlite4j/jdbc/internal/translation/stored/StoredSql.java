@@ -128,7 +128,7 @@ public final class StoredSql {
 	}
 
 	/**
-	 * Translate an expression that SQLite would calculate in another way. 
+	 * Translate an expression that SQLite would calculate in another way.
 	 * @return {@code null} if it is left to the other rules
 	 */
 	private @Nullable String exact(Context context, String sql, Place part, Table table, Table.@Nullable Column column)
