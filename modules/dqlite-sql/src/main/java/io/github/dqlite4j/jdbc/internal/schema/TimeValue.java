@@ -37,8 +37,6 @@ public record TimeValue(Object value) {
 	private static final DateTimeFormatter OFFSET = new DateTimeFormatterBuilder().appendOffset("+HH:mm:ss", "+00")
 		.toFormatter(Locale.ROOT);
 
-	private static final Pattern WITH_OFFSET = Pattern.compile(":[\\d.]++ ?[-+](?=[0:]*+[1-9])[\\d:]++$");
-
 	private static final Pattern END_OF_DAY = Pattern
 		.compile("(?:(\\d{4}-\\d\\d-\\d\\d)[ T])?24:00(?::00(?:\\.0*+)?)?((?:Z|[-+][\\d:]++)?)");
 
