@@ -23,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.sequences.SequenceStatements;
 import io.github.dqlite4j.jdbc.internal.sequences.SequenceValues;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
+import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
 import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.internal.translation.GeneratedValues;
@@ -450,7 +451,7 @@ public final class Runner {
 		switch (statement.kind()) {
 			case COMMIT -> this.errors.commit(call.deadline());
 			case BEGIN, ROLLBACK -> this.executor.control(statement, call.deadline());
-			case SEQUENCE_DEFINITION -> this.sequences.define(statement, parameters, call.deadline());
+			case SEQUENCE_DEFINITION -> defineSequence(statement, parameters, call.deadline());
 			case SEQUENCE_QUERY -> {
 				return call.open(null, this.sequences.values().query(statement, parameters, call.deadline()));
 			}
@@ -467,6 +468,18 @@ public final class Runner {
 			}
 		}
 		return Result.NO_CHANGES;
+	}
+
+	/**
+	 * A sequence is a row, for which the node would not ask for the whole lock by itself.
+	 * So an idle definition is not run at all.
+	 */
+	private void defineSequence(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
+		this.executor.requireWritable(statement);
+		if (!this.executor.transaction().rowLocks().sparesDefinitions()
+				|| !new IdleDefinitions(this.executor, deadline).include(SequenceCommand.parse(statement.sql()))) {
+			this.sequences.define(statement, parameters, deadline);
+		}
 	}
 
 	private Result sendToEngine(Translated translated, Parameters parameters, Call call) throws SQLException {
