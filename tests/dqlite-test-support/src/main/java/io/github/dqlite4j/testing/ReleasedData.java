@@ -93,16 +93,16 @@ public final class ReleasedData {
 
 	/**
 	 * Verify that the indexes whose entries depend on how SQLite prints a number find
-	 * their rows.
+	 * their rows. Only SQLite's rules print it as they do.
 	 * @param url the URL of the database
 	 * @throws SQLException if a statement fails
 	 */
 	public static void verifyIndexesOfReadings(String url) throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url)) {
 			expect(connection,
-					"SELECT id FROM reading INDEXED BY reading_text WHERE cast(v AS text) = cast(1e0 / 3 AS text)",
+					"/* verbatim */ SELECT id FROM reading INDEXED BY reading_text WHERE cast(v AS text) = cast(1e0 / 3 AS text)",
 					"2");
-			expect(connection, "SELECT id FROM long_reading INDEXED BY \"long \"\"ones\"\"\" WHERE length(v) > 17", "2",
+			expect(connection, "/* verbatim */ SELECT id FROM long_reading INDEXED BY \"long \"\"ones\"\"\" WHERE length(v) > 17", "2",
 					"3");
 			expect(connection, "SELECT id FROM label WHERE shown = '0.30000000000000004 m'", "3");
 			expect(connection, "SELECT address FROM mail WHERE lower(address) = 'a@example.com'", "A@example.com");

@@ -29,9 +29,9 @@ class TranslatorTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "select id, name, price from item where id = ?", "insert into item values (?, ?, ?, ?, ?)",
-			"update item set qty = qty + 1, name = ? where id in (?, ?)", "select count(*), max(qty) from item i",
-			"select * from item i left join item j on i.id = j.qty order by 2 desc limit ? offset ?",
-			"select 'price * 2', \"name\" /* price / 2 */ from item", "delete from item where price > 10.50",
+			"update item set qty = ?, name = ? where id in (?, ?)", "select count(*), max(qty) from item i",
+			"select * from item i left join item j on i.id = j.qty order by 2 desc nulls last limit ? offset ?",
+			"select 'price * 2', `name` /* price / 2 */ from item", "delete from item where price > 10.50",
 			"select price / from item", "select price / 2 from elsewhere", "insert into item (id) values (1), (2)" })
 	void statementThatNoRuleConcernsKeepsItsText(String sql) throws SQLException {
 		assertThat(translate(sql, 1L, 1L, 1L, 1L, 1L).statement().sql()).isEqualTo(sql);
@@ -40,7 +40,7 @@ class TranslatorTests {
 	@Test
 	void changedColumnKeepsItsName() throws SQLException {
 		assertThat(translate("select price/qty from item").statement().sql())
-			.isEqualTo("select dqlite_divide((price) + 0, 2, (qty) + 0, 0) AS `price/qty` from item");
+			.isEqualTo("select dqlite_divide(price, 2, dqlite_divisor(iif((price) IS NULL, NULL, qty)), 0) AS `price/qty` from item");
 	}
 
 	@Test
