@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that a statement that changes nothing neither takes the whole lock, nor counts as
  * work that an error would lose.
  */
+@Tag("slow")
 class WritesWithoutEffectTests {
 
 	/** The first run creates the objects. */
