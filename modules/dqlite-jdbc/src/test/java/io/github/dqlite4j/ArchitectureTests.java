@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -19,7 +18,6 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -48,12 +46,6 @@ class ArchitectureTests {
 	 */
 	private static final Pattern COMPILER = Pattern.compile(BASE + "\\.(internal\\.catalog|jdbc\\.(sql|internal"
 			+ "(\\.(text|values|syntax|schema|functions|analysis|translation|script|definitions).*)?))");
-
-	/**
-	 * An exception that has moved down extends its former class, which programs catch.
-	 */
-	private static final DescribedPredicate<JavaClass> FORMER_NAME = describe("the former NoLeaderException",
-			(type) -> type.getName().equals(BASE + ".client.NoLeaderException"));
 
 	/**
 	 * The packages and those that each may use.
@@ -120,8 +112,7 @@ class ArchitectureTests {
 			noClasses().that()
 				.resideInAPackage(BASE + "." + name)
 				.should()
-				.dependOnClassesThat(
-						resideInAPackage(BASE + "..").and(resideOutsideOfPackages(allowed)).and(not(FORMER_NAME)))
+				.dependOnClassesThat(resideInAPackage(BASE + "..").and(resideOutsideOfPackages(allowed)))
 				.check(classes);
 		});
 	}
@@ -153,8 +144,7 @@ class ArchitectureTests {
 		.that(describe("are not of the compiler",
 				(slice) -> !COMPILER.matcher(BASE + "." + slice.getNamePart(1)).matches()))
 		.should()
-		.beFreeOfCycles()
-		.ignoreDependency(alwaysTrue(), FORMER_NAME);
+		.beFreeOfCycles();
 
 	@ArchTest
 	static final ArchRule protocolUsesNoSockets = noClasses().that()

@@ -84,7 +84,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 	 * @throws IllegalArgumentException if an option is not valid; the message names it
 	 */
 	public ConnectionOptions {
-		nodes = copyOf(nodes);
+		nodes = List.copyOf(nodes);
 		if (nodes.isEmpty()) {
 			throw new IllegalArgumentException("no node is set: add at least one as host:port");
 		}
@@ -115,126 +115,6 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException("maxBufferedResult is " + maxBufferedResult + ": use "
 					+ MIN_BUFFERED_RESULT + " to " + Integer.MAX_VALUE + " bytes");
 		}
-	}
-
-	/**
-	 * Create options without row locks.
-	 */
-	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
-			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
-			boolean strict, boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel,
-			boolean typedKeys, boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout) {
-		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
-				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold,
-				abortOnError, legacyKeyLabel, typedKeys, replay, replayLocked, unicodeOrder, fixedReadTimeout, false);
-	}
-
-	/**
-	 * Create options whose read timeout is fixed unless it equals the default.
-	 */
-	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
-			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
-			boolean strict, boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel,
-			boolean typedKeys, boolean replay, boolean replayLocked, boolean unicodeOrder) {
-		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
-				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold,
-				abortOnError, legacyKeyLabel, typedKeys, replay, replayLocked, unicodeOrder,
-				!readTimeout.equals(OptionKey.READ_TIMEOUT.defaultValue()));
-	}
-
-	/**
-	 * Create options whose transactions go on after an error.
-	 */
-	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
-			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
-			boolean strict, boolean verbatim, Duration slowQueryThreshold) {
-		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
-				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold, false,
-				false, false, true, false, false);
-	}
-
-	/**
-	 * Create options that are not verbatim, and log no slow statements.
-	 */
-	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
-			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
-			boolean strict) {
-		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
-				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, applicationName, strict, false, Duration.ZERO);
-	}
-
-	/**
-	 * Create options that are not strict, without the name of an application.
-	 */
-	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
-			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls) {
-		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
-				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, null, false);
-	}
-
-	/**
-	 * Create options whose transactions follow their isolation level.
-	 * @deprecated use {@link #builder()}
-	 */
-	@Deprecated
-	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, int statementCacheSize,
-			int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard, boolean rewriteBatchedInserts,
-			boolean groupCommit, @Nullable List<NodeAddress> allowedNodes, @Nullable DataVersion dataVersion,
-			@Nullable TlsOptions tls) {
-		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, TransactionMode.ISOLATION,
-				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, (allowedNodes != null)
-						? AllowedNodes.parse(allowedNodes.stream().map(NodeAddress::toString).toList()) : null,
-				dataVersion, tls);
-	}
-
-	/**
-	 * Create options for a database without versions.
-	 * @deprecated use {@link #builder()}
-	 */
-	@Deprecated
-	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
-			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowedNodes,
-			@Nullable TlsOptions tls) {
-		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
-				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowedNodes, null, tls);
-	}
-
-	/**
-	 * Copy a list of nodes. Programs that were compiled against the first release pass
-	 * the former class of addresses in it.
-	 */
-	@SuppressWarnings("deprecation")
-	private static List<NodeAddress> copyOf(List<?> nodes) {
-		return List.copyOf(nodes)
-			.stream()
-			.map((node) -> (node instanceof io.github.dqlite4j.client.NodeAddress former) ? former.moved()
-					: (NodeAddress) node)
-			.toList();
 	}
 
 	private static void check(String name, Duration value, Duration minimum) {

@@ -128,11 +128,9 @@ class ConnectionOptionsTests {
 	@Test
 	void readTimeoutThatIsSetDiffersFromTheSameDefault() {
 		ConnectionOptions usual = builder().database("app").build();
-		ConnectionOptions fixed = new ConnectionOptions(usual.nodes(), usual.database(), usual.connectTimeout(),
-				usual.leaderTimeout(), usual.readTimeout(), usual.busyTimeout(), usual.transactionMode(),
-				usual.statementCacheSize(), usual.maxMessageSize(), usual.maxBufferedResult(), true, true, true, null,
-				null, null, null, false, false, Duration.ZERO, false, false, false, true, false, false, true);
-		assertThat(fixed).isNotEqualTo(usual).isEqualTo(usual.toBuilder().readTimeout(usual.readTimeout()).build());
+		ConnectionOptions fixed = usual.toBuilder().readTimeout(usual.readTimeout()).build();
+		assertThat(fixed.fixedReadTimeout()).isTrue();
+		assertThat(fixed).isNotEqualTo(usual).isEqualTo(fixed.toBuilder().build());
 	}
 
 }

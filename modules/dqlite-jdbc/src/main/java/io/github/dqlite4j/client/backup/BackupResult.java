@@ -29,14 +29,4 @@ public record BackupResult(NodeAddress node, Path file, long size, @Nullable Pat
 		this(node, file, size, sequences, null);
 	}
 
-	/**
-	 * Return how many pages were taken from the write-ahead log.
-	 * @return 0, because the engine merges its log into the database before it sends it
-	 * @deprecated the number no longer varies
-	 */
-	@Deprecated
-	public int walFrames() {
-		return 0;
-	}
-
 }

@@ -1,13 +1,13 @@
 package io.github.dqlite4j.client.leader;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Thrown when no leader was found in time. Nothing was executed.
  */
-@SuppressWarnings("deprecation")
-public class NoLeaderException extends io.github.dqlite4j.client.NoLeaderException {
+public class NoLeaderException extends IOException {
 
 	private static final long serialVersionUID = 1L;
 
@@ -59,7 +59,6 @@ public class NoLeaderException extends io.github.dqlite4j.client.NoLeaderExcepti
 	/**
 	 * Return whether a setting or certificate must be changed before a retry can succeed.
 	 */
-	@Override
 	public boolean isPermanent() {
 		return this.permanent;
 	}
@@ -74,7 +73,6 @@ public class NoLeaderException extends io.github.dqlite4j.client.NoLeaderExcepti
 	 * Return the failure of each node.
 	 * @return the reasons by address
 	 */
-	@Override
 	public Map<String, String> reasons() {
 		return (this.reasons != null) ? this.reasons : Map.of();
 	}

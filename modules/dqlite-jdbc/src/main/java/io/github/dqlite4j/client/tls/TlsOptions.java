@@ -70,18 +70,6 @@ public record TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Pa
 		this(sslContext, rootCert, cert, key, keyPassword, verifyHostName, null, null, null, null);
 	}
 
-	/**
-	 * Create options with a fixed context or with files.
-	 * @deprecated use {@link #builder()}
-	 */
-	@Deprecated
-	public TlsOptions(@Nullable SSLContext sslContext, @Nullable Path rootCert, @Nullable Path trustStore,
-			@Nullable Password trustStorePassword, @Nullable Path cert, @Nullable Path key, @Nullable Path keyStore,
-			@Nullable Password keyStorePassword, @Nullable Password keyPassword, boolean verifyHostName) {
-		this((sslContext != null) ? new FixedContext(sslContext) : null, rootCert, cert, key, keyPassword,
-				verifyHostName, trustStore, trustStorePassword, keyStore, keyStorePassword);
-	}
-
 	private static void refuse(boolean contradiction, String message) {
 		if (contradiction) {
 			throw new IllegalArgumentException(message);

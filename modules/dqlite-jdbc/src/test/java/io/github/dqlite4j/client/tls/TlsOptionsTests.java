@@ -64,22 +64,6 @@ class TlsOptionsTests {
 	}
 
 	@Test
-	@SuppressWarnings("deprecation")
-	void deprecatedConstructorKeepsTheOrderOfItsArguments() {
-		Path keys = Path.of("keys.p12");
-		assertThat(new TlsOptions(null, null, this.file, new Password("1"), null, null, keys, new Password("2"),
-				new Password("3"), false))
-			.isEqualTo(TlsOptions.builder()
-				.trustStore(this.file)
-				.trustStorePassword(new Password("1"))
-				.keyStore(keys)
-				.keyStorePassword(new Password("2"))
-				.keyPassword(new Password("3"))
-				.verifyHostName(false)
-				.build());
-	}
-
-	@Test
 	void hidesPassword() {
 		assertThat(new TlsOptions(null, null, this.file, this.file, new Password("three"), false)).asString()
 			.contains("key=" + this.file, "keyPassword=***")

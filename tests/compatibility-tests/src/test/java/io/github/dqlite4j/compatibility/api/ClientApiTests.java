@@ -11,18 +11,11 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.client.Deadline;
-import io.github.dqlite4j.client.SequenceDefinition;
-import io.github.dqlite4j.client.SequenceException;
-import io.github.dqlite4j.client.SequenceState;
-import io.github.dqlite4j.client.Sequences;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
@@ -43,9 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the driver, sequences and backups, on a node.
+ * Tests for the driver and backups, on a node.
  */
-@SuppressWarnings("deprecation")
 class ClientApiTests {
 
 	private final String url = SharedNode.createDatabase();
@@ -94,34 +86,6 @@ class ClientApiTests {
 			assertThat(dialect.getVersion().getMinor()).isEqualTo(connection.getMetaData().getDatabaseMinorVersion());
 		}
 		assertThat(new DqliteDatabase().getDefaultDriver(this.url)).isEqualTo(DqliteDriver.class.getName());
-	}
-
-	@Test
-	void sequenceIsListedWithItsDefinitionAndState() throws Exception {
-		Sql.execute(this.url, "CREATE SEQUENCE s START WITH 5 INCREMENT BY 3 MINVALUE 2 MAXVALUE 20 CYCLE");
-		assertThat(Sql.number(this.url, "SELECT nextval('s')")).isEqualTo(5);
-		SequenceState state = sequences().get(0);
-		assertThat(state.definition())
-			.extracting(SequenceDefinition::name, SequenceDefinition::startValue, SequenceDefinition::increment,
-					SequenceDefinition::minimum, SequenceDefinition::maximum, SequenceDefinition::cycles)
-			.containsExactly("s", 5L, 3L, 2L, 20L, true);
-		assertThat(state.lastValue()).hasValue(5);
-		assertThat(state.nextValue()).isEqualTo(8);
-		assertThat(new SequenceState(state.definition(), OptionalLong.of(20)).nextValue()).isEqualTo(2);
-	}
-
-	@Test
-	void sequenceWithoutItsCounterSaysSo() throws Exception {
-		// as after a restore without the file of the sequences
-		Sql.execute(this.url, "CREATE SEQUENCE s",
-				"UPDATE dqlite_sequence SET generation = '" + SequenceDefinition.newGeneration() + "'");
-		assertThatExceptionOfType(SequenceException.class).isThrownBy(this::sequences)
-			.extracting(SequenceException::reason)
-			.isEqualTo(SequenceException.Reason.COUNTER_MISSING);
-	}
-
-	private List<SequenceState> sequences() throws Exception {
-		return new Sequences(Cluster.shared(this.options)).list(Deadline.after(Duration.ofMinutes(1)));
 	}
 
 	@Test

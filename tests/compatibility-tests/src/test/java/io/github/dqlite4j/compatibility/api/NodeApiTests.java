@@ -2,7 +2,6 @@ package io.github.dqlite4j.compatibility.api;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -11,7 +10,6 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeBuilder;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
-import io.github.dqlite4j.node.NodeSettings;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.archive.ArchiveStoreProvider;
@@ -24,7 +22,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * Tests for nodes and their builders.
  */
-@SuppressWarnings("deprecation")
 class NodeApiTests {
 
 	@TempDir
@@ -53,29 +50,6 @@ class NodeApiTests {
 		NodeOptions alone = defaults.with(NodeKey.MEMORY, "300MB").standAlone();
 		assertThat(List.of(fixed, defaults)).map(alone::equals).containsExactly(true, false);
 		assertThat(alone.hashCode()).isEqualTo(fixed.hashCode());
-	}
-
-	@Test
-	void formerSettingsPassThroughABuilder() {
-		NodeSettings given = new NodeSettings(this.directory, null, "127.0.0.1:9002", List.of("127.0.0.1:9003"),
-				Duration.ofSeconds(7), Duration.ofMillis(30), 600, 700, 5, 2, "east", 4, Duration.ofSeconds(9),
-				64 << 20, Path.of("engine.so"));
-		NodeSettings settings = new OwnBuilder(this.directory).read(given.at("127.0.0.1:9001"));
-		assertThat(settings.dataDirectory()).isEqualTo(this.directory);
-		assertThat(settings.address()).isEqualTo("127.0.0.1:9001");
-		assertThat(settings.bind()).isEqualTo("127.0.0.1:9002");
-		assertThat(settings.join()).containsExactly("127.0.0.1:9003");
-		assertThat(settings.joinTimeout()).hasSeconds(7);
-		assertThat(settings.networkLatency()).hasMillis(30);
-		assertThat(settings.snapshotThreshold()).isEqualTo(600);
-		assertThat(settings.snapshotTrailing()).isEqualTo(700);
-		assertThat(settings.voters()).isEqualTo(5);
-		assertThat(settings.standbys()).isEqualTo(2);
-		assertThat(settings.failureDomain()).isEqualTo("east");
-		assertThat(settings.weight()).isEqualTo(4);
-		assertThat(settings.rolesInterval()).hasSeconds(9);
-		assertThat(settings.diskReserve()).isEqualTo(64 << 20);
-		assertThat(settings.library()).hasFileName("engine.so");
 	}
 
 	@Test
@@ -114,11 +88,6 @@ class NodeApiTests {
 
 		OwnBuilder from(NodeOptions options) {
 			return apply(options);
-		}
-
-		NodeSettings read(NodeSettings given) {
-			apply(given);
-			return settings();
 		}
 
 		List<Object> state() {

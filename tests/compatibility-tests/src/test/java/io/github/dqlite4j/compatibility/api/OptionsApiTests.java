@@ -19,7 +19,6 @@ import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Password;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.TestCertificates;
@@ -42,38 +41,35 @@ class OptionsApiTests {
 	private final ConnectionOptions defaults = DqliteUrl.parse(URL);
 
 	@Test
-	void constructorsOfEachReleaseGiveTheDefaultsOfAUrl() {
-		List<NodeAddress> nodes = this.defaults.nodes();
-		DatabaseName database = this.defaults.database();
-		Duration connect = this.defaults.connectTimeout();
-		Duration leader = this.defaults.leaderTimeout();
-		Duration read = this.defaults.readTimeout();
-		Duration busy = this.defaults.busyTimeout();
-		TransactionMode mode = this.defaults.transactionMode();
-		int cache = this.defaults.statementCacheSize();
-		int message = this.defaults.maxMessageSize();
-		int result = this.defaults.maxBufferedResult();
-		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
-				true, true, true, null, null, null))
-			.isEqualTo(this.defaults);
-		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
-				true, true, true, null, null, null, "shop", true))
-			.isEqualTo(DqliteUrl.parse(URL + "?applicationName=shop&strict=true"));
-		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
-				true, true, true, null, null, null, null, false, true, Duration.ofSeconds(2)))
-			.isEqualTo(DqliteUrl.parse(URL + "?verbatim=true&slowQueryThreshold=2s"));
-		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
-				true, true, true, null, null, null, null, false, false, Duration.ZERO, true, false, false, true, false,
-				false))
-			.isEqualTo(DqliteUrl.parse(URL + "?abortOnError=true"));
-		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
-				true, true, true, null, null, null, null, false, false, Duration.ZERO, false, false, false, true, false,
-				true, false))
-			.isEqualTo(DqliteUrl.parse(URL + "?unicodeOrder=true"));
-		assertThat(new ConnectionOptions(nodes, database, connect, leader, read, busy, mode, cache, message, result,
-				true, true, true, null, null, null, null, false, false, Duration.ZERO, false, false, false, true, false,
-				false, false, true))
-			.isEqualTo(DqliteUrl.parse(URL + "?rowLocks=true"));
+	void constructorTakesTheComponents() {
+		ConnectionOptions given = this.defaults;
+		assertThat(new ConnectionOptions(given.nodes(), given.database(), given.connectTimeout(), given.leaderTimeout(),
+				given.readTimeout(), given.busyTimeout(), given.transactionMode(), given.statementCacheSize(),
+				given.maxMessageSize(), given.maxBufferedResult(), true, null, null, null, "shop", false, Duration.ZERO,
+				true, true, false, false, false, true))
+			.isEqualTo(DqliteUrl.parse(URL + "?applicationName=shop"));
+	}
+
+	@Test
+	void builderSetsTheLimitsOfTheUrl() {
+		ConnectionOptions options = ConnectionOptions.builder()
+			.nodes(List.of(NodeAddress.parse("127.0.0.1:9001")))
+			.database("app")
+			.connectTimeout(Duration.ofSeconds(1))
+			.leaderTimeout(Duration.ofSeconds(2))
+			.readTimeout(Duration.ofSeconds(3))
+			.busyTimeout(Duration.ofSeconds(4))
+			.transactionMode(TransactionMode.DEFERRED)
+			.statementCacheSize(5)
+			.maxMessageSize(600_000)
+			.maxBufferedResult(700_000)
+			.rewriteBatchedInserts(false)
+			.allowedNodes(AllowedNodes.parse(List.of("db2:7")))
+			.build();
+		assertThat(options).isEqualTo(DqliteUrl.parse(URL + "?connectTimeout=1s&leaderTimeout=2s&readTimeout=3s"
+				+ "&busyTimeout=4s&transactionMode=deferred&statementCacheSize=5&maxMessageSize=600000"
+				+ "&maxBufferedResult=700000&rewriteBatchedInserts=false&allowedNodes=db2:7"));
+		assertThat(options.allowedNodes()).containsExactly(NodeAddress.parse("db2:7"));
 	}
 
 	@Test

@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.client.Deadline;
-import io.github.dqlite4j.client.NoLeaderException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -38,26 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the values, events and exceptions that an application reads or makes.
  */
-@SuppressWarnings("deprecation")
 class ValuesApiTests {
-
-	@Test
-	void formerAddressIsNormalizedLikeItsSuccessor() {
-		var address = new io.github.dqlite4j.client.NodeAddress("FE80::1", 9002);
-		assertThat(address.host()).isEqualTo("fe80::1");
-		assertThat(address.port()).isEqualTo(9002);
-		assertThat(address.toString()).isEqualTo("[fe80::1]:9002");
-	}
-
-	@Test
-	void deadlineWithinNoTimeIsOver() {
-		Deadline now = Deadline.within(Duration.ZERO);
-		assertThat(now.isOver()).isTrue();
-		assertThat(now.remainingMillis()).isZero();
-		assertThat(Deadline.NEVER.isOver()).isFalse();
-		assertThat(Deadline.NEVER.earlier(now)).isSameAs(now);
-		assertThat(now.earlier(Deadline.NEVER)).isSameAs(now);
-	}
 
 	@Test
 	void databaseOfSequencesIsReserved() {
@@ -94,45 +73,6 @@ class ValuesApiTests {
 		assertThat(regained.outage()).hasSeconds(5);
 		assertThat(List.<ClusterEvent>of(changed, regained)).extracting(ClusterEvent::database).containsOnly("app");
 		assertThat(new ClusterEventsMissed("a restore").reason()).isEqualTo("a restore");
-	}
-
-	@Test
-	void formerExceptionTellsWhyThereIsNoLeader() {
-		NoLeaderException failure = new io.github.dqlite4j.client.leader.NoLeaderException(5, Map.of("db1", "refused"));
-		assertThat(failure.isPermanent()).isFalse();
-		assertThat(failure.reasons()).isEqualTo(Map.of("db1", "refused"));
-	}
-
-	@Test
-	@SuppressWarnings("serial")
-	void subclassesOfFormerExceptionsKeepTheirMessageAndCause() {
-		IOException noLeader = new NoLeaderException("No leader.") {
-
-			@Override
-			public boolean isPermanent() {
-				return false;
-			}
-
-			@Override
-			public Map<String, String> reasons() {
-				return Map.of();
-			}
-
-		};
-		IOException notStarted = new io.github.dqlite4j.node.NodeStartException("Not joined. Wait.", noLeader) {
-
-			@Override
-			public String problem() {
-				return "Not joined.";
-			}
-
-			@Override
-			public String remedy() {
-				return "Wait.";
-			}
-
-		};
-		assertThat(notStarted).hasMessage("Not joined. Wait.").hasRootCauseMessage("No leader.");
 	}
 
 	@Test
