@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
+import io.github.dqlite4j.client.internal.RemovedSetting;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Password;
@@ -48,8 +49,8 @@ import org.jspecify.annotations.Nullable;
  * @param tls the TLS options, or {@code null} for plain text
  * @param applicationName the name by which operators know the application, or
  * {@code null}
- * @param strict whether to follow PostgreSQL's rules
- * @param verbatim whether all statements run by the rules of SQLite
+ * @param verbatim whether all statements run by the rules of SQLite, and not by
+ * PostgreSQL's
  * @param slowQueryThreshold how long a statement may take before it is logged, or zero to
  * log none
  * @param abortOnError whether a transaction can only be rolled back after an error
@@ -67,7 +68,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
+		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
 		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel, boolean typedKeys,
 		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout, boolean rowLocks) {
 
@@ -96,10 +97,6 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		check("readTimeout", readTimeout, Duration.ZERO);
 		check("busyTimeout", busyTimeout, Duration.ZERO);
 		check("slowQueryThreshold", slowQueryThreshold, Duration.ZERO);
-		if (strict && verbatim) {
-			throw new IllegalArgumentException(
-					"strict and verbatim are both true, but verbatim statements are not checked: remove one of them");
-		}
 		if (unicodeOrder && verbatim) {
 			throw new IllegalArgumentException(
 					"unicodeOrder and verbatim are both true, but verbatim statements sort by code point: remove one of them");
@@ -131,6 +128,14 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 	 */
 	public @Nullable List<NodeAddress> allowedNodes() {
 		return (this.allowList != null) ? this.allowList.hosts() : null;
+	}
+
+	/**
+	 * Return whether statements follow PostgreSQL's rules.
+	 * @return the opposite of {@link #verbatim()}
+	 */
+	public boolean strict() {
+		return !this.verbatim;
 	}
 
 	/**
@@ -201,6 +206,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		private String database = "";
 
 		private @Nullable TlsOptionsBuilder tls;
+
+		private boolean strict;
 
 		private Builder() {
 		}
@@ -308,18 +315,22 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
-		 * Set whether to refuse the values and statements that PostgreSQL refuses.
-		 * @param strict whether to refuse them; default {@code false}
+		 * Confirm PostgreSQL's rules, which hold for all connections that are not
+		 * {@linkplain #verbatim(boolean) verbatim}.
+		 * @param strict {@code true}
 		 * @return this
+		 * @throws IllegalArgumentException for {@code false}
 		 */
 		public Builder strict(boolean strict) {
-			return put(OptionKey.STRICT, strict);
+			RemovedSetting.STRICT.check("strict", String.valueOf(strict));
+			this.strict = true;
+			return this;
 		}
 
 		/**
 		 * Set whether a transaction can only be rolled back after an error, as in
 		 * PostgreSQL.
-		 * @param abortOnError whether an error aborts it; default {@code false}
+		 * @param abortOnError whether an error aborts it; default {@code true}
 		 * @return this
 		 */
 		public Builder abortOnError(boolean abortOnError) {
@@ -452,7 +463,10 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			boolean versions = !Collections.disjoint(this.values.keySet(), Set.of(OptionKey.BRANCH, OptionKey.AT))
 					|| Boolean.TRUE.equals(get(OptionKey.VERSIONS));
 			boolean verbatim = get(OptionKey.VERBATIM);
-			boolean strict = (Boolean) this.values.getOrDefault(OptionKey.STRICT, !verbatim);
+			if (this.strict && verbatim) {
+				throw new IllegalArgumentException(
+						"strict and verbatim are both true, but verbatim statements are not checked: remove one of them");
+			}
 			return new ConnectionOptions(this.nodes, new DatabaseName(this.database), get(OptionKey.CONNECT_TIMEOUT),
 					get(OptionKey.LEADER_TIMEOUT), get(OptionKey.READ_TIMEOUT), get(OptionKey.BUSY_TIMEOUT),
 					get(OptionKey.TRANSACTION_MODE), get(OptionKey.STATEMENT_CACHE_SIZE),
@@ -461,7 +475,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
-					strict, verbatim, get(OptionKey.SLOW_QUERY_THRESHOLD),
+					verbatim, get(OptionKey.SLOW_QUERY_THRESHOLD),
 					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS),
 					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
 					this.values.containsKey(OptionKey.READ_TIMEOUT), get(OptionKey.ROW_LOCKS));

@@ -73,10 +73,6 @@ public enum OptionKey {
 			"The name of the application in the node's list of connections and its warnings", String::toString, null,
 			ConnectionOptions::applicationName),
 
-	STRICT("strict",
-			"Whether to follow PostgreSQL's rules, and refuse values such as a text that is too long for its column: true or false",
-			SettingText::flag, true, ConnectionOptions::strict),
-
 	ABORT_ON_ERROR("abortOnError",
 			"Whether a transaction can only be rolled back after an error, as in PostgreSQL: true or false",
 			SettingText::flag, true, ConnectionOptions::abortOnError),

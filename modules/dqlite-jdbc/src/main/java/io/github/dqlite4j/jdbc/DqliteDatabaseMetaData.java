@@ -508,7 +508,7 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	@Override
 	public boolean nullsAreSortedHigh() {
-		return this.connection.options().strict();
+		return !this.connection.options().verbatim();
 	}
 
 	@Override

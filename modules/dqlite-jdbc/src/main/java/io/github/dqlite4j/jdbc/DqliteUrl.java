@@ -6,13 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.internal.RemovedSetting;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 
@@ -56,7 +59,9 @@ public final class DqliteUrl {
 	 */
 	private static final Pattern SECRET = Pattern
 		.compile("([?&]\\s*[a-z0-9]*(?:passw|pwd|secret)[a-z]*)[^a-z&].*?(?=&\\s*(?:"
-				+ OptionKey.all().replace(", ", "|") + ")\\s*=|$)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+				+ OptionKey.all().replace(", ", "|") + "|"
+				+ RemovedSetting.OF_URLS.stream().map(RemovedSetting::key).collect(Collectors.joining("|"))
+				+ ")\\s*=|$)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
 	private DqliteUrl() {
 	}
@@ -164,6 +169,10 @@ public final class DqliteUrl {
 		for (String pair : query.split("&", -1)) {
 			int equals = pair.indexOf('=');
 			String key = pair.substring(0, Math.max(equals, 0)).strip();
+			if (setRemoved(builder, key, pair.substring(equals + 1))) {
+				afterSecret = false;
+				continue;
+			}
 			if (afterSecret && OptionKey.of(key).isEmpty()) {
 				// the text may be a part of the password and must not be shown
 				throw new IllegalArgumentException("the text after a password is not a known key: use %26 for an & and "
@@ -182,6 +191,19 @@ public final class DqliteUrl {
 			afterSecret = option.isSecret();
 		}
 		return keys;
+	}
+
+	/**
+	 * Check the value of a key that is no longer a choice.
+	 * @return whether it is such a key
+	 */
+	private static boolean setRemoved(ConnectionOptions.Builder builder, String key, String value) {
+		Optional<RemovedSetting> removed = RemovedSetting.ofUrlKey(key);
+		removed.ifPresent((setting) -> setting.check(setting.key(), value));
+		if (removed.equals(Optional.of(RemovedSetting.STRICT))) {
+			builder.strict(true);
+		}
+		return removed.isPresent();
 	}
 
 	private static void addOnce(Set<OptionKey> keys, OptionKey option) {
@@ -224,7 +246,8 @@ public final class DqliteUrl {
 	private static void setProperties(ConnectionOptions.Builder builder, Properties properties, Set<OptionKey> inUrl) {
 		Set<OptionKey> keys = EnumSet.noneOf(OptionKey.class);
 		for (String key : properties.stringPropertyNames()) {
-			if (CREDENTIALS.contains(key.strip().toLowerCase(Locale.ROOT)) || OF_HIBERNATE.contains(key)) {
+			if (CREDENTIALS.contains(key.strip().toLowerCase(Locale.ROOT)) || OF_HIBERNATE.contains(key)
+					|| setRemoved(builder, key, properties.getProperty(key))) {
 				continue;
 			}
 			OptionKey option = option(key);

@@ -62,7 +62,7 @@ final class TypedValues {
 
 	/**
 	 * Return an instant, or {@code null} if the value is none. A text without an offset
-	 * is in UTC, unless it is a local time that an earlier release has written.
+	 * is in UTC, unless it is stored as a local time.
 	 */
 	static @Nullable Instant instant(@Nullable SqlType type, RowBatch row, int column) {
 		if (type == null || type.kind() != SqlType.Kind.INSTANT || row.type(column) != ValueType.TEXT) {

@@ -35,6 +35,9 @@ class ConnectionOptionsTests {
 		assertThat(options.busyTimeout()).isEqualTo(Duration.ofSeconds(5));
 		assertThat(options.statementCacheSize()).isEqualTo(64);
 		assertThat(options.maxMessageSize()).isEqualTo(64 * 1024 * 1024);
+		assertThat(options.verbatim()).isFalse();
+		assertThat(options.abortOnError()).isTrue();
+		assertThat(options.rowLocks()).isTrue();
 	}
 
 	@Test
@@ -54,7 +57,7 @@ class ConnectionOptionsTests {
 			.set(OptionKey.DECLARED_TYPE_GUARD, "false")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
 			.set(OptionKey.GROUP_COMMIT, "false")
-			.set(OptionKey.STRICT, "true")
+			.set(OptionKey.VERBATIM, "true")
 			.set(OptionKey.BRANCH, "feature")
 			.set(OptionKey.AT, "v1")
 			.build();

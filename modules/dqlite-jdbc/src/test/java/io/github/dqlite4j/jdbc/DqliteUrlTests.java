@@ -21,8 +21,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class DqliteUrlTests {
 
 	private static final String KEYS = "connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode, "
-			+ "statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts, "
-			+ "groupCommit, allowedNodes, applicationName, strict, abortOnError, legacyKeyLabel, typedKeys, unicodeOrder, replay, replayLocked, rowLocks, verbatim, slowQueryThreshold, versions, branch, at, ssl, "
+			+ "statementCacheSize, maxMessageSize, maxBufferedResult, rewriteBatchedInserts, allowedNodes, "
+			+ "applicationName, abortOnError, unicodeOrder, replay, replayLocked, rowLocks, verbatim, "
+			+ "slowQueryThreshold, versions, branch, at, ssl, "
 			+ "sslRootCert, sslTrustStore, sslTrustStorePassword, sslCert, sslKey, sslKeyStore, sslKeyStorePassword, "
 			+ "sslKeyPassword, sslVerifyHostName";
 

@@ -236,7 +236,6 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getDeclaredTypeGuard)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("declaredTypeGuard", value));
-		map.from(this.properties::getStrict).as(String::valueOf).to((value) -> settings.setProperty("strict", value));
 		map.from(this.properties::getAbortOnError)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("abortOnError", value));
@@ -277,6 +276,9 @@ final class ConnectionOptionsFactory {
 			.as(DataSize::toBytes)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("maxBufferedResult", value));
+		if (this.properties.confirmsStrict()) {
+			settings.setProperty("strict", "true");
+		}
 		if (this.properties.getVersions().isEnabled()) {
 			// names the branch, so that no connection of a pool is left on another one
 			settings.setProperty("branch", "main");

@@ -80,7 +80,8 @@ public final class DqliteDataSourceAutoConfiguration {
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static ConfigurationPropertiesBindHandlerAdvisor dqliteTypedValuesAdvisor() {
-		return (handler) -> new TypedValuesBindHandler(handler, DqliteProperties.PREFIX);
+		return (handler) -> new RemovedPropertiesBindHandler(
+				new TypedValuesBindHandler(handler, DqliteProperties.PREFIX));
 	}
 
 	/**

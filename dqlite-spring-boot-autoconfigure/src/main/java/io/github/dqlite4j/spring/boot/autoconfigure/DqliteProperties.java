@@ -94,14 +94,6 @@ public class DqliteProperties {
 	private @Nullable Boolean declaredTypeGuard;
 
 	/**
-	 * Whether to follow PostgreSQL's rules. It refuses invalid values, such as a text
-	 * that is too long for its column, and types that can't give a right answer, such as
-	 * a timestamp beside a number. Other wrong types, and a column outside GROUP BY, run
-	 * with one warning.
-	 */
-	private @Nullable Boolean strict;
-
-	/**
 	 * Whether a transaction can only be rolled back after an error, as in PostgreSQL.
 	 */
 	private @Nullable Boolean abortOnError;
@@ -143,7 +135,8 @@ public class DqliteProperties {
 	private @Nullable Boolean rowLocks;
 
 	/**
-	 * Whether all statements run by the rules of SQLite, without translation.
+	 * Whether all statements run by the rules of SQLite, without translation, and not by
+	 * PostgreSQL's.
 	 */
 	private @Nullable Boolean verbatim;
 
@@ -208,6 +201,19 @@ public class DqliteProperties {
 
 	@NestedConfigurationProperty
 	private final DqliteNodeProperties node = new DqliteNodeProperties();
+
+	/**
+	 * Whether the application confirms PostgreSQL's rules, which contradicts "verbatim".
+	 */
+	private boolean strictConfirmed;
+
+	void confirmStrict() {
+		this.strictConfirmed = true;
+	}
+
+	boolean confirmsStrict() {
+		return this.strictConfirmed;
+	}
 
 	public List<String> getNodes() {
 		return this.nodes;
@@ -318,14 +324,6 @@ public class DqliteProperties {
 
 	public void setDeclaredTypeGuard(@Nullable Boolean declaredTypeGuard) {
 		this.declaredTypeGuard = declaredTypeGuard;
-	}
-
-	public @Nullable Boolean getStrict() {
-		return this.strict;
-	}
-
-	public void setStrict(@Nullable Boolean strict) {
-		this.strict = strict;
 	}
 
 	public @Nullable Boolean getAbortOnError() {

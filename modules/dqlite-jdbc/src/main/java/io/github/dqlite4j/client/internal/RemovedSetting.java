@@ -91,15 +91,29 @@ public enum RemovedSetting {
 	}
 
 	/**
+	 * Return whether a value, in any letter case, is the one that always holds.
+	 */
+	public boolean accepts(String value) {
+		return this.accepted.contains(value.strip().toLowerCase(Locale.ROOT));
+	}
+
+	/**
+	 * Return what has changed, and what to do besides removing the setting.
+	 */
+	public String step() {
+		return this.step + ". See CHANGELOG.md";
+	}
+
+	/**
 	 * Accept the value that always holds.
 	 * @param name the name as the user has written it, such as {@code --shared-commit}
 	 * @param value its value, in any letter case
 	 * @throws IllegalArgumentException for another value; the message has the step
 	 */
 	public void check(String name, String value) {
-		if (!this.accepted.contains(value.strip().toLowerCase(Locale.ROOT))) {
-			throw new IllegalArgumentException(name + "=" + value + " is no longer possible: remove the setting. "
-					+ this.step + ". See CHANGELOG.md");
+		if (!accepts(value)) {
+			throw new IllegalArgumentException(
+					name + "=" + value + " is no longer possible: remove the setting. " + step());
 		}
 	}
 

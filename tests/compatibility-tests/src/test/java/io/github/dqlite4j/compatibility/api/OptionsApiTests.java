@@ -74,10 +74,11 @@ class OptionsApiTests {
 
 	@Test
 	void builderSetsWhatTheUrlSets() {
-		assertThat(this.defaults.toBuilder().strict(true).build()).isEqualTo(DqliteUrl.parse(URL + "?strict=true"));
+		assertThat(this.defaults.toBuilder().strict(true).build()).isEqualTo(this.defaults);
+		assertThat(this.defaults.strict()).isTrue();
 		assertThat(this.defaults.toBuilder().verbatim(true).build()).isEqualTo(DqliteUrl.parse(URL + "?verbatim=true"));
-		assertThat(this.defaults.toBuilder().abortOnError(true).build())
-			.isEqualTo(DqliteUrl.parse(URL + "?abortOnError=true"));
+		assertThat(this.defaults.toBuilder().abortOnError(false).build())
+			.isEqualTo(DqliteUrl.parse(URL + "?abortOnError=false"));
 		assertThat(this.defaults.toBuilder().slowQueryThreshold(Duration.ofSeconds(2)).build().slowQueryThreshold())
 			.hasSeconds(2);
 	}

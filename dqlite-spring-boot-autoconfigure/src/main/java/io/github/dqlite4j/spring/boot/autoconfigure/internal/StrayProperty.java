@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.internal.RemovedSetting;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -91,6 +92,9 @@ public record StrayProperty(PropertySource<?> source, String name, String value,
 					? new SystemEnvironmentPropertySource(source.getName(), content)
 					: new MapPropertySource(source.getName(), content));
 		List<String> candidates = new ArrayList<>(names.all());
+		for (RemovedSetting removed : RemovedSetting.values()) {
+			candidates.add(names.prefix() + "." + removed.property());
+		}
 		Matcher index = INDEX.matcher(name);
 		if (index.find()) {
 			names.lists().forEach((list) -> candidates.add(list + "[" + Integer.parseInt(index.group(1)) + "]"));
