@@ -10,7 +10,6 @@ import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -66,10 +65,6 @@ public final class WriteQueue {
 
 	private volatile boolean rowLocks;
 
-	private final AtomicBoolean unreserved = new AtomicBoolean();
-
-	private final AtomicBoolean withoutRowLocks = new AtomicBoolean();
-
 	/**
 	 * Set whether long writers are overtaken. Other engines than the bundled one gain
 	 * nothing by it.
@@ -107,14 +102,6 @@ public final class WriteQueue {
 		return this.rowLocks;
 	}
 
-	/**
-	 * Note that a transaction has wanted row locks from a leader that has none.
-	 * @return whether it is the first one
-	 */
-	public boolean notesLackOfRowLocks() {
-		return !this.withoutRowLocks.getAndSet(true);
-	}
-
 	boolean hasWaiters() {
 		this.lock.lock();
 		try {
@@ -123,14 +110,6 @@ public final class WriteQueue {
 		finally {
 			this.lock.unlock();
 		}
-	}
-
-	/**
-	 * Note that a transaction steps aside on an engine that can't reserve the lock.
-	 * @return whether it is the first one
-	 */
-	public boolean notesUnreservedLock() {
-		return !this.unreserved.getAndSet(true);
 	}
 
 	/**

@@ -244,7 +244,7 @@ public final class SqlExceptions extends SqlErrors {
 	 * Return the exception for the commit of a transaction that an error has aborted.
 	 */
 	public static SQLException notCommitted(SQLException cause) {
-		return afterFailure("The transaction was rolled back, because a statement had failed and abortOnError is set. "
+		return afterFailure("The transaction was rolled back, because a statement had failed. "
 				+ "To go on after an error, roll back to a savepoint. The error: ", cause);
 	}
 
@@ -288,7 +288,7 @@ public final class SqlExceptions extends SqlErrors {
 	/**
 	 * Return the exception for a statement that has waited for as long as it wanted to.
 	 */
-	public static SQLException lockTimeout(Duration timeout, EngineException ex) {
+	public static SQLException lockTimeout(Duration timeout, Exception ex) {
 		return new SQLTransactionRollbackException(
 				"The lock timeout of " + timeout.toMillis() + " ms has passed" + detail(ex)
 						+ ". Roll back and try again later, or wait for longer",

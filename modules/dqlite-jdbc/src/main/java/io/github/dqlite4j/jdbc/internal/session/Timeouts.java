@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.session;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
@@ -37,7 +38,11 @@ public final class Timeouts {
 
 	private @Nullable Duration keptLock;
 
-	private final boolean hasRowLocks;
+	/**
+	 * Whether a lock timeout has its own SQLState. That follows the option and not the
+	 * leader, so that an application gets the same error from each engine.
+	 */
+	private final boolean reportsLockTimeout;
 
 	private Duration waited = Duration.ZERO;
 
@@ -46,7 +51,7 @@ public final class Timeouts {
 		this.leaderTimeout = options.leaderTimeout();
 		this.busy = options.busyTimeout();
 		this.keptBusy = this.busy;
-		this.hasRowLocks = options.rowLocks();
+		this.reportsLockTimeout = options.rowLocks();
 	}
 
 	/**
@@ -113,8 +118,19 @@ public final class Timeouts {
 	 */
 	public SQLException refused(EngineException ex) {
 		boolean hasWaited = ex.kind() == FailureKind.BUSY || ex.code() == FailureKind.ROW_TIMEOUT_CODE;
-		return (hasWaited && lock() != null && this.hasRowLocks) ? SqlExceptions.lockTimeout(busy(), ex)
+		return (hasWaited && hasLockTimeout()) ? SqlExceptions.lockTimeout(busy(), ex)
 				: SqlExceptions.refused(ex, busy());
+	}
+
+	/**
+	 * Return the exception for a statement that has waited too long in the write queue.
+	 */
+	SQLException queuedTooLong(TimeoutException ex) {
+		return hasLockTimeout() ? SqlExceptions.lockTimeout(busy(), ex) : SqlExceptions.locked(busy().toMillis(), ex);
+	}
+
+	private boolean hasLockTimeout() {
+		return lock() != null && this.reportsLockTimeout;
 	}
 
 	/**

@@ -117,7 +117,7 @@ public final class WritePermits {
 				return cluster.writeQueue().acquireAtOnce();
 			}
 			if (!leaderLost || leader.isOver()) {
-				throw SqlExceptions.locked(this.sessions.timeouts().busy().toMillis(), ex);
+				throw this.sessions.timeouts().queuedTooLong(ex);
 			}
 		}
 		try {

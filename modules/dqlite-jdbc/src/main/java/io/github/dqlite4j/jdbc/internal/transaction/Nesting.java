@@ -342,9 +342,9 @@ public final class Nesting {
 		if (refusal != null) {
 			return refusal;
 		}
-		if (!exchanges.session().reservesLock() && this.sessions.cluster().options().strict()) {
+		if (!exchanges.session().reservesLock()) {
 			return "the engine at " + exchanges.session().node() + " can't keep other clients from writing meanwhile, "
-					+ "which strict requires. The bundled engine of this release can";
+					+ "so that updates could be lost or made twice. The bundled engine can";
 		}
 		try {
 			// this also receives the rest of an open result
@@ -384,22 +384,9 @@ public final class Nesting {
 			return "its statements can't be examined: " + ex.getMessage();
 		}
 		this.aside = prepared;
-		reserve(exchanges);
+		this.reservation.take(exchanges.session(), token(), exchanges.deadlines().get());
 		prepared.leave(exchanges);
 		return null;
-	}
-
-	private void reserve(Exchanges exchanges) throws EngineException, IOException {
-		Session session = exchanges.session();
-		if (session.reservesLock()) {
-			this.reservation.take(session, token(), exchanges.deadlines().get());
-		}
-		else if (this.sessions.cluster().writeQueue().notesUnreservedLock()) {
-			logger.warn("A transaction steps aside for another one of its thread (REQUIRES_NEW), and the engine at {} "
-					+ "can't keep other clients from writing meanwhile. Its locks do not hold until it goes on, so "
-					+ "updates can be lost or made twice. Run the bundled engine of this release on all nodes, or set "
-					+ "strict=true to refuse such writes. This is logged once", session.node());
-		}
 	}
 
 	/**
@@ -410,8 +397,7 @@ public final class Nesting {
 		this.aside = null;
 		this.loss = restart(cause);
 		Session session = this.sessions.current();
-		// on other engines, the lock is given up in any case
-		boolean covered = session != null && (this.reservation.token() != 0 || !session.reservesLock());
+		boolean covered = session != null && this.reservation.token() != 0;
 		Exception exposed = (covered && keepsSession(cause)) ? this.transaction.rollback().undo(deadline) : cause;
 		if (exposed != null) {
 			expose(exposed);

@@ -17,8 +17,6 @@ import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether the transaction of a connection, or its statement in auto-commit mode,
@@ -31,8 +29,6 @@ import org.slf4j.LoggerFactory;
  * the node keeps from waiting for each other.
  */
 public final class RowLocks {
-
-	private static final Logger logger = LoggerFactory.getLogger(RowLocks.class);
 
 	private final SessionHolder sessions;
 
@@ -224,12 +220,7 @@ public final class RowLocks {
 	}
 
 	private boolean areOffered() {
-		Cluster cluster = this.sessions.cluster();
-		if (areWanted(cluster) && !areOffered(cluster) && cluster.writeQueue().notesLackOfRowLocks()) {
-			logger.warn("rowLocks has no effect, so one transaction writes at a time. Row locks need a leader with the "
-					+ "bundled engine of this release, and with shared-commit. This is logged once");
-		}
-		return areOffered(cluster);
+		return areOffered(this.sessions.cluster());
 	}
 
 	/**
