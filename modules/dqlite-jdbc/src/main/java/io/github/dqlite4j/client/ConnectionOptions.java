@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * @param maxMessageSize the largest message to send or accept, in bytes; 64 KiB to 1 GiB.
  * Responses of up to 512 KiB are always accepted
  * @param maxBufferedResult the largest part of a result to keep in memory, in bytes
- * @param declaredTypeGuard whether to replace declared column types that the engine reads
- * incorrectly when a table is created
  * @param rewriteBatchedInserts whether to insert batches with multi-row statements
  * @param groupCommit whether waiting writes of several connections commit together
  * @param allowList the nodes to connect to besides {@code nodes}, or {@code null} for all
@@ -54,8 +52,6 @@ import org.jspecify.annotations.Nullable;
  * @param slowQueryThreshold how long a statement may take before it is logged, or zero to
  * log none
  * @param abortOnError whether a transaction can only be rolled back after an error
- * @param legacyKeyLabel whether a generated key has the label {@code GENERATED_KEY}
- * @param typedKeys whether generated keys have the Java classes of their columns
  * @param replay whether an open transaction continues on the next leader if its
  * statements give the same results there
  * @param replayLocked whether that includes transactions that took an explicit lock
@@ -66,10 +62,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+		int statementCacheSize, int maxMessageSize, int maxBufferedResult,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
-		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel, boolean typedKeys,
+		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError,
 		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout, boolean rowLocks) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
@@ -306,15 +302,6 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
-		 * Set whether to replace declared column types that the engine reads incorrectly.
-		 * @param declaredTypeGuard whether to replace them; default {@code true}
-		 * @return this
-		 */
-		public Builder declaredTypeGuard(boolean declaredTypeGuard) {
-			return put(OptionKey.DECLARED_TYPE_GUARD, declaredTypeGuard);
-		}
-
-		/**
 		 * Confirm PostgreSQL's rules, which hold for all connections that are not
 		 * {@linkplain #verbatim(boolean) verbatim}.
 		 * @param strict {@code true}
@@ -471,12 +458,12 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.LEADER_TIMEOUT), get(OptionKey.READ_TIMEOUT), get(OptionKey.BUSY_TIMEOUT),
 					get(OptionKey.TRANSACTION_MODE), get(OptionKey.STATEMENT_CACHE_SIZE),
 					get(OptionKey.MAX_MESSAGE_SIZE), get(OptionKey.MAX_BUFFERED_RESULT),
-					get(OptionKey.DECLARED_TYPE_GUARD), get(OptionKey.REWRITE_BATCHED_INSERTS),
+					get(OptionKey.REWRITE_BATCHED_INSERTS),
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
 					verbatim, get(OptionKey.SLOW_QUERY_THRESHOLD),
-					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS),
+					get(OptionKey.ABORT_ON_ERROR),
 					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
 					this.values.containsKey(OptionKey.READ_TIMEOUT), get(OptionKey.ROW_LOCKS));
 		}

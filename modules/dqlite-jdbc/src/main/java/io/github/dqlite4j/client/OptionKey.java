@@ -50,11 +50,6 @@ public enum OptionKey {
 					+ "connection",
 			OptionKey::number, 256 * 1024 * 1024, ConnectionOptions::maxBufferedResult),
 
-	DECLARED_TYPE_GUARD("declaredTypeGuard",
-			"Whether columns declared BOOLEAN, DATE, DATETIME or TIMESTAMP are created as BOOL, DATE(10), "
-					+ "DATETIME(9) and TIMESTAMP(9), which every build of the engine reads correctly: true or false",
-			SettingText::flag, true, ConnectionOptions::declaredTypeGuard),
-
 	REWRITE_BATCHED_INSERTS("rewriteBatchedInserts",
 			"Whether batches are inserted with multi-row statements where the result is the same: true or false",
 			SettingText::flag, true, ConnectionOptions::rewriteBatchedInserts),
@@ -76,14 +71,6 @@ public enum OptionKey {
 	ABORT_ON_ERROR("abortOnError",
 			"Whether a transaction can only be rolled back after an error, as in PostgreSQL: true or false",
 			SettingText::flag, true, ConnectionOptions::abortOnError),
-
-	LEGACY_KEY_LABEL("legacyKeyLabel",
-			"Whether a generated key has the label GENERATED_KEY instead of the name of its column: true or false",
-			SettingText::flag, false, ConnectionOptions::legacyKeyLabel),
-
-	TYPED_KEYS("typedKeys",
-			"Whether generated keys have the Java classes of their columns, such as UUID: true or false",
-			SettingText::flag, false, ConnectionOptions::typedKeys),
 
 	UNICODE_ORDER("unicodeOrder",
 			"Whether texts are sorted by letters, then accents, then case, instead of by code point: true or false",

@@ -54,7 +54,6 @@ class ConnectionOptionsTests {
 			.set(OptionKey.BUSY_TIMEOUT, "4ms")
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "5")
 			.set(OptionKey.MAX_MESSAGE_SIZE, "524289")
-			.set(OptionKey.DECLARED_TYPE_GUARD, "false")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
 			.set(OptionKey.GROUP_COMMIT, "false")
 			.set(OptionKey.VERBATIM, "true")

@@ -226,7 +226,7 @@ class DeadlineMatrixTests extends ScriptedTests {
 	}
 
 	private Connection connect(ScriptedServer server, Transport transport, String options) throws SQLException {
-		return DriverManager.getConnection("jdbc:dqlite://" + server.address() + "/app?declaredTypeGuard=false&"
+		return DriverManager.getConnection("jdbc:dqlite://" + server.address() + "/app?"
 				+ options + ((transport == Transport.TLS) ? "&" + keys.clientOption() : ""));
 	}
 

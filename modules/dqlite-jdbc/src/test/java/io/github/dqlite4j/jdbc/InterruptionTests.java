@@ -26,7 +26,7 @@ class InterruptionTests extends ScriptedTests {
 	 * A URL with long timeouts.
 	 */
 	private static final String PATIENT = "jdbc:dqlite://%s/app?connectTimeout=10m&leaderTimeout=10m&readTimeout=10m"
-			+ "&busyTimeout=10m&declaredTypeGuard=false";
+			+ "&busyTimeout=10m";
 
 	private ScriptedServer server;
 

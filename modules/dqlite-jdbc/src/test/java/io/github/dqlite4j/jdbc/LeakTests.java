@@ -77,7 +77,7 @@ class LeakTests extends ScriptedTests {
 
 	private static String url(ScriptedServer server, boolean secure) {
 		return "jdbc:dqlite://" + server.address()
-				+ "/app?connectTimeout=300ms&leaderTimeout=600ms&declaredTypeGuard=false"
+				+ "/app?connectTimeout=300ms&leaderTimeout=600ms"
 				+ (secure ? "&" + keys.clientOption() : "");
 	}
 

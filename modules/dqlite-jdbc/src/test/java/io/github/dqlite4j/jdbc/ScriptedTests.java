@@ -64,7 +64,7 @@ abstract class ScriptedTests {
 	 */
 	final DqliteConnection connect(ScriptedServer server, String options) throws SQLException {
 		Connection connection = DriverManager.getConnection("jdbc:dqlite://" + server.address()
-				+ "/app?connectTimeout=20s&leaderTimeout=20s&declaredTypeGuard=false" + options);
+				+ "/app?connectTimeout=20s&leaderTimeout=20s" + options);
 		this.resources.add(connection);
 		return connection.unwrap(DqliteConnection.class);
 	}

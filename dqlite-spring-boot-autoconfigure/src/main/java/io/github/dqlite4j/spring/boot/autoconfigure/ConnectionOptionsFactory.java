@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteUrl;
@@ -205,7 +204,6 @@ final class ConnectionOptionsFactory {
 	/**
 	 * The settings that a URL can contain as well, by their keys in the URL.
 	 */
-	@SuppressWarnings("deprecation")
 	private Properties settings() {
 		Properties settings = new Properties();
 		PropertyMapper map = PropertyMapper.get();
@@ -227,24 +225,12 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getSlowQueryThreshold)
 			.as(ConnectionOptionsFactory::millis)
 			.to((value) -> settings.setProperty("slowQueryThreshold", value));
-		map.from(this.properties::getTransactionMode)
-			.as(TransactionMode::name)
-			.to((value) -> settings.setProperty("transactionMode", value));
 		map.from(this.properties::getStatementCacheSize)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("statementCacheSize", value));
-		map.from(this.properties::getDeclaredTypeGuard)
-			.as(String::valueOf)
-			.to((value) -> settings.setProperty("declaredTypeGuard", value));
 		map.from(this.properties::getAbortOnError)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("abortOnError", value));
-		map.from(this.properties::getLegacyKeyLabel)
-			.as(String::valueOf)
-			.to((value) -> settings.setProperty("legacyKeyLabel", value));
-		map.from(this.properties::getTypedKeys)
-			.as(String::valueOf)
-			.to((value) -> settings.setProperty("typedKeys", value));
 		map.from(this.properties::getUnicodeOrder)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("unicodeOrder", value));

@@ -4,11 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.client.TransactionMode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.util.unit.DataSize;
 
@@ -76,38 +74,14 @@ public class DqliteProperties {
 	private @Nullable Duration slowQueryThreshold;
 
 	/**
-	 * When transactions take the write lock. "immediate", "exclusive" and "deferred" make
-	 * every transaction serializable, whatever isolation level is requested.
-	 */
-	private @Nullable TransactionMode transactionMode;
-
-	/**
 	 * Maximum number of prepared statements that a connection caches.
 	 */
 	private @Nullable Integer statementCacheSize;
 
 	/**
-	 * Whether to create columns declared as BOOLEAN, DATE, DATETIME or TIMESTAMP as BOOL,
-	 * DATE(10), DATETIME(9) and TIMESTAMP(9), which every build of the engine reads
-	 * correctly.
-	 */
-	private @Nullable Boolean declaredTypeGuard;
-
-	/**
 	 * Whether a transaction can only be rolled back after an error, as in PostgreSQL.
 	 */
 	private @Nullable Boolean abortOnError;
-
-	/**
-	 * Whether a generated key has the label GENERATED_KEY instead of the name of its
-	 * column.
-	 */
-	private @Nullable Boolean legacyKeyLabel;
-
-	/**
-	 * Whether generated keys have the Java classes of their columns, such as UUID.
-	 */
-	private @Nullable Boolean typedKeys;
 
 	/**
 	 * Whether texts are sorted by letters, then accents, then case, instead of by code
@@ -287,29 +261,6 @@ public class DqliteProperties {
 		this.slowQueryThreshold = slowQueryThreshold;
 	}
 
-	/**
-	 * Return when transactions take the write lock.
-	 * @return the mode, or {@code null} to follow the isolation level
-	 * @deprecated set the isolation level instead
-	 */
-	@Deprecated
-	@DeprecatedConfigurationProperty(replacement = "spring.datasource.hikari.transaction-isolation",
-			reason = "Set the isolation level: TRANSACTION_SERIALIZABLE for immediate and exclusive,"
-					+ " TRANSACTION_REPEATABLE_READ for deferred.")
-	public @Nullable TransactionMode getTransactionMode() {
-		return this.transactionMode;
-	}
-
-	/**
-	 * Set when transactions take the write lock.
-	 * @param transactionMode the mode, or {@code null} to follow the isolation level
-	 * @deprecated set the isolation level instead
-	 */
-	@Deprecated
-	public void setTransactionMode(@Nullable TransactionMode transactionMode) {
-		this.transactionMode = transactionMode;
-	}
-
 	public @Nullable Integer getStatementCacheSize() {
 		return this.statementCacheSize;
 	}
@@ -318,36 +269,12 @@ public class DqliteProperties {
 		this.statementCacheSize = statementCacheSize;
 	}
 
-	public @Nullable Boolean getDeclaredTypeGuard() {
-		return this.declaredTypeGuard;
-	}
-
-	public void setDeclaredTypeGuard(@Nullable Boolean declaredTypeGuard) {
-		this.declaredTypeGuard = declaredTypeGuard;
-	}
-
 	public @Nullable Boolean getAbortOnError() {
 		return this.abortOnError;
 	}
 
 	public void setAbortOnError(@Nullable Boolean abortOnError) {
 		this.abortOnError = abortOnError;
-	}
-
-	public @Nullable Boolean getLegacyKeyLabel() {
-		return this.legacyKeyLabel;
-	}
-
-	public void setLegacyKeyLabel(@Nullable Boolean legacyKeyLabel) {
-		this.legacyKeyLabel = legacyKeyLabel;
-	}
-
-	public @Nullable Boolean getTypedKeys() {
-		return this.typedKeys;
-	}
-
-	public void setTypedKeys(@Nullable Boolean typedKeys) {
-		this.typedKeys = typedKeys;
 	}
 
 	public @Nullable Boolean getUnicodeOrder() {
