@@ -71,8 +71,6 @@ public final class Cluster {
 
 	private final FailoverCounts failovers = new FailoverCounts();
 
-	private final GroupingRules groupingRules;
-
 	private final LeaderFinder finder;
 
 	private final SpareConnections spares = new SpareConnections();
@@ -106,7 +104,6 @@ public final class Cluster {
 		this.probe = new LeaderProbe(options.connectTimeout(), this.connector, known);
 		this.lockWatch = new LockWatch(this, options.slowQueryThreshold());
 		this.leaderWatch = new LeaderWatch(this, this.probe);
-		this.groupingRules = new GroupingRules(options.groupCommit());
 	}
 
 	private static NodeConnector createConnector(ConnectionOptions options, @Nullable TlsOptions tlsOptions) {
@@ -204,14 +201,6 @@ public final class Cluster {
 	 */
 	public WriteQueue writeQueue() {
 		return this.writeQueue;
-	}
-
-	/**
-	 * Return the rules for committing writes of several connections together.
-	 * @return the rules
-	 */
-	public GroupingRules groupingRules() {
-		return this.groupingRules;
 	}
 
 	/**

@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * Responses of up to 512 KiB are always accepted
  * @param maxBufferedResult the largest part of a result to keep in memory, in bytes
  * @param rewriteBatchedInserts whether to insert batches with multi-row statements
- * @param groupCommit whether waiting writes of several connections commit together
  * @param allowList the nodes to connect to besides {@code nodes}, or {@code null} for all
  * @param dataVersion the version of the data, or {@code null} for a database without
  * versions
@@ -62,10 +61,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
-		int statementCacheSize, int maxMessageSize, int maxBufferedResult,
-		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
-		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError,
+		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean rewriteBatchedInserts,
+		@Nullable AllowedNodes allowList, @Nullable DataVersion dataVersion, @Nullable TlsOptions tls,
+		@Nullable String applicationName, boolean verbatim, Duration slowQueryThreshold, boolean abortOnError,
 		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout, boolean rowLocks) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
@@ -352,15 +350,6 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
-		 * Set whether waiting writes of several connections commit together.
-		 * @param groupCommit whether they do; default {@code true}
-		 * @return this
-		 */
-		public Builder groupCommit(boolean groupCommit) {
-			return put(OptionKey.GROUP_COMMIT, groupCommit);
-		}
-
-		/**
 		 * Set the nodes to connect to besides those of {@link #nodes(List)}.
 		 * @param allowedNodes the nodes, or {@code null} for all, which is the default
 		 * @return this
@@ -459,7 +448,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.TRANSACTION_MODE), get(OptionKey.STATEMENT_CACHE_SIZE),
 					get(OptionKey.MAX_MESSAGE_SIZE), get(OptionKey.MAX_BUFFERED_RESULT),
 					get(OptionKey.REWRITE_BATCHED_INSERTS),
-					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
+					get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
 					verbatim, get(OptionKey.SLOW_QUERY_THRESHOLD),

@@ -54,11 +54,6 @@ public enum OptionKey {
 			"Whether batches are inserted with multi-row statements where the result is the same: true or false",
 			SettingText::flag, true, ConnectionOptions::rewriteBatchedInserts),
 
-	GROUP_COMMIT("groupCommit",
-			"Whether waiting auto-commit writes of several connections commit together where "
-					+ "the result is the same: true or false",
-			SettingText::flag, true, ConnectionOptions::groupCommit),
-
 	ALLOWED_NODES("allowedNodes",
 			"The hosts (db1, db1:9001) and networks (10.0.0.0/8) to connect to besides the nodes in the URL, "
 					+ "separated by commas; empty allows none; by default all are allowed",

@@ -10,10 +10,8 @@ import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 
 import io.github.dqlite4j.client.internal.BlockedWriters;
 import io.github.dqlite4j.client.leader.LeaderSearch;
@@ -22,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the writers of a data source write one at a time, in the order of their arrival.
- * The engine also has a queue, but cancelling a wait there costs the session. The writer
- * that holds the permit can run small writes of others together with its own.
+ * The engine also has a queue, but cancelling a wait there costs the session.
  * <p>
  * A writer that keeps others waiting for a second is overtaken: the next one gets a
  * permit too, and waits on the node. Only then can the node see that writers are blocked,
@@ -36,12 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class WriteQueue {
 
 	private static final long OVERTAKING_MILLIS = 1000;
-
-	/**
-	 * The end of the stream, which cancels a group, must fit into the node's socket
-	 * behind the requests.
-	 */
-	private static final long MAX_GROUP_LENGTH = 64 * 1024;
 
 	private static final int MOST_NAMED = 3;
 
@@ -84,13 +75,6 @@ public final class WriteQueue {
 		this.atNode = atNode;
 	}
 
-	/**
-	 * Return whether writers wait on the node, which commits them together.
-	 */
-	public boolean waitsAtNode() {
-		return this.atNode;
-	}
-
 	void offerRowLocks(boolean offered) {
 		this.rowLocks = offered;
 	}
@@ -114,30 +98,16 @@ public final class WriteQueue {
 
 	/**
 	 * Wait for the permit to write.
+	 * @param connection the waiting connection, as passed to {@link #cancel(Object)}
 	 * @param deadline when to give up
 	 * @return the permit, which the caller closes
 	 * @throws TimeoutException if the permit was not available in time
 	 * @throws SelfDeadlockException if this thread already holds the permit through
 	 * another connection
 	 * @throws InterruptedException if the thread was interrupted while it waited
-	 */
-	public Permit acquire(Deadline deadline) throws TimeoutException, SelfDeadlockException, InterruptedException {
-		return Objects.requireNonNull(acquire(this, deadline, null));
-	}
-
-	/**
-	 * Wait for the permit to write, or until another thread has run the write in a group.
-	 * @param connection the waiting connection, as passed to {@link #cancel(Object)}
-	 * @param deadline when to give up
-	 * @param write the write that may run in a group, or {@code null}
-	 * @return the permit, or {@code null} if the write is settled
-	 * @throws TimeoutException if neither happened in time
-	 * @throws SelfDeadlockException if this thread already holds the permit through
-	 * another connection
-	 * @throws InterruptedException if the thread was interrupted while it waited
 	 * @throws CancellationException if the wait was cancelled
 	 */
-	public @Nullable Permit acquire(Object connection, Deadline deadline, @Nullable GroupedWrite write)
+	public Permit acquire(Object connection, Deadline deadline)
 			throws TimeoutException, SelfDeadlockException, InterruptedException {
 		Thread current = Thread.currentThread();
 		this.lock.lock();
@@ -146,17 +116,20 @@ public final class WriteQueue {
 			if (this.holder == null || this.atNode && this.waiters.isEmpty()) {
 				return grant(current);
 			}
-			Waiter waiter = new Waiter(connection, current, write, this.lock.newCondition());
+			Waiter waiter = new Waiter(connection, current, this.lock.newCondition());
 			this.waiters.add(waiter);
-			if (await(waiter, deadline) == Outcome.PERMIT) {
-				return waiter.permit;
-			}
+			return await(waiter, deadline);
 		}
 		finally {
 			this.lock.unlock();
 		}
-		Objects.requireNonNull(write).awaitSettled();
-		return null;
+	}
+
+	/**
+	 * Like {@link #acquire(Object, Deadline)}, for a wait that nobody cancels.
+	 */
+	public Permit acquire(Deadline deadline) throws TimeoutException, SelfDeadlockException, InterruptedException {
+		return acquire(this, deadline);
 	}
 
 	/**
@@ -200,9 +173,9 @@ public final class WriteQueue {
 		}
 	}
 
-	private Outcome await(Waiter waiter, Deadline deadline) throws TimeoutException, InterruptedException {
+	private Permit await(Waiter waiter, Deadline deadline) throws TimeoutException, InterruptedException {
 		try {
-			while (waiter.outcome == null) {
+			while (waiter.permit == null && !waiter.cancelled) {
 				long remaining = deadline.remainingMillis();
 				long patience = this.overtaking ? OVERTAKING_MILLIS - Objects.requireNonNull(this.holder).ageMillis()
 						: Long.MAX_VALUE;
@@ -227,10 +200,10 @@ public final class WriteQueue {
 			}
 			Thread.currentThread().interrupt();
 		}
-		if (waiter.outcome == Outcome.CANCELLED) {
+		if (waiter.permit == null) {
 			throw new CancellationException("the wait in the write queue was cancelled");
 		}
-		return waiter.outcome;
+		return waiter.permit;
 	}
 
 	/**
@@ -256,7 +229,7 @@ public final class WriteQueue {
 		Waiter next = this.waiters.poll();
 		if (next != null) {
 			next.permit = grant(next.thread);
-			next.end(Outcome.PERMIT);
+			next.wakeUp.signal();
 		}
 	}
 
@@ -267,34 +240,23 @@ public final class WriteQueue {
 	}
 
 	/**
-	 * Cancel the wait of a connection. Does nothing if it is not waiting or if its write
-	 * is already running in a group. Thread-safe.
+	 * Cancel the wait of a connection. Does nothing if it is not waiting. Thread-safe.
 	 * @param connection the connection, as passed to {@code acquire}
 	 */
 	public void cancel(Object connection) {
-		take(Integer.MAX_VALUE, (waiter) -> waiter.connection == connection, Outcome.CANCELLED);
-	}
-
-	private List<Waiter> take(int most, Predicate<Waiter> wanted, Outcome outcome) {
-		List<Waiter> taken = new ArrayList<>();
 		this.lock.lock();
 		try {
-			this.waiters.removeIf((waiter) -> taken.size() < most && wanted.test(waiter) && taken.add(waiter));
-			taken.forEach((waiter) -> waiter.end(outcome));
-			return taken;
+			for (Waiter waiter : this.waiters) {
+				if (waiter.connection == connection) {
+					waiter.cancelled = true;
+					waiter.wakeUp.signal();
+				}
+			}
+			this.waiters.removeIf((waiter) -> waiter.cancelled);
 		}
 		finally {
 			this.lock.unlock();
 		}
-	}
-
-	/**
-	 * How a wait ended.
-	 */
-	private enum Outcome {
-
-		PERMIT, TAKEN, CANCELLED
-
 	}
 
 	/**
@@ -306,28 +268,16 @@ public final class WriteQueue {
 
 		private final Thread thread;
 
-		private final @Nullable GroupedWrite write;
-
 		private final Condition wakeUp;
 
-		private @Nullable Outcome outcome;
+		private boolean cancelled;
 
 		private @Nullable Permit permit;
 
-		private Waiter(Object connection, Thread thread, @Nullable GroupedWrite write, Condition wakeUp) {
+		private Waiter(Object connection, Thread thread, Condition wakeUp) {
 			this.connection = connection;
 			this.thread = thread;
-			this.write = write;
 			this.wakeUp = wakeUp;
-		}
-
-		private boolean mayJoinGroup() {
-			return this.write != null && this.write.mayRun();
-		}
-
-		private void end(Outcome reached) {
-			this.outcome = reached;
-			this.wakeUp.signal();
 		}
 
 	}
@@ -347,36 +297,6 @@ public final class WriteQueue {
 
 		private long ageMillis() {
 			return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.grantedAt);
-		}
-
-		/**
-		 * Return whether writes are waiting that can run in a group with this one.
-		 */
-		public boolean hasFollowers() {
-			WriteQueue.this.lock.lock();
-			try {
-				return WriteQueue.this.waiters.stream().anyMatch(Waiter::mayJoinGroup);
-			}
-			finally {
-				WriteQueue.this.lock.unlock();
-			}
-		}
-
-		/**
-		 * Remove writes from the queue to run them in a group.
-		 * @param most the maximum number
-		 * @return the writes in the order of their arrival; the caller must settle all of
-		 * them
-		 */
-		public List<GroupedWrite> takeFollowers(int most) {
-			AtomicLong length = new AtomicLong();
-			return take(most,
-					(waiter) -> waiter.mayJoinGroup()
-							&& length.getAndAdd(Objects.requireNonNull(waiter.write).length()) < MAX_GROUP_LENGTH,
-					Outcome.TAKEN)
-				.stream()
-				.map((waiter) -> waiter.write)
-				.toList();
 		}
 
 		/**

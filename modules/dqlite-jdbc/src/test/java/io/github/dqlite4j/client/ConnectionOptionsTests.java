@@ -55,7 +55,6 @@ class ConnectionOptionsTests {
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "5")
 			.set(OptionKey.MAX_MESSAGE_SIZE, "524289")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
-			.set(OptionKey.GROUP_COMMIT, "false")
 			.set(OptionKey.VERBATIM, "true")
 			.set(OptionKey.BRANCH, "feature")
 			.set(OptionKey.AT, "v1")

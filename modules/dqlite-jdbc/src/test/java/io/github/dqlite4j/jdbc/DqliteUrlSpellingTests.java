@@ -25,7 +25,7 @@ class DqliteUrlSpellingTests {
 	private static final String BASE = "jdbc:dqlite://db1/app";
 
 	private static final List<String> OPTIONS = List.of("connectTimeout=250ms", "leaderTimeout=1h", "readTimeout=2m",
-			"busyTimeout=10s", "transactionMode=deferred", "statementCacheSize=3", "groupCommit=false", "ssl=true",
+			"busyTimeout=10s", "transactionMode=deferred", "statementCacheSize=3", "rowLocks=false", "ssl=true",
 			"allowedNodes=db4:9002");
 
 	private final Random random = new Random(24);

@@ -127,12 +127,6 @@ public class DqliteProperties {
 	private @Nullable Boolean rewriteBatchedInserts;
 
 	/**
-	 * Whether to commit waiting auto-commit writes of several connections together if the
-	 * result is the same. No effect if the node shares commits, as it does by default.
-	 */
-	private @Nullable Boolean groupCommit;
-
-	/**
 	 * Maximum size of a message sent or received.
 	 */
 	private @Nullable DataSize maxMessageSize;
@@ -331,14 +325,6 @@ public class DqliteProperties {
 
 	public void setRewriteBatchedInserts(@Nullable Boolean rewriteBatchedInserts) {
 		this.rewriteBatchedInserts = rewriteBatchedInserts;
-	}
-
-	public @Nullable Boolean getGroupCommit() {
-		return this.groupCommit;
-	}
-
-	public void setGroupCommit(@Nullable Boolean groupCommit) {
-		this.groupCommit = groupCommit;
 	}
 
 	public @Nullable DataSize getMaxBufferedResult() {

@@ -128,7 +128,7 @@ final class JoinedStatements {
 		for (int i = 0; i < results.size(); i++) {
 			this.recording.add(statements.get(i), sent.get(i).sql(), sent.get(i).parameters());
 			this.recording.told(results.get(i));
-			this.sessions.counters().ranAlone(statements.get(i), results.get(i));
+			this.sessions.counters().ran(statements.get(i), results.get(i));
 			this.sessions.state().ran(statements.get(i), true);
 		}
 		return results;

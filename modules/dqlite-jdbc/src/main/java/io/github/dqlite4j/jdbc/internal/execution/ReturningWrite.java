@@ -132,7 +132,7 @@ final class ReturningWrite implements Exchange<RowStream>, CommitResolver.FromRe
 		if (this.rows == null) {
 			throw new IOException("the write was committed without its BEGIN, and its rows were lost");
 		}
-		this.counters.ranAlone(this.statement);
+		this.counters.ran(this.statement);
 		return this.rows;
 	}
 

@@ -146,7 +146,7 @@ public final class StatementExecutor {
 			return rows;
 		}
 		if (statement.has(SqlStatement.Trait.ASKS_CONNECTION)) {
-			RowCounters.Answers answers = answers(statement);
+			RowCounters.Answers answers = this.counters.answer(statement);
 			RowStream rows = run(answers.statement(), parameters, deadline);
 			answers.restoreNames(rows);
 			return rows;
@@ -247,7 +247,7 @@ public final class StatementExecutor {
 		else {
 			return this.autoCommitWrites.query(statement, sql, parameters, deadline);
 		}
-		this.counters.ranAlone(statement);
+		this.counters.ran(statement);
 		return rows;
 	}
 
@@ -289,7 +289,7 @@ public final class StatementExecutor {
 		if (recorded) {
 			this.recording.told(result);
 		}
-		this.counters.ranAlone(statement, result);
+		this.counters.ran(statement, result);
 		changed(statement);
 		return result;
 	}
@@ -329,14 +329,6 @@ public final class StatementExecutor {
 		}
 	}
 
-	private RowCounters.Answers answers(SqlStatement statement) {
-		RowCounters.Answers answers = this.counters.answer(statement);
-		if (answers.usesTotalChanges()) {
-			this.sessions.cluster().groupingRules().forbid("an application uses total_changes()");
-		}
-		return answers;
-	}
-
 	/**
 	 * Run one statement with several sets of values. Without an open transaction, either
 	 * all are executed or none.
@@ -350,7 +342,7 @@ public final class StatementExecutor {
 			throws SQLException {
 		beginBatch(statement, deadline);
 		List<Response> outcomes = this.joined.batch(statement, text(statement), batch, deadline);
-		this.counters.ranAlone(statement);
+		this.counters.ran(statement);
 		if (outcomes.stream().anyMatch(Response.Result.class::isInstance)) {
 			changed(statement);
 		}
@@ -372,8 +364,8 @@ public final class StatementExecutor {
 		if (statement.kind() == StatementKind.DEFINITION) {
 			return statement.sql();
 		}
-		String sql = statement.has(SqlStatement.Trait.ASKS_CONNECTION) ? answers(statement).statement().sql()
-				: statement.sql();
+		String sql = statement.has(SqlStatement.Trait.ASKS_CONNECTION)
+				? this.counters.answer(statement).statement().sql() : statement.sql();
 		return (statement.kind() == StatementKind.INSERT) ? this.transaction.nesting().avoidReservedKeys(sql) : sql;
 	}
 

@@ -35,10 +35,6 @@ final class ReadTimeout {
 		this.current = returns ? this.ofDataSource : new Setting(time, true);
 	}
 
-	boolean isOfDataSource() {
-		return this.current.equals(this.ofDataSource);
-	}
-
 	/**
 	 * Take the present setting as the one that {@link #reset()} returns to.
 	 */

@@ -17,19 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the values of {@code last_insert_rowid()} and {@code changes()} for a
- * connection. The engine counts per session, so its values are wrong after a group
- * commit, in which one session runs the writes of several connections, and after a
- * transaction has stepped aside. The driver then replaces the calls in the SQL text with
- * the correct values.
+ * connection. The engine counts per session, so its values are wrong after a session
+ * was lost, and after a transaction has stepped aside. The driver then replaces the calls
+ * in the SQL text with the correct values.
  */
 public final class RowCounters {
 
 	private long rowid;
-
-	/**
-	 * Whether {@link #rowid} is known. If not, the value of the session is correct.
-	 */
-	private boolean rowidKnown = true;
 
 	private boolean rowidWrongInSession;
 
@@ -45,19 +39,11 @@ public final class RowCounters {
 	private long surplus;
 
 	/**
-	 * Return whether a statement may run in a group: the counters must be known
-	 * afterwards, even if it inserts no row.
-	 */
-	public boolean allowGroup() {
-		return this.rowidKnown;
-	}
-
-	/**
-	 * Update the counters after a statement that ran outside of a group.
+	 * Update the counters after a statement.
 	 * @param statement the statement
 	 * @param result the result
 	 */
-	public void ranAlone(SqlStatement statement, Response.Result result) {
+	public void ran(SqlStatement statement, Response.Result result) {
 		if (statement.kind().countsRows()) {
 			count(statement, result);
 			this.changesWrongInSession = false;
@@ -70,25 +56,13 @@ public final class RowCounters {
 	 * session then has the correct values.
 	 * @param statement the statement
 	 */
-	public void ranAlone(SqlStatement statement) {
+	public void ran(SqlStatement statement) {
 		if (statement.kind().writes()) {
 			this.changesWrongInSession = false;
 			if (!statement.words().contains("UPDATE") && !statement.words().contains("DELETE")) {
 				this.rowidWrongInSession = false;
-				this.rowidKnown = false;
 			}
 		}
-	}
-
-	/**
-	 * Update the counters after a statement that ran in a group.
-	 * @param statement the statement
-	 * @param result the result
-	 */
-	public void ranInGroup(SqlStatement statement, Response.Result result) {
-		count(statement, result);
-		this.changesWrongInSession = true;
-		this.rowidWrongInSession = true;
 	}
 
 	/**
@@ -105,7 +79,6 @@ public final class RowCounters {
 		if (hasInserted(statement, result)) {
 			this.rowid = result.lastInsertId();
 			this.lastInsert = result;
-			this.rowidKnown = true;
 		}
 	}
 
@@ -153,7 +126,6 @@ public final class RowCounters {
 	private void set(long rowid, long changes) {
 		this.rowid = rowid;
 		this.changes = changes;
-		this.rowidKnown = true;
 		this.rowidWrongInSession = true;
 		this.changesWrongInSession = true;
 	}
@@ -178,11 +150,9 @@ public final class RowCounters {
 		StringBuilder rewritten = new StringBuilder();
 		int copied = 0;
 		Map<String, String> calls = new HashMap<>();
-		boolean usesTotalChanges = false;
 		while (!tokens.isAtEnd()) {
 			int start = tokens.start();
 			String function = tokens.name(tokens.position()).toUpperCase(Locale.ROOT);
-			usesTotalChanges |= function.equals("TOTAL_CHANGES");
 			tokens.next();
 			Object number = numberOf(function);
 			if (number != null && tokens.skip('(') && tokens.skip(')')) {
@@ -192,8 +162,7 @@ public final class RowCounters {
 				calls.put(replacement, sql.substring(start, copied));
 			}
 		}
-		return new Answers(statement.withSql(rewritten.append(sql, copied, sql.length()).toString()), calls,
-				usesTotalChanges);
+		return new Answers(statement.withSql(rewritten.append(sql, copied, sql.length()).toString()), calls);
 	}
 
 	private @Nullable Object numberOf(String function) {
@@ -227,10 +196,8 @@ public final class RowCounters {
 	 *
 	 * @param statement the statement to run
 	 * @param calls the original calls by their replacements
-	 * @param usesTotalChanges whether the statement uses {@code total_changes()}, which
-	 * is only correct if the session has run all writes of the connection
 	 */
-	public record Answers(SqlStatement statement, Map<String, String> calls, boolean usesTotalChanges) {
+	public record Answers(SqlStatement statement, Map<String, String> calls) {
 
 		/**
 		 * Restore the column names of the original statement.

@@ -434,14 +434,6 @@ public final class SessionHolder {
 	}
 
 	/**
-	 * Return whether other sessions have the same state.
-	 * @return whether no statement has changed the state
-	 */
-	public boolean isUnchanged() {
-		return this.state.isEmpty();
-	}
-
-	/**
 	 * Close the session because it can't be used any more. The server rolls back an open
 	 * transaction.
 	 */

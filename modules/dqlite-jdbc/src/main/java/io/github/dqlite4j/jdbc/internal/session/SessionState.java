@@ -106,13 +106,6 @@ public final class SessionState {
 		return this.schemaChanges;
 	}
 
-	/**
-	 * Return whether any session would run statements in the same way.
-	 */
-	boolean isEmpty() {
-		return this.settings.isEmpty() && !this.temporary;
-	}
-
 	public boolean mayDeferForeignKeys() {
 		return this.deferred;
 	}

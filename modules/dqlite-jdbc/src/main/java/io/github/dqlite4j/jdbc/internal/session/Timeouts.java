@@ -66,13 +66,6 @@ public final class Timeouts {
 	}
 
 	/**
-	 * Return whether the connection has the read timeout of the data source.
-	 */
-	public boolean hasDefaultRead() {
-		return this.read.isOfDataSource();
-	}
-
-	/**
 	 * Return how long to wait for other writers.
 	 */
 	public Duration busy() {

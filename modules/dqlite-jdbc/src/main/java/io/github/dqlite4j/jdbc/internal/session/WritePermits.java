@@ -2,19 +2,16 @@ package io.github.dqlite4j.jdbc.internal.session;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 import io.github.dqlite4j.client.Cluster;
-import io.github.dqlite4j.client.GroupedWrite;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Waits for the write permit of a connection.
@@ -42,26 +39,13 @@ public final class WritePermits {
 	 * @throws SQLException if the wait exceeds the busy timeout
 	 */
 	public WriteQueue.Permit acquire(Deadline deadline) throws SQLException {
-		return Objects.requireNonNull(acquire(null, deadline));
-	}
-
-	/**
-	 * Wait for the write permit, or until another thread has run the write in a group.
-	 * @param write the write that may run in a group, or {@code null}
-	 * @param deadline when to give up
-	 * @return the permit, which the caller closes, or {@code null} if the write was
-	 * settled
-	 * @throws SQLException if the wait exceeds the busy timeout
-	 */
-	public WriteQueue.@Nullable Permit acquire(@Nullable GroupedWrite write, Deadline deadline) throws SQLException {
 		requireNotCancelled();
 		if (this.parkable.getAsBoolean()) {
 			return this.sessions.cluster().writeQueue().acquireBesideOthers();
 		}
 		long start = System.nanoTime();
 		try {
-			return this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireAtOnce()
-					: await(write, deadline);
+			return this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireAtOnce() : await(deadline);
 		}
 		catch (WriteQueue.SelfDeadlockException ex) {
 			throw SqlExceptions.state("Can't begin a second write transaction: " + ex.getMessage(),
@@ -93,15 +77,15 @@ public final class WritePermits {
 	 * Wait in the write queue. While there is no leader, all writers wait for a new one,
 	 * so that the leader timeout applies instead of the busy timeout.
 	 */
-	private WriteQueue.@Nullable Permit await(@Nullable GroupedWrite write, Deadline deadline)
+	private WriteQueue.Permit await(Deadline deadline)
 			throws SQLException, InterruptedException, WriteQueue.SelfDeadlockException {
 		Cluster cluster = this.sessions.cluster();
 		long start = System.nanoTime();
 		Deadline leader = this.sessions.timeouts().ofLeaderSearch(deadline);
 		try {
 			WriteQueue.Permit permit = cluster.writeQueue()
-				.acquire(this.sessions, this.sessions.timeouts().ofLockWait(deadline), write);
-			if (permit != null && !cluster.isSuspectedSince(start)) {
+				.acquire(this.sessions, this.sessions.timeouts().ofLockWait(deadline));
+			if (!cluster.isSuspectedSince(start)) {
 				this.sessions.timeouts().waitedForWriters(Duration.ofNanos(System.nanoTime() - start));
 			}
 			return permit;
@@ -121,7 +105,7 @@ public final class WritePermits {
 			}
 		}
 		try {
-			return cluster.writeQueue().acquire(this.sessions, leader, write);
+			return cluster.writeQueue().acquire(this.sessions, leader);
 		}
 		catch (TimeoutException ex) {
 			if (deadline.isOver()) {
