@@ -92,14 +92,6 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Return whether the node also has the second set of functions, which the leader may
-	 * lack during an upgrade.
-	 */
-	public boolean hasSecondFunctions() {
-		return this.offered.hasSecondFunctions();
-	}
-
-	/**
 	 * Return whether a leader can tell the {@linkplain #outcomeAfter outcome} of commits.
 	 */
 	public boolean hasReceipts() {

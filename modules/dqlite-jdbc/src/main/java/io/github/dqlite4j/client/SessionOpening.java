@@ -53,9 +53,9 @@ final class SessionOpening {
 	private static final long SHARED_COMMIT = 1;
 
 	/**
-	 * Another bit in it.
+	 * The bits for the SQL functions. Translated statements need both.
 	 */
-	private static final long FUNCTIONS = 2;
+	private static final long FUNCTIONS = 2 | 16;
 
 	/**
 	 * The bit for reservations of the write lock.
@@ -66,11 +66,6 @@ final class SessionOpening {
 	 * The bit for receipts of commits.
 	 */
 	private static final long RECEIPTS = 8;
-
-	/**
-	 * The bit for the second set of SQL functions.
-	 */
-	private static final long SECOND_FUNCTIONS = 16;
 
 	/**
 	 * The bit for row locks.
@@ -149,8 +144,8 @@ final class SessionOpening {
 		SessionIdentity identity = (id != 0 && connection.receive(deadline) instanceof RowBatch named)
 				? SessionIdentity.read(id, named) : null;
 		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(),
-				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) != 0, (offered & SECOND_FUNCTIONS) != 0,
-				(offered & RESERVATIONS) != 0, (offered & ROW_LOCKS) != 0, identity);
+				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) == FUNCTIONS, (offered & RESERVATIONS) != 0,
+				(offered & ROW_LOCKS) != 0, identity);
 	}
 
 	/**
@@ -171,13 +166,12 @@ final class SessionOpening {
 	 * @param sharesCommits whether it commits the transactions of its clients together
 	 * @param hasFunctions whether it has the functions of translated statements, and
 	 * checks the version of their schema
-	 * @param hasSecondFunctions whether it also has the second set of functions
 	 * @param reservesLock whether it can reserve the write lock for inner transactions
 	 * @param hasRowLocks whether it can park transactions
 	 * @param identity the identity of the session, if its commits get receipts
 	 */
-	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions, boolean hasSecondFunctions,
-			boolean reservesLock, boolean hasRowLocks, @Nullable SessionIdentity identity) {
+	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions, boolean reservesLock,
+			boolean hasRowLocks, @Nullable SessionIdentity identity) {
 	}
 
 }

@@ -72,8 +72,6 @@ public final class SessionHolder {
 
 	private boolean functions;
 
-	private boolean secondFunctions;
-
 	private long token;
 
 	private volatile boolean closed;
@@ -217,7 +215,6 @@ public final class SessionHolder {
 			this.closedByCancel = false;
 			this.session = opened;
 			this.functions = opened.hasFunctions();
-			this.secondFunctions = opened.hasSecondFunctions();
 			this.state.sessionOpened();
 			this.gaps.sessionOpened(this.cluster, opened);
 			if (this.closed) {
@@ -339,10 +336,6 @@ public final class SessionHolder {
 	 */
 	public boolean hasFunctions() {
 		return this.functions;
-	}
-
-	public boolean hasSecondFunctions() {
-		return this.secondFunctions;
 	}
 
 	/**
