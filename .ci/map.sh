@@ -20,7 +20,7 @@ map() {
 		build/tutorial-check.sh) affected=tutorial subject=everything ;;
 		build/with-s3.sh) affected=s3 subject=everything ;;
 		build/with-libc.sh | build/jvm-on-musl.c) affected='musl old-glibc' subject=everything ;;
-		build/previous-release.sh | build/earlier-driver.sh | build/release-cache.sh) affected=upgrade subject=everything ;;
+		build/previous-release.sh | build/release-cache.sh) affected=upgrade subject=everything ;;
 		build/run-postgresql.sh) affected='postgresql tool' subject=everything ;;
 		.ci/run | build/jobs.sh | build/local-repository.sh | build/prepare.bsh | build/test-jvm/*) affected=all subject=everything ;;
 		build/* | .ci/*) affected=compatibility-tests subject='module tests/compatibility-tests' ;;

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Writes the signatures that a commit has of the API in docs/api.md into a jar, which the build compares with.
-# Run it for each release, and for earlier releases when the page gains a type that they had.
+# Run it for each release, and delete the jar and the list of breaks of the one before.
 #
 # usage: build/api-baseline.sh COMMIT
 set -eu

@@ -40,7 +40,7 @@ jobs:
           git config --system --add safe.directory '*'
       - uses: actions/checkout@v6
         with:
-          # The upgrade check builds earlier releases.
+          # The upgrade check builds the previous release.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5

@@ -12,7 +12,7 @@
 
 	<artifactId>compatibility-tests</artifactId>
 	<name>compatibility-tests</name>
-	<description>Tests that what the releases offered to programs is still there</description>
+	<description>Tests that what the last release offered to programs is still there</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
@@ -82,7 +82,7 @@
 			<artifactId>archunit-junit5</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- build/record-sql.sh -->
+		<!-- FailingTestsMain -->
 		<dependency>
 			<groupId>org.junit.platform</groupId>
 			<artifactId>junit-platform-launcher</artifactId>

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.compatibility;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@code docs/api.md} is true, complete, and never loses an entry.
+ * Tests that {@code docs/api.md} is true, complete, and loses only the entries of
+ * intended breaks.
  */
 class ApiPageTests {
 
@@ -77,8 +80,13 @@ class ApiPageTests {
 	@MethodSource("io.github.dqlite4j.compatibility.JavaApiTests#releases")
 	void whatWasApiInAReleaseIsStillListed(String release) throws IOException {
 		List<String> missing = new ArrayList<>();
+		Path breaks = Released.DIRECTORY.resolve("api-" + release + "-breaks.txt");
+		List<String> intended = Files.exists(breaks) ? Files.readAllLines(breaks) : List.of();
 		try (JarFile jar = new JarFile(Released.DIRECTORY.resolve("api-" + release + ".jar").toFile())) {
 			for (JavaClass type : new ClassFileImporter().importJar(jar)) {
+				if (intended.contains(type.getName().replace(ApiPage.BASE, "") + " CLASS_REMOVED")) {
+					continue;
+				}
 				if (!page.hasType(type.getName())) {
 					missing.add(type.getName());
 				}

@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the Java API with that of each release, for binary and source compatibility.
+ * Compares the Java API with that of the last release, for binary and source
+ * compatibility.
  */
 class JavaApiTests {
 
@@ -42,10 +43,11 @@ class JavaApiTests {
 	@ParameterizedTest
 	@MethodSource("releases")
 	void programsOfTheReleaseCompileAndLink(String release) throws IOException {
-		String unavoidable = "api-" + release + "-breaks.txt";
-		assertThat(breaksSince(release)).as("Breaks since %s. Deprecate instead of changing or removing.", release)
+		String intended = "api-" + release + "-breaks.txt";
+		assertThat(breaksSince(release))
+			.as("Breaks since %s. Undo them, or add them to %s and to CHANGELOG.md.", release, intended)
 			.containsExactlyInAnyOrderElementsOf(
-					Files.exists(Released.DIRECTORY.resolve(unavoidable)) ? Released.lines(unavoidable) : List.of());
+					Files.exists(Released.DIRECTORY.resolve(intended)) ? Released.lines(intended) : List.of());
 	}
 
 	static Stream<String> releases() {

@@ -62,11 +62,12 @@ class ManualTests {
 	}
 
 	@Test
-	void onlyUpgradingAndReleasingNameCommits() {
+	void onlyThePagesOfReleasesNameCommits() {
 		Pattern commit = Pattern.compile("\\b(?!\\d+\\b|[a-f]+\\b)([0-9a-f]{7,12}|[0-9a-f]{40})\\b(?!-)");
-		assertThat(pages.keySet()).filteredOn((page) -> !page.startsWith(ROOT.resolve("docs/upgrading")))
-			.filteredOn((page) -> commit.matcher(pages.get(page).replaceAll("upgrading/from-\\w+", "")).find())
-			.containsExactlyInAnyOrder(ROOT.resolve("docs/upgrading.md"), ROOT.resolve("docs/project/releasing.md"));
+		assertThat(pages.keySet()).filteredOn((page) -> commit.matcher(pages.get(page)).find())
+			.extracting((page) -> page.getFileName().toString())
+			.contains("releasing.md")
+			.isSubsetOf("CHANGELOG.md", "upgrading.md", "older-data.md", "releasing.md");
 	}
 
 	@Test
@@ -96,7 +97,7 @@ class ManualTests {
 					}
 				}
 				else if (name.endsWith(".md")
-						&& (file.startsWith(ROOT.resolve("docs")) || name.matches("(README|CONTRIBUTING)\\.md"))) {
+						&& (file.startsWith(ROOT.resolve("docs")) || name.matches("(README|CONTRIBUTING|CHANGELOG)\\.md"))) {
 					pages.put(file, Files.readString(file).replaceAll("(?ms)^ *```.*?^ *```", ""));
 				}
 				else if (SOURCE.matcher(name).matches()) {

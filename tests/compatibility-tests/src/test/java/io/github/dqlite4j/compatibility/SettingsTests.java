@@ -12,11 +12,15 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 import com.sun.jna.Platform;
+import io.github.dqlite4j.client.internal.RemovedSetting;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -26,19 +30,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.context.properties.bind.BindHandler;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the URL keys, properties and node flags of the releases are accepted. The
- * tool has such a test of its own.
+ * Tests that the URL keys, properties and node flags of the releases are accepted, the
+ * removed ones with the value that always holds. The tool has such a test of its own.
  */
 class SettingsTests {
 
@@ -66,7 +71,9 @@ class SettingsTests {
 		assertThat(DqliteUrl.parse(url).database().value()).isEqualTo("app");
 		DriverPropertyInfo[] known = new DqliteDriver().getPropertyInfo(url, new Properties());
 		for (String parameter : parameters.split("&")) {
-			assertThat(known).extracting((info) -> info.name).contains(parameter.split("=")[0]);
+			String key = parameter.split("=")[0];
+			assertThat(Stream.of(known).anyMatch((info) -> info.name.equals(key))).as("%s is offered", key)
+				.isEqualTo(RemovedSetting.ofUrlKey(key).isEmpty());
 		}
 	}
 
@@ -78,12 +85,13 @@ class SettingsTests {
 	@MethodSource
 	void propertyIsAccepted(String line) {
 		String[] property = line.split("=", 2);
-		assertThat(metadata.get(property[0])).as("metadata of %s", property[0]).isNotNull();
-		assertThat(metadata.get(property[0]).at("/deprecation/level").asString("")).isNotEqualTo("error");
+		boolean removed = Stream.of(RemovedSetting.values())
+			.anyMatch((setting) -> property[0].equals(PREFIX + "." + setting.property()));
+		assertThat(metadata.containsKey(property[0])).as("%s is offered", property[0]).isEqualTo(!removed);
 		if (property[0].startsWith(PREFIX)) {
-			Binder binder = new Binder(new MapConfigurationPropertySource(Map.of(property[0], property[1])));
-			BindHandler strict = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
-			assertThat(binder.bind(PREFIX, Bindable.of(DqliteProperties.class), strict).isBound()).isTrue();
+			new ApplicationContextRunner().withUserConfiguration(Binding.class)
+				.withPropertyValues(line)
+				.run((context) -> assertThat(context).hasSingleBean(DqliteProperties.class));
 		}
 	}
 
@@ -117,6 +125,21 @@ class SettingsTests {
 			Files.copy(in, copy);
 		}
 		return copy;
+	}
+
+	/**
+	 * Binds the properties as the starter does, and starts nothing.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties(DqliteProperties.class)
+	static class Binding {
+
+		@Bean
+		static ConfigurationPropertiesBindHandlerAdvisor advisor() {
+			return Objects.requireNonNull(ReflectionTestUtils.invokeMethod(DqliteDataSourceAutoConfiguration.class,
+					"dqliteTypedValuesAdvisor"));
+		}
+
 	}
 
 }
