@@ -166,7 +166,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 	@EnumSource(names = { "NO_TABLE", "UNIQUE", "FOREIGN_KEY" })
 	void failedStatementKeepsTheTransactionOpen(Fault fault) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, "&busyTimeout=20s&abortOnError=false");
 		connection.setAutoCommit(false);
 		execute(connection, "INSERT INTO t VALUES (1)");
 		server.on("INSERT INTO t VALUES (2)", fault.answer())

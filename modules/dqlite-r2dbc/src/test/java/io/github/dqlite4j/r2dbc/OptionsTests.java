@@ -21,8 +21,9 @@ class OptionsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			r2dbc:dqlite://a/app                                   | //a:9001/app
-			r2dbc:dqlite://a:1,b,c:3/app?strict=true               | //a:1,b:9001,c:3/app?strict=true
+			r2dbc:dqlite://a:1,b,c:3/app?strict=true               | //a:1,b:9001,c:3/app
 			r2dbc:dqlite://a:1/app?unicodeOrder=true               | //a:1/app?unicodeOrder=true
+			r2dbc:dqlite://a:1/app?verbatim=true                   | //a:1/app?verbatim=true
 			r2dbc:dqlite://[::1]:7/app                             | //[::1]:7/app
 			r2dbc:dqlite://%5B::1%5D:7,%5B::2%5D/app               | //[::1]:7,[::2]:9001/app
 			r2dbc:dqlite://user:secret@db_1:7/app                  | //db_1:7/app
@@ -49,6 +50,7 @@ class OptionsTests {
 			r2dbc:dqlite://a/app?statementTimeout=soon            | value 'soon' of statementTimeout is not a time
 			r2dbc:dqlite://a/app?statementTimeout=PT-1S           | value 'PT-1S' of statementTimeout is not a time
 			r2dbc:dqlite://a/app?lockWaitTimeout=1&busyTimeout=1  | remove one of them
+			r2dbc:dqlite://a/app?strict=false                     | is no longer possible
 			r2dbc:dqlite://a/app%3Fstrict=true                    | contains a question mark
 			r2dbc:dqlite://a/app?sslContext=x                     | must be a Supplier
 			""")

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * Tests for Spring's reactive transactions with {@code rowLocks}.
+ * Tests for Spring's reactive transactions with row locks.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class ReactiveRowLockTests {
@@ -46,7 +46,7 @@ class ReactiveRowLockTests {
 	@AutoClose
 	private final Database database = new Database();
 
-	private final ConnectionFactory factory = ConnectionFactories.get(this.database.url() + "&rowLocks=true");
+	private final ConnectionFactory factory = ConnectionFactories.get(this.database.url());
 
 	@Test
 	void writersOfOtherRowsAndInnerTransactionsDoNotWait() throws SQLException {

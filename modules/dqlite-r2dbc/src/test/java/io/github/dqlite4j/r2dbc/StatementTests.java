@@ -142,15 +142,16 @@ class StatementTests {
 
 	@Test
 	void entryOfABatchIsUndoneAsAWholeInATransaction() throws SQLException {
-		await(this.connection.beginTransaction());
-		assertFails(this.connection.createBatch()
+		Connection going = this.database.connect(this.database.url() + "&abortOnError=false");
+		await(going.beginTransaction());
+		assertFails(going.createBatch()
 			.add("insert into item (id) values (1); insert into item (id) values (2)")
 			.add("insert into item (id) values (3); insert into item (id) values (1)")
 			.execute(), R2dbcDataIntegrityViolationException.class, "23505");
-		assertThat(all(values(this.connection.createBatch()
-			.add("insert into item (id) values (4) returning id; select 7")
+		assertThat(all(values(going.createBatch()
+			.add("insert into item (id) values (4) returning id; select 7::bigint")
 			.execute()))).containsExactly(4L, 7L);
-		await(this.connection.commitTransaction());
+		await(going.commitTransaction());
 		assertThat(this.database.ids()).containsExactly(1L, 2L, 4L);
 	}
 
@@ -207,8 +208,7 @@ class StatementTests {
 				R2dbcDataIntegrityViolationException.class, "22018");
 		assertFails(query(this.connection, Database.NUMBERS + "select json(iif(i < 99999, '1', '{')) from n"),
 				R2dbcDataIntegrityViolationException.class, "22P02");
-		assertFails(query(this.database.connect(this.database.url() + "&strict=true"), "select 1 / 0"),
-				R2dbcDataIntegrityViolationException.class, "22012");
+		assertFails(query(this.connection, "select 1 / 0"), R2dbcDataIntegrityViolationException.class, "22012");
 		assertThatExceptionOfType(R2dbcBadGrammarException.class)
 			.isThrownBy(() -> await(query(this.connection, "select * from nothing")))
 			.satisfies((ex) -> assertThat(ex.getSql()).isEqualTo("select * from nothing"));
@@ -217,12 +217,11 @@ class StatementTests {
 	}
 
 	@Test
-	void strictResultsHaveTheOrderAndClassesOfPostgreSql() {
-		Connection strict = this.database.connect(this.database.url() + "&strict=true");
+	void resultsHaveTheOrderAndClassesOfPostgreSql() {
 		UUID ref = UUID.randomUUID();
 		for (Object value : List.of(LocalTime.parse("09:00:00.123456"), ref, true)) {
 			String type = (value instanceof UUID) ? "uuid" : (value instanceof Boolean) ? "boolean" : "time";
-			assertThat(all(query(strict, "select v from (select null as v union all select '" + value + "'::" + type
+			assertThat(all(query(this.connection, "select v from (select null as v union all select '" + value + "'::" + type
 					+ ") as t order by v limit 1")))
 				.containsExactly(value);
 		}

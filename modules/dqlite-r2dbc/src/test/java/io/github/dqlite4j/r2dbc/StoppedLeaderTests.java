@@ -33,7 +33,7 @@ class StoppedLeaderTests {
 					.join(List.of(leader.address()))
 					.start()) {
 			String url = "jdbc:dqlite://" + leader.address() + "," + next.address()
-					+ "/app?busyTimeout=4m&leaderTimeout=4m&strict=true";
+					+ "/app?busyTimeout=4m&leaderTimeout=4m";
 			java.sql.Connection holder = DriverManager.getConnection(url + "&applicationName=holder");
 			Sql.execute(holder, "CREATE TABLE t (id INTEGER PRIMARY KEY, name TEXT)", "BEGIN IMMEDIATE");
 			ConnectionFactory factory = ConnectionFactories.get(url.replace("jdbc:", "r2dbc:"));

@@ -79,8 +79,7 @@ class TransactionTests {
 
 	@Test
 	void errorAbortsTheTransactionUpToASavepoint() throws SQLException {
-		String url = this.database.url();
-		Connection aborting = this.database.connect(url + (url.contains("?") ? "&" : "?") + "abortOnError=true");
+		Connection aborting = this.connection;
 		String duplicate = "insert into item (id) values (1)";
 		await(Flux.concat(aborting.beginTransaction(), update(aborting, INSERT), aborting.createSavepoint("a")));
 		assertThat(catchThrowable(() -> await(update(aborting, duplicate)))).hasMessageContaining("\"item_pkey\"");
@@ -125,10 +124,11 @@ class TransactionTests {
 
 	@Test
 	void secondWriterIsToldThatItCanRepeat() {
-		await(Flux.concat(this.connection.beginTransaction(), update(this.connection, INSERT)));
+		String insert = "insert into item (id) values (7)";
+		await(Flux.concat(this.connection.beginTransaction(), update(this.connection, insert)));
 		Connection second = this.database.connect();
 		await(second.setLockWaitTimeout(Duration.ofMillis(1)));
-		assertFails(update(second, INSERT), R2dbcRollbackException.class, "40001");
+		assertFails(update(second, insert), R2dbcRollbackException.class, "40001");
 	}
 
 	@Test
@@ -233,7 +233,7 @@ class TransactionTests {
 
 	@Test
 	void timedOutWaitForARowNamesItsTableAndHolder() {
-		String url = this.database.url() + "&rowLocks=true&applicationName=";
+		String url = this.database.url() + "&applicationName=";
 		Connection holder = this.database.connect(url + "holder");
 		Connection waiter = this.database.connect(url + "waiter");
 		String insert = "insert into item (id) values (7)";
