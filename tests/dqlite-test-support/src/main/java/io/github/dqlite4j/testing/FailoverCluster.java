@@ -80,8 +80,7 @@ public final class FailoverCluster implements AutoCloseable {
 	 */
 	public Connection connect(String database) throws SQLException {
 		return DriverManager.getConnection(
-				"jdbc:dqlite://" + nodes() + "/" + database + "?strict=true&leaderTimeout=4m&busyTimeout=4m", null,
-				this.secret);
+				"jdbc:dqlite://" + nodes() + "/" + database + "?leaderTimeout=4m&busyTimeout=4m", null, this.secret);
 	}
 
 	/**
