@@ -241,18 +241,6 @@ public final class DqliteNode implements RunningNode {
 		return new Builder(options.dataDirectory()).apply(options);
 	}
 
-	/**
-	 * Create a builder with existing settings.
-	 * @param settings the settings
-	 * @return a builder with these settings
-	 * @throws IllegalArgumentException if one of them is out of range
-	 * @deprecated use {@link #builder(NodeOptions)}
-	 */
-	@Deprecated
-	public static Builder builder(NodeSettings settings) {
-		return new Builder(settings.dataDirectory()).apply(settings);
-	}
-
 	@Override
 	public long id() {
 		return this.identity.id();

@@ -237,42 +237,4 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 		return this.options;
 	}
 
-	/**
-	 * Apply all settings except the data directory.
-	 * @param settings the settings
-	 * @return this builder
-	 * @throws IllegalArgumentException if a setting is out of range
-	 * @deprecated use {@link #apply(NodeOptions)}
-	 */
-	@Deprecated
-	protected final B apply(NodeSettings settings) {
-		return address(settings.address()).bind(settings.bind())
-			.join(settings.join())
-			.joinTimeout(settings.joinTimeout())
-			.networkLatency(settings.networkLatency())
-			.snapshots(settings.snapshotThreshold(), settings.snapshotTrailing())
-			.voters(settings.voters())
-			.standbys(settings.standbys())
-			.failureDomain(settings.failureDomain())
-			.weight(settings.weight())
-			.rolesInterval(settings.rolesInterval())
-			.diskReserve(settings.diskReserve())
-			.library(settings.library());
-	}
-
-	/**
-	 * Return the settings.
-	 * @return the settings
-	 * @deprecated use {@link #options()}
-	 */
-	@Deprecated
-	protected final NodeSettings settings() {
-		NodeOptions all = this.options;
-		return new NodeSettings(all.dataDirectory(), all.text(NodeKey.ADDRESS), all.text(NodeKey.BIND),
-				all.list(NodeKey.JOIN), all.time(NodeKey.JOIN_TIMEOUT), all.time(NodeKey.NETWORK_LATENCY),
-				all.count(NodeKey.SNAPSHOT_THRESHOLD), all.count(NodeKey.SNAPSHOT_TRAILING), all.count(NodeKey.VOTERS),
-				all.count(NodeKey.STANDBYS), all.text(NodeKey.FAILURE_DOMAIN), all.number(NodeKey.WEIGHT),
-				all.time(NodeKey.ROLES_INTERVAL), all.number(NodeKey.DISK_RESERVE), all.file(NodeKey.LIBRARY));
-	}
-
 }

@@ -73,9 +73,9 @@ class ArchitectureTests {
 	@FieldSource("LAYERS")
 	void layerOnlyUsesWhatItMay(Layer layer) {
 		assertThat(production.stream()
-			.filter((type) -> layerOf(type).equals(layer.name()))
+			.filter((type) -> type.getPackageName().equals(layer.name()))
 			.flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
-			.filter((use) -> !layer.mayUse(layerOf(use.getTargetClass())))
+			.filter((use) -> !layer.mayUse(use.getTargetClass().getPackageName()))
 			.map(Dependency::getDescription)).isEmpty();
 	}
 
@@ -89,17 +89,9 @@ class ArchitectureTests {
 			.filter((type) -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
 			.map((type) -> type.getName().substring(NODE.length() + 1))
 			.filter((name) -> !name.contains("internal."))).containsExactlyInAnyOrder("DqliteNode", "DqliteNodeMain",
-					"NodeBuilder", "NodeKey", "NodeOptions", "NodeSettings", "NodeStartException", "RunningNode",
-					"archive.ArchiveStatus", "archive.ArchiveStore", "archive.ArchiveStoreProvider",
-					"failure.NodeStartException", "directory.DiskWatch", "transport.PlainTransport", "ClusterRecovery");
-	}
-
-	/**
-	 * {@code NodeStartException} was released under two names, and one extends the other.
-	 * Both are in the lowest layer.
-	 */
-	private static String layerOf(JavaClass type) {
-		return type.getName().equals(NODE + ".NodeStartException") ? NODE + ".failure" : type.getPackageName();
+					"NodeBuilder", "NodeKey", "NodeOptions", "RunningNode", "archive.ArchiveStatus",
+					"archive.ArchiveStore", "archive.ArchiveStoreProvider", "failure.NodeStartException",
+					"directory.DiskWatch", "transport.PlainTransport", "ClusterRecovery");
 	}
 
 	private static Layer layer(String name, String uses) {

@@ -1,8 +1,6 @@
 package io.github.dqlite4j.node;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,19 +78,6 @@ public class NodeOptionsTests {
 		DqliteNode.Builder builder = DqliteNode.builder(DIRECTORY);
 		assertThatIllegalArgumentException().isThrownBy(() -> builder.voters(2));
 		assertThat(builder.options()).isEqualTo(DEFAULTS);
-	}
-
-	@Test
-	@SuppressWarnings("deprecation")
-	void recordOfSettingsStillWorks() {
-		NodeSettings settings = new NodeSettings(DIRECTORY, "a:1", "b:2", List.of("c:3", "d:4"), Duration.ofSeconds(1),
-				Duration.ofSeconds(2), 3, 4, 5, 6, "zone", 7, Duration.ofSeconds(8), 99 << 20, Path.of("lib"));
-		DqliteNode.Builder builder = DqliteNode.builder(settings);
-		assertThat(builder.settings()).isEqualTo(settings);
-		assertThat(builder.options().toString()).contains("address: a:1", "bind: b:2", "join: c:3,d:4",
-				"join-timeout: 1000ms", "network-latency: 2000ms", "snapshot-threshold: 3", "snapshot-trailing: 4",
-				"voters: 5", "standbys: 6", "failure-domain: zone", "weight: 7", "roles-interval: 8000ms",
-				"disk-reserve: 99MB", "library: lib");
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.node.failure;
 
+import java.io.IOException;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * lock, and no new file. The message consists of the {@linkplain #problem() problem} and
  * the {@linkplain #remedy() remedy}.
  */
-@SuppressWarnings("deprecation")
-public final class NodeStartException extends io.github.dqlite4j.node.NodeStartException {
+public final class NodeStartException extends IOException {
 
 	private static final long serialVersionUID = 1L;
 
@@ -56,7 +56,6 @@ public final class NodeStartException extends io.github.dqlite4j.node.NodeStartE
 	 * Return what is wrong.
 	 * @return one or more sentences
 	 */
-	@Override
 	public String problem() {
 		return this.problem;
 	}
@@ -65,7 +64,6 @@ public final class NodeStartException extends io.github.dqlite4j.node.NodeStartE
 	 * Return what the user can do.
 	 * @return one or more sentences
 	 */
-	@Override
 	public String remedy() {
 		return this.remedy;
 	}

@@ -17,7 +17,6 @@ import io.github.dqlite4j.client.tls.KeyMaterial;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.NodeOptions;
-import io.github.dqlite4j.node.NodeSettings;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -104,18 +103,6 @@ public final class SupervisedNode implements RunningNode {
 	 */
 	public static SupervisedNodeBuilder builder(NodeOptions options) {
 		return new SupervisedNodeBuilder(options);
-	}
-
-	/**
-	 * Create a builder with existing settings.
-	 * @param settings the settings
-	 * @return a builder with these settings
-	 * @throws IllegalArgumentException if one of them is out of range
-	 * @deprecated use {@link #builder(NodeOptions)}
-	 */
-	@Deprecated
-	public static SupervisedNodeBuilder builder(NodeSettings settings) {
-		return new SupervisedNodeBuilder(settings);
 	}
 
 	@Override

@@ -9,7 +9,6 @@ import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.NodeBuilder;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
-import io.github.dqlite4j.node.NodeSettings;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.memory.Hosting;
@@ -35,12 +34,6 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	SupervisedNodeBuilder(NodeOptions options) {
 		this(options.dataDirectory());
 		apply(options);
-	}
-
-	@Deprecated
-	SupervisedNodeBuilder(NodeSettings settings) {
-		this(settings.dataDirectory());
-		apply(settings);
 	}
 
 	@Override
