@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.RemovedSetting;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
@@ -38,6 +39,8 @@ public final class DqliteNodeMain {
 
 	private static final String SSL_ROOT_CERT = "--ssl-root-cert";
 
+	private static final String SHARED_COMMIT = "--shared-commit";
+
 	private static final String USAGE = """
 			usage: java -cp ... io.github.dqlite4j.node.DqliteNodeMain --data-dir DIRECTORY [options]
 			  --data-dir DIRECTORY
@@ -55,7 +58,8 @@ public final class DqliteNodeMain {
 	/**
 	 * The options that are not in the table of {@link NodeKey}.
 	 */
-	private static final Set<String> OWN_OPTIONS = Set.of(DATA_DIR, DATABASE, SSL_CERT, SSL_KEY, SSL_ROOT_CERT);
+	private static final Set<String> OWN_OPTIONS = Set.of(DATA_DIR, DATABASE, SSL_CERT, SSL_KEY, SSL_ROOT_CERT,
+			SHARED_COMMIT);
 
 	private DqliteNodeMain() {
 	}
@@ -124,6 +128,9 @@ public final class DqliteNodeMain {
 			NodeKey key = keyOf(option.getKey());
 			if (key != null) {
 				node = node.with(key, option.getValue());
+			}
+			else if (option.getKey().equals(SHARED_COMMIT)) {
+				RemovedSetting.SHARED_COMMIT.check(SHARED_COMMIT, option.getValue());
 			}
 		}
 		List<String> databases = SettingText.entries(List.of(options.getOrDefault(DATABASE, "")));

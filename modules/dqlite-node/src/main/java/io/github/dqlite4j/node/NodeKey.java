@@ -103,9 +103,6 @@ public enum NodeKey {
 			"Time after which a transaction is rolled back if its client's machine does not respond and other"
 					+ " writers wait, 0 for no limit."),
 
-	SHARED_COMMIT("shared-commit", ValueType.flag(), "true",
-			"Whether the next writer begins while a commit is replicated, so that transactions share a disk write."),
-
 	ARCHIVE("archive", ValueType.text("URL"), null,
 			"Where all commits are archived, such as file:/mnt/archive or s3://bucket/folder; the same for all nodes."),
 

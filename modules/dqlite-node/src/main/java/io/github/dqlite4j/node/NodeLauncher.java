@@ -120,7 +120,8 @@ final class NodeLauncher {
 				automatic ? STATEMENT_MEMORY : this.settings.number(NodeKey.STATEMENT_MEMORY));
 		node.setLimit("statement-memory-per-byte", automatic ? STATEMENT_MEMORY_PER_BYTE : 0);
 		node.setLimit("processors", Runtime.getRuntime().availableProcessors());
-		node.setLimit(NodeKey.SHARED_COMMIT.key(), this.settings.flag(NodeKey.SHARED_COMMIT) ? 1 : 0);
+		// off in a new node of the engine, as dqlite's own tests expect
+		node.setLimit("shared-commit", 1);
 		MemoryBudget memory = this.settings.memory();
 		if (memory.bytes() != 0) {
 			logger.info("The dqlite node in {} has a memory budget of {}", this.settings.dataDirectory(),

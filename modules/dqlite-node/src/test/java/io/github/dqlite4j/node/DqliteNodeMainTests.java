@@ -34,7 +34,7 @@ class DqliteNodeMainTests {
 	void runsUntilSigterm() throws Exception {
 		String dataDirectory = this.directory.resolve("data").toString();
 		try (JavaProcess process = JavaProcess.start(DqliteNodeMain.class, "--data-dir", dataDirectory, "--latency",
-				"20")) {
+				"20", "--shared-commit", "true")) {
 			String address = process.awaitLine("ready ");
 			assertThat(WireProbe.leaderAt(address)).isEqualTo(address);
 			process.terminate();
@@ -101,6 +101,7 @@ class DqliteNodeMainTests {
 			"--data-dir x --roles-interval 1; at least 100 ms",
 			"--data-dir x --disk-reserve 15; 0 or at least 32 MB, but is 15MB",
 			"--data-dir x --snapshot-threshold 2000; but they are 2000 and 1024",
+			"--data-dir x --shared-commit false --voters 2; --shared-commit=false is no longer possible: remove the",
 			"--data-dir x --ssl-cert y; TLS needs all of --ssl-cert, --ssl-key and --ssl-root-cert." })
 	void reportsInvalidArguments(String arguments, String message) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -177,12 +177,6 @@ public class DqliteNodeProperties {
 	private Duration lostWriterTimeout = Duration.ofSeconds(2);
 
 	/**
-	 * Whether the next writer begins while a commit is replicated, so that transactions
-	 * share a disk write.
-	 */
-	private boolean sharedCommit = true;
-
-	/**
 	 * URL at which all commits are archived, such as file:/mnt/archive or
 	 * s3://bucket/folder. The same for all nodes.
 	 */
@@ -448,14 +442,6 @@ public class DqliteNodeProperties {
 
 	public void setLostWriterTimeout(Duration lostWriterTimeout) {
 		this.lostWriterTimeout = lostWriterTimeout;
-	}
-
-	public boolean isSharedCommit() {
-		return this.sharedCommit;
-	}
-
-	public void setSharedCommit(boolean sharedCommit) {
-		this.sharedCommit = sharedCommit;
 	}
 
 	public @Nullable String getArchive() {

@@ -91,7 +91,6 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case READER_BACKLOG -> properties.ifSet(key.key(), properties.getReaderBacklog());
 			case KEEPALIVE -> properties.getKeepalive();
 			case LOST_WRITER_TIMEOUT -> properties.getLostWriterTimeout();
-			case SHARED_COMMIT -> properties.isSharedCommit();
 			case ARCHIVE -> properties.getArchive();
 			case ARCHIVE_INTERVAL -> properties.getArchiveInterval();
 			case ARCHIVE_RETENTION -> properties.getArchiveRetention();

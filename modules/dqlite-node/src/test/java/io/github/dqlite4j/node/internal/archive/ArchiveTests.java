@@ -63,14 +63,10 @@ class ArchiveTests {
 		this.test = new TestArchive(directory);
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "true", "false" })
-	void momentsAreExactThoughTheLogIsReadLater(String sharedCommit) throws Exception {
+	@Test
+	void momentsAreExactThoughTheLogIsReadLater() throws Exception {
 		List<Moment> moments = new ArrayList<>();
-		try (DqliteNode node = this.test.node("a")
-			.archiveStore(null)
-			.setting(NodeKey.SHARED_COMMIT, sharedCommit)
-			.start()) {
+		try (DqliteNode node = this.test.node("a").archiveStore(null).start()) {
 			Sql.execute(url(node, "app"), CREATE, INSERT);
 			moments.add(Moment.at(Instant.now()));
 			TestArchive.copy(url(node, "app"), "app", "copy");
