@@ -70,10 +70,6 @@ final class DirectorySalvage {
 	 * @return what has become of each database
 	 */
 	List<Outcome> prepare(Engine engine, StoppedNode node, List<StoppedNode> others) throws IOException {
-		if (!engine.hasPageFile()) {
-			throw new IOException("The engine " + engine + " can't save the rows around damaged pages."
-					+ " Recover with the bundled one. Nothing was changed.");
-		}
 		delete(this.folder);
 		Files.createDirectory(this.folder,
 				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -173,9 +173,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
 	/**
 	 * Set the engine to use.
-	 * @param file the libdqlite file, or {@code null} to search for it: the system
-	 * property {@code dqlite.library.path}, the bundled engine, the engine of the
-	 * operating system
+	 * @param file a libdqlite that is built from the sources of this release, or
+	 * {@code null} for that of the system property {@code dqlite.library.path}, or else
+	 * the bundled one
 	 */
 	public B library(@Nullable Path file) {
 		return set(NodeKey.LIBRARY, file);

@@ -70,7 +70,7 @@ public enum NodeKey {
 					+ " the node stops until twice this size is free."),
 
 	LIBRARY("library", ValueType.file(), null,
-			"Path of libdqlite. Default: the bundled library, or else the one of the system."),
+			"Path of a libdqlite that is built from the sources of this release. Default: the bundled library."),
 
 	STATEMENT_MEMORY("statement-memory", sizeLimit("The statement memory"), null,
 			"Memory that the running statements may take together, and the size of each temporary file, 0 for no limit."

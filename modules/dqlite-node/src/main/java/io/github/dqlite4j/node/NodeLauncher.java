@@ -85,7 +85,7 @@ final class NodeLauncher {
 				this.transport.serve(node);
 				node.connectBy(new PeerDialer(this.transport.dialer()));
 				bind(node, listen);
-				start(node, listen);
+				node.start();
 				running = true;
 				return node;
 			}
@@ -128,21 +128,17 @@ final class NodeLauncher {
 					this.settings.get(NodeKey.MEMORY));
 		}
 		node.setLimit(NodeKey.TRANSACTION_SIZE.key(), this.settings.number(NodeKey.TRANSACTION_SIZE));
-		node.setLimitIfKnown("workspace", memory.workspace());
-		node.setLimitIfKnown("container-memory", Hosting.containerMemory());
-		node.setLimitIfKnown("transaction-size-is-default", this.settings.isFixed(NodeKey.TRANSACTION_SIZE) ? 0 : 1);
-		if (this.engine.hasPageFile()) {
-			long reserve = this.settings.number(NodeKey.DISK_RESERVE);
-			node.setLimit(NodeKey.DISK_RESERVE.key(), (reserve > 0) ? Math.max(reserve, DiskReserve.SMALLEST) : 0);
-		}
+		node.setLimit("workspace", memory.workspace());
+		node.setLimit("container-memory", Hosting.containerMemory());
+		node.setLimit("transaction-size-is-default", this.settings.isFixed(NodeKey.TRANSACTION_SIZE) ? 0 : 1);
+		long reserve = this.settings.number(NodeKey.DISK_RESERVE);
+		node.setLimit(NodeKey.DISK_RESERVE.key(), (reserve > 0) ? Math.max(reserve, DiskReserve.SMALLEST) : 0);
 		setSize(node, NodeKey.LOG_SIZE, memory.logSize());
 		setSize(node, NodeKey.READER_BACKLOG, memory.readerBacklog());
-		node.setLimitIfKnown("reader-backlog-is-default", this.settings.isFixed(NodeKey.READER_BACKLOG) ? 0 : 1);
-		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {
+		node.setLimit("reader-backlog-is-default", this.settings.isFixed(NodeKey.READER_BACKLOG) ? 0 : 1);
+		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE, NodeKey.LOST_WRITER_TIMEOUT)) {
 			node.setLimit(time.key(), this.settings.time(time).toMillis());
 		}
-		node.setLimitIfKnown(NodeKey.LOST_WRITER_TIMEOUT.key(),
-				this.settings.time(NodeKey.LOST_WRITER_TIMEOUT).toMillis());
 	}
 
 	private void setSize(NativeNode node, NodeKey key, long byDefault) throws NativeException {
@@ -163,25 +159,9 @@ final class NodeLauncher {
 		}
 	}
 
-	private void start(NativeNode node, EngineAddress listen) throws NativeException {
-		try {
-			node.start();
-		}
-		catch (NativeException ex) {
-			if (!this.engine.cleansUpFailedStarts()) {
-				listen.abandon();
-			}
-			throw ex;
-		}
-	}
-
 	private NodeStartException failure(NativeException ex, Path directory, NodeIdentity identity) {
 		String remedy = "Check the free space and the file system of the directory.";
-		if (String.valueOf(ex.getMessage()).matches(".*(io_setup|io_submit|unsupported file system).*")) {
-			remedy = "This build of libdqlite needs asynchronous and direct I/O. "
-					+ "Use the engine of dqlite-native, which needs neither.";
-		}
-		else if (identity.state() == State.MEMBER) {
+		if (identity.state() == State.MEMBER) {
 			remedy += " 'dqlite status' checks its files. If other nodes have the data, remove this one from the"
 					+ " cluster and let it join again with an empty directory.";
 		}

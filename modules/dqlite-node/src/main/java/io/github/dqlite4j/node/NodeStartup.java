@@ -1,7 +1,6 @@
 package io.github.dqlite4j.node;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,6 @@ import io.github.dqlite4j.node.internal.membership.RestoreNotice;
 import io.github.dqlite4j.node.internal.membership.RoleKeeper;
 import io.github.dqlite4j.node.internal.memory.NodeMemory;
 import io.github.dqlite4j.node.internal.raft.RaftDirectory;
-import io.github.dqlite4j.node.internal.raft.Seed;
 import io.github.dqlite4j.node.internal.repair.DirectoryCheck;
 import io.github.dqlite4j.node.internal.repair.FileWatch;
 import io.github.dqlite4j.node.internal.repair.PageMender;
@@ -143,9 +141,6 @@ final class NodeStartup {
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks,
 					() -> RaftDirectory.surplus(directory.path()));
 			Rejoin rejoin = check.repair();
-			if (rejoin == null && !engine.hasPageFile()) {
-				leavePageFile(directory.path());
-			}
 			SuccessorCheck successors = (store != null && !settings.flag(NodeKey.ARCHIVE_READ_ONLY))
 					? SuccessorCheck.begin(store, directory.path()) : null;
 			DqliteNode node = new NodeStartup(settings, tls, store, successors, engine, directory).startFirst(rejoin,
@@ -160,15 +155,6 @@ final class NodeStartup {
 			if (!started) {
 				directory.discard();
 			}
-		}
-	}
-
-	private static void leavePageFile(Path directory) throws NodeStartException {
-		try {
-			Seed.replacePagedSnapshots(directory);
-		}
-		catch (IOException ex) {
-			throw DataDirectory.notWritable(directory, ex);
 		}
 	}
 

@@ -1,16 +1,21 @@
 package io.github.dqlite4j.node;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.engine.EngineLoader;
 import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -18,6 +23,8 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -144,6 +151,40 @@ class DqliteNodeTests {
 			.isThrownBy(() -> DqliteNode.builder(data).library(library).start())
 			.satisfies((ex) -> assertThat(ex.reason()).isEqualTo(Reason.ENGINE_NOT_AVAILABLE));
 		assertThat(data).doesNotExist();
+	}
+
+	/**
+	 * The library is the bundled one, in which a name is changed.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "dqlite_node_bad_page, it lacks the function dqlite_node_bad_page",
+			"durable-answers, it lacks the edits durable-answers" })
+	void createsNoFilesWithALibraryOfOtherSources(String name, String problem) throws Exception {
+		Path library = copyOfTheEngine((content) -> content.replace(name, name.toUpperCase(Locale.ROOT)));
+		Path data = this.directory.resolve("data");
+		assertThatExceptionOfType(NodeStartException.class)
+			.isThrownBy(() -> DqliteNode.builder(data).library(library).start().close())
+			.withMessageContainingAll(library.toString(), problem, "Remove the setting", "engine-source")
+			.satisfies((ex) -> assertThat(ex.reason()).isEqualTo(Reason.ENGINE_NOT_AVAILABLE));
+		assertThat(data).doesNotExist();
+	}
+
+	@Test
+	void runsAnotherBuildOfItsSources() throws Exception {
+		Path library = copyOfTheEngine(UnaryOperator.identity());
+		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("data")).library(library).start()) {
+			assertThat(WireProbe.leaderAt(node.address())).isEqualTo(node.address());
+			assertThat(Path.of("/proc/self/maps")).content().contains(library.getFileName().toString());
+		}
+	}
+
+	private Path copyOfTheEngine(UnaryOperator<String> change) throws Exception {
+		String resource = "/io/github/dqlite4j/native/" + EngineLoader.shared().platform() + "/libdqlite.so.0";
+		try (InputStream bundled = getClass().getResourceAsStream(resource)) {
+			String content = change.apply(new String(bundled.readAllBytes(), StandardCharsets.ISO_8859_1));
+			return Files.writeString(Files.createTempFile(this.directory, "engine", ".so"), content,
+					StandardCharsets.ISO_8859_1);
+		}
 	}
 
 	@Test

@@ -214,8 +214,8 @@ public class DqliteNodeProperties {
 	private final DqliteS3Properties s3 = new DqliteS3Properties();
 
 	/**
-	 * Path of the engine's shared library. When not set, the library in dqlite-native is
-	 * used, or else the one of the system.
+	 * Path of a shared library that is built from the engine's sources of this release.
+	 * When not set, the library in dqlite-native is used.
 	 */
 	private @Nullable String library;
 

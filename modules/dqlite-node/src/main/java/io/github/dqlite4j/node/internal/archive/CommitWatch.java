@@ -57,9 +57,6 @@ final class CommitWatch implements AutoCloseable {
 			this.leads = report.raft() == NodeReport.Raft.LEADER;
 			advance(report.committed());
 		}
-		catch (NodeSession.RefusedException ex) {
-			throw new IOException("This engine does not tell what is committed. Use the bundled one", ex);
-		}
 		catch (IOException ex) {
 			close();
 			throw new IOException("The node's engine does not answer: " + ex.getMessage(), ex);

@@ -8,22 +8,11 @@ import java.util.Map;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A loaded libdqlite. It is never unloaded, because that would not be safe.
+ * A loaded build of our libdqlite. It is never unloaded, because that would not be safe.
  */
 public final class Engine {
-
-	private static final Logger logger = LoggerFactory.getLogger(Engine.class);
-
-	/**
-	 * The first version that reports its version as text and does not run statements on
-	 * the thread that replicates the log.
-	 */
-	private static final String OLDEST = "1.18.3";
 
 	/**
 	 * {@code RTLD_NOW | RTLD_LOCAL}: fail early if symbols are missing, and hide the
@@ -35,161 +24,87 @@ public final class Engine {
 			Library.OPTION_STRING_ENCODING, "UTF-8");
 
 	/**
-	 * The number of threads for files, and in other builds of the engine also for
-	 * statements. With the default of four, a few long queries could block all writes.
+	 * The number of threads for files.
 	 */
 	private static final String THREADS = "16";
 
+	private static final String EDITS = " edits: ";
+
 	private final EngineLibrary library;
-
-	private final @Nullable EngineExtensions extensions;
-
-	private final @Nullable EngineFaults faults;
-
-	private final @Nullable EnginePages pages;
-
-	private final @Nullable EngineMending mending;
-
-	private final @Nullable EngineTls tls;
-
-	private final @Nullable EngineStatus status;
 
 	private final String version;
 
 	private final String origin;
 
-	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, @Nullable EngineFaults faults,
-			@Nullable EnginePages pages, @Nullable EngineMending mending, @Nullable EngineTls tls,
-			@Nullable EngineStatus status, String version, String origin) {
-		this.mending = mending;
-		this.tls = tls;
-		this.status = status;
-		this.pages = pages;
-		this.faults = faults;
+	private Engine(EngineLibrary library, String version, String origin) {
 		this.library = library;
-		this.extensions = extensions;
 		this.version = version;
 		this.origin = origin;
 	}
 
 	/**
 	 * Load the engine.
-	 * @param name the absolute path of the library, or a name such as
-	 * {@code libdqlite.so.0} for the system's loader
+	 * @param file the absolute path of the library
 	 * @param origin the origin of the library, for messages
 	 * @return the engine
-	 * @throws UnsatisfiedLinkError if it cannot be loaded, or is not a supported
-	 * libdqlite
+	 * @throws UnsatisfiedLinkError if it cannot be loaded, or lacks a function
 	 */
-	public static Engine load(String name, String origin) {
+	static Engine load(String file, String origin) {
 		LibC.INSTANCE.setenv("UV_THREADPOOL_SIZE", THREADS, 0);
-		NativeLibrary handle = NativeLibrary.getInstance(name, LOAD_OPTIONS);
-		String version = version(handle);
-		List<String> functions = Arrays.stream(EngineLibrary.class.getDeclaredMethods()).map(Method::getName).toList();
-		functions.forEach(handle::getFunction);
-		EngineExtensions extensions = ifPresent(handle, name, EngineExtensions.class, "dqlite_node_set_limit",
-				"{} is not the bundled engine. It has no limits on memory, idle transactions and old readers,"
-						+ " and its statements run on after a timeout.");
-		EngineFaults faults = ifPresent(handle, name, EngineFaults.class, "dqlite_node_fault",
-				"A node with the engine {} does not restart by itself after an error of its disk.");
-		EnginePages pages = ifPresent(handle, name, EnginePages.class, "dqlite_node_export_snapshot",
-				"A node with the engine {} keeps all data in memory.");
-		EngineMending mending = ifPresent(handle, name, EngineMending.class, "dqlite_node_bad_page", null);
-		EngineTls tls = ifPresent(handle, name, EngineTls.class, "dqlite_tls_attach", null);
-		EngineStatus status = ifPresent(handle, name, EngineStatus.class, "dqlite_node_set_archive_state", null);
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions, faults, pages, mending, tls,
-				status, version, origin);
+		NativeLibrary handle = NativeLibrary.getInstance(file, LOAD_OPTIONS);
+		Arrays.stream(EngineLibrary.class.getDeclaredMethods())
+			.map(Method::getName)
+			.filter((function) -> function.startsWith("dqlite_"))
+			.sorted()
+			.forEach((function) -> require(handle, function));
+		return new Engine(Native.load(file, EngineLibrary.class, LOAD_OPTIONS), version(handle), origin);
 	}
 
-	/**
-	 * Return a group of functions, or warn if the library lacks the given one of them.
-	 */
-	private static <T extends Library> @Nullable T ifPresent(NativeLibrary handle, String name, Class<T> functions,
-			String function, @Nullable String warning) {
+	private static void require(NativeLibrary handle, String function) {
 		try {
 			handle.getFunction(function);
-			return Native.load(name, functions, LOAD_OPTIONS);
 		}
 		catch (UnsatisfiedLinkError ex) {
-			if (warning != null) {
-				logger.warn(warning, name);
-			}
-			return null;
+			throw new UnsatisfiedLinkError("it lacks the function " + function);
 		}
 	}
 
 	/**
-	 * Return the version of the library. Since {@link #OLDEST}, it is a text with the
-	 * number, {@code @}, and what the builder of the library added.
+	 * Return the version of the library. It is a text with the number, {@code @}, and
+	 * what {@code compile.sh} adds.
 	 */
 	private static String version(NativeLibrary handle) {
-		try {
-			String[] text = handle.getGlobalVariableAddress("dqlite_version_string")
-				.getPointer(0)
-				.getString(0, "UTF-8")
-				.split("@", 2);
-			return (text.length == 2 && !text[1].isEmpty()) ? text[0] + " (" + text[1] + ")" : text[0];
-		}
-		catch (UnsatisfiedLinkError ex) {
-			throw tooOld(handle.getFunction("dqlite_version_number").invokeInt(new Object[0]));
-		}
+		String[] text = handle.getGlobalVariableAddress("dqlite_version_string")
+			.getPointer(0)
+			.getString(0, "UTF-8")
+			.split("@", 2);
+		return (text.length == 2 && !text[1].isEmpty()) ? text[0] + " (" + text[1] + ")" : text[0];
 	}
 
 	/**
-	 * Create the failure for an engine that reports its version only as a number.
-	 * @param number major * 10000 + minor * 100 + release
-	 * @return the failure
+	 * Make sure that this build has all edits of another one. Most edits add no function.
+	 * @param otherVersion the {@link #version()} of that build
+	 * @throws UnsatisfiedLinkError if it has not
 	 */
-	static UnsatisfiedLinkError tooOld(int number) {
-		return new UnsatisfiedLinkError("it is dqlite " + number / 10000 + "." + number / 100 % 100 + "." + number % 100
-				+ ", and versions before " + OLDEST + " may lose data or crash the process");
+	void requireEditsOf(String otherVersion) {
+		List<String> own = edits(this.version);
+		List<String> missing = edits(otherVersion).stream().filter((edit) -> !own.contains(edit)).toList();
+		if (!missing.isEmpty()) {
+			throw new UnsatisfiedLinkError("it lacks the edits " + String.join(", ", missing));
+		}
+	}
+
+	private static List<String> edits(String version) {
+		int start = version.indexOf(EDITS);
+		return (start >= 0) ? List.of(version.substring(start + EDITS.length()).split("[,)\\s]+")) : List.of();
 	}
 
 	public EngineLibrary library() {
 		return this.library;
 	}
 
-	@Nullable EngineExtensions extensions() {
-		return this.extensions;
-	}
-
 	/**
-	 * Return whether a node that could not be created or started frees all that it has.
-	 */
-	public boolean cleansUpFailedStarts() {
-		return this.faults != null;
-	}
-
-	/**
-	 * Return whether its nodes keep their data in a page file, and can read paged
-	 * snapshots.
-	 */
-	public boolean hasPageFile() {
-		return this.pages != null;
-	}
-
-	@Nullable EnginePages pages() {
-		return this.pages;
-	}
-
-	@Nullable EngineMending mending() {
-		return this.mending;
-	}
-
-	@Nullable EngineStatus status() {
-		return this.status;
-	}
-
-	@Nullable EngineTls tls() {
-		return this.tls;
-	}
-
-	@Nullable EngineFaults faults() {
-		return this.faults;
-	}
-
-	/**
-	 * Return the version and, if known, the versions of its components.
+	 * Return the version and the versions of its components.
 	 * @return for example {@code 1.18.7 (SQLite 3.53.4, …)}
 	 */
 	public String version() {

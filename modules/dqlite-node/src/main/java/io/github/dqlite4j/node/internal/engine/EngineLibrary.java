@@ -7,10 +7,10 @@ import com.sun.jna.ptr.PointerByReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions of {@code dqlite.h} that every supported version of libdqlite has, with
- * their C names. A {@code dqlite_node *} is a {@link Pointer}, and ids are unsigned
- * 64-bit numbers. Functions that return {@code int} return 0 on success.
- * {@link NativeNode} ensures that only one thread at a time uses a node.
+ * The functions of the engine, with their C names. A {@code dqlite_node *} is a
+ * {@link Pointer}, and ids are unsigned 64-bit numbers. Functions that change a node and
+ * return {@code int} return 0 on success. {@link NativeNode} ensures that only one thread
+ * at a time uses a node.
  */
 public interface EngineLibrary extends Library {
 
@@ -24,6 +24,23 @@ public interface EngineLibrary extends Library {
 	 * {@code DQLITE_SNAPSHOT_TRAILING_DYNAMIC}.
 	 */
 	int DYNAMIC_TRAILING = 1;
+
+	/**
+	 * The level of a notice if there is none.
+	 */
+	int NO_NOTICE = 0;
+
+	/**
+	 * The level of a notice about a fault of the node.
+	 */
+	int ERROR = 2;
+
+	/**
+	 * The level of a notice that asks for no action.
+	 */
+	int INFO = 3;
+
+	// dqlite.h
 
 	int dqlite_node_create(long id, String address, String dataDirectory, PointerByReference node);
 
@@ -68,6 +85,64 @@ public interface EngineLibrary extends Library {
 	@Nullable String dqlite_node_errmsg(@Nullable Pointer node);
 
 	long dqlite_generate_node_id(String address);
+
+	// the limits, the identity of the cluster, and the notices
+
+	int dqlite_node_set_limit(Pointer node, String name, long value);
+
+	void dqlite_node_set_max_connections(Pointer node, long most);
+
+	void dqlite_node_set_cluster(Pointer node, long value, long recoveredFrom);
+
+	int dqlite_node_take_notice(Pointer node, byte[] text, long size);
+
+	// node_fault.h, snapshot_retry.h and data_rescue.h
+
+	void dqlite_node_fault(Pointer node, byte[] text, long size);
+
+	void dqlite_node_report_fault(Pointer node, String cause);
+
+	void dqlite_node_warning(Pointer node, byte[] text, long size);
+
+	void dqlite_node_replace_snapshot(Pointer node);
+
+	long dqlite_node_stored_index(Pointer node);
+
+	int dqlite_node_rescue(Pointer node);
+
+	// the page file, and the newer formats of the log
+
+	int dqlite_node_export_snapshot(Pointer node, String name, String path);
+
+	void dqlite_node_end_exports(Pointer node);
+
+	int dqlite_node_check_pages(Pointer node);
+
+	void dqlite_node_hold_parts(Pointer node, int holds);
+
+	void dqlite_node_request_snapshot(Pointer node);
+
+	int dqlite_node_has_diverged(Pointer node);
+
+	// page_mending.h
+
+	int dqlite_node_bad_page(Pointer node, int place, byte[] database, long size);
+
+	void dqlite_node_offer_page(Pointer node, String database, int number, long applied, byte[] content);
+
+	// monitoring.h
+
+	void dqlite_node_set_archive_state(Pointer node, int state);
+
+	// tls_link.h and tls_admission.h
+
+	int dqlite_tls_attach(int descriptor, long id, Pointer cipher);
+
+	int dqlite_tls_is_open(int descriptor, long id);
+
+	void dqlite_tls_hang_up(int descriptor, long id);
+
+	int dqlite_node_admit(Pointer node, int descriptor, long id, Pointer cipher, @Nullable String reader);
 
 	/**
 	 * {@code int (*)(void *, const char *, int *)}: connects to another node. Called by

@@ -1,9 +1,9 @@
 package io.github.dqlite4j.node.internal.engine;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.ReentrantLock;
@@ -11,7 +11,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import com.sun.jna.Native;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.node.internal.libraries.OtherUsers;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds and loads the engine: the given file, the bundled engine, or the engine of the
- * operating system. Each library is loaded once.
+ * Loads the engine: the given file, which must be a build of our sources, or else the
+ * bundled one. Each library is loaded once.
  */
 public final class EngineLoader {
 
@@ -66,7 +65,7 @@ public final class EngineLoader {
 
 	/**
 	 * Return the engine. Loads it on the first call.
-	 * @param explicit the file to load, or {@code null} to search for it
+	 * @param explicit the file to load, or {@code null} for the bundled engine
 	 * @return the engine
 	 * @throws NodeStartException if no engine can be loaded
 	 */
@@ -76,7 +75,7 @@ public final class EngineLoader {
 
 	/**
 	 * Return the engine for a node. Loads it on the first call.
-	 * @param explicit the file to load, or {@code null} to search for it
+	 * @param explicit the file to load, or {@code null} for the bundled engine
 	 * @param dataDirectory a place to unpack it if the temporary directory will not do
 	 * @return the engine
 	 * @throws NodeStartException if no engine can be loaded
@@ -91,8 +90,8 @@ public final class EngineLoader {
 			Engine engine = this.engines.get(key);
 			if (engine == null) {
 				NativeDependency.JNA.load(dataDirectory, Native::getLastError);
-				engine = (file != null) ? loadFile(file.toAbsolutePath())
-						: lookUp(LibraryDirectory.places(dataDirectory));
+				BundledEngine bundled = new BundledEngine(this.platform, this.classLoader);
+				engine = (file != null) ? loadFile(file.toAbsolutePath(), bundled) : bundled.load(dataDirectory);
 				this.engines.put(key, engine);
 				logger.info("Loaded {}", engine);
 			}
@@ -103,32 +102,24 @@ public final class EngineLoader {
 		}
 	}
 
-	private static Engine loadFile(Path file) throws NodeStartException {
-		String remedy = "Set the path of libdqlite 1.18.3 or newer, or omit the setting to use the bundled engine.";
+	private static Engine loadFile(Path file, BundledEngine bundled) throws NodeStartException {
+		String remedy = "Remove the setting library and the system property " + PATH_PROPERTY
+				+ " to use the bundled engine. Another library must be built from the sources of this release,"
+				+ " which are in the jar dqlite-native with the classifier engine-source.";
 		if (!Files.isRegularFile(file)) {
 			throw new NodeStartException(Reason.ENGINE_NOT_AVAILABLE, "The engine library " + file + " does not exist.",
 					remedy);
 		}
 		OtherUsers.warnIfWritable(file);
 		try {
-			return Engine.load(file.toString(), file.toString());
+			Engine engine = Engine.load(file.toString(), file.toString());
+			engine.requireEditsOf(bundled.version());
+			return engine;
 		}
-		catch (LinkageError ex) {
+		catch (LinkageError | IOException ex) {
 			throw new NodeStartException(Reason.ENGINE_NOT_AVAILABLE,
 					"The engine library " + file + " cannot be used: " + ex.getMessage() + ".", remedy, ex);
 		}
-	}
-
-	private Engine lookUp(List<Path> places) throws NodeStartException {
-		EngineSearch search = new EngineSearch(this.platform, this.classLoader);
-		Engine engine = search.bundled(places);
-		if (engine == null) {
-			engine = search.system();
-		}
-		if (engine == null) {
-			throw search.failure();
-		}
-		return engine;
 	}
 
 }

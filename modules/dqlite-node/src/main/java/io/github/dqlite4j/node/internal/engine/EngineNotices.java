@@ -25,7 +25,7 @@ final class EngineNotices implements AutoCloseable {
 
 	private static final long INTERVAL_MILLIS = 250;
 
-	private final EngineExtensions engine;
+	private final EngineLibrary engine;
 
 	private final Pointer node;
 
@@ -41,7 +41,7 @@ final class EngineNotices implements AutoCloseable {
 
 	private boolean closed;
 
-	EngineNotices(EngineExtensions engine, Pointer node) {
+	EngineNotices(EngineLibrary engine, Pointer node) {
 		this.engine = engine;
 		this.node = node;
 	}
@@ -64,15 +64,15 @@ final class EngineNotices implements AutoCloseable {
 		try {
 			while (!this.closed) {
 				int level = this.engine.dqlite_node_take_notice(this.node, bytes, bytes.length);
-				if (level == EngineExtensions.NO_NOTICE) {
+				if (level == EngineLibrary.NO_NOTICE) {
 					break;
 				}
 				String text = Native.toString(bytes, "UTF-8");
-				if (level == EngineExtensions.ERROR) {
+				if (level == EngineLibrary.ERROR) {
 					logger.error("{}", text);
 					errors.add(text);
 				}
-				else if (level == EngineExtensions.INFO) {
+				else if (level == EngineLibrary.INFO) {
 					logger.info("{}", text);
 				}
 				else {

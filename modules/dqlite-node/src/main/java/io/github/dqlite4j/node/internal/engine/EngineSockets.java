@@ -37,13 +37,13 @@ final class EngineSockets implements NativeNode.TlsSockets {
 
 	private final Run run = this::convert;
 
-	private final EngineTls functions;
+	private final EngineLibrary functions;
 
 	private final NativeNode node;
 
 	private final NativeNode.Cipher cipher;
 
-	EngineSockets(EngineTls functions, NativeNode node, NativeNode.Cipher cipher) {
+	EngineSockets(EngineLibrary functions, NativeNode node, NativeNode.Cipher cipher) {
 		this.functions = functions;
 		this.node = node;
 		this.cipher = cipher;

@@ -8,7 +8,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +16,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
@@ -59,7 +57,7 @@ public final class NativeNode implements AutoCloseable {
 	 */
 	private static final Set<NativeNode> abandoned = ConcurrentHashMap.newKeySet();
 
-	private final Engine engine;
+	private final EngineLibrary library;
 
 	private final Pointer node;
 
@@ -73,7 +71,7 @@ public final class NativeNode implements AutoCloseable {
 	 */
 	private @Nullable TlsSockets tlsSockets;
 
-	private final @Nullable EngineNotices notices;
+	private final EngineNotices notices;
 
 	private boolean started;
 
@@ -92,11 +90,10 @@ public final class NativeNode implements AutoCloseable {
 
 	private boolean destroyed;
 
-	private NativeNode(Engine engine, Pointer node) {
-		this.engine = engine;
+	private NativeNode(EngineLibrary library, Pointer node) {
+		this.library = library;
 		this.node = node;
-		EngineExtensions extensions = engine.extensions();
-		this.notices = (extensions != null) ? new EngineNotices(extensions, node) : null;
+		this.notices = new EngineNotices(library, node);
 	}
 
 	/**
@@ -114,23 +111,22 @@ public final class NativeNode implements AutoCloseable {
 		Pointer node = out.getValue();
 		if (code != 0) {
 			String message = (node != null) ? engine.library().dqlite_node_errmsg(node) : null;
-			// in other engines, the list of file systems still points to it
-			if (node != null && engine.cleansUpFailedStarts()) {
+			if (node != null) {
 				engine.library().dqlite_node_destroy(node);
 			}
 			throw new NativeException("create the node in " + dataDirectory, code, message);
 		}
-		return new NativeNode(engine, node);
+		return new NativeNode(engine.library(), node);
 	}
 
 	public void setNetworkLatency(Duration latency) throws NativeException {
 		check("set the network latency to " + latency.toMillis() + " ms",
-				this.engine.library().dqlite_node_set_network_latency_ms(this.node, (int) latency.toMillis()));
+				this.library.dqlite_node_set_network_latency_ms(this.node, (int) latency.toMillis()));
 	}
 
 	public void setFailureDomain(long failureDomain) throws NativeException {
 		check("set the failure domain to " + Long.toUnsignedString(failureDomain),
-				this.engine.library().dqlite_node_set_failure_domain(this.node, failureDomain));
+				this.library.dqlite_node_set_failure_domain(this.node, failureDomain));
 	}
 
 	/**
@@ -142,16 +138,15 @@ public final class NativeNode implements AutoCloseable {
 	public void connectBy(EngineLibrary.ConnectFunction function) throws NativeException {
 		this.connector = function;
 		check("set the function that connects to other nodes",
-				this.engine.library().dqlite_node_set_connect_func(this.node, function, null));
+				this.library.dqlite_node_set_connect_func(this.node, function, null));
 	}
 
 	/**
 	 * Set the cipher with which the engine serves encrypted sockets. Call this once.
-	 * @return takes the sockets, or {@code null} if the engine only knows plain text
+	 * @return takes the sockets
 	 */
-	public @Nullable TlsSockets encryptBy(Cipher cipher) {
-		EngineTls functions = this.engine.tls();
-		this.tlsSockets = (functions != null) ? new EngineSockets(functions, this, cipher) : null;
+	public TlsSockets encryptBy(Cipher cipher) {
+		this.tlsSockets = new EngineSockets(this.library, this, cipher);
 		return this.tlsSockets;
 	}
 
@@ -164,9 +159,8 @@ public final class NativeNode implements AutoCloseable {
 	 */
 	public void setSnapshotParameters(int threshold, int trailing) throws NativeException {
 		check("set the snapshot threshold to " + threshold + " and the trailing entries to " + trailing,
-				this.engine.library()
-					.dqlite_node_set_snapshot_params_v2(this.node, threshold, trailing,
-							EngineLibrary.DYNAMIC_TRAILING));
+				this.library.dqlite_node_set_snapshot_params_v2(this.node, threshold, trailing,
+						EngineLibrary.DYNAMIC_TRAILING));
 	}
 
 	/**
@@ -176,52 +170,26 @@ public final class NativeNode implements AutoCloseable {
 	 */
 	public void setBusyTimeout(Duration timeout) throws NativeException {
 		check("set the busy timeout to " + timeout.toMillis() + " ms",
-				this.engine.library().dqlite_node_set_busy_timeout(this.node, (int) timeout.toMillis()));
+				this.library.dqlite_node_set_busy_timeout(this.node, (int) timeout.toMillis()));
 	}
 
 	/**
-	 * Set a limit. Other builds of the engine have none, and ignore this.
+	 * Set a limit.
 	 * @param name the name of the limit
 	 * @param value bytes or milliseconds, or 0 for no limit
 	 * @throws NativeException if the engine does not know the limit
 	 */
 	public void setLimit(String name, long value) throws NativeException {
-		EngineExtensions extensions = this.engine.extensions();
-		if (extensions != null) {
-			check("set the limit " + name, extensions.dqlite_node_set_limit(this.node, name, value));
-		}
+		check("set the limit " + name, this.library.dqlite_node_set_limit(this.node, name, value));
 	}
 
 	/**
-	 * Set a limit that the engines of earlier releases lack. With those, it is left out
-	 * with a warning.
-	 * @param name the name of the limit
-	 * @param value bytes or milliseconds, or 0 for no limit
-	 */
-	public void setLimitIfKnown(String name, long value) {
-		try {
-			setLimit(name, value);
-		}
-		catch (NativeException ex) {
-			logger.warn("The engine {} is that of an earlier release. It has no {}", this.engine, name);
-		}
-	}
-
-	/**
-	 * Limit the connections of clients. Other builds of the engine ignore this.
+	 * Limit the connections of clients.
 	 * @param most their number, or 0 for no limit
 	 */
 	public void setMaxConnections(int most) {
-		EngineExtensions extensions = this.engine.extensions();
-		try {
-			if (extensions != null) {
-				extensions.dqlite_node_set_max_connections(this.node, most);
-				logger.debug("The dqlite node has max-connections={}", most);
-			}
-		}
-		catch (UnsatisfiedLinkError ex) {
-			logger.warn("The engine {} is that of an earlier release. It has no max-connections", this.engine);
-		}
+		this.library.dqlite_node_set_max_connections(this.node, most);
+		logger.debug("The dqlite node has max-connections={}", most);
 	}
 
 	/**
@@ -241,20 +209,7 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	private void setCluster(long value, long recoveredFrom) {
-		EngineExtensions extensions = this.engine.extensions();
-		this.closing.lock();
-		try {
-			if (extensions != null && !this.closed) {
-				extensions.dqlite_node_set_cluster(this.node, value, recoveredFrom);
-			}
-		}
-		catch (UnsatisfiedLinkError ex) {
-			logger.warn("The engine {} is that of an earlier release. It can't tell its cluster from others",
-					this.engine);
-		}
-		finally {
-			this.closing.unlock();
-		}
+		unlessClosed(() -> this.library.dqlite_node_set_cluster(this.node, value, recoveredFrom));
 	}
 
 	/**
@@ -263,7 +218,7 @@ public final class NativeNode implements AutoCloseable {
 	 * @throws NativeException if the engine reports an error
 	 */
 	public void refuseDamagedFiles() throws NativeException {
-		check("keep damaged files", this.engine.library().dqlite_node_set_auto_recovery(this.node, false));
+		check("keep damaged files", this.library.dqlite_node_set_auto_recovery(this.node, false));
 	}
 
 	/**
@@ -272,15 +227,13 @@ public final class NativeNode implements AutoCloseable {
 	 * @return whether the library accepts it
 	 */
 	public boolean bind(String address) {
-		return this.engine.library().dqlite_node_set_bind_address(this.node, address) == 0;
+		return this.library.dqlite_node_set_bind_address(this.node, address) == 0;
 	}
 
 	public void start() throws NativeException {
-		check("start the node", this.engine.library().dqlite_node_start(this.node));
+		check("start the node", this.library.dqlite_node_start(this.node));
 		this.started = true;
-		if (this.notices != null) {
-			this.notices.follow();
-		}
+		this.notices.follow();
 	}
 
 	/**
@@ -299,8 +252,7 @@ public final class NativeNode implements AutoCloseable {
 			info.setLong(Long.BYTES, id);
 			info.setLong(2 * Long.BYTES, Pointer.nativeValue(name));
 			info.setLong(3 * Long.BYTES, VOTER);
-			check("move the node to the address " + address,
-					this.engine.library().dqlite_node_recover_ext(this.node, info, 1));
+			check("move the node to the address " + address, this.library.dqlite_node_recover_ext(this.node, info, 1));
 		}
 	}
 
@@ -310,7 +262,7 @@ public final class NativeNode implements AutoCloseable {
 	 * closed
 	 */
 	public @Nullable String fault() {
-		return text((faults, bytes) -> faults.dqlite_node_fault(this.node, bytes, bytes.length));
+		return text((bytes) -> this.library.dqlite_node_fault(this.node, bytes, bytes.length));
 	}
 
 	/**
@@ -318,7 +270,7 @@ public final class NativeNode implements AutoCloseable {
 	 * @param cause a clause that continues "because"
 	 */
 	public void reportFault(String cause) {
-		unlessClosed((faults) -> faults.dqlite_node_report_fault(this.node, cause));
+		unlessClosed(() -> this.library.dqlite_node_report_fault(this.node, cause));
 	}
 
 	/**
@@ -327,7 +279,7 @@ public final class NativeNode implements AutoCloseable {
 	 * @return sentences, or {@code null} if there is nothing
 	 */
 	public @Nullable String warning() {
-		return text((faults, bytes) -> faults.dqlite_node_warning(this.node, bytes, bytes.length));
+		return text((bytes) -> this.library.dqlite_node_warning(this.node, bytes, bytes.length));
 	}
 
 	/**
@@ -335,14 +287,7 @@ public final class NativeNode implements AutoCloseable {
 	 * may call this at any time.
 	 */
 	public void replaceSnapshot() {
-		unlessClosed((faults) -> faults.dqlite_node_replace_snapshot(this.node));
-	}
-
-	/**
-	 * Return whether the node keeps its data in a page file.
-	 */
-	public boolean hasPageFile() {
-		return this.engine.hasPageFile();
+		unlessClosed(() -> this.library.dqlite_node_replace_snapshot(this.node));
 	}
 
 	/**
@@ -353,13 +298,12 @@ public final class NativeNode implements AutoCloseable {
 	 * @throws IOException if that fails; there is no such file then
 	 */
 	public void exportSnapshot(Path snapshot, Path target) throws IOException {
-		EnginePages pages = this.engine.pages();
 		this.exporting.lock();
 		try {
-			if (pages == null || this.destroyed) {
+			if (this.destroyed) {
 				throw new IOException("The engine that has the pages of " + snapshot + " is not running");
 			}
-			int error = pages.dqlite_node_export_snapshot(this.node, snapshot.getFileName().toString(),
+			int error = this.library.dqlite_node_export_snapshot(this.node, snapshot.getFileName().toString(),
 					target.toString());
 			if (error != 0) {
 				throw new FileSystemException(snapshot.toString(), target.toString(),
@@ -373,13 +317,10 @@ public final class NativeNode implements AutoCloseable {
 
 	/**
 	 * Tell a leader whether to hold back the parts of large transactions. Any thread may
-	 * call this. It does nothing with an engine that has no such transactions.
+	 * call this.
 	 */
 	public void holdParts(boolean holds) {
-		EnginePages pages = this.engine.pages();
-		if (pages != null) {
-			unlessClosed((faults) -> pages.dqlite_node_hold_parts(this.node, holds ? 1 : 0));
-		}
+		unlessClosed(() -> this.library.dqlite_node_hold_parts(this.node, holds ? 1 : 0));
 	}
 
 	/**
@@ -387,7 +328,7 @@ public final class NativeNode implements AutoCloseable {
 	 * @return none while it looks at the last offers, or if it is closed
 	 */
 	public List<BadPage> badPages() {
-		return new BadPages(this.engine, this).list();
+		return new BadPages(this.library, this).list();
 	}
 
 	/**
@@ -395,28 +336,22 @@ public final class NativeNode implements AutoCloseable {
 	 * @param applied the last entry that this member has applied
 	 */
 	public void offer(BadPage page, long applied, byte[] content) {
-		new BadPages(this.engine, this).offer(page, applied, content);
+		new BadPages(this.library, this).offer(page, applied, content);
 	}
 
 	/**
 	 * Set what the status of the node says about its archive.
 	 */
 	public void setArchiveState(ArchiveState state) {
-		EngineStatus status = this.engine.status();
-		if (status != null) {
-			unlessClosed((faults) -> status.dqlite_node_set_archive_state(this.node, state.ordinal()));
-		}
+		unlessClosed(() -> this.library.dqlite_node_set_archive_state(this.node, state.ordinal()));
 	}
 
 	/**
 	 * Have the node take a snapshot, unless its last one has all applied entries. Any
-	 * thread may call this. It does nothing with an engine that has no page file.
+	 * thread may call this.
 	 */
 	public void requestSnapshot() {
-		EnginePages pages = this.engine.pages();
-		if (pages != null) {
-			unlessClosed((faults) -> pages.dqlite_node_request_snapshot(this.node));
-		}
+		unlessClosed(() -> this.library.dqlite_node_request_snapshot(this.node));
 	}
 
 	/**
@@ -425,35 +360,28 @@ public final class NativeNode implements AutoCloseable {
 	 * @return {@code false} if the node is closed
 	 */
 	public boolean hasDiverged() {
-		EnginePages pages = this.engine.pages();
-		return pages != null && callUnlessClosed(pages::dqlite_node_has_diverged).orElse(0) != 0;
+		return callUnlessClosed(this.library::dqlite_node_has_diverged).orElse(0) != 0;
 	}
 
 	private void destroy() {
-		EnginePages pages = this.engine.pages();
-		if (pages != null) {
-			pages.dqlite_node_end_exports(this.node);
-		}
+		this.library.dqlite_node_end_exports(this.node);
 		this.exporting.lock();
 		this.destroyed = true;
 		this.exporting.unlock();
-		this.engine.library().dqlite_node_destroy(this.node);
+		this.library.dqlite_node_destroy(this.node);
 	}
 
-	private @Nullable String text(BiConsumer<EngineFaults, byte[]> call) {
+	private @Nullable String text(Consumer<byte[]> call) {
 		byte[] bytes = new byte[LONGEST_FAULT];
-		unlessClosed((faults) -> call.accept(faults, bytes));
+		unlessClosed(() -> call.accept(bytes));
 		return (bytes[0] != 0) ? Native.toString(bytes, "UTF-8") : null;
 	}
 
-	private void unlessClosed(Consumer<EngineFaults> call) {
-		EngineFaults faults = this.engine.faults();
-		if (faults != null) {
-			callUnlessClosed((node) -> {
-				call.accept(faults);
-				return 0;
-			});
-		}
+	private void unlessClosed(Runnable call) {
+		callUnlessClosed((node) -> {
+			call.run();
+			return 0;
+		});
 	}
 
 	/**
@@ -482,8 +410,7 @@ public final class NativeNode implements AutoCloseable {
 	 * @return its index, or -1 if the node has nothing that it could {@link #rescue()}
 	 */
 	public long storedIndex() {
-		EngineFaults faults = this.engine.faults();
-		return (faults != null && this.keepsMemory) ? faults.dqlite_node_stored_index(this.node) : -1;
+		return this.keepsMemory ? this.library.dqlite_node_stored_index(this.node) : -1;
 	}
 
 	/**
@@ -491,8 +418,7 @@ public final class NativeNode implements AutoCloseable {
 	 * pages.
 	 */
 	public boolean hasAllPages() {
-		EnginePages pages = this.engine.pages();
-		return pages == null || pages.dqlite_node_check_pages(this.node) == 0;
+		return this.library.dqlite_node_check_pages(this.node) == 0;
 	}
 
 	/**
@@ -501,7 +427,7 @@ public final class NativeNode implements AutoCloseable {
 	 * @throws NativeException if the engine reports an error
 	 */
 	public void rescue() throws NativeException {
-		check("write its data from memory", Objects.requireNonNull(this.engine.faults()).dqlite_node_rescue(this.node));
+		check("write its data from memory", this.library.dqlite_node_rescue(this.node));
 	}
 
 	/**
@@ -524,9 +450,7 @@ public final class NativeNode implements AutoCloseable {
 		this.closed = true;
 		this.closing.unlock();
 		boolean stopped = !this.started || stop();
-		if (this.notices != null) {
-			this.notices.close();
-		}
+		this.notices.close();
 		if (!stopped) {
 			this.keepsMemory = false;
 			abandoned.add(this);
@@ -545,7 +469,7 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	private boolean stop() {
-		FutureTask<Integer> stop = new FutureTask<>(() -> this.engine.library().dqlite_node_stop(this.node));
+		FutureTask<Integer> stop = new FutureTask<>(() -> this.library.dqlite_node_stop(this.node));
 		Thread thread = new Thread(stop, "dqlite-stop");
 		thread.setDaemon(true);
 		thread.start();
@@ -557,7 +481,7 @@ public final class NativeNode implements AutoCloseable {
 					int code = stop.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
 					if (code != 0) {
 						logger.warn("A dqlite node has not stopped cleanly: {} (error {})",
-								this.engine.library().dqlite_node_errmsg(this.node), code);
+								this.library.dqlite_node_errmsg(this.node), code);
 					}
 					return true;
 				}
@@ -585,9 +509,9 @@ public final class NativeNode implements AutoCloseable {
 
 	private void check(String operation, int code) throws NativeException {
 		if (code != 0) {
-			List<String> errors = (this.notices != null) ? this.notices.log() : List.of();
+			List<String> errors = this.notices.log();
 			throw new NativeException(operation, code,
-					errors.isEmpty() ? this.engine.library().dqlite_node_errmsg(this.node) : String.join(" ", errors));
+					errors.isEmpty() ? this.library.dqlite_node_errmsg(this.node) : String.join(" ", errors));
 		}
 	}
 

@@ -93,7 +93,7 @@ public record NodeMemory(long databases, long machine) {
 			data = NodeReport.read(node.ask(Request.status(), RowBatch.class)).data();
 		}
 		catch (IOException ex) {
-			// other engines have no status
+			// the size of its files must do
 			data = null;
 		}
 		return (data != null && data.quota() != 0) ? data.problem(null) : of(dataDirectory).problem();

@@ -181,12 +181,11 @@ public final class RaftDirectory {
 
 	/**
 	 * Tell from the names of its files whether a running node could start again.
-	 * @param hasPages whether its engine has a page file
 	 * @return a phrase for a file that it would lack, or {@code null}
 	 * @throws FormatException if the record of the progress is damaged, or is just being
 	 * written
 	 */
-	public static @Nullable String missingFile(Path directory, boolean hasPages) throws IOException {
+	public static @Nullable String missingFile(Path directory) throws IOException {
 		// read first, because it is raised after a file has got its name
 		Progress progress = Progress.read(directory.resolve(PROGRESS));
 		List<String> names = list(directory);
@@ -194,7 +193,7 @@ public final class RaftDirectory {
 		if (reached < progress.closed()) {
 			return "a snapshot or segment with entry " + (reached + 1) + " of its log";
 		}
-		List<String> needed = new ArrayList<>(hasPages ? List.of(PROGRESS, PAGES) : List.of(PROGRESS));
+		List<String> needed = new ArrayList<>(List.of(PROGRESS, PAGES));
 		if (reached < progress.last()) {
 			needed.add("open-" + progress.openCounter());
 		}

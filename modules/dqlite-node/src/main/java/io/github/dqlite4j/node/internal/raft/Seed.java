@@ -147,8 +147,8 @@ public final class Seed {
 	}
 
 	/**
-	 * Put all pages into the snapshots of a stopped node, for an engine that has no page
-	 * file. After a crash, each snapshot is in one of the two formats.
+	 * Put all pages into the snapshots of a stopped node, as in a directory without a
+	 * page file. Tests of the conversion to that file begin with this.
 	 */
 	public static void replacePagedSnapshots(Path dataDirectory) throws IOException {
 		Path temporary = dataDirectory.resolve("tmp-whole-snapshot");

@@ -91,7 +91,7 @@ public final class FileWatch {
 
 	private @Nullable String missing() throws IOException {
 		try {
-			return RaftDirectory.missingFile(this.directory, this.engine.hasPageFile());
+			return RaftDirectory.missingFile(this.directory);
 		}
 		catch (NoSuchFileException ex) {
 			return String.valueOf(ex.getFile());

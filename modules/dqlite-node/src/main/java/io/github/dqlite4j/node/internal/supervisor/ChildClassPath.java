@@ -29,7 +29,7 @@ final class ChildClassPath implements AutoCloseable {
 			"io/github/dqlite4j/client/net/NodeAddress.class", "com/sun/jna/Native.class", "org/slf4j/Logger.class");
 
 	/**
-	 * Optional, because the engine of the operating system may be used instead.
+	 * Optional, because a file with another build may be used instead.
 	 */
 	private static final String ENGINE = "io/github/dqlite4j/native/versions.txt";
 

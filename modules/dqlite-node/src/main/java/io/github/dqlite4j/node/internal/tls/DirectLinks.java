@@ -10,7 +10,6 @@ import io.github.dqlite4j.client.internal.ReaderId;
 import io.github.dqlite4j.node.internal.engine.LibC;
 import io.github.dqlite4j.node.internal.engine.NativeNode;
 import io.github.dqlite4j.node.internal.engine.NativeNode.TlsSockets;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The encrypted connections that the engine of a node reads and writes itself. It owns
@@ -29,12 +28,10 @@ final class DirectLinks implements Closeable {
 
 	/**
 	 * Give a node its cipher.
-	 * @return {@code null} if its engine only knows plain text
 	 */
-	static @Nullable DirectLinks of(NativeNode node, TlsLinks links) {
+	static DirectLinks of(NativeNode node, TlsLinks links) {
 		Map<Long, Link> open = new ConcurrentHashMap<>();
-		TlsSockets sockets = node.encryptBy(new LinkCipher(open, links));
-		return (sockets != null) ? new DirectLinks(open, sockets) : null;
+		return new DirectLinks(open, node.encryptBy(new LinkCipher(open, links)));
 	}
 
 	/**

@@ -18,9 +18,4 @@ public interface EngineAddress extends NodeEndpoint {
 	 */
 	NodeStartException refused(Engine engine) throws NodeStartException;
 
-	/**
-	 * Close the socket that the engine leaves open when it fails to start.
-	 */
-	void abandon();
-
 }

@@ -35,11 +35,6 @@ public record LocalAddress(String name) implements EngineAddress {
 	}
 
 	@Override
-	public void abandon() {
-		AbandonedListener.close(this);
-	}
-
-	@Override
 	public NodeChannel connect(Duration timeout) throws IOException {
 		NativeSocket socket = NativeSocket.connect(this.name);
 		socket.setReadTimeout(timeout);

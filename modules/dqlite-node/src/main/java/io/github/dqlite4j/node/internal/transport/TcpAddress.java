@@ -130,11 +130,6 @@ public record TcpAddress(InetAddress host, int port) implements EngineAddress {
 	}
 
 	@Override
-	public void abandon() {
-		AbandonedListener.close(this);
-	}
-
-	@Override
 	public NodeChannel connect(Duration timeout) throws IOException {
 		int millis = (int) Math.max(1, Math.min(timeout.toMillis(), Integer.MAX_VALUE));
 		Socket socket = new Socket();

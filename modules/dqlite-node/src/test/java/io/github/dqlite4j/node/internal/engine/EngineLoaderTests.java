@@ -41,11 +41,11 @@ class EngineLoaderTests {
 	}
 
 	@Test
-	void reportsWhereItLookedForAnEngine() {
+	void reportsThatTheClassPathHasNoEngine() {
 		EngineLoader loader = loader(new EnginePlatform("Linux", "riscv64", false), emptyClassPath());
 		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> loader.load(null)).satisfies((ex) -> {
 			assertThat(ex.reason()).isEqualTo(Reason.ENGINE_NOT_AVAILABLE);
-			assertThat(ex.problem()).contains("the class path has no engine for linux-riscv64", "the system");
+			assertThat(ex.problem()).contains("the class path has no engine for linux-riscv64");
 			assertThat(ex.remedy()).contains("dqlite-native", "dqlite.library.path");
 		});
 	}
@@ -101,7 +101,7 @@ class EngineLoaderTests {
 		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> loader.load(null)).satisfies((ex) -> {
 			assertThat(ex.reason()).isEqualTo(Reason.ENGINE_NOT_AVAILABLE);
 			assertThat(ex.problem()).contains("can't be loaded with glibc 2.", "file too short");
-			assertThat(ex.getSuppressed()).isNotEmpty();
+			assertThat(ex).hasCauseInstanceOf(LinkageError.class);
 		});
 		Awaiting.until("the extracted files are removed", () -> before.containsAll(extracted()));
 	}
@@ -125,12 +125,6 @@ class EngineLoaderTests {
 			assertThat(ex.reason()).isEqualTo(Reason.ENGINE_NOT_AVAILABLE);
 			assertThat(ex.problem()).startsWith("The engine library " + file + " cannot be used");
 		});
-	}
-
-	@Test
-	void refusesAnEngineThatIsTooOld() {
-		assertThat(Engine.tooOld(11101))
-			.hasMessage("it is dqlite 1.11.1, and versions before 1.18.3 may lose data or crash the process");
 	}
 
 	@Test
