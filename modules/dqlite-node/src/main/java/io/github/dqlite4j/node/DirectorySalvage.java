@@ -33,7 +33,7 @@ import io.github.dqlite4j.node.internal.salvage.Outcome;
 import io.github.dqlite4j.node.internal.transport.LocalAddress;
 import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.node.internal.transport.NodeSession.RefusedException;
-import io.github.dqlite4j.node.transport.PlainTransport;
+import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 /**

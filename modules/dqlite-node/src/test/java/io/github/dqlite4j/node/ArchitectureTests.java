@@ -32,10 +32,9 @@ class ArchitectureTests {
 	private static final List<Layer> LAYERS = List.of(layer("node.failure", ""), layer("node.archive.internal", ""),
 			layer("node.archive", "node.archive.internal"), layer("store", "node.archive"),
 			layer("libraries", "node.failure"), layer("engine", "node.failure libraries"),
-			layer("disk", "node.failure engine"), layer("node.directory", "disk"),
-			layer("directory", "node.failure disk"), layer("raft", "disk"), layer("spool", "raft"),
-			layer("databases", "raft spool"), layer("tls", "engine"), layer("transport", "node.failure engine tls"),
-			layer("node.transport", "transport"), layer("memory", "raft transport"),
+			layer("disk", "node.failure engine"), layer("directory", "node.failure disk"), layer("raft", "disk"),
+			layer("spool", "raft"), layer("databases", "raft spool"), layer("tls", "engine"),
+			layer("transport", "node.failure engine tls"), layer("memory", "raft transport"),
 			layer("membership", "node.failure directory raft transport"), layer("readiness", "transport membership"),
 			layer("statistics", "transport"), layer("indexes", "engine disk raft transport"),
 			layer("archive", "node.archive.internal node.archive disk directory raft spool databases transport"),
@@ -44,8 +43,8 @@ class ArchitectureTests {
 			layer("repair", "node.failure engine disk directory raft transport membership"),
 			layer("address", "node.failure engine directory raft transport repair"),
 			layer("node",
-					"node.failure node.archive store libraries engine disk node.directory directory raft databases "
-							+ "transport node.transport memory membership readiness statistics indexes archive restore "
+					"node.failure node.archive store libraries engine disk directory raft databases "
+							+ "transport memory membership readiness statistics indexes archive restore "
 							+ "salvage repair address"),
 			layer("supervisor", "node.failure node.archive store libraries memory node"),
 			layer("node.supervisor", "supervisor"));
@@ -91,7 +90,7 @@ class ArchitectureTests {
 			.filter((name) -> !name.contains("internal."))).containsExactlyInAnyOrder("DqliteNode", "DqliteNodeMain",
 					"NodeBuilder", "NodeKey", "NodeOptions", "RunningNode", "archive.ArchiveStatus",
 					"archive.ArchiveStore", "archive.ArchiveStoreProvider", "failure.NodeStartException",
-					"directory.DiskWatch", "transport.PlainTransport", "ClusterRecovery");
+					"ClusterRecovery");
 	}
 
 	private static Layer layer(String name, String uses) {

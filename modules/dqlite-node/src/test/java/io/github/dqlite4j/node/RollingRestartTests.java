@@ -6,7 +6,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.internal.transport.NodeClient;
-import io.github.dqlite4j.node.transport.PlainTransport;
+import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.Tag;

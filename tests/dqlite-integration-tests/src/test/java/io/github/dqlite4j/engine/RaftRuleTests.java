@@ -20,7 +20,7 @@ import io.github.dqlite4j.node.internal.raft.LogPosition;
 import io.github.dqlite4j.node.internal.raft.RaftDirectory;
 import io.github.dqlite4j.node.internal.raft.RaftState;
 import io.github.dqlite4j.node.internal.transport.NodeClient;
-import io.github.dqlite4j.node.transport.PlainTransport;
+import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;

@@ -10,8 +10,8 @@ import io.github.dqlite4j.node.internal.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.internal.engine.EngineLoader;
 import io.github.dqlite4j.node.internal.engine.NativeNode;
+import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.node.internal.transport.TcpAddress;
-import io.github.dqlite4j.node.transport.PlainTransport;
 import io.github.dqlite4j.testing.NodeProcess;
 
 /**

@@ -6,7 +6,6 @@ import java.net.Socket;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.transport.PlainTransport;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

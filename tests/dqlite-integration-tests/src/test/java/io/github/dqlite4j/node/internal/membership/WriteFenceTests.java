@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
-import io.github.dqlite4j.node.transport.PlainTransport;
+import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;

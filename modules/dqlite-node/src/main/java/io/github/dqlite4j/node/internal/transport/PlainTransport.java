@@ -1,4 +1,4 @@
-package io.github.dqlite4j.node.transport;
+package io.github.dqlite4j.node.internal.transport;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,10 +6,6 @@ import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.internal.transport.EngineAddress;
-import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
-import io.github.dqlite4j.node.internal.transport.TcpAddress;
-import io.github.dqlite4j.node.internal.transport.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +14,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class PlainTransport implements Transport {
 
-	private static final Logger logger = LoggerFactory.getLogger(PlainTransport.class);
+	/** The manual gives this name. */
+	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.node.transport.PlainTransport");
 
 	@Override
 	public NodeEndpoint endpointOf(NodeAddress node) throws IOException {

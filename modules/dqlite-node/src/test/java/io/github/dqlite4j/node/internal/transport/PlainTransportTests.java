@@ -1,4 +1,4 @@
-package io.github.dqlite4j.node.transport;
+package io.github.dqlite4j.node.internal.transport;
 
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -8,8 +8,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.github.dqlite4j.node.internal.transport.TcpAddress;
-import io.github.dqlite4j.node.internal.transport.Transport;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
@@ -49,7 +47,7 @@ class PlainTransportTests {
 
 		};
 		appender.start();
-		Logger logger = (Logger) LoggerFactory.getLogger(PlainTransport.class);
+		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.node.transport.PlainTransport");
 		logger.addAppender(appender);
 		try (Transport transport = new PlainTransport()) {
 			transport.open(bind);

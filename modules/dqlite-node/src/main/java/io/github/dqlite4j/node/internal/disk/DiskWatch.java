@@ -1,4 +1,4 @@
-package io.github.dqlite4j.node.directory;
+package io.github.dqlite4j.node.internal.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,9 +7,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
-import io.github.dqlite4j.node.internal.disk.DiskProbe;
-import io.github.dqlite4j.node.internal.disk.DiskReserve;
-import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +20,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskWatch implements AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(DiskWatch.class);
+	/** The manual gives this name. */
+	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.node.directory.DiskWatch");
 
 	/**
 	 * The engine allocates two segments of 8 MiB in advance. Even a fast disk takes
