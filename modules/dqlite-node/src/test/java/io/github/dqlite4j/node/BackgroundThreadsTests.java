@@ -101,6 +101,7 @@ class BackgroundThreadsTests {
 			for (int i = 0; i < 2; i++) {
 				this.log.failOnce("dqlite-notices");
 				try (Connection idle = DriverManager.getConnection(url(node))) {
+					idle.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
 					idle.setAutoCommit(false);
 					Sql.execute(idle, "INSERT INTO t VALUES (1)");
 					CompletableFuture
