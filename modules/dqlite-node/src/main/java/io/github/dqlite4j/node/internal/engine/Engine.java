@@ -54,7 +54,6 @@ public final class Engine {
 		NativeLibrary handle = NativeLibrary.getInstance(file, LOAD_OPTIONS);
 		Arrays.stream(EngineLibrary.class.getDeclaredMethods())
 			.map(Method::getName)
-			.filter((function) -> function.startsWith("dqlite_"))
 			.sorted()
 			.forEach((function) -> require(handle, function));
 		return new Engine(Native.load(file, EngineLibrary.class, LOAD_OPTIONS), version(handle), origin);

@@ -10,7 +10,6 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -208,11 +207,6 @@ public final class ClusterJoin {
 		if (own != null && joined != null && !own.equals(joined)) {
 			throw Membership.otherCluster(this.identity, own, joined, members);
 		}
-		long logFormat = this.node.logFormat().newest();
-		if (logFormat < LogFormat.BUNDLED) {
-			FormatSwitch.requireReadable(this.identity, logFormat,
-					new NodeClient(this.transport.endpointOf(administration.leader()), ANSWER_TIMEOUT));
-		}
 		Optional<NodeInfo> self = self(members);
 		if (self.isPresent() && !self.get().address().equals(this.identity.address())) {
 			// left over from an interrupted join with another port
@@ -225,7 +219,7 @@ public final class ClusterJoin {
 		this.cluster.learn(joined);
 		if (self.isEmpty()) {
 			this.added = true;
-			administration.add(this.identity.id(), this.address, logFormat);
+			administration.add(this.identity.id(), this.address);
 		}
 	}
 

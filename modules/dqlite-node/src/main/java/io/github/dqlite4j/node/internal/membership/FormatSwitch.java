@@ -6,10 +6,6 @@ import java.util.List;
 
 import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.node.failure.NodeStartException;
-import io.github.dqlite4j.node.failure.NodeStartException.Reason;
-import io.github.dqlite4j.node.internal.directory.NodeIdentity;
-import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
 import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.node.internal.transport.Transport;
@@ -54,31 +50,6 @@ final class FormatSwitch {
 		this.id = id;
 		this.own = own;
 		this.transport = transport;
-	}
-
-	/**
-	 * Refuse a node whose engine can't read the log of its cluster.
-	 * @param identity the node
-	 * @param newest the newest format of its engine
-	 * @param leader its leader; if that does not answer, the node passes
-	 */
-	static void requireReadable(NodeIdentity identity, long newest, NodeClient leader) throws NodeStartException {
-		long current;
-		try {
-			current = leader.logFormat().current();
-		}
-		catch (IOException ex) {
-			logger.debug("The leader does not tell the format of its log: {}", ex.getMessage());
-			return;
-		}
-		if (newest < current) {
-			throw new NodeStartException(Reason.ENGINE_FAILED,
-					"The engine of the dqlite node at " + identity.address() + " is too old for its cluster, which has"
-							+ " switched to log format " + current + ". The engine only reads up to format " + newest
-							+ ".",
-					"Run the bundled engine of the release that the other members have. Remove the setting library and"
-							+ " the system property dqlite.library.path.");
-		}
 	}
 
 	/**

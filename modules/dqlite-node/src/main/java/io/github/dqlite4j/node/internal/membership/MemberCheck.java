@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.directory.DataDirectory;
@@ -14,7 +13,6 @@ import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
-import io.github.dqlite4j.protocol.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +58,6 @@ public final class MemberCheck {
 				throw removed(current.get());
 			}
 			requireLog(logged, role.get());
-			requireFormat(own);
 			this.membership.update(current.get());
 			return;
 		}
@@ -99,27 +96,6 @@ public final class MemberCheck {
 					"The log of the dqlite node " + this.identity.displayId() + " in " + this.directory.path()
 							+ " is missing: the engine knows no member of its cluster.",
 					"Remove this node from the cluster, and let it join again with an empty directory.");
-		}
-	}
-
-	/**
-	 * Reject an engine that is too old, before the leader removes the member for it.
-	 */
-	private void requireFormat(NodeEndpoint own) throws NodeStartException {
-		try {
-			long newest = new NodeClient(own, ANSWER_TIMEOUT).logFormat().newest();
-			Optional<Response.Leader> leader = (newest < LogFormat.BUNDLED) ? this.membership.leader()
-					: Optional.empty();
-			if (leader.isPresent()) {
-				FormatSwitch.requireReadable(this.identity, newest,
-						new NodeClient(this.membership.endpointOf(leader.get()), ANSWER_TIMEOUT));
-			}
-		}
-		catch (NodeStartException ex) {
-			throw ex;
-		}
-		catch (IOException ex) {
-			logger.debug("The format of the log was not checked: {}", ex.getMessage());
 		}
 	}
 
