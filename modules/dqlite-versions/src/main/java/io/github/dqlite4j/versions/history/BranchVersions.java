@@ -264,31 +264,6 @@ public final class BranchVersions implements Versions {
 	}
 
 	/**
-	 * Stage tables for the next commit.
-	 * @param staging the tables
-	 * @throws SQLException if it fails
-	 * @deprecated use {@code dolt_add}
-	 */
-	@Deprecated
-	public void add(io.github.dqlite4j.versions.history.Staging staging) throws SQLException {
-		present().add(staging.current());
-	}
-
-	/**
-	 * Make a commit.
-	 * @param staging the tables to commit
-	 * @param draft the draft of the commit
-	 * @return the commit, or an empty {@code Optional} if there is nothing to commit
-	 * @throws SQLException if it fails
-	 * @deprecated use {@code dolt_commit}
-	 */
-	@Deprecated
-	public Optional<Commit> commit(io.github.dqlite4j.versions.history.Staging staging,
-			io.github.dqlite4j.versions.history.Draft draft) throws SQLException {
-		return commit(staging.current(), draft.current());
-	}
-
-	/**
 	 * Return the pending merge, revert or cherry-pick, or {@code null} if there is none.
 	 * @throws SQLException if it fails
 	 */
