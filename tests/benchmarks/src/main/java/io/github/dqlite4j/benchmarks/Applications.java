@@ -129,12 +129,6 @@ final class Applications implements Deployment {
 			return;
 		}
 		SetupCheck.dqlite(this.url, this.nodes, this.settings);
-		for (int port : this.ports) {
-			try (HttpConnection connection = new HttpConnection(port)) {
-				SetupCheck.require(SetupCheck.TOO_LONG.equals(connection.request("POST", "/strict-probe", "")),
-						"strict is off in the application at port " + port);
-			}
-		}
 	}
 
 	@Override

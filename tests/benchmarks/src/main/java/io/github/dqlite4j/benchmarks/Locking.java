@@ -7,8 +7,6 @@ enum Locking {
 
 	ONE_LOCK, ROW_LOCKS, POSTGRESQL;
 
-	private static final String KEY = "&rowLocks=true";
-
 	/**
 	 * Return the URL for a client. It has the default busy timeout, so that a long wait
 	 * fails as in an application.
@@ -16,9 +14,8 @@ enum Locking {
 	 */
 	String url(Servers dqlite, Servers postgresql, Route route, int process) {
 		String url = ((this == POSTGRESQL) ? postgresql : dqlite).url(route, process)
-			.replace(KEY, "")
 			.replaceFirst("busyTimeout=\\w+&", "");
-		return (this == ROW_LOCKS) ? url + KEY : url;
+		return (this == ONE_LOCK) ? url + "&rowLocks=false" : url;
 	}
 
 }

@@ -99,7 +99,7 @@ public final class ReplicatedComparison {
 		this.out.println();
 		for (Peer peer : this.options.peers()) {
 			deployments.of(peer).checkSetup();
-			this.out.println((peer != Peer.POSTGRESQL) ? "Checked on dqlite: strict, secret, archive."
+			this.out.println((peer != Peer.POSTGRESQL) ? "Checked on dqlite: secret, archive."
 					: "Checked on PostgreSQL: TLS, " + (setup.single() ? "" : "quorum commit, ") + "archive.");
 		}
 	}

@@ -40,7 +40,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
 			  --databases A,B        dqlite, postgresql (default: both)
 			  --topologies A,B       cluster: three servers; single: one, with dqlite embedded (default: both)
-			  --configurations A,B   recommended (default): strict, abortOnError, rowLocks, secret or TLS, archive; plain: none
+			  --configurations A,B   recommended (default): secret or TLS, and archive; plain: neither
 			  --slice SECONDS        longest turn of a database within a round (default: 0.25)
 			  --jit-level NUMBER     TieredStopAtLevel of the applications, 1 or 4 (default: 4)
 			  --rounds NUMBER        number of rounds (default: 3)

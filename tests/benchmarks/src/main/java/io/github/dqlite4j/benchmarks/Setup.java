@@ -24,7 +24,8 @@ record Setup(boolean single, boolean recommended) {
 
 	static final Setup PRODUCTION = new Setup(false, true);
 
-	private static final String RECOMMENDED_KEYS = "&strict=true&abortOnError=true";
+	/** A secret implies this key. It tells which URLs need the secret. */
+	private static final String RECOMMENDED_KEYS = "&ssl=true";
 
 	/**
 	 * Return the secret for a dqlite URL that ends with {@link #urlKeys()}.
@@ -52,7 +53,7 @@ record Setup(boolean single, boolean recommended) {
 	}
 
 	String urlKeys() {
-		return this.recommended ? RECOMMENDED_KEYS + "&rowLocks=true" : "";
+		return this.recommended ? RECOMMENDED_KEYS : "";
 	}
 
 	int servers() {
@@ -77,11 +78,6 @@ record Setup(boolean single, boolean recommended) {
 	 */
 	Map<String, String> properties(List<String> nodes, int index, Path directory, Map<String, String> nodeSettings) {
 		Map<String, String> properties = new LinkedHashMap<>();
-		properties.put("strict", Boolean.toString(this.recommended));
-		properties.put("abort-on-error", Boolean.toString(this.recommended));
-		if (this.recommended) {
-			properties.put("row-locks", "true");
-		}
 		if (secret() != null) {
 			properties.put("secret", "${DQLITE_SECRET}");
 		}

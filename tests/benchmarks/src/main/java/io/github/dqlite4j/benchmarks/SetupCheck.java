@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.benchmarks.stack.StrictProbe;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.testing.Awaiting;
@@ -21,22 +20,12 @@ import io.github.dqlite4j.testing.Sql;
  */
 final class SetupCheck {
 
-	/** The SQLState of a text that is too long for its column. */
-	static final String TOO_LONG = "22001";
-
 	private SetupCheck() {
 	}
 
 	static void dqlite(String url, List<String> nodes, Map<String, String> settings) throws IOException, SQLException {
-		strict(url);
 		nodes.forEach(SetupCheck::secret);
 		archive(url, settings, Awaiting.DEADLINE);
-	}
-
-	static void strict(String url) throws SQLException {
-		try (Connection connection = Servers.connect(url)) {
-			require(TOO_LONG.equals(StrictProbe.insertLongText(connection)), "strict is off");
-		}
 	}
 
 	static void secret(String node) {

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.testing.ProductionConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,12 +32,8 @@ class ProductionConfigurationTests {
 	}
 
 	@Test
-	void clientsWithoutSpringRunIt() throws IOException {
+	void clientsWithoutSpringRunIt() {
 		String url = Database.url("127.0.0.1:9001") + this.setup.urlKeys();
-		ConnectionOptions client = DqliteUrl.parse(url);
-		assertThat(ProductionConfiguration.read(CHECKLIST)).containsEntry("strict", String.valueOf(client.strict()))
-			.containsEntry("abort-on-error", String.valueOf(client.abortOnError()))
-			.containsEntry("row-locks", String.valueOf(client.rowLocks()));
 		assertThat(Setup.secretFor(url)).isNotNull().isEqualTo(this.setup.secret());
 	}
 

@@ -75,8 +75,6 @@ class ReplicatedComparisonTests {
 	void noticesEachRecommendedSettingThatIsOff(@TempDir Path directory, @TempDir Path archive) throws Exception {
 		try (DqliteNode node = DqliteNode.builder(directory).start()) {
 			String url = Database.url(node.address());
-			assertThatIllegalStateException().isThrownBy(() -> SetupCheck.strict(url))
-				.withMessageContaining("strict is off");
 			assertThatIllegalStateException().isThrownBy(() -> SetupCheck.secret(node.address()))
 				.withMessageContaining("answers without the secret");
 			assertThatIllegalStateException()

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.github.dqlite4j.chaos.cluster.SharedCommit;
 import io.github.dqlite4j.chaos.cluster.SmallDisk;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
@@ -64,7 +63,7 @@ public final class ChaosMain {
 		Runtime.getRuntime().addShutdownHook(stopped);
 		for (int round = 0; !isDone(options, results); round++) {
 			Duration left = options.duration().minusNanos(results.elapsedNanos());
-			results = run.round(scenarios.get(round % scenarios.size()).within(left).with(SharedCommit.ofRound(round)));
+			results = run.round(scenarios.get(round % scenarios.size()).within(left));
 			report.set(Report.of(results, options.seed(), LoadedEngine.version()));
 		}
 		Runtime.getRuntime().removeShutdownHook(stopped);

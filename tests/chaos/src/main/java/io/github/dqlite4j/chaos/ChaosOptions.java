@@ -56,8 +56,7 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		values.put("--topologies", names(EnumSet.complementOf(EnumSet.of(Topology.SOAK)).toArray(Topology[]::new)));
 		values.put("--nodes", "3,5");
 		values.put("--transfers", "0");
-		Stream.of("--strict", "--secret", "--archive", "--small-pools", "--row-locks")
-			.forEach((flag) -> values.put(flag, "true"));
+		Stream.of("--secret", "--archive", "--small-pools", "--row-locks").forEach((flag) -> values.put(flag, "true"));
 		values.put("--memory", Integer.toString(Setup.RECOMMENDED.megabytes()));
 		values.put("--pause-millis", "");
 		values.put("--data", "0");
@@ -96,7 +95,7 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 	}
 
 	private static Setup setup(Map<String, String> values) {
-		return new Setup(flag("--strict", values), flag("--secret", values) ? Setup.RECOMMENDED.secret() : null,
+		return new Setup(flag("--secret", values) ? Setup.RECOMMENDED.secret() : null,
 				flag("--archive", values), atLeast(0, "--memory", values), flag("--small-pools", values),
 				atLeast(1, "--pause-millis", values), atLeast(1, "--patience", values),
 				writePath(values.get("--write-path")), atLeast(0, "--data", values), flag("--row-locks", values));

@@ -82,8 +82,7 @@ final class Round {
 	 */
 	boolean run() throws InterruptedException {
 		try (ChaosCluster cluster = ChaosCluster.start(this.setup, this.scenario.topology(), this.scenario.size(),
-				this.scenario.databases(), this.scenario.faults().contains(FaultKind.SLOW_DISK),
-				this.scenario.sharedCommit(), this.directory)) {
+				this.scenario.databases(), this.scenario.faults().contains(FaultKind.SLOW_DISK), this.directory)) {
 			run(cluster);
 		}
 		catch (ViolationException ex) {

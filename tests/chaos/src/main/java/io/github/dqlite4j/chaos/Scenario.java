@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.chaos.cluster.SharedCommit;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.workload.AppendWorkload;
@@ -29,10 +28,9 @@ import io.github.dqlite4j.chaos.workload.Workload;
  * @param workloads the workloads, each with its own database
  * @param faults the faults to inject, one after the other
  * @param duration the time under load
- * @param sharedCommit which nodes share commits
  */
 record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads, List<FaultKind> faults,
-		Duration duration, SharedCommit sharedCommit) {
+		Duration duration) {
 
 	static final List<Supplier<Workload>> ALL_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
 			AppendWorkload::new, VersionsWorkload::new, NestedWorkload::new, OutboxWorkload::new);
@@ -48,11 +46,6 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	 */
 	static final List<Supplier<Workload>> WITHOUT_RETRIES = List.of(() -> new ShopWorkload("shop-1"),
 			() -> new ShopWorkload("shop-2"));
-
-	Scenario(Topology topology, int size, List<Supplier<Workload>> workloads, List<FaultKind> faults,
-			Duration duration) {
-		this(topology, size, workloads, faults, duration, SharedCommit.ON);
-	}
 
 	/**
 	 * Return the faults that a topology supports.
@@ -120,7 +113,7 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	 */
 	Scenario within(Duration time) {
 		return (time.compareTo(this.duration) < 0)
-				? new Scenario(this.topology, this.size, this.workloads, this.faults, time, this.sharedCommit) : this;
+				? new Scenario(this.topology, this.size, this.workloads, this.faults, time) : this;
 	}
 
 	/**
@@ -134,18 +127,14 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 		}
 		all.add(QueueWorkload::new);
 		all.add(LocksWorkload::new);
-		return new Scenario(this.topology, this.size, all, this.faults, this.duration, this.sharedCommit);
-	}
-
-	Scenario with(SharedCommit sharedCommit) {
-		return new Scenario(this.topology, this.size, this.workloads, this.faults, this.duration, sharedCommit);
+		return new Scenario(this.topology, this.size, all, this.faults, this.duration);
 	}
 
 	/**
 	 * Return a description of the cluster.
 	 */
 	String cluster() {
-		return this.size + " nodes " + this.topology + this.sharedCommit.remark();
+		return this.size + " nodes " + this.topology;
 	}
 
 	@Override

@@ -31,7 +31,7 @@ class ChaosOptionsTests {
 
 	@Test
 	void recommendedSetupCanBeSwitchedOff() {
-		Setup setup = new Setup(false, null, false, 0, false, 50, 3, WritePath.NO_AIO, 200, false);
+		Setup setup = new Setup(null, false, 0, false, 50, 3, WritePath.NO_AIO, 200, false);
 		assertThat(parse(setup.toString().split(" ")).setup()).isEqualTo(setup);
 	}
 

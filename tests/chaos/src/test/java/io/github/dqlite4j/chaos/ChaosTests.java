@@ -107,9 +107,7 @@ class ChaosTests {
 
 	private static Setup setup() {
 		// sanitized JVMs are too slow for TLS, of which the engine sees nothing
-		return (MemoryLimit.ENFORCED ? Setup.RECOMMENDED : new Setup(true, null, true, 512, true, 20, 1))
-			.withRowLocks(true)
-			.onBusyMachine();
+		return (MemoryLimit.ENFORCED ? Setup.RECOMMENDED : new Setup(null, true, 512, true, 20, 1)).onBusyMachine();
 	}
 
 	private static Scenario scenario(Topology topology, FaultKind... faults) {

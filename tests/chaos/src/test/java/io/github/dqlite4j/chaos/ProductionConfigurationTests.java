@@ -23,14 +23,14 @@ class ProductionConfigurationTests {
 	void defaultRunHasIt() throws IOException {
 		ChaosOptions options = ChaosOptions.parse(new String[0], 1);
 		Setup setup = options.setup();
-		ConnectionOptions client = DqliteUrl.parse(setup.url(List.of("127.0.0.1:9001"), "app") + setup.lockOption());
+		ConnectionOptions client = DqliteUrl.parse(setup.url(List.of("127.0.0.1:9001"), "app"));
+		assertThat(client).isEqualTo(DqliteUrl.parse("jdbc:dqlite://127.0.0.1:9001/app"));
 		Map<String, String> expected = ProductionConfiguration.read(Path.of("../../docs/production.md"));
 		// the topology of each round chooses these
 		expected.keySet().removeAll(List.of("node.address", "node.data-dir"));
 		assertThat(expected.remove("node.join")).isEqualTo(options.sizes().get(0) + " members");
-		Map<String, String> settings = Map.of("strict", String.valueOf(client.strict()), "abort-on-error",
-				String.valueOf(client.abortOnError()), "row-locks", String.valueOf(client.rowLocks()), "secret",
-				setup.password(), "node.archive", setup.archive() ? "a directory" : "");
+		Map<String, String> settings = Map.of("secret", setup.password(), "node.archive",
+				setup.archive() ? "a directory" : "");
 		assertThat(ProductionConfiguration.comparable(settings)).isEqualTo(expected);
 	}
 

@@ -43,7 +43,7 @@ import org.openjdk.jmh.runner.IterationType;
 @Measurement(iterations = 9, time = 1)
 public class TranslationCost {
 
-	static final int VARIANTS = 4;
+	static final int VARIANTS = 3;
 
 	static final int BLOCK = 50;
 
@@ -70,7 +70,6 @@ public class TranslationCost {
 		this.variants.add(new Variant("verbatim", node.connect(""), true));
 		this.variants.add(new Variant("verbatim again", node.connect(""), true));
 		this.variants.add(new Variant("translated", node.connect(""), false));
-		this.variants.add(new Variant("strict", node.connect("?strict=true"), false));
 		this.order.addAll(this.variants);
 	}
 

@@ -77,8 +77,6 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private final List<String> databases;
 
-	private final SharedCommit sharedCommit;
-
 	private final List<Member> members = new ArrayList<>();
 
 	private final List<SmallDisk> disks = new ArrayList<>();
@@ -100,14 +98,13 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private long transfers;
 
-	private ChaosCluster(Setup setup, Topology topology, int size, List<String> databases, SharedCommit sharedCommit,
-			Path directory) throws IOException {
+	private ChaosCluster(Setup setup, Topology topology, int size, List<String> databases, Path directory)
+			throws IOException {
 		this.setup = setup;
 		this.writePathWrapper = setup.writePath().wrapper(directory);
 		this.size = size;
 		this.topology = topology;
 		this.databases = databases;
-		this.sharedCommit = sharedCommit;
 		this.directory = directory;
 	}
 
@@ -118,14 +115,12 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @param size the number of nodes
 	 * @param databases the names of the databases
 	 * @param slowDisks whether the disks can be slowed down
-	 * @param sharedCommit which nodes share commits
 	 * @param directory the directory for data and logs
 	 * @throws IOException if something can't be started
 	 */
 	public static ChaosCluster start(Setup setup, Topology topology, int size, List<String> databases,
-			boolean slowDisks, SharedCommit sharedCommit, Path directory) throws IOException {
-		ChaosCluster cluster = new ChaosCluster(setup, topology, size, databases, sharedCommit,
-				Files.createDirectories(directory));
+			boolean slowDisks, Path directory) throws IOException {
+		ChaosCluster cluster = new ChaosCluster(setup, topology, size, databases, Files.createDirectories(directory));
 		boolean started = false;
 		try {
 			if (slowDisks) {
@@ -246,9 +241,6 @@ public final class ChaosCluster implements AutoCloseable {
 		}
 		if (hasArchive()) {
 			options.addAll(List.of("--archive", new ClusterArchive(this.directory, this.setup).url()));
-		}
-		if (this.sharedCommit.isOff(number)) {
-			options.addAll(List.of("--shared-commit", "false"));
 		}
 		return options;
 	}
@@ -546,11 +538,11 @@ public final class ChaosCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Write to the database of a workload.
+	 * Write to the database of a workload with the whole lock, so after all open writers.
 	 * @param database its name
 	 */
 	public void write(String database) {
-		repeat(database, LOCK_PATIENCE, "UPDATE fence SET passed = passed + 1");
+		repeat(database, LOCK_PATIENCE, "BEGIN", "LOCK TABLE fence", "UPDATE fence SET passed = passed + 1", "COMMIT");
 	}
 
 	/**

@@ -33,7 +33,7 @@ final class Application implements AutoCloseable {
 	 */
 	Application(ChaosCluster cluster, Cargo cargo, Job job) throws IOException {
 		this.job = job;
-		String url = cluster.url(cargo.database()) + cluster.setup().lockOption() + "&applicationName=" + NAME;
+		String url = cluster.url(cargo.database()) + "&applicationName=" + NAME;
 		this.process = JavaProcess.start(JobMain.class, url, job.name(), Long.toString(cargo.ticket()),
 				cluster.setup().password());
 		Awaiting.until(job + " is ready",

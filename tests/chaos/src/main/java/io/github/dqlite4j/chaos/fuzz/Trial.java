@@ -66,9 +66,9 @@ final class Trial {
 	@Nullable String run() throws IOException {
 		String zone = this.dice.oneOf("UTC", "Europe/Berlin", "America/St_Johns");
 		TimeZone.setDefault(TimeZone.getTimeZone(zone));
-		String url = "jdbc:dqlite://" + this.target.address() + "/seed" + this.seed + "?readTimeout=120s&strict="
-				+ this.dice.percent(35) + this.dice.oneOf("", "", "&statementCacheSize=0", "&statementCacheSize=2",
-						"&rewriteBatchedInserts=false", "&groupCommit=false", "&transactionMode=deferred");
+		String url = "jdbc:dqlite://" + this.target.address() + "/seed" + this.seed + "?readTimeout=120s"
+				+ this.dice.oneOf("", "", "&statementCacheSize=0", "&statementCacheSize=2",
+						"&rewriteBatchedInserts=false", "&abortOnError=false", "&transactionMode=deferred");
 		this.journal.add("-- " + url + " in " + zone);
 		String finding;
 		// the second connection meets a schema that the first one has changed

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the nodes and clients of a run are configured.
  *
- * @param strict whether the clients set {@code strict} and {@code abortOnError}
  * @param secret the secret of the cluster, or {@code null} for plain text
  * @param archive whether the nodes write an archive
  * @param megabytes the memory limit of each node, or 0 for none
@@ -23,31 +22,30 @@ import org.jspecify.annotations.Nullable;
  * @param writePath how the nodes write their logs
  * @param dataMegabytes the size of a further database, of which the nodes can cache a
  * tenth, or 0 for none
- * @param rowLocks whether most applications set {@code rowLocks}, and pause inside their
- * transactions
+ * @param rowLocks whether most applications lock rows, as by default, and pause inside
+ * their transactions
  */
-public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
-		int pauseMillis, int patience, WritePath writePath, int dataMegabytes, boolean rowLocks) {
+public record Setup(@Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools, int pauseMillis,
+		int patience, WritePath writePath, int dataMegabytes, boolean rowLocks) {
 
 	/**
 	 * What the README recommends for production.
 	 */
-	public static final Setup RECOMMENDED = new Setup(true, ClusterSecret.generate(), true, 512, true, 20, 1)
-		.withRowLocks(true);
+	public static final Setup RECOMMENDED = new Setup(ClusterSecret.generate(), true, 512, true, 20, 1);
 
 	/**
 	 * Create a setup whose nodes write as usual.
 	 */
-	public Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
-			int pauseMillis, int patience) {
-		this(strict, secret, archive, megabytes, smallPools, pauseMillis, patience, WritePath.USUAL, 0, false);
+	public Setup(@Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools, int pauseMillis,
+			int patience) {
+		this(secret, archive, megabytes, smallPools, pauseMillis, patience, WritePath.USUAL, 0, true);
 	}
 
 	/**
 	 * Return this setup with nodes that write in another way.
 	 */
 	public Setup with(WritePath path) {
-		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
+		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
 				this.patience, path, this.dataMegabytes, this.rowLocks);
 	}
 
@@ -55,7 +53,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 * Return this setup with or without row locks.
 	 */
 	public Setup withRowLocks(boolean locksRows) {
-		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
+		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
 				this.patience, this.writePath, this.dataMegabytes, locksRows);
 	}
 
@@ -63,7 +61,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 * Return this setup for a machine that has other work too.
 	 */
 	public Setup onBusyMachine() {
-		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, 200, 3,
+		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, 200, 3,
 				this.writePath, this.dataMegabytes, this.rowLocks);
 	}
 
@@ -73,15 +71,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 * @param database its name
 	 */
 	public String url(List<String> nodes, String database) {
-		return "jdbc:dqlite://" + String.join(",", nodes) + "/" + database + "?strict=" + this.strict + "&abortOnError="
-				+ this.strict;
-	}
-
-	/**
-	 * Return what an application that may lock rows adds to its URL.
-	 */
-	public String lockOption() {
-		return this.rowLocks ? "&rowLocks=true" : "";
+		return "jdbc:dqlite://" + String.join(",", nodes) + "/" + database + (this.rowLocks ? "?" : "?rowLocks=false");
 	}
 
 	/**
@@ -108,8 +98,8 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 
 	@Override
 	public String toString() {
-		return "--strict %s --secret %s --archive %s --memory %s --small-pools %s --pause-millis %s --patience %s"
-			.formatted(this.strict, this.secret != null, this.archive, this.megabytes, this.smallPools,
+		return "--secret %s --archive %s --memory %s --small-pools %s --pause-millis %s --patience %s"
+			.formatted(this.secret != null, this.archive, this.megabytes, this.smallPools,
 					this.pauseMillis, this.patience)
 				+ " --write-path " + this.writePath + " --data " + this.dataMegabytes + " --row-locks " + this.rowLocks;
 	}

@@ -65,13 +65,6 @@ public final class Client {
 	}
 
 	/**
-	 * Return whether a failed statement aborts its transaction.
-	 */
-	boolean abortsOnError() {
-		return this.setup.strict();
-	}
-
-	/**
 	 * Return whether others can write while one of its transactions is open.
 	 */
 	boolean locksRows(Mode mode) {

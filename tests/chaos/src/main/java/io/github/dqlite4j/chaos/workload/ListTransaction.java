@@ -164,7 +164,7 @@ final class ListTransaction {
 		if (choice == 0) {
 			note(start, new Read(list, ListStatements.touch(connection, list)), true);
 		}
-		else if (choice == 1 && inTransaction && this.client.abortsOnError()) {
+		else if (choice == 1 && inTransaction) {
 			Savepoint savepoint = connection.setSavepoint();
 			provoke(connection, list);
 			connection.rollback(savepoint);

@@ -92,7 +92,7 @@ public final class WorkloadRun implements AutoCloseable {
 		Collections.rotate(order, application);
 		HikariDataSource pool = new HikariDataSource();
 		Setup own = setupOf(application);
-		pool.setJdbcUrl(own.url(order, this.workload.name()) + own.lockOption() + this.workload.urlOptions());
+		pool.setJdbcUrl(own.url(order, this.workload.name()) + this.workload.urlOptions());
 		pool.setPassword(this.setup.password());
 		pool.addDataSourceProperty("applicationName", "application " + application);
 		int threads = this.workload.clients() / this.workload.applications();
@@ -108,8 +108,8 @@ public final class WorkloadRun implements AutoCloseable {
 	}
 
 	/**
-	 * The last of three or more applications never sets {@code rowLocks}, so that both
-	 * kinds meet.
+	 * The last of three or more applications always sets {@code rowLocks=false}, so that
+	 * both kinds meet.
 	 */
 	private Setup setupOf(int application) {
 		boolean keepsWholeLock = application >= 2 && application == this.workload.applications() - 1;

@@ -25,7 +25,7 @@ class ChaosClusterTests {
 	@Test
 	void recommendedSetupAppliesAndItsEncryptedLinksCanBeCut(@TempDir Path directory) throws Exception {
 		try (ChaosCluster cluster = ChaosCluster.start(Setup.RECOMMENDED.onBusyMachine(), Topology.PROXIED, 3,
-				List.of("test"), false, SharedCommit.ON, directory)) {
+				List.of("test"), false, directory)) {
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> DriverManager.getConnection(cluster.url("test")))
 				.withMessageContaining("uses TLS");

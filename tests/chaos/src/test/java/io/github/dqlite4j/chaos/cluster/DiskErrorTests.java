@@ -64,7 +64,7 @@ class DiskErrorTests {
 
 	private static final boolean TRIES_ALL = Boolean.getBoolean("dqlite.test.all-disk-errors");
 
-	private static final Setup SETUP = new Setup(true, null, true, 0, true, 0, 1);
+	private static final Setup SETUP = new Setup(null, true, 0, true, 0, 1);
 
 	/** Enough for a snapshot, and for the deletion of an old one and of old segments. */
 	private static final int CYCLE = 20;
@@ -174,7 +174,7 @@ class DiskErrorTests {
 		insert(3);
 		node.disk().fail(Fault.of("data/open-*", Call.WRITE).with(Errno.EIO, Effect.ALL));
 		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> Sql.execute(url() + "&leaderTimeout=200ms", "UPDATE t SET id = id + 0, text = 'other'"))
+			.isThrownBy(() -> Sql.execute(url() + "?leaderTimeout=200ms", "UPDATE t SET id = id + 0, text = 'other'"))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("08007"));
 		node.process().kill();
 		assertThat(node.disk().filesWithLostBytes()).isNotEmpty();
@@ -443,7 +443,7 @@ class DiskErrorTests {
 	private String url() {
 		return "jdbc:dqlite://"
 				+ this.nodes.stream().map((node) -> node.process().address()).collect(Collectors.joining(","))
-				+ "/test?strict=true";
+				+ "/test";
 	}
 
 	private ClusterAdministration administration() {

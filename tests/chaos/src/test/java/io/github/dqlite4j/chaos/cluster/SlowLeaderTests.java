@@ -28,9 +28,9 @@ class SlowLeaderTests {
 	 */
 	@Test
 	void leaderStopsWithCommitsThatItHasNotWritten(@TempDir Path directory) throws Exception {
-		Setup bareEngines = new Setup(true, null, false, 0, false, 1, 1);
+		Setup bareEngines = new Setup(null, false, 0, false, 1, 1);
 		try (ChaosCluster cluster = ChaosCluster.start(bareEngines, Topology.PROXIED, 3, List.of("test"), true,
-				SharedCommit.ON, directory)) {
+				directory)) {
 			Member leader;
 			try (Connection connection = DriverManager.getConnection(cluster.url("test"))) {
 				Sql.execute(connection, "CREATE TABLE item (id INTEGER)");

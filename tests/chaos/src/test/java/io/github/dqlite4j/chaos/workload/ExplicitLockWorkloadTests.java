@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class ExplicitLockWorkloadTests {
 
-	private static final Setup SETUP = new Setup(true, null, false, 0, false, 1, 1).withRowLocks(true);
+	private static final Setup SETUP = new Setup(null, false, 0, false, 1, 1);
 
 	private static final int CLIENTS = 6;
 
@@ -152,7 +152,7 @@ class ExplicitLockWorkloadTests {
 			}
 
 		};
-		source.setJdbcUrl(SETUP.url(List.of(node.address()), "locks-" + UUID.randomUUID()) + SETUP.lockOption());
+		source.setJdbcUrl(SETUP.url(List.of(node.address()), "locks-" + UUID.randomUUID()));
 		source.setPassword(SETUP.password());
 		return new Pool(source);
 	}

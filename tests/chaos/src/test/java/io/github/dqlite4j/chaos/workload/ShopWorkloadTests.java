@@ -37,7 +37,7 @@ class ShopWorkloadTests {
 			""")
 	void findsDataThatTheClientsWereNotTold(String damage, Anomaly expected, @TempDir Path directory)
 			throws IOException {
-		Setup setup = new Setup(true, null, false, 0, false, 1, 1);
+		Setup setup = new Setup(null, false, 0, false, 1, 1);
 		try (DqliteNode node = DqliteNode.builder(directory).address(FreePort.address()).diskReserve(0).start()) {
 			HikariDataSource source = new HikariDataSource();
 			source.setJdbcUrl(setup.url(List.of(node.address()), "shop"));
