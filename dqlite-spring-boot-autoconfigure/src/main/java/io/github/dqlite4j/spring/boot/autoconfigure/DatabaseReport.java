@@ -111,9 +111,9 @@ final class DatabaseReport implements BeanFactoryPostProcessor, BeanPostProcesso
 		if (bean instanceof DqliteConnectionDetails details) {
 			ConnectionOptions options = details.getConnectionOptions();
 			this.used = options;
-			logger.info("Using the dqlite database {} {} {}, {}", options.database().value(),
+			logger.info("Using the dqlite database {} {} {}{}", options.database().value(),
 					(details instanceof EmbeddedNodeConnectionDetails) ? "with an embedded node, at" : "at",
-					options.nodes(), options.strict() ? "strict" : "not strict");
+					options.nodes(), options.verbatim() ? ", verbatim" : "");
 		}
 		return bean;
 	}

@@ -1,11 +1,10 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.jobrunr;
 
-import java.sql.DatabaseMetaData;
-
 import javax.sql.DataSource;
 
-import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
+import io.github.dqlite4j.spring.internal.libraries.LibraryDatabase;
 import io.github.dqlite4j.spring.internal.libraries.SkipLockedStorageProvider;
 import org.jobrunr.jobs.mappers.JobMapper;
 import org.jobrunr.spring.autoconfigure.JobRunrProperties;
@@ -27,8 +26,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.jdbc.support.MetaDataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.StringUtils;
 
 /**
@@ -49,15 +47,13 @@ public final class DqliteJobRunrAutoConfiguration {
 	@Lazy
 	@DependsOnDatabaseInitialization
 	@ConditionalOnMissingBean
-	StorageProvider storageProvider(BeanFactory beans, JobMapper jobMapper, JobRunrProperties properties)
-			throws MetaDataAccessException {
+	StorageProvider storageProvider(BeanFactory beans, JobMapper jobMapper, JobRunrProperties properties) {
 		JobRunrProperties.Database database = properties.getDatabase();
 		DataSource dataSource = StringUtils.hasText(database.getDatasource())
 				? beans.getBean(database.getDatasource(), DataSource.class) : beans.getBean(DataSource.class);
 		DatabaseOptions options = database.isSkipCreate() ? DatabaseOptions.SKIP_CREATE : DatabaseOptions.CREATE;
-		String url = JdbcUtils.extractDatabaseMetaData(dataSource, DatabaseMetaData::getURL);
-		StorageProvider provider = DqliteUrl.accepts(url)
-				? forDqlite(url, dataSource, database.getTablePrefix(), options)
+		ConnectionOptions dqlite = LibraryDatabase.optionsOf(new JdbcTemplate(dataSource));
+		StorageProvider provider = (dqlite != null) ? forDqlite(dqlite, dataSource, database.getTablePrefix(), options)
 				: SqlStorageProviderFactory.using(dataSource, database.getTablePrefix(), options);
 		provider.setJobMapper(jobMapper);
 		return provider;
@@ -66,9 +62,9 @@ public final class DqliteJobRunrAutoConfiguration {
 	/**
 	 * The storage for SQLite refuses a prefix.
 	 */
-	private static StorageProvider forDqlite(String url, DataSource dataSource, @Nullable String prefix,
+	private static StorageProvider forDqlite(ConnectionOptions dqlite, DataSource dataSource, @Nullable String prefix,
 			DatabaseOptions options) {
-		return (url.matches(".*[?&]rowLocks=true(&.*)?") && !StringUtils.hasLength(prefix))
+		return (dqlite.rowLocks() && !dqlite.verbatim() && !StringUtils.hasLength(prefix))
 				? new SkipLockedStorageProvider(dataSource, options)
 				: new SqLiteStorageProvider(dataSource, prefix, options);
 	}

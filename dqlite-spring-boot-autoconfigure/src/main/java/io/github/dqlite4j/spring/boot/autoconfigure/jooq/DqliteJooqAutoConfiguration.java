@@ -2,8 +2,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure.jooq;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jooq.MetaProvider;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DefaultMetaProvider;
@@ -27,26 +25,20 @@ import org.springframework.core.annotation.Order;
 @ConditionalOnBean(DqliteConnectionDetails.class)
 public final class DqliteJooqAutoConfiguration {
 
-	private static final Log logger = LogFactory.getLog(DqliteJooqAutoConfiguration.class);
-
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	DefaultConfigurationCustomizer dqliteJooqConfigurationCustomizer(
 			ObjectProvider<DqliteConnectionDetails> databases) {
 		return (configuration) -> {
 			if (configuration.dialect() == SQLDialect.DEFAULT) {
-				boolean strict = databases.stream().allMatch((database) -> database.getConnectionOptions().strict());
-				configuration.set(strict ? SQLDialect.POSTGRES : SQLDialect.SQLITE);
-				if (strict) {
+				boolean verbatim = databases.stream().anyMatch((database) -> database.getConnectionOptions().verbatim());
+				configuration.set(verbatim ? SQLDialect.SQLITE : SQLDialect.POSTGRES);
+				if (!verbatim) {
 					// for PostgreSQL, jOOQ would ask for parts of its catalog that the
 					// driver lacks
 					MetaProvider meta = () -> new DefaultMetaProvider(configuration.derive(SQLDialect.SQLITE))
 						.provide();
 					configuration.set(meta);
-				}
-				else {
-					logger.warn(
-							"jOOQ uses its dialect for SQLite, in which an upsert with 'returning' can return another row. Set spring.datasource.dqlite.strict=true for that of PostgreSQL, or spring.jooq.sql-dialect=sqlite to accept this");
 				}
 			}
 		};
