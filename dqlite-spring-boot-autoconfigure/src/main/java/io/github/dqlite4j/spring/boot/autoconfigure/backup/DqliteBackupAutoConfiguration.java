@@ -14,6 +14,7 @@ import io.github.dqlite4j.spring.internal.backup.BackupDirectory;
 import io.github.dqlite4j.spring.internal.backup.BackupHealthIndicator;
 import io.github.dqlite4j.spring.internal.backup.BackupMetrics;
 import io.github.dqlite4j.spring.internal.backup.BackupSchedule;
+import io.github.dqlite4j.spring.internal.backup.BackupScheduler;
 import io.github.dqlite4j.spring.internal.backup.IntegrityCheck;
 import io.github.dqlite4j.spring.internal.backup.LeaderBackupSource;
 import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
@@ -41,7 +42,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} of {@link ScheduledBackup}.
+ * {@link EnableAutoConfiguration Auto-configuration} of {@link BackupScheduler}.
  */
 @AutoConfiguration(after = DqliteClusterAutoConfiguration.class)
 @ConditionalOnBean(ClusterObserver.class)
@@ -57,7 +58,7 @@ public final class DqliteBackupAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	ScheduledBackup dqliteScheduledBackup(DqliteProperties properties, ClusterObserver observer,
+	BackupScheduler dqliteScheduledBackup(DqliteProperties properties, ClusterObserver observer,
 			ObjectProvider<LocalNode> localNode, ResourceLoader resources, ConfigurableEnvironment environment) {
 		DqliteBackupProperties backup = properties.getBackup();
 		if (backup.getKeep() < 0) {
@@ -67,7 +68,7 @@ public final class DqliteBackupAutoConfiguration {
 		LocalNode node = localNode.getIfAvailable();
 		LeaderBackupSource source = new LeaderBackupSource(Cluster.shared(observer.options()),
 				() -> node == null || observer.isLeader(node), listener(backup.isCheck(), resources, node));
-		return new ScheduledBackup(schedule(backup.getSchedule()), directory(backup), backup.getKeep(), source,
+		return new BackupScheduler(schedule(backup.getSchedule()), directory(backup), backup.getKeep(), source,
 				Clock.systemUTC(), isTemporary(environment));
 	}
 
@@ -125,7 +126,7 @@ public final class DqliteBackupAutoConfiguration {
 	static class MetricsConfiguration {
 
 		@Bean
-		MeterBinder dqliteBackupMetrics(ScheduledBackup backup) {
+		MeterBinder dqliteBackupMetrics(BackupScheduler backup) {
 			return new BackupMetrics(backup);
 		}
 
@@ -138,7 +139,7 @@ public final class DqliteBackupAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = { "dqliteBackupHealthIndicator", "dqliteBackupHealthContributor" })
-		HealthContributor dqliteBackupHealthContributor(ScheduledBackup backup) {
+		HealthContributor dqliteBackupHealthContributor(BackupScheduler backup) {
 			return new BackupHealthIndicator(backup);
 		}
 

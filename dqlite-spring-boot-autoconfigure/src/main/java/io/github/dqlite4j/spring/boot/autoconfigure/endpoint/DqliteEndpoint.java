@@ -16,7 +16,7 @@ import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import io.github.dqlite4j.protocol.NodeInfo;
-import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
+import io.github.dqlite4j.spring.internal.backup.BackupScheduler;
 import io.github.dqlite4j.spring.internal.backup.BackupStatus;
 import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
@@ -44,7 +44,7 @@ public class DqliteEndpoint {
 
 	private final Supplier<@Nullable ClusterMonitor> monitor;
 
-	private final Supplier<@Nullable ScheduledBackup> backup;
+	private final Supplier<@Nullable BackupScheduler> backup;
 
 	private final Supplier<@Nullable PerInstanceCheck> check;
 
@@ -58,7 +58,7 @@ public class DqliteEndpoint {
 	}
 
 	DqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node,
-			Supplier<@Nullable ClusterMonitor> monitor, Supplier<@Nullable ScheduledBackup> backup,
+			Supplier<@Nullable ClusterMonitor> monitor, Supplier<@Nullable BackupScheduler> backup,
 			Supplier<@Nullable PerInstanceCheck> check) {
 		this.check = check;
 		this.monitor = monitor;
@@ -80,7 +80,7 @@ public class DqliteEndpoint {
 		String engine = (own != null) ? own.engineVersion() : null;
 		ClusterMonitor watching = this.monitor.get();
 		ClusterCondition condition = (watching != null) ? watching.condition() : ClusterCondition.UNKNOWN;
-		ScheduledBackup scheduled = this.backup.get();
+		BackupScheduler scheduled = this.backup.get();
 		BackupDescriptor backups = (scheduled != null) ? BackupDescriptor.of(scheduled.status()) : null;
 		CertificateDescriptor certificate = CertificateDescriptor.firstToExpire(cluster.options().tls());
 		PerInstanceCheck checked = this.check.get();

@@ -1,7 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.endpoint;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.spring.internal.backup.BackupScheduler;
 import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.internal.instances.PerInstanceCheck;
@@ -29,7 +29,7 @@ public final class DqliteEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	DqliteEndpoint dqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node,
-			ObjectProvider<ClusterMonitor> monitor, ObjectProvider<ScheduledBackup> backup,
+			ObjectProvider<ClusterMonitor> monitor, ObjectProvider<BackupScheduler> backup,
 			ObjectProvider<PerInstanceCheck> check) {
 		return new DqliteEndpoint(observer, node, monitor::getIfAvailable, backup::getIfAvailable,
 				check::getIfAvailable);

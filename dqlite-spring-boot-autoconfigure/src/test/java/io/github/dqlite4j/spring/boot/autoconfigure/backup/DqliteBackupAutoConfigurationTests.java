@@ -17,6 +17,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.spring.internal.backup.BackupScheduler;
 import io.github.dqlite4j.spring.internal.backup.IntegrityCheck;
 import io.github.dqlite4j.spring.internal.backup.LeaderBackupSource;
 import io.github.dqlite4j.spring.internal.cluster.ClusterObserver;
@@ -64,13 +65,13 @@ class DqliteBackupAutoConfigurationTests {
 	@Test
 	void isDisabledByDefault() {
 		this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=10.0.0.1")
-			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ScheduledBackup.class));
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(BackupScheduler.class));
 	}
 
 	@Test
 	void loggerHasTheReleasedName() {
-		assertThat(ReflectionTestUtils.getField(ScheduledBackup.class, "logger"))
-			.isSameAs(LoggerFactory.getLogger(ScheduledBackup.class));
+		assertThat(ReflectionTestUtils.getField(BackupScheduler.class, "logger"))
+			.isSameAs(LoggerFactory.getLogger("io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup"));
 	}
 
 	@Test
@@ -102,7 +103,7 @@ class DqliteBackupAutoConfigurationTests {
 			statement.execute("CREATE TABLE note (text TEXT)");
 		}
 		embedded().withPropertyValues("spring.datasource.dqlite.backup.schedule=1h").run((context) -> {
-			ScheduledBackup backup = context.getBean(ScheduledBackup.class);
+			BackupScheduler backup = context.getBean(BackupScheduler.class);
 			Awaiting.until("a backup is taken",
 					() -> backup.status().successes() == 1 && backup.status().problem() == null);
 			assertThat(backup.status().lastFile()).isRegularFile().hasParent(this.directory.resolve("backup"));
@@ -126,7 +127,7 @@ class DqliteBackupAutoConfigurationTests {
 			.withPropertyValues("spring.datasource.dqlite.backup.schedule=1h",
 					"spring.datasource.dqlite.versions.enabled=true")
 			.run((context) -> {
-				ScheduledBackup backup = context.getBean(ScheduledBackup.class);
+				BackupScheduler backup = context.getBean(BackupScheduler.class);
 				Awaiting.until("a backup is taken", () -> backup.status().successes() == 1);
 				BranchArchive archive = BranchArchive.unpack(
 						DatabaseBackup.branchesOf(Objects.requireNonNull(backup.status().lastFile())), this.directory);
@@ -145,7 +146,7 @@ class DqliteBackupAutoConfigurationTests {
 						"spring.datasource.dqlite.backup.schedule=1h")
 				.run((context) -> {
 					Sql.execute("jdbc:dqlite://" + leader.address() + "/app", "CREATE TABLE note (text TEXT)");
-					ScheduledBackup backup = context.getBean(ScheduledBackup.class);
+					BackupScheduler backup = context.getBean(BackupScheduler.class);
 					Awaiting.until("the missing backup is reported",
 							() -> String.valueOf(backup.status().problem()).contains("no backup yet"));
 					assertThat(backup.status().successes()).isZero();
@@ -161,7 +162,7 @@ class DqliteBackupAutoConfigurationTests {
 			}
 		}
 		embedded().withPropertyValues("spring.datasource.dqlite.backup.schedule=1h").run((context) -> {
-			ScheduledBackup backup = context.getBean(ScheduledBackup.class);
+			BackupScheduler backup = context.getBean(BackupScheduler.class);
 			Awaiting.until("both backups are taken", () -> backup.status().successes() == 2);
 			assertThat(this.directory.resolve("backup")).isDirectoryContaining("glob:**/app-*.db")
 				.isDirectoryContaining("glob:**/second-*.db");
@@ -221,7 +222,7 @@ class DqliteBackupAutoConfigurationTests {
 	void checksCanBeDisabled() {
 		embedded().withClassLoader(new FilteredClassLoader(SQLiteConfig.class))
 			.withPropertyValues("spring.datasource.dqlite.backup.check=false")
-			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(ScheduledBackup.class));
+			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(BackupScheduler.class));
 	}
 
 }

@@ -2,7 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
+import io.github.dqlite4j.spring.internal.backup.BackupScheduler;
 import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.github.dqlite4j.testing.Awaiting;
@@ -36,12 +36,12 @@ class PausedContextTests {
 		ApplicationContext second = use(Second.class);
 		assertThat(second).isNotSameAs(first);
 		assertThat(first.getBean(ClusterMonitor.class).isRunning()).isFalse();
-		assertThat(first.getBean(ScheduledBackup.class).isRunning()).isFalse();
+		assertThat(first.getBean(BackupScheduler.class).isRunning()).isFalse();
 		assertThat(second.getBean(LocalNode.class)).isEqualTo(first.getBean(LocalNode.class));
 		jdbc(second).sql("INSERT INTO note VALUES ('by the second')").update();
 		assertThat(use(FirstAgain.class)).isSameAs(first);
 		assertThat(first.getBean(ClusterMonitor.class).isRunning()).isTrue();
-		assertThat(first.getBean(ScheduledBackup.class).isRunning()).isTrue();
+		assertThat(first.getBean(BackupScheduler.class).isRunning()).isTrue();
 		assertThat(second.getBean(ClusterMonitor.class).isRunning()).isFalse();
 		assertThat(jdbc(first).sql("SELECT count(*) FROM note").query(Integer.class).single()).isEqualTo(2);
 		ClusterMonitor monitor = first.getBean(ClusterMonitor.class);

@@ -29,10 +29,10 @@ import org.springframework.context.SmartLifecycle;
  * newest whole backup in the directory, so a missed run is made up. The instance with the
  * leader is the first in line. Others step in if no backup appears in their directory.
  */
-public class BackupScheduler implements SmartLifecycle {
+public final class BackupScheduler implements SmartLifecycle {
 
 	/**
-	 * Has the name of the bean's class, which is API.
+	 * Has the name that the manual gives.
 	 */
 	private static final Logger logger = LoggerFactory
 		.getLogger("io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup");
@@ -109,7 +109,7 @@ public class BackupScheduler implements SmartLifecycle {
 	 * @param clock the clock
 	 * @param temporary whether the cluster only lives for a test, and has missed nothing
 	 */
-	protected BackupScheduler(BackupSchedule schedule, BackupDirectory directory, int keep, Source source, Clock clock,
+	public BackupScheduler(BackupSchedule schedule, BackupDirectory directory, int keep, Source source, Clock clock,
 			boolean temporary) {
 		this.schedule = schedule;
 		this.directory = directory;
