@@ -171,15 +171,7 @@ public final class ClusterAdministration {
 	 * @throws EngineException if the leader rejects the request
 	 */
 	public void add(long id, NodeAddress address) throws IOException, EngineException {
-		add(id, address, LogFormat.BUNDLED);
-	}
-
-	/**
-	 * Like {@link #add(long, NodeAddress)}, for a node whose engine is known.
-	 * @param logFormat the newest format of the log that the node can read
-	 */
-	public void add(long id, NodeAddress address, long logFormat) throws IOException, EngineException {
-		change(Request.add(id, address.toString(), logFormat));
+		change(Request.add(id, address.toString(), LogFormat.BUNDLED));
 	}
 
 	/**

@@ -451,7 +451,7 @@ public final class Session implements Closeable {
 	 * Begin exchanges that may commit, as {@link NodeConnection#committing} does.
 	 */
 	public NodeConnection.Committing committing() {
-		return this.connection.committing(false);
+		return this.connection.committing();
 	}
 
 	/**

@@ -38,11 +38,10 @@ final class Cancellation {
 
 	/**
 	 * Begin exchanges whose outcome matters.
-	 * @param shared whether they write for other connections too
 	 * @return whether {@link #leave()} must follow; not if they are part of others
 	 */
-	boolean enter(boolean shared) {
-		return this.state.compareAndSet(State.IDLE, shared ? State.SHARED_WRITE : State.WRITE);
+	boolean enter() {
+		return this.state.compareAndSet(State.IDLE, State.WRITE);
 	}
 
 	/**
@@ -55,16 +54,12 @@ final class Cancellation {
 
 	/**
 	 * Cancel the exchanges. Does not block.
-	 * @param overdue whether their deadline has passed. Until then, one connection can't
-	 * cut short the wait for the outcome of others
 	 * @return whether an answer is awaited; if not, the caller closes the connection
 	 */
-	boolean cancel(boolean overdue) {
+	boolean cancel() {
 		State before = this.state.getAndUpdate((now) -> (now != State.IDLE) ? State.CANCELLED : now);
-		if (before == State.WRITE || overdue) {
+		if (before == State.WRITE) {
 			this.graceEnd = this.graceEnd.earlier(Deadline.within(GRACE));
-		}
-		if (before == State.WRITE || before == State.SHARED_WRITE) {
 			closeOutput();
 		}
 		return before != State.IDLE;
@@ -114,7 +109,7 @@ final class Cancellation {
 
 	private enum State {
 
-		IDLE, WRITE, SHARED_WRITE, CANCELLED
+		IDLE, WRITE, CANCELLED
 
 	}
 

@@ -239,11 +239,10 @@ public final class NodeConnection implements Closeable {
 	/**
 	 * Begin exchanges that may commit. If they are cancelled or overdue, they still get
 	 * the answer of the bundled engine.
-	 * @param shared whether they write for other connections too
 	 * @return what to close after them
 	 */
-	public Committing committing(boolean shared) {
-		boolean entered = this.bundledEngine && this.cancellation.enter(shared);
+	public Committing committing() {
+		boolean entered = this.bundledEngine && this.cancellation.enter();
 		return () -> {
 			if (entered && !this.cancellation.leave()) {
 				close();
@@ -534,9 +533,9 @@ public final class NodeConnection implements Closeable {
 		boolean overdue = due != OVERDUE && (late || interrupted) && this.dueAt.compareAndSet(due, OVERDUE);
 		if (overdue && !this.closed && this.wait.hasWaitedForLock()) {
 			// the node's answer to the cancellation says for which row it has waited
-			this.cancellation.enter(false);
+			this.cancellation.enter();
 		}
-		if (overdue && !this.cancellation.cancel(true) || this.cancellation.isGraceOver()) {
+		if (overdue && !this.cancellation.cancel() || this.cancellation.isGraceOver()) {
 			close();
 		}
 	}
@@ -560,7 +559,7 @@ public final class NodeConnection implements Closeable {
 	 * outcome.
 	 */
 	public void cancel() {
-		if (!this.cancellation.cancel(false)) {
+		if (!this.cancellation.cancel()) {
 			close();
 		}
 	}
