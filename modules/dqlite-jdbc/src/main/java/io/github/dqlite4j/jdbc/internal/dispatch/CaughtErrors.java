@@ -135,8 +135,10 @@ public final class CaughtErrors {
 
 	private void requireNotAborted(SqlStatement statement) throws SQLException {
 		Failure cause = abortedBy();
-		if (cause != null && isPartOfTransaction(statement) && statement.words().indexOf("ROLLBACK") != 0) {
-			this.worked = true;
+		boolean goesOn = isPartOfTransaction(statement) && statement.words().indexOf("ROLLBACK") != 0;
+		// a statement that is refused is lost too
+		this.worked |= goesOn && (cause != null || !this.executor.transaction().isUsable());
+		if (cause != null && goesOn) {
 			throw SqlExceptions.inFailedTransaction(cause.exception);
 		}
 	}
@@ -177,6 +179,10 @@ public final class CaughtErrors {
 	 * @throws SQLException if it was not committed, unless there was nothing to commit
 	 */
 	public void commit(Deadline deadline) throws SQLException {
+		if (this.failure != null && !this.worked && this.executor.transaction().isEndedByNode()) {
+			this.executor.rollback(deadline);
+			return;
+		}
 		Failure cause = abortedBy();
 		if (cause == null) {
 			this.executor.commit(deadline);
@@ -217,7 +223,7 @@ public final class CaughtErrors {
 			String sql = SqlTokens.withoutValues(this.statement);
 			return "A transaction was committed although one of its statements had failed with SQLState "
 					+ this.exception.getSQLState()
-					+ ". PostgreSQL would have rolled back all of it. To get that, set abortOnError=true "
+					+ ". PostgreSQL would have rolled back all of it. To get that, remove abortOnError=false "
 					+ "(spring.datasource.dqlite.abort-on-error). To go on after an error, roll back to a savepoint. "
 					+ "The statement: " + ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);
 		}

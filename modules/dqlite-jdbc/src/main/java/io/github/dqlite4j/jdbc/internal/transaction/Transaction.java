@@ -228,6 +228,14 @@ public final class Transaction {
 	}
 
 	/**
+	 * Return whether the node has ended the transaction, as after a lock timeout, and its
+	 * session goes on.
+	 */
+	public boolean isEndedByNode() {
+		return this.state == State.BROKEN && !this.untold && this.sessions.current() != null;
+	}
+
+	/**
 	 * Reject statements in a transaction that can only be rolled back.
 	 */
 	public void requireUsable() throws SQLException {
