@@ -185,7 +185,6 @@
 										<include>**/failover/TransactionReplayTests.java</include>
 										<include>**/functions/FunctionExampleTests.java</include>
 										<include>**/functions/SchemaMarkTests.java</include>
-										<include>**/transaction/GroupCommitTests.java</include>
 										<include>**/transaction/LeaderLostInTransactionTests.java</include>
 										<include>**/transaction/NestedLockTests.java</include>
 										<include>**/transaction/*RowLock*Tests.java</include>

@@ -484,6 +484,27 @@ class EngineEditTests {
 	}
 
 	/**
+	 * failed-writes: otherwise the rows are not in the log, and the next write ends the
+	 * node.
+	 */
+	@Test
+	void insertOrFailKeepsItsFirstRowsOnce() throws Exception {
+		NodeProcess node = this.nodes.single();
+		String url = "jdbc:dqlite://" + node.address() + "/app";
+		Sql.execute(url, "CREATE TABLE t (a INT UNIQUE)", "INSERT INTO t VALUES (2)");
+
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> Sql.execute(url, "INSERT OR FAIL INTO t VALUES (1), (2), (3)"))
+			.returns("23505", SQLException::getSQLState);
+		Sql.execute(url, "INSERT INTO t VALUES (4)");
+
+		assertThat(node.isAlive()).isTrue();
+		node.kill();
+		node.restart();
+		assertThat(Sql.rows(url, "SELECT a FROM t ORDER BY a")).containsExactly("1", "2", "4");
+	}
+
+	/**
 	 * log-index: otherwise the node crashes.
 	 */
 	@Test

@@ -151,7 +151,7 @@ class LostCommitTests {
 	@ValueSource(booleans = { true, false })
 	void updateOnTopOfACommitThatATransferRefusesIsNotCommitted(boolean rowLocks) throws Exception {
 		startWithClosedGate();
-		try (Connection writer = DriverManager.getConnection(url(this.node, "writer") + "&rowLocks=" + rowLocks);
+		try (Connection writer = DriverManager.getConnection(url(this.node, "writer") + (rowLocks ? "" : "&rowLocks=false"));
 				RawClient transfer = new RawClient(this.leader.address())) {
 			// the driver reads the schema now, and not behind a pending commit
 			Sql.execute(writer, "UPDATE t SET v = v + 1 WHERE id = 9");
@@ -260,23 +260,6 @@ class LostCommitTests {
 		assertThat(this.leader.exitStatus()).isIn(0, 143);
 		assertThat(sent.get()).isEqualTo("08007");
 		assertThat(gathered.get()).isIn("08007", "40001");
-	}
-
-	@Test
-	void withoutSharedCommitsAWriterKeepsTheLockUntilItsCommitIsDurable(@TempDir Path directory) throws Exception {
-		try (SlowLinkCluster own = new SlowLinkCluster().behind(gate)) {
-			own.start(directory, "--latency", LATENCY, "--shared-commit", "false");
-			WatchedNode database = new WatchedNode(own.leader());
-			gate.close();
-			try (RawClient first = database.client("first"); RawClient second = database.client("second")) {
-				first.sendExec("INSERT INTO t VALUES (2, 0)");
-				database.awaitState("first", "committing");
-				second.introduce("second", false, 1);
-				assertThat(second.exec("INSERT INTO t VALUES (3, 0)")).startsWith("failure 5 database is locked by");
-				gate.open();
-				assertThat(first.receive()).isEqualTo(DONE);
-			}
-		}
 	}
 
 	@Test

@@ -7,15 +7,12 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
-import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.internal.FailoverCounts.CommitOutcome;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.DqliteUrl;
@@ -50,9 +47,7 @@ class ReceiptTests {
 	@RegisterExtension
 	static final Nodes nodes = new Nodes();
 
-	private static NodeProcess sharing;
-
-	private static NodeProcess notSharing;
+	private static NodeProcess node;
 
 	private static int databases;
 
@@ -65,17 +60,12 @@ class ReceiptTests {
 	private Connection connection;
 
 	@BeforeAll
-	static void startNodes() {
-		sharing = nodes.single();
-		notSharing = nodes.launch("--shared-commit", "false").awaitReady();
+	static void startNode() {
+		node = nodes.single();
 	}
 
 	@BeforeEach
 	void connect() throws Exception {
-		connectTo(sharing);
-	}
-
-	private void connectTo(NodeProcess node) throws Exception {
 		this.relay = Relay.to(node.address(), this.trap::link);
 		this.url = "jdbc:dqlite://" + this.relay.address() + "/db" + databases++ + "?allowedNodes=";
 		this.connection = DriverManager.getConnection(this.url);
@@ -98,14 +88,6 @@ class ReceiptTests {
 		assertThat(values()).containsExactly("old", "a", "b");
 		assertThat(cluster().failovers().commits(delivered ? CommitOutcome.APPLIED : CommitOutcome.NOT_APPLIED))
 			.isOne();
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void writeWithAnEntryOfItsOwnIsAppliedOnce(boolean delivered) throws Exception {
-		disconnect();
-		connectTo(notSharing);
-		writeIsAppliedOnceAndCounted(delivered);
 	}
 
 	@Test
@@ -213,31 +195,6 @@ class ReceiptTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void writesOfAGroupAreAppliedOnce(boolean delivered) throws Exception {
-		disconnect();
-		connectTo(notSharing);
-		Sql.execute(this.connection, "BEGIN IMMEDIATE");
-		List<Future<Long>> writes = new ArrayList<>();
-		List<Thread> threads = new CopyOnWriteArrayList<>();
-		for (String value : List.of("a", "b", "c")) {
-			writes.add(start(() -> {
-				try (Connection writer = DriverManager.getConnection(this.url)) {
-					threads.add(Thread.currentThread());
-					Sql.execute(writer, "INSERT INTO t (v) VALUES ('" + value + "')");
-					return Sql.number(writer, "SELECT last_insert_rowid()");
-				}
-			}));
-		}
-		Awaiting.until("all wait", () -> threads.stream().filter(ReceiptTests::isQueued).count() == writes.size());
-		assertThat(this.trap.lose("COMMIT", delivered, () -> {
-			update("ROLLBACK");
-			return List.of(await(writes.get(0)), await(writes.get(1)), await(writes.get(2)));
-		})).containsExactlyInAnyOrder(11L, 12L, 13L);
-		assertThat(values()).containsExactlyInAnyOrder("old", "a", "b", "c");
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
 	void sequenceSkipsAValueButRepeatsNone(boolean delivered) throws Exception {
 		update("CREATE SEQUENCE s");
 		long first = this.trap.lose("INTO counter_", delivered, this::nextValue);
@@ -281,8 +238,6 @@ class ReceiptTests {
 
 	@Test
 	void fenceTakesTheLockFromALostSession() throws Exception {
-		disconnect();
-		connectTo(notSharing);
 		Deadline deadline = Deadline.within(Awaiting.DEADLINE);
 		try (Session lost = cluster().openSession(deadline); Session next = cluster().openSession(deadline)) {
 			assertThat(next.term()).isPositive().isEqualTo(lost.term());
@@ -310,12 +265,6 @@ class ReceiptTests {
 	private void assertCounters(long changes, long rowid) throws SQLException {
 		assertThat(Sql.number(this.connection, "SELECT changes()")).isEqualTo(changes);
 		assertThat(Sql.number(this.connection, "SELECT last_insert_rowid()")).isEqualTo(rowid);
-	}
-
-	private static boolean isQueued(Thread thread) {
-		return Arrays.stream(thread.getStackTrace())
-			.anyMatch((frame) -> frame.getClassName().equals(WriteQueue.class.getName()))
-				&& thread.getState() == Thread.State.TIMED_WAITING;
 	}
 
 	private Cluster cluster() {

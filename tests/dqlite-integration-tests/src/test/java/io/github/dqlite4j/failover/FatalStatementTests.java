@@ -26,7 +26,6 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Relay;
-import io.github.dqlite4j.testing.SimultaneousWrites;
 import io.github.dqlite4j.testing.Sql;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +56,7 @@ class FatalStatementTests {
 
 	private String url;
 
-	private void startCluster(String... settings) throws Exception {
+	private void startCluster() throws Exception {
 		List<NodeProcess> members = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {
 			int index = i;
@@ -65,7 +64,6 @@ class FatalStatementTests {
 			Relay<Trap> relay = Relay.to(listen, () -> new Trap(members, index));
 			this.relays.add(relay);
 			List<String> arguments = new ArrayList<>(List.of("--address", relay.address(), "--bind", listen));
-			arguments.addAll(List.of(settings));
 			if (i > 0) {
 				arguments.addAll(List.of("--join", this.relays.get(0).address()));
 			}
@@ -116,31 +114,6 @@ class FatalStatementTests {
 		assertThat(failure.getMessage()).contains("probably ended 2 nodes");
 		restart.get();
 		assertThat(failureOf(write).getSQLState()).isEqualTo("58000");
-		assertThat(this.ended).hasSize(2);
-	}
-
-	/**
-	 * Where the node does not share commits, the driver sends waiting writes as a group.
-	 */
-	@Test
-	void nodeThatIsLostDuringAGroupCountsForItsWrites() throws Exception {
-		startCluster("--shared-commit", "false");
-		String patient = this.url + "?leaderTimeout=4m&busyTimeout=4m";
-		List<String> writes = List.of("UPDATE t SET a = 'changed'", "INSERT INTO t VALUES ('fatal')");
-		Future<?> restart = restartOnceTwoNodesHaveEnded();
-		try (Connection blocker = DriverManager.getConnection(patient);
-				Connection first = DriverManager.getConnection(patient);
-				Connection second = DriverManager.getConnection(patient)) {
-			List<Long> states = SimultaneousWrites.run(blocker, "DELETE FROM t WHERE a = 'none'",
-					List.of(first, second), (connection, number) -> {
-						SQLException failure = catchThrowableOfType(SQLException.class,
-								() -> Sql.execute(connection, writes.get(number)));
-						return (failure != null) ? Long.parseLong(failure.getSQLState()) : 0L;
-					});
-			assertThat(states).containsExactly(0L, 40001L);
-		}
-		restart.get();
-		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsExactly("changed");
 		assertThat(this.ended).hasSize(2);
 	}
 

@@ -27,8 +27,7 @@ public final class BareNodeMain {
 	 */
 	public static final NodeProcess.Program PROGRAM = NodeProcess.Program.of(BareNodeMain.class.getName());
 
-	private static final Map<String, NodeKey> OPTIONS = Map.of("--shared-commit", NodeKey.SHARED_COMMIT,
-			"--snapshot-threshold", NodeKey.SNAPSHOT_THRESHOLD, "--snapshot-trailing", NodeKey.SNAPSHOT_TRAILING,
+	private static final Map<String, NodeKey> OPTIONS = Map.of("--snapshot-threshold", NodeKey.SNAPSHOT_THRESHOLD, "--snapshot-trailing", NodeKey.SNAPSHOT_TRAILING,
 			"--log-size", NodeKey.LOG_SIZE, "--memory", NodeKey.MEMORY);
 
 	private BareNodeMain() {
