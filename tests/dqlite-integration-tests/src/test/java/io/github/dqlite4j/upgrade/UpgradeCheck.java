@@ -1,15 +1,12 @@
 package io.github.dqlite4j.upgrade;
 
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,10 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import com.sun.jna.Platform;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
@@ -37,11 +32,9 @@ import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.node.internal.archive.History;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.LeashedMain;
 import io.github.dqlite4j.testing.NodeProcess;
-import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -53,14 +46,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Replaces instances of the previous version by this one while they write. The class name
- * excludes it from the usual tests, because {@code build/upgrade-check.sh} must build the
- * previous version first.
+ * Replaces instances of the previous version by this one while they write, and while a
+ * client of each version writes on its defaults. The class name excludes it from the
+ * usual tests, because {@code build/upgrade-check.sh} must build the previous version
+ * first.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class UpgradeCheck {
@@ -74,31 +65,10 @@ class UpgradeCheck {
 	static final String THIS_VERSION = System.getProperty("java.class.path");
 
 	/**
-	 * Whether {@code PREVIOUS} names a release without secrets, archives and the log of
-	 * alterations.
+	 * The keys of the driver that the previous release recommends for production. Its
+	 * instances keep them when they are upgraded.
 	 */
-	static final boolean BEFORE_FOURTH_RELEASE = isBefore(Fixtures.FOURTH_RELEASE);
-
-	/**
-	 * Whether {@code PREVIOUS} names a release without receipts and events.
-	 */
-	static final boolean BEFORE_FIFTH_RELEASE = isBefore(Fixtures.FIFTH_RELEASE);
-
-	/**
-	 * Whether {@code PREVIOUS} names a release that only knows log format 1.
-	 */
-	private static final boolean BEFORE_SIXTH_RELEASE = isBefore(Fixtures.SIXTH_RELEASE);
-
-	/**
-	 * The keys of the driver that the previous release recommends for production.
-	 */
-	private static final String RECOMMENDED_SETTINGS = isBefore(Fixtures.SEVENTH_RELEASE) ? "strict"
-			: "strict,abortOnError,rowLocks";
-
-	/**
-	 * The log format of a cluster that the previous release has founded.
-	 */
-	private static final long PREVIOUS_LOG_FORMAT = BEFORE_SIXTH_RELEASE ? 1 : 3;
+	private static final String RECOMMENDED_SETTINGS = "strict,abortOnError,rowLocks";
 
 	/**
 	 * The exit status after SIGTERM.
@@ -106,6 +76,11 @@ class UpgradeCheck {
 	private static final int TERMINATED = 143;
 
 	private final List<NodeProcess> instances = new ArrayList<>();
+
+	/**
+	 * Instances without a node, which are never restarted.
+	 */
+	private final List<NodeProcess> clients = new ArrayList<>();
 
 	private @Nullable ClusterSecret secret;
 
@@ -115,15 +90,9 @@ class UpgradeCheck {
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	Path directory;
 
-	private static boolean isBefore(String release) {
-		return Fixtures.releases()
-			.stream()
-			.takeWhile((earlier) -> !earlier.equals(release))
-			.anyMatch((earlier) -> System.getProperty("dqlite.test.previous", "").contains("/releases/" + earlier));
-	}
-
 	@AfterEach
 	void end() {
+		this.clients.forEach(NodeProcess::close);
 		this.instances.forEach(NodeProcess::close);
 	}
 
@@ -139,37 +108,14 @@ class UpgradeCheck {
 	}
 
 	@Test
-	void refusesThePreviousVersionInANewCluster() throws Exception {
-		assumeTrue(PREVIOUS_LOG_FORMAT < LogFormat.BUNDLED, "the previous release knows the log format");
-		try (DqliteNode founder = DqliteNode.builder(this.directory.resolve("founder")).diskReserve(0).start()) {
-			NodeProcess release = NodeProcess.launch(
-					new NodeProcess.Program(List.of(), PREVIOUS_VERSION, List.of(DqliteNodeMain.class.getName())),
-					this.directory.resolve("release"), List.of("--join", founder.address(), "--join-timeout", "5s"));
-			this.instances.add(release);
-			NodeProcess engine = NodeProcess.launch(this.directory.resolve("engine"), "--join", founder.address(),
-					"--library", previousEngine().toString());
-			this.instances.add(engine);
-			this.instances.forEach(NodeProcess::awaitEnd);
-			assertThat(release.log()).contains("could not join", "The cluster has switched to format 3");
-			assertThat(engine.log()).contains("is too old for its cluster, which has switched to log format 3");
-			assertThat(new ClusterAdministration(List.of(NodeAddress.parse(founder.address())), Duration.ofSeconds(30))
-				.members()).hasSize(1);
-		}
-	}
-
-	@Test
 	void supportsThePreviousVersionInANewCluster() throws Exception {
-		assumeTrue(PREVIOUS_LOG_FORMAT == LogFormat.BUNDLED, "the previous release does not know the log format");
 		try (DqliteNode founder = DqliteNode.builder(this.directory.resolve("founder")).diskReserve(0).start()) {
 			Sql.execute("jdbc:dqlite://" + founder.address() + "/app", "CREATE TABLE t AS SELECT 7 AS id");
-			this.instances.add(
-					NodeProcess.launch(
-							new NodeProcess.Program(List.of(), PREVIOUS_VERSION,
-									List.of(DqliteNodeMain.class.getName())),
-							this.directory.resolve("release"),
-							List.of("--address", FreePort.address(), "--join", founder.address())));
-			this.instances.add(NodeProcess.launch(this.directory.resolve("engine"), "--address", FreePort.address(),
-					"--join", founder.address(), "--library", previousEngine().toString()));
+			for (String version : List.of(PREVIOUS_VERSION, THIS_VERSION)) {
+				this.instances.add(NodeProcess.launch(program(version, DqliteNodeMain.class),
+						this.directory.resolve("member" + this.instances.size()),
+						List.of("--address", FreePort.address(), "--join", founder.address())));
+			}
 			this.instances.forEach(NodeProcess::awaitReady);
 			ClusterAdministration cluster = new ClusterAdministration(List.of(NodeAddress.parse(founder.address())),
 					Duration.ofSeconds(30));
@@ -179,37 +125,6 @@ class UpgradeCheck {
 				assertThat(Sql.rows("jdbc:dqlite://" + member.address() + "/app", "SELECT id FROM t"))
 					.containsExactly("7");
 			}
-		}
-	}
-
-	private Path previousEngine() throws IOException {
-		Path library = this.directory.resolve("libdqlite.so.0");
-		try (Stream<Path> files = Files.list(Path.of(System.getProperty("dqlite.test.previous")));
-				FileSystem jar = FileSystems
-					.newFileSystem(files.filter((file) -> file.getFileName().toString().startsWith("dqlite-native-"))
-						.findFirst()
-						.orElseThrow())) {
-			Files.copy(jar.getPath("io/github/dqlite4j/native", Platform.RESOURCE_PREFIX, "libdqlite.so.0"), library);
-		}
-		return library;
-	}
-
-	@Test
-	void startsWithTheEngineOfThePreviousVersion() throws Exception {
-		Path library = previousEngine();
-		NodeProcess node = NodeProcess.launch(this.directory.resolve("node"), "--address", FreePort.address(),
-				"--library", library.toString());
-		this.instances.add(node);
-		String url = "jdbc:dqlite://" + node.awaitReady().address() + "/shop";
-		try (Connection connection = DriverManager.getConnection(url)) {
-			Sql.execute(connection, "CREATE TABLE item (price NUMERIC(10,2))", "INSERT INTO item VALUES (0.1), (0.2)");
-		}
-		node.kill();
-		node.restart();
-		assertThat(Sql.rows(url, "SELECT sum(price) FROM item")).containsExactly("0.30");
-		assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps"))).contains(library.toString());
-		if (BEFORE_FIFTH_RELEASE) {
-			assertThat(node.log()).as("a warning of what the engine lacks").contains(library.toString());
 		}
 	}
 
@@ -238,7 +153,6 @@ class UpgradeCheck {
 	 * versions write.
 	 */
 	private void upgradeRecommended(boolean leaderFirst) throws Exception {
-		assumeFalse(BEFORE_FOURTH_RELEASE, "the previous release has no secrets");
 		this.secret = ClusterSecret.generate();
 		String url = "file:" + Files.createDirectory(this.directory.resolve("archive"));
 		ClusterAdministration cluster = start(3, "--secret", this.secret.text(), "--archive", url, "--settings",
@@ -284,18 +198,17 @@ class UpgradeCheck {
 		if (leaderFirst) {
 			Collections.reverse(order);
 		}
+		startClients();
 		for (NodeProcess instance : order) {
 			awaitProgress(20);
-			if (instance != order.get(0)) {
-				assertThat(logFormat(cluster, order.get(0).address())).as("while a member is old")
-					.isEqualTo(PREVIOUS_LOG_FORMAT);
-			}
 			upgrade(instance);
-			if (instance == order.get(0) && !BEFORE_FOURTH_RELEASE) {
-				assertReplayBetweenVersions(cluster, instance.address(), order.get(2).address());
+			if (instance == order.get(0)) {
+				// each writer, and one open transaction, meets a leader of each version
+				commitAcrossATransfer(cluster, order.get(2).address(), instance.address());
+				awaitProgress(20);
+				commitAcrossATransfer(cluster, instance.address(), order.get(2).address());
 			}
 		}
-		Awaiting.until("the cluster has switched", () -> logFormat(cluster, leader) == LogFormat.BUNDLED);
 		awaitProgress(20);
 		endWriters();
 		Map<String, Integer> rows = rows(leader);
@@ -307,31 +220,9 @@ class UpgradeCheck {
 		commitAcrossATransfer(cluster, order.get(0).address(), order.get(1).address());
 		try (Connection connection = connect(leader, "transfers")) {
 			assertThat(Sql.rows(connection, "SELECT stage FROM note")).as("each replayed transaction, once")
-				.isEqualTo(Collections.nCopies(BEFORE_FIFTH_RELEASE ? 1 : 3, "2"));
+				.containsExactly("2", "2", "2");
 		}
 		return rows;
-	}
-
-	private static long logFormat(ClusterAdministration cluster, String node) throws Exception {
-		return cluster.status(NodeAddress.parse(node)).orElseThrow().format().current();
-	}
-
-	/**
-	 * A transaction continues from an old leader on an upgraded one, and the other way
-	 * round. If the old node keeps no receipts, it fails instead.
-	 */
-	private void assertReplayBetweenVersions(ClusterAdministration cluster, String upgraded, String old)
-			throws Exception {
-		for (List<String> way : List.of(List.of(old, upgraded), List.of(upgraded, old))) {
-			if (BEFORE_FIFTH_RELEASE) {
-				assertThatExceptionOfType(SQLTransactionRollbackException.class)
-					.isThrownBy(() -> commitAcrossATransfer(cluster, way.get(0), way.get(1)))
-					.withMessageContaining("does not run the bundled engine of this release");
-			}
-			else {
-				commitAcrossATransfer(cluster, way.get(0), way.get(1));
-			}
-		}
 	}
 
 	private void commitAcrossATransfer(ClusterAdministration cluster, String from, String to) throws Exception {
@@ -356,7 +247,6 @@ class UpgradeCheck {
 		ClusterAdministration cluster = start(3);
 		NodeProcess instance = this.instances.get(0);
 		upgrade(instance);
-		// by itself it only takes over from a leader of the first release
 		for (NodeInfo member : cluster.members()) {
 			if (member.address().equals(instance.address())) {
 				makeLeader(cluster, member);
@@ -372,27 +262,6 @@ class UpgradeCheck {
 	}
 
 	/**
-	 * A leader of 42fc9f2 prints numbers with 15 digits, also after a new one has led.
-	 */
-	@Test
-	void rebuildsIndexesAfterEachOldLeader() throws Exception {
-		ClusterAdministration cluster = start(3);
-		NodeProcess instance = this.instances.get(0);
-		String url = "jdbc:dqlite://" + instance.address() + "/readings";
-		writeAtOldLeader(cluster, "CREATE TABLE t (v DOUBLE); CREATE INDEX t_text ON t (cast(v AS text));"
-				+ " INSERT INTO t VALUES (1.0 / 3)");
-		upgrade(instance);
-		assertThat(Sql.rows(url, "PRAGMA integrity_check")).containsExactly("ok");
-		instance.pause();
-		Awaiting.until("an old node leads", () -> !cluster.leader().toString().equals(instance.address()));
-		writeAtOldLeader(cluster, "INSERT INTO t VALUES (1.0 / 3)");
-		instance.resume();
-		Awaiting.until("the index has both rows",
-				() -> Sql.number(url, "SELECT count(*) FROM t WHERE cast(v AS text) = cast(1e0 / 3 AS text)") == 2);
-		assertThat(Sql.rows(url, "PRAGMA integrity_check")).containsExactly("ok");
-	}
-
-	/**
 	 * A transfer fails while the member has not caught up.
 	 */
 	private static void makeLeader(ClusterAdministration cluster, NodeInfo member) {
@@ -404,19 +273,12 @@ class UpgradeCheck {
 		});
 	}
 
-	private static void writeAtOldLeader(ClusterAdministration cluster, String sql) throws Exception {
-		try (RawClient client = new RawClient(cluster.leader().toString()).open("readings")) {
-			client.exec(sql);
-		}
-	}
-
 	private ClusterAdministration start(int number, String... options) throws IOException {
 		List<String> addresses = new ArrayList<>();
 		for (int i = 0; i < number; i++) {
 			addresses.add(FreePort.address());
 		}
-		NodeProcess.Program previous = new NodeProcess.Program(List.of(), PREVIOUS_VERSION,
-				List.of(InstanceMain.class.getName()));
+		NodeProcess.Program previous = program(PREVIOUS_VERSION, InstanceMain.class);
 		for (String address : addresses) {
 			List<String> arguments = new ArrayList<>(
 					List.of("--address", address, "--join", String.join(",", addresses)));
@@ -427,6 +289,23 @@ class UpgradeCheck {
 		this.instances.forEach(NodeProcess::awaitReady);
 		return new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(), Duration.ofSeconds(30),
 				(this.secret != null) ? new ClientTls(this.secret.forClient(null)) : null);
+	}
+
+	private void startClients() {
+		List<String> arguments = new ArrayList<>(
+				List.of("--join", String.join(",", this.instances.stream().map(NodeProcess::address).toList())));
+		if (this.secret != null) {
+			arguments.addAll(List.of("--secret", this.secret.text()));
+		}
+		for (String version : List.of(PREVIOUS_VERSION, THIS_VERSION)) {
+			this.clients.add(NodeProcess.launch(program(version, InstanceMain.class),
+					this.directory.resolve("client" + this.clients.size()), arguments));
+		}
+		this.clients.forEach(NodeProcess::awaitReady);
+	}
+
+	static NodeProcess.Program program(String version, Class<?> main) {
+		return new NodeProcess.Program(List.of(), version, List.of(main.getName()));
 	}
 
 	private Connection connect(String address, String database) throws SQLException {
@@ -463,7 +342,7 @@ class UpgradeCheck {
 
 	private void endWriters() throws IOException {
 		Files.createFile(this.directory.resolve(InstanceMain.END));
-		for (NodeProcess instance : this.instances) {
+		for (NodeProcess instance : Stream.concat(this.instances.stream(), this.clients.stream()).toList()) {
 			Awaiting.until("the writers of " + instance + " stop",
 					() -> instance.log().endsWith("\n" + InstanceMain.END + "\n"));
 		}

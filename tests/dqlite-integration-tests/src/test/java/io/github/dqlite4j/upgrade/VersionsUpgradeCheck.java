@@ -33,11 +33,11 @@ import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Drivers of the previous version and of this one take turns with the versions of one
- * database, before and after its node is upgraded. Runs with {@link UpgradeCheck}.
+ * database, before and after its node is upgraded. Each has its defaults. Runs with
+ * {@link UpgradeCheck}.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class VersionsUpgradeCheck {
@@ -71,8 +71,7 @@ class VersionsUpgradeCheck {
 	void bothDriversSeeWhatEitherHasDone(long seed, @TempDir Path directory) throws Exception {
 		this.random = new Random(seed);
 		this.address = FreePort.address();
-		NodeProcess.Program program = new NodeProcess.Program(List.of(), UpgradeCheck.PREVIOUS_VERSION,
-				List.of(DqliteNodeMain.class.getName()));
+		NodeProcess.Program program = UpgradeCheck.program(UpgradeCheck.PREVIOUS_VERSION, DqliteNodeMain.class);
 		try (URLClassLoader loader = previousClasses();
 				NodeProcess node = NodeProcess.launch(program, directory, List.of("--address", this.address))) {
 			node.awaitReady();
@@ -84,13 +83,8 @@ class VersionsUpgradeCheck {
 			takeSteps(STEPS / 4);
 			this.drivers = List.of(previous, new DqliteDriver());
 			takeSteps(STEPS);
-			if (UpgradeCheck.BEFORE_FOURTH_RELEASE) {
-				migrateWithoutALog(previous, new DqliteDriver());
-			}
-			else {
-				migrate("fee", previous, new DqliteDriver());
-				migrate("toll", new DqliteDriver(), previous);
-			}
+			migrate("fee", previous, new DqliteDriver());
+			migrate("toll", new DqliteDriver(), previous);
 			replaceBesideRenewedTriggers(previous, "before");
 			node.stop();
 			node.restartOn(UpgradeCheck.THIS_VERSION);
@@ -134,33 +128,9 @@ class VersionsUpgradeCheck {
 		assertThat(prices(altering, MAIN, table)).isEqualTo(Map.of(1, 150, 2, 275));
 	}
 
-	/**
-	 * A driver before d49a5745 neither writes nor tidies the log of alterations, and must
-	 * go on working beside it.
-	 */
-	private void migrateWithoutALog(Driver previous, Driver present) throws SQLException {
-		String cents = "ALTER TABLE fee ALTER price TYPE BIGINT USING price * 100";
-		String commit = "CALL dolt_commit('-Am', 'Fees')";
-		run(previous, MAIN,
-				"CREATE TABLE fee (id INT PRIMARY KEY, price NUMERIC(10,2)); INSERT INTO fee VALUES (1, 1.5); "
-						+ commit);
-		run(previous, MAIN,
-				"CALL dolt_branch('old'); CALL dolt_branch('new'); INSERT INTO fee VALUES (2, 2.75); " + commit);
-		run(previous, "old", cents + "; " + commit);
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(present, MAIN, "CALL dolt_merge('old')"))
-			.havingCause()
-			.withMessageContaining("price = 2.75");
-		run(present, "new", "ALTER TABLE fee ALTER price TYPE NUMERIC(10,2) USING price + 1");
-		run(previous, "new", "CALL dolt_reset('--hard')");
-		run(present, "new", cents + "; " + commit);
-		run(present, MAIN, "CALL dolt_merge('new')");
-		assertThat(prices(previous, MAIN, "fee")).isEqualTo(Map.of(1, 150, 2, 275));
-	}
-
 	@Test
 	void previousVersionsLeaveTheTableOfEventsAlone(@TempDir Path directory) throws Exception {
-		NodeProcess.Program program = new NodeProcess.Program(List.of(), UpgradeCheck.PREVIOUS_VERSION,
-				List.of(DqliteNodeMain.class.getName()));
+		NodeProcess.Program program = UpgradeCheck.program(UpgradeCheck.PREVIOUS_VERSION, DqliteNodeMain.class);
 		try (URLClassLoader loader = previousClasses();
 				NodeProcess node = NodeProcess.launch(program, directory, List.of("--address", FreePort.address()))) {
 			String url = "jdbc:dqlite://" + node.awaitReady().address() + "/events";
@@ -174,15 +144,15 @@ class VersionsUpgradeCheck {
 				Sql.execute(url, event);
 				assertThat(Sql.rows(previous, "SELECT * FROM dolt_status")).isEmpty();
 				Sql.execute(previous, "CALL dolt_merge('draft')", "CALL dolt_reset('--hard', 'HEAD~1')");
-				// a release that has events announces the merge and the reset
+				// the merge and the reset are announced
 				assertThat(Sql.rows(previous, "SELECT rowid, type FROM vc_dqlite_event"))
-					.isEqualTo(UpgradeCheck.BEFORE_FIFTH_RELEASE ? List.of("1|type", "2|type") : List.of("1|type",
-							"2|type", "3|" + EventTable.DATA_REWRITTEN, "4|" + EventTable.DATA_REWRITTEN));
+					.containsExactly("1|type", "2|type", "3|" + EventTable.DATA_REWRITTEN,
+							"4|" + EventTable.DATA_REWRITTEN);
 			}
 		}
 	}
 
-	static URLClassLoader previousClasses() throws IOException {
+	private static URLClassLoader previousClasses() throws IOException {
 		List<URL> jars = new ArrayList<>();
 		try (Stream<Path> files = Files.list(Path.of(System.getProperty("dqlite.test.previous")))) {
 			for (Path jar : files.toList()) {
