@@ -60,8 +60,8 @@ class MergeGrowthTests {
 	@Test
 	void hundredRowsTakeTheSameStepsInLargerTables() throws IOException, SQLException {
 		try (DevelopmentNode node = DevelopmentNode.start(this.directory)) {
-			Map<String, Long> small = steps("jdbc:dqlite://" + node.address() + "/small?strict=true", SMALL);
-			Map<String, Long> large = steps("jdbc:dqlite://" + node.address() + "/large?strict=true", LARGE);
+			Map<String, Long> small = steps("jdbc:dqlite://" + node.address() + "/small", SMALL);
+			Map<String, Long> large = steps("jdbc:dqlite://" + node.address() + "/large", LARGE);
 			// reading a table takes at least one step for each row
 			SoftAssertions.assertSoftly((softly) -> large.forEach((operation, steps) -> softly.assertThat(steps)
 				.as(operation)
@@ -86,13 +86,13 @@ class MergeGrowthTests {
 	void refusalOnlySearchesForItsRows(String operation, String change, String value, String state, int stepsOfRow)
 			throws IOException, SQLException {
 		try (DevelopmentNode node = DevelopmentNode.start(this.directory)) {
-			String url = "jdbc:dqlite://" + node.address() + "/app?strict=true";
-			try (Connection main = DriverManager.getConnection(url + "&versions=true")) {
+			String url = "jdbc:dqlite://" + node.address() + "/app";
+			try (Connection main = DriverManager.getConnection(url + "?versions=true")) {
 				Sql.execute(main, "CREATE TYPE mood AS ENUM ('ok')",
 						"CREATE TABLE t (id bigint PRIMARY KEY, q int, v varchar(5), m mood, u int UNIQUE)",
 						"INSERT INTO t SELECT n, n, 'v', 'ok', n FROM generate_series(1, " + LARGE + ") s(n)",
 						"CALL dolt_commit('-Am', 'Fill')", "CALL dolt_branch('work')");
-				Sql.execute(url + "&branch=work", change, "CALL dolt_commit('-Am', 'Change')");
+				Sql.execute(url + "?branch=work", change, "CALL dolt_commit('-Am', 'Change')");
 				Sql.execute(main, operation.equals("revert") ? "CALL dolt_merge('work')" : "SELECT 1",
 						"UPDATE t SET " + value + " WHERE id = " + LARGE, "CALL dolt_commit('-Am', 'Violate')");
 				long start = Session.stepsRun.sum();
@@ -107,12 +107,12 @@ class MergeGrowthTests {
 
 	private static Map<String, Long> steps(String url, int rows) throws SQLException {
 		Map<String, Long> steps = new LinkedHashMap<>();
-		try (Connection main = DriverManager.getConnection(url + "&versions=true")) {
+		try (Connection main = DriverManager.getConnection(url + "?versions=true")) {
 			Sql.execute(main, "CALL dolt_commit('--allow-empty', '-m', 'Begin')", TABLES, ROWS.formatted(rows),
 					"CALL dolt_commit('-Am', 'Fill')", "CALL dolt_branch('work')",
 					"UPDATE customer SET mail = 'other' WHERE id = 500", "CALL dolt_commit('-Am', 'Diverge')",
 					"CALL dolt_tag('start')");
-			Sql.execute(url + "&branch=work", CHANGE, "CALL dolt_commit('-Am', 'Change')");
+			Sql.execute(url + "?branch=work", CHANGE, "CALL dolt_commit('-Am', 'Change')");
 			String preview = "SELECT count(*) FROM dolt_preview_merge_violations('main', 'work')";
 			Sql.execute(main, "INSERT INTO visit VALUES ('c1')");
 			long start = Session.stepsRun.sum();

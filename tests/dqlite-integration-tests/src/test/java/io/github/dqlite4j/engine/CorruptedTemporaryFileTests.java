@@ -255,7 +255,7 @@ class CorruptedTemporaryFileTests {
 	}
 
 	private static Connection connect(String database) throws SQLException {
-		return DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/" + database);
+		return DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/" + database + "?abortOnError=false");
 	}
 
 	/**

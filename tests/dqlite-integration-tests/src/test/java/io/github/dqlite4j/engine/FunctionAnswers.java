@@ -130,7 +130,7 @@ final class FunctionAnswers {
 		for (String call : calls.lines().toList()) {
 			boolean succeeded = false;
 			for (String value : values) {
-				String query = "SELECT " + call.replace("#", value);
+				String query = "/* verbatim */ SELECT " + call.replace("#", value);
 				try {
 					answers.put(query, Sql.rows(connection, query).toString());
 					succeeded = true;

@@ -125,8 +125,9 @@ class LargeDeleteTests {
 	@Test
 	void truncatesAChainThroughTwoTablesAndKeepsTheKeysAfterARollback() throws SQLException {
 		try (Connection connection = connect("")) {
-			Sql.execute(connection, "CREATE TABLE a (id INTEGER PRIMARY KEY, b int REFERENCES b ON DELETE CASCADE)",
+			Sql.execute(connection, "CREATE TABLE a (id INTEGER PRIMARY KEY)",
 					"CREATE TABLE b (id INTEGER PRIMARY KEY, a int REFERENCES a ON DELETE CASCADE)",
+					"ALTER TABLE a ADD b int REFERENCES b ON DELETE CASCADE",
 					"INSERT INTO a SELECT n, NULL FROM " + series(600), "INSERT INTO b SELECT id, id FROM a",
 					"UPDATE a SET b = nullif(id - 1, 0)");
 			connection.setAutoCommit(false);

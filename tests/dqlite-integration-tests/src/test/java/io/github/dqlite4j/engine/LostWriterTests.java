@@ -66,7 +66,8 @@ class LostWriterTests {
 
 	private @Nullable TlsOptions tls;
 
-	private String options = "";
+	/** Most tests are about the whole lock. */
+	private String options = "&rowLocks=false";
 
 	@AfterEach
 	void abortConnections() throws SQLException {
@@ -171,7 +172,7 @@ class LostWriterTests {
 	@Test
 	void onlyTheLostHolderOfRowsThatIsInTheWayIsEnded() throws Exception {
 		start(false);
-		this.options = "&rowLocks=true";
+		this.options = "";
 		Sql.execute(url("setup"), "CREATE UNIQUE INDEX once ON t (v)");
 		Connection blocking = begin("blocking");
 		Connection harmless = begin("harmless");

@@ -213,10 +213,10 @@ class PageFileTests {
 	}
 
 	/**
-	 * That is done for another engine, whose directories this one must open too.
+	 * A directory without a page file has whole snapshots.
 	 */
 	@Test
-	void directoryGoesBackToWholeSnapshotsAndIsConvertedAgain() throws Exception {
+	void directoryWithWholeSnapshotsIsConverted() throws Exception {
 		NodeProcess node = this.nodes.start(1, 30);
 		node.stop();
 		Seed.replacePagedSnapshots(node.directory());

@@ -124,8 +124,12 @@ class SharedCommitModelTests {
 						"INSERT INTO r VALUES (-1, zeroblob(" + random.nextInt(4_000_000) + "))");
 				connection.rollback(savepoint);
 			}
-			case 1 -> assertThatExceptionOfType(SQLException.class)
-				.isThrownBy(() -> Sql.execute(connection, "INSERT INTO r SELECT * FROM r WHERE number = " + number));
+			case 1 -> {
+				Savepoint savepoint = connection.setSavepoint();
+				assertThatExceptionOfType(SQLException.class).isThrownBy(
+						() -> Sql.execute(connection, "INSERT INTO r SELECT * FROM r WHERE number = " + number));
+				connection.rollback(savepoint);
+			}
 			case 2 -> Sql.execute(connection, "CREATE INDEX IF NOT EXISTS sizes ON r (length(filling))");
 			case 3 -> Sql.execute(connection, "DROP INDEX IF EXISTS sizes");
 			default -> {

@@ -115,7 +115,7 @@ class SlowStatementTests {
 	void costlyFunction() throws Exception {
 		Sql.execute(this.node.url(), "INSERT INTO t VALUES (2, replace(hex(zeroblob(30000)), '0', 'a'))");
 		try (Connection connection = DriverManager.getConnection(this.node.url());
-				PreparedStatement like = connection.prepareStatement("SELECT v LIKE ? FROM t WHERE id = ?")) {
+				PreparedStatement like = connection.prepareStatement("/* verbatim */ SELECT v LIKE ? FROM t WHERE id = ?")) {
 			like.setString(1, "%" + "a".repeat(2000) + "b%");
 			like.setInt(2, 1);
 			repeat(like);
@@ -197,7 +197,7 @@ class SlowStatementTests {
 			id = this.node.administration()
 				.connections(this.node.address())
 				.stream()
-				.filter((connection) -> connection.state().equals("running") && connection.statement().startsWith(sql))
+				.filter((connection) -> connection.state().equals("running") && connection.statement().contains(sql))
 				.mapToLong((connection) -> connection.id())
 				.findFirst()
 				.orElse(-1);

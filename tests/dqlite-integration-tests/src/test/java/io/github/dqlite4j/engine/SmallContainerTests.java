@@ -196,7 +196,7 @@ class SmallContainerTests {
 
 	private Connection connect() throws SQLException {
 		return DriverManager.getConnection(
-				"jdbc:dqlite://" + this.addresses + "/app?strict=true&readTimeout=120s&leaderTimeout=120s", "",
+				"jdbc:dqlite://" + this.addresses + "/app?readTimeout=120s&leaderTimeout=120s", "",
 				this.secret.text());
 	}
 

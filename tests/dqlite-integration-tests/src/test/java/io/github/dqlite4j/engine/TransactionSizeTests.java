@@ -100,11 +100,11 @@ class TransactionSizeTests {
 			connection.setAutoCommit(false);
 			Sql.execute(connection, ROWS.formatted(6000) + "INSERT INTO t SELECT printf('%1000d', i) FROM n");
 			for (int i = 0; i < 3; i++) {
-				Sql.execute(connection, "UPDATE t SET v = printf('%1000d', v + 1) WHERE rowid > 3");
+				Sql.execute(connection, "UPDATE t SET v = printf('%1000d', v::int + 1) WHERE rowid > 3");
 			}
 			connection.commit();
 		}
-		assertThat(Sql.number(this.url, "SELECT v + 0 FROM t WHERE rowid = 4")).isEqualTo(4);
+		assertThat(Sql.number(this.url, "SELECT v::int FROM t WHERE rowid = 4")).isEqualTo(4);
 	}
 
 	@Test
@@ -121,7 +121,7 @@ class TransactionSizeTests {
 	@ValueSource(booleans = { true, false })
 	void commitsWhatRemainsAfterALargePartWasUndone(boolean bySavepoint) throws Exception {
 		String rows = ROWS.formatted(5001) + "INSERT INTO t SELECT iif(i <= %d, zeroblob(1000), NULL) FROM n";
-		try (Connection connection = DriverManager.getConnection(this.url)) {
+		try (Connection connection = DriverManager.getConnection(this.url + (bySavepoint ? "" : "?abortOnError=false"))) {
 			connection.setAutoCommit(false);
 			Sql.execute(connection, "INSERT INTO t VALUES ('kept')");
 			if (bySavepoint) {

@@ -67,7 +67,7 @@ class FailedRollbackTests {
 	void rollbackSucceedsAndFreesTheLock() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(this.url)) {
 			connection.setAutoCommit(false);
-			Sql.execute(connection, "SELECT a FROM t FOR UPDATE", "INSERT INTO t VALUES ('left')");
+			Sql.execute(connection, "LOCK TABLE t", "INSERT INTO t VALUES ('left')");
 			loseNextAnswer();
 			connection.rollback();
 			Sql.execute(this.direct, "INSERT INTO t VALUES ('next')");
@@ -84,7 +84,7 @@ class FailedRollbackTests {
 		try (Connection outer = DriverManager.getConnection(this.url);
 				Connection inner = DriverManager.getConnection(this.url)) {
 			outer.setAutoCommit(false);
-			Sql.execute(outer, "SELECT a FROM t FOR UPDATE", "INSERT INTO t VALUES ('outer')");
+			Sql.execute(outer, "LOCK TABLE t", "INSERT INTO t VALUES ('outer')");
 			Savepoint savepoint = outer.setSavepoint();
 			loseNextAnswer();
 			outer.rollback(savepoint);
@@ -99,7 +99,7 @@ class FailedRollbackTests {
 	@Test
 	void closeFreesTheLockWhileRowsAreArriving() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(this.url)) {
-			Sql.execute(connection, "BEGIN", "INSERT INTO t VALUES ('left')");
+			Sql.execute(connection, "BEGIN", "LOCK TABLE t", "INSERT INTO t VALUES ('left')");
 			Statement statement = connection.createStatement();
 			ResultSet endless = statement
 				.executeQuery("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n");

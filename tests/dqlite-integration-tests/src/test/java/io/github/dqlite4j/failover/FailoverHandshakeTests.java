@@ -102,7 +102,7 @@ class FailoverHandshakeTests {
 		String addresses = this.relays.stream().map(Relay::address).collect(Collectors.joining(","));
 		try (Connection connection = DriverManager.getConnection(
 				"jdbc:dqlite://" + addresses + "/app" + number % DATABASES
-						+ "?strict=true&allowedNodes=&leaderTimeout=4m&busyTimeout=4m&connectTimeout=1m",
+						+ "?allowedNodes=&leaderTimeout=4m&busyTimeout=4m&connectTimeout=1m",
 				null, this.secret)) {
 			Sql.execute(connection, "CREATE TABLE IF NOT EXISTS t (writer int)");
 			while (!this.over.get()) {

@@ -262,7 +262,7 @@ class LostLockTests extends ReplayCluster {
 		Worker(String name, String options) throws SQLException {
 			LostLockTests.this.threads.add(this.thread);
 			this.name = name;
-			this.own = connect("rowLocks=true&applicationName=" + name + options);
+			this.own = connect("applicationName=" + name + options);
 			this.own.setAutoCommit(false);
 		}
 

@@ -51,7 +51,7 @@ class RandomReplayTests extends ReplayCluster {
 
 	@Test
 	void replayEqualsALaterFirstRun() throws Exception {
-		compare(COUNTERS, "SELECT * FROM counter ORDER BY id", "DELETE FROM part");
+		compare("abortOnError=false", COUNTERS, "SELECT * FROM counter ORDER BY id", "DELETE FROM part");
 	}
 
 	@Test
@@ -64,7 +64,8 @@ class RandomReplayTests extends ReplayCluster {
 						CREATE FUNCTION touch() RETURNS trigger AS $$ BEGIN NEW.at := now(); RETURN NEW; END $$ LANGUAGE plpgsql;
 						CREATE TRIGGER touch BEFORE INSERT OR UPDATE ON note FOR EACH ROW EXECUTE FUNCTION touch()""",
 				"CREATE TRIGGER idle AFTER INSERT ON item BEGIN " + UPDATE_NEWEST + "; END");
-		compare(NOTES,
+		// with row locks, the rollback of the model would not give its IDs back
+		compare("rowLocks=false", NOTES,
 				"SELECT id, k, n FROM note UNION ALL SELECT max(id), NULL, NULL FROM big "
 						+ "UNION ALL SELECT seq, NULL, 0 FROM sqlite_sequence WHERE name = 'note' ORDER BY 1, 2, 3",
 				"DELETE FROM note WHERE k = %d");
@@ -75,8 +76,9 @@ class RandomReplayTests extends ReplayCluster {
 	 * @param all selects what must be equal at the end
 	 * @param preparation runs before each script
 	 */
-	private void compare(List<String> statements, String all, String preparation) throws Exception {
-		Connection model = connect("applicationName=model");
+	private void compare(String option, List<String> statements, String all, String preparation) throws Exception {
+		begin(option);
+		Connection model = connect(option + "&applicationName=model");
 		model.setAutoCommit(false);
 		for (int seed = 0; seed < Integer.getInteger("replay.seeds", 40); seed++) {
 			Random random = new Random(seed);

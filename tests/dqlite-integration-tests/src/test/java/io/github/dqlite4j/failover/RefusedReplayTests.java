@@ -207,6 +207,7 @@ class RefusedReplayTests extends ReplayCluster {
 
 	@Test
 	void violationThatIsGone() throws Exception {
+		begin("abortOnError=false");
 		meanwhile("INSERT INTO item (name) VALUES ('a'), ('b')");
 		run(WRITE);
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("UPDATE item SET name = 'a'"));
@@ -217,6 +218,7 @@ class RefusedReplayTests extends ReplayCluster {
 
 	@Test
 	void caughtError() throws Exception {
+		begin("abortOnError=false");
 		run(WRITE);
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("SELECT 1 / n FROM counter"));
 		changeLeader();
@@ -247,8 +249,9 @@ class RefusedReplayTests extends ReplayCluster {
 
 	@Test
 	void transactionThatHasSteppedAside() throws Exception {
+		begin("rowLocks=false");
 		run(WRITE);
-		Sql.execute(connect("replay=true"), "UPDATE counter SET n = 1");
+		Sql.execute(inner(), "UPDATE counter SET n = 1");
 		run(WRITE);
 		changeLeader();
 		assertCommitRefused(Refusal.OTHER_CONNECTION);
@@ -301,6 +304,7 @@ class RefusedReplayTests extends ReplayCluster {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void keyIsNotGivenTwiceAlthoughItsRowIsDeleted(boolean byNextval) throws Exception {
+		begin("rowLocks=false");
 		run(WRITE);
 		assertThat(byNextval ? Sql.number(this.connection, "SELECT nextval('item_id_seq')") : insertItem("mine"))
 			.isOne();
@@ -339,11 +343,12 @@ class RefusedReplayTests extends ReplayCluster {
 
 	@Test
 	void refusedReplayFreesTheLockAtOnce() throws Exception {
-		run(WRITE, "SELECT n FROM counter");
+		run("DELETE FROM counter WHERE id = 2", "SELECT n FROM counter");
 		changeLeader();
 		meanwhile("UPDATE counter SET n = 1");
+
 		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(() -> run(WRITE));
-		assertThat(stored("DELETE FROM part RETURNING name")).isEmpty();
+		assertThat(stored("DELETE FROM counter RETURNING id")).containsExactly("1", "2");
 	}
 
 	@Test

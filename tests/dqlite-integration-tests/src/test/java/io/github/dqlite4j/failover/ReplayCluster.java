@@ -100,13 +100,24 @@ abstract class ReplayCluster {
 	}
 
 	Connection connect(String option) throws SQLException {
-		Connection next = DriverManager.getConnection(url(option));
+		return open(url(option));
+	}
+
+	/**
+	 * Open a connection whose transactions are inner ones of {@link #connection}.
+	 */
+	Connection inner() throws SQLException {
+		return open(this.url);
+	}
+
+	private Connection open(String url) throws SQLException {
+		Connection next = DriverManager.getConnection(url);
 		this.opened.add(next);
 		return next;
 	}
 
 	private String url(String option) {
-		return this.proxied.cluster().url("db" + this.database) + "?strict=true&leaderTimeout=1m&busyTimeout=20s&"
+		return this.proxied.cluster().url("db" + this.database) + "?leaderTimeout=1m&busyTimeout=20s&"
 				+ option;
 	}
 

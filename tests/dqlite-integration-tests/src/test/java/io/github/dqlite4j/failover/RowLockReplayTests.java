@@ -186,12 +186,11 @@ class RowLockReplayTests extends ReplayCluster {
 	@Test
 	void lockOfAFoldedKeyIsNoExplicitOneAndIsTakenAgain() throws Exception {
 		meanwhile("CREATE UNIQUE INDEX folded ON item (lower(name))");
-		begin("rowLocks=true");
 		run("INSERT INTO item (name) VALUES ('Émile')");
 		changeLeader();
 		run("UPDATE counter SET n = 1");
 		assertThatException()
-			.isThrownBy(() -> Sql.execute(connect("rowLocks=true"), "INSERT INTO item (name) VALUES ('émile')"))
+			.isThrownBy(() -> Sql.execute(inner(), "INSERT INTO item (name) VALUES ('émile')"))
 			.withMessageContaining("REQUIRES_NEW");
 		this.connection.commit();
 		assertThat(stored("SELECT name FROM item")).containsExactly("Émile");
@@ -215,7 +214,7 @@ class RowLockReplayTests extends ReplayCluster {
 		private final Connection own;
 
 		Writer(String instance) throws SQLException {
-			this.own = connect("rowLocks=true&applicationName=" + instance);
+			this.own = connect("applicationName=" + instance);
 			this.own.setAutoCommit(false);
 		}
 

@@ -157,12 +157,13 @@ class TimeReplayTests extends ReplayCluster {
 
 	@Test
 	void timeOfATriggerIsKeptThroughAnInnerTransactionAfterTheReplay() throws Exception {
+		begin("rowLocks=false");
 		createTimeTrigger();
 		run("UPDATE job SET n = 1 WHERE n = 0");
 		List<String> told = Sql.rows(this.connection, MINE);
 		changeLeader();
 		run("UPDATE counter SET n = 1");
-		Sql.execute(connect("replay=true"), OTHER);
+		Sql.execute(inner(), OTHER);
 		this.connection.commit();
 		assertThat(stored(MINE)).isEqualTo(told);
 	}

@@ -111,6 +111,7 @@ class TransactionReplayTests extends ReplayCluster {
 
 	@Test
 	void savepointsAndViolationsAreRepeated() throws Exception {
+		begin("abortOnError=false");
 		run("SAVEPOINT early", "INSERT INTO item (name) VALUES ('kept')", "SAVEPOINT late");
 		for (String violation : List.of("INSERT INTO item (name) VALUES ('kept')",
 				"INSERT INTO part VALUES (9, 'x')")) {
@@ -195,11 +196,12 @@ class TransactionReplayTests extends ReplayCluster {
 
 	@Test
 	void transactionCanStepAsideAfterItsReplay() throws Exception {
+		begin("rowLocks=false");
 		long id = insertItem("outer");
 		changeLeader();
 		meanwhile("INSERT INTO item (name) VALUES ('other')");
 		run("INSERT INTO part VALUES (" + id + ", 'wheel')");
-		Sql.execute(connect("replay=true"), "INSERT INTO item (name) VALUES ('inner')");
+		Sql.execute(inner(), "INSERT INTO item (name) VALUES ('inner')");
 		this.connection.commit();
 		assertThat(stored("SELECT item.name FROM item JOIN part ON id = item")).containsExactly("outer");
 	}
@@ -359,20 +361,24 @@ class TransactionReplayTests extends ReplayCluster {
 	@CsvSource({ "SMALLSERIAL, false, false", "SMALLSERIAL, true, false", "SMALLSERIAL, false, true",
 			"SMALLSERIAL, true, true", "INTEGER, true, false" })
 	void upsertTakesNoIdOfAnotherTable(String type, boolean deleted, boolean stepsAside) throws Exception {
+		if (stepsAside) {
+			begin("rowLocks=false");
+		}
 		updateSmallAfterAnInsertIntoBig(type);
 		changeLeader();
 		meanwhile("DELETE FROM small WHERE " + deleted);
 		run("UPDATE counter SET n = 1");
 		if (stepsAside) {
-			Sql.execute(connect("replay=true"), "INSERT INTO part (name) VALUES ('inner')");
+			Sql.execute(inner(), "INSERT INTO part (name) VALUES ('inner')");
 		}
 		assertSmallHasSmallIds(1003);
 	}
 
 	@Test
 	void upsertTakesNoIdOfAnotherTableWhenItStepsAside() throws Exception {
+		begin("rowLocks=false");
 		updateSmallAfterAnInsertIntoBig("SMALLSERIAL");
-		Sql.execute(connect("replay=true"), "INSERT INTO part (name) VALUES ('inner')");
+		Sql.execute(inner(), "INSERT INTO part (name) VALUES ('inner')");
 		assertSmallHasSmallIds(3);
 	}
 

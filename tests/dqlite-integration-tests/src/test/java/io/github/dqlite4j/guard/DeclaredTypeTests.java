@@ -1,7 +1,8 @@
 package io.github.dqlite4j.guard;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,6 +11,8 @@ import java.sql.Types;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.testing.RawClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,13 +50,13 @@ class DeclaredTypeTests {
 				statement.executeUpdate("CREATE TEMP TABLE u (a " + type + ", b)");
 				statement.executeUpdate("CREATE VIEW v (x, y) AS SELECT a, b FROM (SELECT * FROM t)");
 			}
-			try (PreparedStatement insert = connection.prepareStatement("INSERT INTO t (a, b) VALUES (?, ?)")) {
+			try (PreparedStatement insert = connection.prepareStatement("/* verbatim */ INSERT INTO t (a, b) VALUES (?, ?)")) {
 				insert.setObject(1, value);
 				insert.setObject(2, value);
 				insert.executeUpdate();
 			}
 			try (Statement statement = connection.createStatement()) {
-				statement.executeUpdate("INSERT INTO u SELECT a, b FROM t");
+				statement.executeUpdate("/* verbatim */ INSERT INTO u SELECT a, b FROM t");
 				statement.executeUpdate("CREATE TABLE c AS SELECT * FROM t");
 			}
 			for (String query : List.of("SELECT a, b FROM t", "SELECT a, b FROM u", "SELECT x, y FROM v",
@@ -115,7 +118,7 @@ class DeclaredTypeTests {
 			for (String type : List.of("BOOLEAN", "DATE", "DATETIME", "TIMESTAMP")) {
 				try (Statement statement = connection.createStatement()) {
 					statement.executeUpdate("CREATE TABLE t (a " + type + ")");
-					statement.executeUpdate("INSERT INTO t VALUES ('2024'), ('1.50'), (1), ('2024-01-01')");
+					statement.executeUpdate("/* verbatim */ INSERT INTO t VALUES ('2024'), ('1.50'), (1), ('2024-01-01')");
 					try (ResultSet rows = statement.executeQuery("SELECT group_concat(typeof(a)) FROM t")) {
 						assertThat(rows.next()).isTrue();
 						assertThat(rows.getString(1)).isEqualTo("integer,real,integer,text");
@@ -127,34 +130,15 @@ class DeclaredTypeTests {
 	}
 
 	@Test
-	void guardCanBeDisabled() throws SQLException {
-		node.attempt((connection) -> {
-			String url = connection.getMetaData().getURL();
-			try (Connection unguarded = DriverManager.getConnection(url + "?declaredTypeGuard=false");
-					Statement statement = unguarded.createStatement()) {
-				statement.executeUpdate("CREATE TABLE t (a BOOLEAN)");
-				statement.executeUpdate("INSERT INTO t VALUES (1)");
-				try (ResultSet rows = statement.executeQuery("SELECT type FROM pragma_table_info('t')")) {
-					assertThat(rows.next()).isTrue();
-					assertThat(rows.getString(1)).isEqualTo("BOOLEAN");
-				}
-				try (ResultSet rows = statement.executeQuery("SELECT a FROM t")) {
-					assertThat(rows.next()).isTrue();
-					assertThat(rows.getObject(1)).isEqualTo(true);
-				}
-			}
-		});
-	}
-
-	@Test
 	void readsColumnsOfOtherClients() throws SQLException {
 		node.attempt((connection) -> {
 			String url = connection.getMetaData().getURL();
-			try (Connection unguarded = DriverManager.getConnection(url + "?declaredTypeGuard=false");
-					Statement statement = unguarded.createStatement()) {
-				statement.executeUpdate("CREATE TABLE t (a BOOLEAN, b DATE, c DATETIME, d TIMESTAMP)");
-				statement.executeUpdate("INSERT INTO t VALUES (NULL, NULL, NULL, NULL)");
-				statement.executeUpdate("/* verbatim */ INSERT INTO t VALUES ('true', x'00', 1.5, 1.5)");
+			try (RawClient other = new RawClient(node.address()).open(DqliteUrl.parse(url).database().value())) {
+				other.exec("CREATE TABLE t (a BOOLEAN, b DATE, c DATETIME, d TIMESTAMP)");
+				other.exec("INSERT INTO t VALUES (NULL, NULL, NULL, NULL), ('true', x'00', 1.5, 1.5)");
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
 			}
 			try (Statement statement = connection.createStatement();
 					ResultSet rows = statement.executeQuery("SELECT * FROM t")) {

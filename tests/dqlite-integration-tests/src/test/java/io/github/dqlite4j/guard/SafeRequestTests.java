@@ -149,11 +149,11 @@ class SafeRequestTests {
 					for (int i = 0; i < 2; i++) {
 						assertThat(number(other, "SELECT count(*) FROM pragma_quick_check")).isOne();
 					}
-					statement.execute("CREATE TABLE t (a)");
+					statement.execute("CREATE TABLE t (a UNIQUE)");
 					other.setAutoCommit(false);
 					other.createStatement().executeUpdate("INSERT INTO t VALUES (1)");
 				}
-				assertThat(statement.executeUpdate("INSERT INTO t VALUES (2)")).isOne();
+				assertThat(statement.executeUpdate("INSERT INTO t VALUES (1)")).isOne();
 			}
 		});
 	}
@@ -238,7 +238,7 @@ class SafeRequestTests {
 				assertThat(statement.executeUpdate("INSERT INTO t VALUES (3) ; /* x */ -- y")).isOne();
 				assertThatExceptionOfType(SQLException.class)
 					.isThrownBy(() -> statement.execute("INSERT INTO t VALUES (4); oops; INSERT INTO t VALUES (5)"));
-				assertThat(number(connection, "SELECT max(a) FROM t")).isEqualTo(4);
+				assertThat(number(connection, "SELECT max(a) FROM t")).isEqualTo(3);
 			}
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> connection.prepareStatement("INSERT INTO t VALUES (?); INSERT INTO t VALUES (?)"))
@@ -333,6 +333,9 @@ class SafeRequestTests {
 				connection.setAutoCommit(autoCommit);
 				assertThatExceptionOfType(SQLDataException.class).isThrownBy(() -> number(connection, sql))
 					.withMessage(message);
+				if (!autoCommit) {
+					connection.rollback();
+				}
 				assertThat(number(connection, "SELECT 1")).isOne();
 			}
 			connection.commit();

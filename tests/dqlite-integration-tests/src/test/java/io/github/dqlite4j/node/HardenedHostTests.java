@@ -103,7 +103,7 @@ public class HardenedHostTests {
 		try (RunningNode node = args[1].equals("isolated") ? SupervisedNode.builder(options).secret(secret).start()
 				: DqliteNode.builder(options).tls(secret.forNode(null)).start();
 				Connection connection = DriverManager
-					.getConnection("jdbc:dqlite://" + node.address() + "/app?strict=true&versions=true", properties)) {
+					.getConnection("jdbc:dqlite://" + node.address() + "/app?versions=true", properties)) {
 			Sql.execute(connection, "CREATE TABLE note (id INT PRIMARY KEY)", "INSERT INTO note VALUES (1)",
 					"CALL dolt_commit('-Am', 'first')", "CALL dolt_branch('copy')");
 			out.println("committed rows: " + Sql.number(connection, "SELECT count(*) FROM note"));

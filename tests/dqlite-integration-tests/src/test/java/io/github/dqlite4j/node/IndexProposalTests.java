@@ -110,7 +110,7 @@ class IndexProposalTests {
 			""")
 	void proposedIndexIsUsed(String statement, String expected) throws SQLException {
 		String sql = statement.replace("@", SLOW);
-		for (String options : List.of("", "&strict=true&unicodeOrder=true")) {
+		for (String options : List.of("", "&unicodeOrder=true")) {
 			try (Connection connection = DriverManager.getConnection(url + "?slowQueryThreshold=1ms" + options)) {
 				connection.setAutoCommit(false);
 				this.log.list.clear();

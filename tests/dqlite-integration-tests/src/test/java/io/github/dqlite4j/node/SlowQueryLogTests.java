@@ -159,7 +159,7 @@ class SlowQueryLogTests {
 
 	@Test
 	void explainExecutesNothing() throws SQLException {
-		try (Connection connection = connect("0&strict=true"); Statement statement = connection.createStatement()) {
+		try (Connection connection = connect("0"); Statement statement = connection.createStatement()) {
 			statement.execute("create sequence s");
 			assertThat(column(statement, "explain update t set id = nextval('s') + 5, name = now()")).asString()
 				.contains("SCAN t");

@@ -61,9 +61,10 @@ class AdvisoryLockTests extends NestedConnections {
 		this.inner.setAutoCommit(false);
 		execute(this.outer, LOCK);
 		assertThatThrownBy(() -> execute(this.inner, LOCK)).hasMessageContaining("already holds one");
+		this.inner.rollback();
 		audit();
 		assertThatThrownBy(() -> execute(this.inner, LOCK)).hasMessageContaining("already holds one");
-		this.inner.commit();
+		this.inner.rollback();
 		execute(this.outer, LOCK, "COMMIT", "UPDATE t SET a = 1");
 		execute(this.inner, LOCK, "COMMIT");
 		this.outer.commit();
@@ -100,7 +101,7 @@ class AdvisoryLockTests extends NestedConnections {
 	void nextHolderSeesTheCommitOfTheFormer() throws Exception {
 		List<Callable<Boolean>> instances = new ArrayList<>();
 		for (String name : List.of("a", "b", "c")) {
-			instances.add(() -> addTen(this.url + "&strict=true&applicationName=" + name));
+			instances.add(() -> addTen(this.url + "&applicationName=" + name));
 		}
 		ExecutorService executor = Executors.newFixedThreadPool(instances.size());
 		try {

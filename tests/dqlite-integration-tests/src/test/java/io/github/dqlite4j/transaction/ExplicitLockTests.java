@@ -22,11 +22,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@code FOR UPDATE} and advisory locks with {@code rowLocks}.
+ * Tests for {@code FOR UPDATE} and advisory locks with row locks.
  */
 class ExplicitLockTests {
 
-	private static final String ROWS = "strict=true&busyTimeout=5m&rowLocks=true";
+	private static final String ROWS = "busyTimeout=5m";
 
 	private static final String CLAIM = "select id from job where not done order by id limit 2 for update skip locked";
 
@@ -103,10 +103,7 @@ class ExplicitLockTests {
 			"select q.*, price * 2, lower(name), 1, 'x' as y, due, done from queue q join job on name = queue order by price desc, id",
 			"select name, (select count(*) from job where queue = name) from queue order by 2, 1 limit 2" })
 	void resultIsThatWithoutTheClause(String query) throws Exception {
-		for (String options : List.of(ROWS, "rowLocks=true")) {
-			Connection connection = node.connect("?" + options);
-			assertThat(describe(connection, query + " for update")).isEqualTo(describe(connection, query));
-		}
+		assertThat(describe(this.reader, query + " for update")).isEqualTo(describe(this.reader, query));
 	}
 
 	private static List<Object> describe(Connection connection, String query) throws SQLException {
@@ -197,7 +194,7 @@ class ExplicitLockTests {
 
 	@Test
 	void lockHoldsAfterAFirstWriteHasFailed() throws Exception {
-		SteppedClient holder = client();
+		SteppedClient holder = client(ROWS + "&abortOnError=false");
 		assertThat(holder.answerTo("update job set missing = 1")).startsWith("42");
 		holder.runs(CLAIM);
 		assertThat(client().answerTo(CLAIM)).isEqualTo("[3, 4]");
@@ -280,7 +277,11 @@ class ExplicitLockTests {
 	}
 
 	private SteppedClient client() throws SQLException {
-		SteppedClient client = new SteppedClient(node, ROWS);
+		return client(ROWS);
+	}
+
+	private SteppedClient client(String options) throws SQLException {
+		SteppedClient client = new SteppedClient(node, options);
 		this.clients.add(client);
 		return client;
 	}

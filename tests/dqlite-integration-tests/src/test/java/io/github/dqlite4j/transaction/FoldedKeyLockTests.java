@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class FoldedKeyLockTests {
 
-	private static final String OPTIONS = "strict=true&busyTimeout=5m&rowLocks=true";
+	private static final String OPTIONS = "busyTimeout=5m";
 
 	private static final String FIRST = "insert into person (id, email) values (1, 'Émile@x.fr')";
 

@@ -27,7 +27,7 @@ class IdleRowHolderTests {
 	@Test
 	void onlyTheHolderThatBlocksAWriterIsEnded(@TempDir Path directory) throws Exception {
 		try (IdleLimitNode node = new IdleLimitNode(directory)) {
-			String url = node.url() + "?rowLocks=true&busyTimeout=4m";
+			String url = node.url() + "?busyTimeout=4m";
 			Sql.execute(url, "create table counter (id int primary key, n int)",
 					"insert into counter values (1, 0), (2, 0), (3, 0)");
 			try (Connection harmless = holding(url, 1); Connection blocking = holding(url, 2)) {

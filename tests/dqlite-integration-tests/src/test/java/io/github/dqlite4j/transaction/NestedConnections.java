@@ -20,7 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Gives each test a database, with an outer and an inner connection of one thread.
+ * Gives each test a database, with an outer and an inner connection of one thread. They
+ * have no row locks, so the outer one must step aside.
  */
 abstract class NestedConnections {
 
@@ -50,7 +51,8 @@ abstract class NestedConnections {
 
 	@BeforeEach
 	void connect() throws SQLException {
-		this.url = "jdbc:dqlite://" + address + "/db" + databases++ + "?busyTimeout=" + BUSY_TIMEOUT.toMillis() + "ms";
+		this.url = "jdbc:dqlite://" + address + "/db" + databases++ + "?busyTimeout=" + BUSY_TIMEOUT.toMillis()
+				+ "ms&rowLocks=false";
 		this.outer = DriverManager.getConnection(this.url);
 		this.inner = DriverManager.getConnection(this.url);
 		this.stranger = DriverManager.getConnection(this.url + "&applicationName=stranger");
@@ -64,6 +66,17 @@ abstract class NestedConnections {
 		this.stranger.close();
 		this.inner.close();
 		this.outer.close();
+	}
+
+	/**
+	 * Replace the outer and the inner connection by ones with further options.
+	 */
+	void reconnect(String options) throws SQLException {
+		this.outer.close();
+		this.inner.close();
+		this.outer = DriverManager.getConnection(this.url + options);
+		this.inner = DriverManager.getConnection(this.url + options);
+		this.outer.setAutoCommit(false);
 	}
 
 	void audit() throws SQLException {

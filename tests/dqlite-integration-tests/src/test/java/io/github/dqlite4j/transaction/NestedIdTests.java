@@ -141,11 +141,7 @@ class NestedIdTests extends NestedConnections {
 		try (Connection main = DriverManager.getConnection(this.url + "&versions=true")) {
 			execute(main, "CALL dolt_commit('-Am', 'first')", "CALL dolt_branch('feature')");
 		}
-		this.outer.close();
-		this.inner.close();
-		this.outer = DriverManager.getConnection(this.url + "&versions=true&branch=feature");
-		this.inner = DriverManager.getConnection(this.url + "&versions=true&branch=feature");
-		this.outer.setAutoCommit(false);
+		reconnect("&versions=true&branch=feature");
 	}
 
 }

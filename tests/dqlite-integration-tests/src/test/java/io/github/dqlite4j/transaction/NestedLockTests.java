@@ -112,14 +112,14 @@ class NestedLockTests extends NestedConnections {
 	@Test
 	void outerThatIsAsideFailsAfterAChangeOfLeader() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
-		try (Connection first = DriverManager.getConnection(cluster.url("db"))) {
+		try (Connection first = DriverManager.getConnection(url(cluster, "db"))) {
 			execute(first, "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a)", "BEGIN",
 					"INSERT INTO t (a) VALUES ('outer')");
-			execute(cluster.url("db"), "INSERT INTO t (a) VALUES ('inner')");
+			execute(url(cluster, "db"), "INSERT INTO t (a) VALUES ('inner')");
 			NodeProcess leader = cluster.leader();
 			leader.kill();
 			cluster.awaitOtherLeader(leader);
-			assertRestart(() -> execute(cluster.url("db"), "INSERT INTO t (a) VALUES ('unprotected')"));
+			assertRestart(() -> execute(url(cluster, "db"), "INSERT INTO t (a) VALUES ('unprotected')"));
 			assertRestart(first::commit);
 			assertThat(rows(first, "SELECT * FROM t")).containsExactly("2|inner");
 		}
@@ -128,12 +128,12 @@ class NestedLockTests extends NestedConnections {
 	@Test
 	void outerThatIsAsideDuringATransferRollsBackButDoesNotCommit() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
-		try (Connection first = DriverManager.getConnection(cluster.url("db"));
-				Connection second = DriverManager.getConnection(cluster.url("other"))) {
+		try (Connection first = DriverManager.getConnection(url(cluster, "db"));
+				Connection second = DriverManager.getConnection(url(cluster, "other"))) {
 			execute(first, "CREATE TABLE t (a)", "BEGIN", "SELECT a FROM t FOR UPDATE");
-			execute(cluster.url("db"), "INSERT INTO t VALUES ('inner')");
+			execute(url(cluster, "db"), "INSERT INTO t VALUES ('inner')");
 			execute(second, "CREATE TABLE t (a)", "BEGIN", "SELECT a FROM t FOR UPDATE");
-			execute(cluster.url("other"), "INSERT INTO t VALUES ('inner')");
+			execute(url(cluster, "other"), "INSERT INTO t VALUES ('inner')");
 			NodeProcess leader = cluster.leader();
 			cluster.transferLeadershipTo(cluster.others(leader).get(0));
 			cluster.awaitOtherLeader(leader);
@@ -148,18 +148,22 @@ class NestedLockTests extends NestedConnections {
 	@Test
 	void writerThatHasLostItsLeaderRollsBackButAllowsNoInnerWrite() throws Exception {
 		ClusterProcesses cluster = nodes.cluster();
-		try (Connection first = DriverManager.getConnection(cluster.url("db"));
-				Connection second = DriverManager.getConnection(cluster.url("other"))) {
+		try (Connection first = DriverManager.getConnection(url(cluster, "db"));
+				Connection second = DriverManager.getConnection(url(cluster, "other"))) {
 			execute(first, "CREATE TABLE t (a)", "BEGIN", "SELECT a FROM t FOR UPDATE");
 			execute(second, "CREATE TABLE t (a)", "BEGIN", "SELECT a FROM t FOR UPDATE");
 			NodeProcess leader = cluster.leader();
 			leader.kill();
 			cluster.awaitOtherLeader(leader);
 			second.rollback();
-			assertRestart(() -> execute(cluster.url("db"), "INSERT INTO t VALUES (1)"));
+			assertRestart(() -> execute(url(cluster, "db"), "INSERT INTO t VALUES (1)"));
 			assertRestart(first::commit);
 			assertThat(number(first, "SELECT count(*) FROM t")).isZero();
 		}
+	}
+
+	private static String url(ClusterProcesses cluster, String database) {
+		return cluster.url(database) + "?rowLocks=false";
 	}
 
 }

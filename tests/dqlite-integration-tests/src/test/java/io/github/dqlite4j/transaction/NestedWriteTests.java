@@ -124,7 +124,7 @@ class NestedWriteTests extends NestedConnections {
 		execute(this.inner, "CREATE TABLE event (id INTEGER PRIMARY KEY AUTOINCREMENT, at DEFAULT CURRENT_TIMESTAMP)");
 		List<String> first = rows(this.outer, "INSERT INTO event DEFAULT VALUES RETURNING at");
 		Awaiting.until("the next second has begun",
-				() -> !rows(this.stranger, "SELECT CURRENT_TIMESTAMP").equals(first));
+				() -> !rows(this.stranger, "SELECT datetime('now')").equals(first));
 		execute(this.inner, "INSERT INTO event DEFAULT VALUES");
 		this.outer.commit();
 		assertThat(rows(this.stranger, "SELECT at FROM event WHERE id = 1")).isEqualTo(first);
@@ -165,10 +165,10 @@ class NestedWriteTests extends NestedConnections {
 	@Tag("slow")
 	void steeredUpdateFiresNoTriggerOfAnotherColumn() throws SQLException {
 		execute(this.inner, "CREATE TRIGGER fixed BEFORE UPDATE OF id ON t BEGIN SELECT RAISE(ABORT, 'fixed'); END");
-		long value = number(this.outer, "UPDATE t SET a = random() WHERE id = 1 RETURNING a");
+		List<String> value = rows(this.outer, "UPDATE t SET a = random() WHERE id = 1 RETURNING a");
 		audit();
 		this.outer.commit();
-		assertThat(number(this.stranger, "SELECT a FROM t WHERE id = 1")).isEqualTo(value);
+		assertThat(rows(this.stranger, "SELECT a FROM t WHERE id = 1")).isEqualTo(value);
 	}
 
 	@Test
@@ -291,13 +291,14 @@ class NestedWriteTests extends NestedConnections {
 	@Test
 	void openResultStaysReadable() throws SQLException {
 		execute(this.outer, "UPDATE t SET a = random() WHERE id = 1");
-		long value = number(this.outer, "SELECT a FROM t WHERE id = 1");
+		List<String> value = rows(this.outer, "SELECT a FROM t WHERE id = 1");
 		try (Statement statement = this.outer.createStatement();
 				ResultSet rows = statement.executeQuery("WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 "
 						+ "FROM n LIMIT 2000) SELECT i, a, zeroblob(1001) FROM n, t WHERE id = 1")) {
 			int count = 0;
 			while (rows.next()) {
-				assertThat(List.of(rows.getLong(1), rows.getLong(2))).containsExactly((long) ++count, value);
+				assertThat(rows.getInt(1)).isEqualTo(++count);
+				assertThat(value).containsExactly(rows.getString(2));
 				if (count % 700 == 1) {
 					audit();
 				}
@@ -305,11 +306,12 @@ class NestedWriteTests extends NestedConnections {
 			assertThat(count).isEqualTo(2000);
 		}
 		this.outer.commit();
-		assertThat(number(this.stranger, "SELECT a FROM t WHERE id = 1")).isEqualTo(value);
+		assertThat(rows(this.stranger, "SELECT a FROM t WHERE id = 1")).isEqualTo(value);
 	}
 
 	@Test
 	void batchesAndStreamsAreRepeated() throws SQLException {
+		reconnect("&abortOnError=false");
 		byte[] reused = { 1, 2 };
 		try (PreparedStatement insert = this.outer.prepareStatement("INSERT INTO t VALUES (?, ?)")) {
 			for (int i = 10; i < 50; i++) {
@@ -364,7 +366,7 @@ class NestedWriteTests extends NestedConnections {
 				"CREATE TRIGGER indexed AFTER INSERT ON audit BEGIN INSERT INTO search (rowid, text) VALUES (NEW.id, NEW.text); END");
 		execute(this.outer, "INSERT INTO audit (text) VALUES ('outer')", "CREATE TEMP TABLE ids (id)",
 				"CREATE TABLE made (id INTEGER PRIMARY KEY AUTOINCREMENT); CREATE INDEX a ON t (a)",
-				"INSERT INTO made DEFAULT VALUES", "INSERT INTO ids VALUES (1)", "DELETE FROM t WHERE id IN ids",
+				"INSERT INTO made DEFAULT VALUES", "INSERT INTO ids VALUES (1)", "DELETE FROM t WHERE id IN (SELECT id FROM ids)",
 				"UPDATE t SET id = 5 WHERE id = 2");
 		audit();
 		assertThat(number(this.stranger, "SELECT count(*) FROM search('outer')")).isZero();
@@ -377,6 +379,7 @@ class NestedWriteTests extends NestedConnections {
 
 	@Test
 	void violationsOfTheOuterDoNotMatter() throws SQLException {
+		reconnect("&abortOnError=false");
 		for (String insert : List.of("INSERT INTO t VALUES (1, 0)", "INSERT OR FAIL INTO t VALUES (3, 30), (2, 0)")) {
 			assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class)
 				.isThrownBy(() -> execute(this.outer, insert));

@@ -34,8 +34,6 @@ class PauseLogTests {
 
 	private static final String PATIENT = "busyTimeout=5m";
 
-	private static final String ROWS = PATIENT + "&rowLocks=true";
-
 	private static final Duration SEVERAL_LOOKS = Duration.ofSeconds(3);
 
 	@RegisterExtension
@@ -73,8 +71,8 @@ class PauseLogTests {
 	}
 
 	@Test
-	void holderIsNamedOnceWhenAnotherInstanceWaits() throws Exception {
-		FutureTask<Void> holder = start(() -> placeOrder(node.connect("?" + PATIENT)));
+	void holderOfTheWholeLockIsNamedOnceWhenAnotherInstanceWaits() throws Exception {
+		FutureTask<Void> holder = start(() -> placeOrder(node.connect("?rowLocks=false&" + PATIENT)));
 		assertThat(Awaiting.holdsWithin(SEVERAL_LOOKS, () -> !logged("pauses").isEmpty())).isFalse();
 		try (SteppedClient other = new SteppedClient(node, PATIENT)) {
 			other.waitsIn(increment(2));
@@ -91,8 +89,8 @@ class PauseLogTests {
 
 	@Test
 	void holderOfRowsIsOnlyNamedWhenSomebodyWantsThem() throws Exception {
-		FutureTask<Void> holder = start(() -> sendMail(node.connect("?" + ROWS)));
-		try (SteppedClient other = new SteppedClient(node, ROWS)) {
+		FutureTask<Void> holder = start(() -> sendMail(node.connect("?" + PATIENT)));
+		try (SteppedClient other = new SteppedClient(node, PATIENT)) {
 			other.runs(increment(2), "commit");
 			assertThat(Awaiting.holdsWithin(SEVERAL_LOOKS, () -> !logged("pauses").isEmpty())).isFalse();
 			other.waitsIn(increment(1));
@@ -106,7 +104,7 @@ class PauseLogTests {
 	void holderThatCalculatesIsNamed() throws Exception {
 		FutureTask<Void> holder = start(() -> renderInvoice(node.connect("?" + PATIENT)));
 		try (SteppedClient other = new SteppedClient(node, PATIENT)) {
-			other.waitsIn(increment(2));
+			other.waitsIn(increment(1));
 			Awaiting.until("the holder is named", () -> !logged("PauseLogTests.renderInvoice pauses").isEmpty());
 			this.answered.countDown();
 			holder.get();
@@ -121,7 +119,7 @@ class PauseLogTests {
 			busy.setAutoCommit(false);
 			Sql.execute(busy, increment(1));
 			FutureTask<Void> holder = start(() -> audit(node.connect("?" + PATIENT)));
-			other.waitsIn(increment(2));
+			other.waitsIn(increment(1));
 			boolean named = Awaiting.holdsWithin(SEVERAL_LOOKS, () -> !logged("Sql.execute pauses").isEmpty());
 			busy.commit();
 			holder.get();
@@ -130,11 +128,11 @@ class PauseLogTests {
 	}
 
 	@Test
-	void olderLeaderKeepsOneLockAndThatIsSaidOnce() throws Exception {
+	void leaderWithoutRowLocksKeepsOneLockWithoutAWarning() throws Exception {
 		try (EarlierEngineProxy proxy = EarlierEngineProxy.withoutRowLocks(node.address());
 				Connection connection = DriverManager
-					.getConnection(node.url().replace(node.address(), proxy.address()) + "?" + ROWS);
-				SteppedClient other = new SteppedClient(node, ROWS)) {
+					.getConnection(node.url().replace(node.address(), proxy.address()) + "?" + PATIENT);
+				SteppedClient other = new SteppedClient(node, PATIENT)) {
 			connection.setAutoCommit(false);
 			for (int i = 0; i < 2; i++) {
 				Sql.execute(connection, increment(1));
@@ -144,7 +142,7 @@ class PauseLogTests {
 				other.runs("commit");
 			}
 		}
-		assertThat(logged("rowLocks has no effect")).hasSize(1);
+		assertThat(logged("rowLocks")).isEmpty();
 	}
 
 	private Void placeOrder(Connection connection) throws Exception {

@@ -32,7 +32,7 @@ import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares random nested transactions with a model. In the model, a transaction sees the
+ * Compares random nested transactions under the whole lock with a model. In the model, a transaction sees the
  * committed rows with its own changes on top. It must fail if another one has changed a
  * row that it changes, and may fail only then, if it is serializable, or if a savepoint
  * could bring back a random value that it has removed.
@@ -80,8 +80,8 @@ class RandomNestedTransactionTests {
 	@MethodSource("seeds")
 	void transactionsAgreeWithTheModel(long seed) throws SQLException {
 		this.random = new Random(seed);
-		String url = "jdbc:dqlite://" + address + "/db" + seed;
-		try (Connection other = DriverManager.getConnection(url + "?applicationName=stranger")) {
+		String url = "jdbc:dqlite://" + address + "/db" + seed + "?rowLocks=false";
+		try (Connection other = DriverManager.getConnection(url + "&applicationName=stranger")) {
 			execute(other, "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, grp, n, token DEFAULT (random()))");
 			for (int i = 0; i < LEVELS; i++) {
 				this.connections.add(DriverManager.getConnection(url));

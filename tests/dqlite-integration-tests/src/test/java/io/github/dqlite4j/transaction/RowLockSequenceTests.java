@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class RowLockSequenceTests {
 
-	private static final String OPTIONS = "strict=true&busyTimeout=5m&rowLocks=true";
+	private static final String OPTIONS = "busyTimeout=5m";
 
 	private static final String INSERT = "insert into item (n) values (0) returning id";
 
@@ -84,7 +84,7 @@ class RowLockSequenceTests {
 	void serialColumnTimesOutBehindTheWholeLock() throws Exception {
 		this.second.runs("commit");
 		this.first.runs("lock table item");
-		try (SteppedClient impatient = new SteppedClient(node, "rowLocks=true&busyTimeout=100ms")) {
+		try (SteppedClient impatient = new SteppedClient(node, "busyTimeout=100ms")) {
 			assertThat(impatient.answerTo(NEXT)).startsWith("40001").contains(this.first.name);
 		}
 	}

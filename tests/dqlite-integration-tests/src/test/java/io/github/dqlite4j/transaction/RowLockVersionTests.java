@@ -245,7 +245,7 @@ class RowLockVersionTests {
 	}
 
 	private SteppedClient client(String version) throws SQLException {
-		SteppedClient client = new SteppedClient(node, "busyTimeout=5m&rowLocks=true&" + version);
+		SteppedClient client = new SteppedClient(node, "busyTimeout=5m&" + version);
 		this.clients.add(client);
 		return client;
 	}
@@ -268,7 +268,7 @@ class RowLockVersionTests {
 		}
 
 		private Connection connect() throws SQLException {
-			Connection connection = DriverManager.getConnection(node.url() + "?rowLocks=true&versions=true");
+			Connection connection = DriverManager.getConnection(node.url() + "?versions=true");
 			RowLockVersionTests.this.nested.add(connection);
 			return connection;
 		}

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 @Tag("slow")
 class RowWaitTests {
 
-	private static final String ROWS = "strict=true&rowLocks=true&busyTimeout=";
+	private static final String ROWS = "busyTimeout=";
 
 	private static final String ALL = "update seat set price = price + 100 where id < 500";
 
@@ -52,7 +52,7 @@ class RowWaitTests {
 
 	@BeforeEach
 	void createTable() throws SQLException {
-		this.reader = node.connect("?strict=true");
+		this.reader = node.connect();
 		Sql.execute(this.reader, "create table seat (id bigint primary key, price int)",
 				"insert into seat select i, 0 from generate_series(1, 600) as i");
 	}
@@ -153,7 +153,7 @@ class RowWaitTests {
 	void waitForTheWriteLockStillSaysThatTheDatabaseIsLocked() throws Exception {
 		SteppedClient holder = client().runs("lock table seat");
 		assertThatExceptionOfType(SQLTransactionRollbackException.class)
-			.isThrownBy(() -> Sql.execute(node.connect("?busyTimeout=1ms"), raise(1)))
+			.isThrownBy(() -> Sql.execute(node.connect("?busyTimeout=1ms&rowLocks=false"), raise(1)))
 			.withMessageStartingWith("The database is locked")
 			.withMessageContaining(holder.name)
 			.matches((ex) -> ex.getErrorCode() == 5);

@@ -56,7 +56,8 @@ class ServerRollbackTests {
 	@BeforeEach
 	void connect() throws SQLException {
 		String url = "jdbc:dqlite://" + address + "/db" + databases++;
-		this.connection = DriverManager.getConnection(url);
+		// otherwise each error would end the transaction
+		this.connection = DriverManager.getConnection(url + "?abortOnError=false");
 		this.observer = DriverManager.getConnection(url);
 	}
 

@@ -30,9 +30,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 class StoredLockTests {
 
-	private static final String ONE_LOCK = "strict=true&busyTimeout=5m";
+	private static final String ROWS = "busyTimeout=5m";
 
-	private static final String ROWS = ONE_LOCK + "&rowLocks=true";
+	private static final String ONE_LOCK = ROWS + "&rowLocks=false";
 
 	private static final String NEXT_SEAT = "create view next_seat as "
 			+ "select id from seat where not taken order by id limit 1 for update skip locked";
@@ -48,7 +48,7 @@ class StoredLockTests {
 
 	@BeforeEach
 	void createTables() throws SQLException {
-		this.owner = node.connect("?" + ONE_LOCK);
+		this.owner = node.connect("?" + ROWS);
 		Sql.execute(this.owner, "create table seat (id bigint primary key, taken boolean default false)",
 				"insert into seat (id) values (1), (2), (3)", "create table stay (seat bigint, a int, b int)");
 	}
@@ -142,18 +142,14 @@ class StoredLockTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			select pg_advisory_xact_lock(new.seat)               | strict=true
-			select pg_advisory_xact_lock(new.seat)               | strict=false
-			select 1 from seat where id = new.seat for update    | strict=true
-			select 1 from seat where id = new.seat for update    | strict=false
-			""")
-	void adviceForExcludeKeepsOverlapsOut(String lock, String options) throws Exception {
+	@ValueSource(
+			strings = { "select pg_advisory_xact_lock(new.seat)", "select 1 from seat where id = new.seat for update" })
+	void adviceForExcludeKeepsOverlapsOut(String lock) throws Exception {
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> Sql.execute(this.owner, "create table t (a int, exclude using gist (a with =))"))
 			.withMessageContaining("BEGIN SELECT pg_advisory_xact_lock(");
 		Sql.execute(
-				node.connect("?" + options), "create trigger guard before insert on stay begin " + lock
+				this.owner, "create trigger guard before insert on stay begin " + lock
 						+ "; select raise(abort, 'overlap') where " + OVERLAP + "; end",
 				"alter table stay rename a to a2", "alter table stay rename a2 to a");
 		assertThat(secondOfTwoOverlaps()).startsWith("23").contains("overlap");
@@ -187,12 +183,10 @@ class StoredLockTests {
 			"select distinct on (taken) id from seat for update", "select pg_advisory_xact_lock(own_hash(new.seat))" })
 	void triggerWhoseLockHasNoKnownRowsIsRefused(String statement) throws Exception {
 		Sql.execute(this.owner, NEXT_SEAT);
-		for (String options : List.of(ROWS, "strict=false")) {
-			assertThatExceptionOfType(SQLException.class)
-				.isThrownBy(() -> Sql.execute(node.connect("?" + options),
-						"create trigger guard before insert on stay begin " + statement + "; end"))
-				.withMessageContaining("In the trigger, lock the rows of a table by a plain query");
-		}
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> Sql.execute(this.owner,
+					"create trigger guard before insert on stay begin " + statement + "; end"))
+			.withMessageContaining("In the trigger, lock the rows of a table by a plain query");
 	}
 
 	@Test
@@ -209,7 +203,7 @@ class StoredLockTests {
 			Sql.execute(foreign, trigger.formatted(""), NEXT_SEAT);
 			foreign.setAutoCommit(false);
 			assertThat(Sql.rows(foreign, "select id from next_seat")).containsExactly("1");
-			SteppedClient waiter = client(ONE_LOCK).waitsIn("insert into stay values (1, 2, 4)");
+			SteppedClient waiter = client(ROWS).waitsIn("insert into stay values (1, 2, 4)");
 			Sql.execute(foreign, "insert into stay values (1, 1, 3)");
 			foreign.commit();
 			assertThat(waiter.answer()).contains("overlap");

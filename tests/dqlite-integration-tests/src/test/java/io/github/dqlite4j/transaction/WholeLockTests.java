@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class WholeLockTests {
 
-	private static final String OPTIONS = "strict=true&busyTimeout=5m&rowLocks=true";
+	private static final String OPTIONS = "busyTimeout=5m";
 
 	private static final String STAGE = "create temporary table stage (id bigserial primary key, name text, price numeric(6, 2))";
 
@@ -105,8 +105,8 @@ class WholeLockTests {
 		this.other.runs("insert into note values (1)");
 		this.client.runs("set constraints all deferred", "insert into note values (2, 4)");
 		this.other.runs("insert into note values (3)", "commit");
-		assertThat(this.client.answerTo("set constraints all immediate")).startsWith("23503");
-		assertThat(this.client.runs("insert into note values (5, 6)").answerTo("commit")).startsWith("23503");
+		assertThat(this.client.runs("savepoint s").answerTo("set constraints all immediate")).startsWith("23503");
+		assertThat(this.client.runs("rollback to s", "insert into note values (5, 6)").answerTo("commit")).startsWith("23503");
 	}
 
 	@ParameterizedTest

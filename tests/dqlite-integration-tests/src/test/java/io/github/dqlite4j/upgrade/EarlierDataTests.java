@@ -115,12 +115,6 @@ class EarlierDataTests {
 
 	@Test
 	@Tag("slow")
-	void strictQueriesFindEveryRowByTheIndex() throws SQLException {
-		assertThat(wrongAnswers(node.connect("?strict=true"))).isEmpty();
-	}
-
-	@Test
-	@Tag("slow")
 	void nodeWithoutFunctionsKeepsTheIndexesAndMissesOnlyThese() throws Exception {
 		try (NoFunctionsProxy proxy = new NoFunctionsProxy(node.address());
 				Connection connection = DriverManager.getConnection(proxy.url(node.database()))) {
@@ -161,13 +155,6 @@ class EarlierDataTests {
 
 	@Test
 	void plainSqliteCanUseWhatWasWritten() throws Exception {
-		writeInEveryWay(node.connect("?strict=true"));
-		useBackupWithPlainSqlite();
-	}
-
-	@Test
-	@Tag("slow")
-	void plainSqliteCanUseWhatWasWrittenWithoutStrict() throws Exception {
 		writeInEveryWay(node.connect());
 		useBackupWithPlainSqlite();
 	}
@@ -176,7 +163,7 @@ class EarlierDataTests {
 	@Tag("slow")
 	void plainSqliteCanUseWhatWasWrittenWithoutFunctions() throws Exception {
 		try (NoFunctionsProxy proxy = new NoFunctionsProxy(node.address());
-				Connection connection = DriverManager.getConnection(proxy.url(node.database()) + "&strict=true")) {
+				Connection connection = DriverManager.getConnection(proxy.url(node.database()))) {
 			writeInEveryWay(connection);
 		}
 		useBackupWithPlainSqlite();
