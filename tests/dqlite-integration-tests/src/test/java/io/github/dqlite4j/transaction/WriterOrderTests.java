@@ -129,6 +129,9 @@ class WriterOrderTests {
 		assertThat(failure.getMessage()).contains("interrupted while it waited for the write lock");
 		Awaiting.until("the writer has left the queue", () -> waiters().isEmpty());
 		execute(this.holder, "COMMIT");
+		if (!autoCommit) {
+			connection.rollback();
+		}
 		execute(connection, "INSERT INTO t (who) VALUES ('later')");
 		assertThat(rows(connection, "SELECT who FROM t")).containsExactly("later");
 	}
