@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
+import io.github.dqlite4j.client.SequenceDefinition;
+import io.github.dqlite4j.client.SequenceState;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -37,6 +40,20 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the values, events and exceptions that an application reads or makes.
  */
 class ValuesApiTests {
+
+	@Test
+	void sequenceContinuesAfterItsLastValue() {
+		SequenceDefinition definition = new SequenceDefinition("s", SequenceDefinition.newGeneration(), 5, 5, 3, 2, 20,
+				true);
+		SequenceState state = new SequenceState(definition, OptionalLong.of(5));
+		assertThat(state.definition())
+			.extracting(SequenceDefinition::name, SequenceDefinition::startValue, SequenceDefinition::increment,
+					SequenceDefinition::minimum, SequenceDefinition::maximum, SequenceDefinition::cycles)
+			.containsExactly("s", 5L, 3L, 2L, 20L, true);
+		assertThat(state.lastValue()).hasValue(5);
+		assertThat(state.nextValue()).isEqualTo(8);
+		assertThat(new SequenceState(definition, OptionalLong.of(20)).nextValue()).isEqualTo(2);
+	}
 
 	@Test
 	void databaseOfSequencesIsReserved() {
