@@ -59,8 +59,8 @@ class CancellationTests {
 
 	@Test
 	void arrivingRowsEnd() {
-		assertThat(all(query(this.connection, Database.ENDLESS_ROWS).take(2))).containsExactly(1L, 2L);
-		assertThat(await(query(this.connection, "select 9"))).isEqualTo(9L);
+		assertThat(all(query(this.connection, Database.ENDLESS_ROWS).take(2))).containsExactly(1, 2);
+		assertThat(await(query(this.connection, "select 9"))).isEqualTo(9);
 	}
 
 	@Test
@@ -74,7 +74,7 @@ class CancellationTests {
 			.subscribe();
 		await(first.asMono());
 		rows.dispose();
-		assertThat(await(query(this.connection, "select 9"))).isEqualTo(9L);
+		assertThat(await(query(this.connection, "select 9"))).isEqualTo(9);
 	}
 
 	@Test
@@ -168,7 +168,7 @@ class CancellationTests {
 		await(this.connection.setStatementTimeout(Duration.ofMillis(20)));
 		assertFails(query(this.connection, Database.ENDLESS_QUERY), R2dbcTimeoutException.class, "57014");
 		await(this.connection.setStatementTimeout(Duration.ZERO));
-		assertThat(await(query(this.connection, "select 9"))).isEqualTo(9L);
+		assertThat(await(query(this.connection, "select 9"))).isEqualTo(9);
 	}
 
 	@Test

@@ -167,7 +167,7 @@ class StatementTests {
 	@Test
 	void resultOutlivesTheSubscriptionToItsStatementAndIsConsumedOnce() {
 		Result result = Mono.from(statement("select 1 union select 2").execute()).block(Awaiting.DEADLINE);
-		assertThat(all(values(Mono.just(result)))).containsExactly(1L, 2L);
+		assertThat(all(values(Mono.just(result)))).containsExactly(1, 2);
 		assertThatIllegalStateException().isThrownBy(result::getRowsUpdated);
 	}
 
@@ -183,7 +183,7 @@ class StatementTests {
 		AtomicInteger mapped = new AtomicInteger();
 		StepVerifier.create(rows("values (1), (2), (3)", (row, columns) -> mapped.incrementAndGet()), 2)
 			.expectNext(1, 2)
-			.then(() -> assertThat(all(query(this.connection, "select 9"))).containsExactly(9L))
+			.then(() -> assertThat(all(query(this.connection, "select 9"))).containsExactly(9))
 			.then(() -> assertThat(mapped).hasValue(2))
 			.thenRequest(1)
 			.expectNext(3)
@@ -194,8 +194,8 @@ class StatementTests {
 	@Test
 	void subscriberThatBlocksOnItsOwnConnectionGetsItsAnswer() {
 		assertThat(all(query(this.connection, "values (1), (2)")
-			.map((value) -> value.equals(1L) ? await(query(this.connection, "select 9")) : value)))
-			.containsExactly(9L, 2L);
+			.map((value) -> value.equals(1) ? await(query(this.connection, "select 9")) : value)))
+			.containsExactly(9, 2);
 	}
 
 	@Test
