@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class ChangesArchiveTests {
 
-	private static final String ROWS = "SELECT rowid, length(a), hex(substr(a, -300)) FROM t";
+	private static final String ROWS = "SELECT rowid, length(a), hex(substr(a, length(a) - 299)) FROM t";
 
 	private static final String INSERT = "INSERT INTO t VALUES (randomblob(200))";
 
