@@ -20,7 +20,7 @@ class AbortOnErrorTests {
 
 	@Test
 	void abortedTransactionLeavesNothingInTheHistory() throws SQLException {
-		Connection main = node.connect("?versions=true&abortOnError=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE t (id SERIAL PRIMARY KEY, a INT REFERENCES t, b INT REFERENCES t)",
 				"CALL dolt_commit('-Am', 'table')");
 		run(main, "BEGIN", "INSERT INTO t (id) VALUES (1)", "SAVEPOINT s");
@@ -34,7 +34,7 @@ class AbortOnErrorTests {
 	@Test
 	void mergeStillFindsTheRowsThatViolateAConstraint() throws SQLException {
 		run(node.connectWithPeople(), "CALL dolt_commit('-Am', 'people')", "CALL dolt_branch('f')");
-		Connection main = node.connect("?versions=true&abortOnError=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "INSERT INTO person VALUES (4, 'd', 'Di')", "CALL dolt_commit('-am', 'ours')");
 		run(node.connect("?branch=f"), "INSERT INTO person VALUES (5, 'd', 'Do')", "CALL dolt_commit('-am', 'theirs')");
 		assertThatThrownBy(() -> run(main, "CALL dolt_merge('f')")).isInstanceOf(ConstraintViolationException.class);

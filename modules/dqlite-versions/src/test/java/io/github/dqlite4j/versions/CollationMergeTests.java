@@ -24,7 +24,7 @@ class CollationMergeTests {
 	@ParameterizedTest
 	@CsvSource({ "main, sorted", "sorted, main" })
 	void mergeBringsTheCollationWithItsColumns(String ours, String theirs) throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE t (id BIGINT PRIMARY KEY, a TEXT)", "CALL dolt_commit('-Am', 'table')",
 				"CALL dolt_checkout('-b', 'sorted')", "CREATE COLLATION german (provider = icu, locale = 'de')",
 				"ALTER TABLE t ADD b TEXT COLLATE german DEFAULT 'b'",

@@ -11,9 +11,8 @@ import java.util.Map;
 
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.versions.TestNode.query;
 import static io.github.dqlite4j.versions.TestNode.run;
@@ -59,10 +58,9 @@ class EarlierTypesTests {
 
 	private final Map<String, List<String>> present = new LinkedHashMap<>();
 
-	@ParameterizedTest
-	@ValueSource(strings = { "?strict=true", "?strict=false" })
-	void pastAnswersLikeThePresent(String options) throws SQLException {
-		Connection main = node.connect(options + "&versions=true");
+	@Test
+	void pastAnswersLikeThePresent() throws SQLException {
+		Connection main = node.connect();
 		run(main, "CALL dolt_tag('v0')", "CALL dolt_branch('empty')", "CREATE TYPE mood AS ENUM ('sad', 'ok', 'happy')",
 				TABLE, ROWS);
 		for (String query : QUERIES) {
@@ -77,8 +75,8 @@ class EarlierTypesTests {
 		run(node.connect("?branch=f"), "UPDATE t SET n = 2", "CALL dolt_commit('-Am', 'theirs')");
 		check(main, "", "t AS OF 'v1' WHERE true");
 		check(main, "", "t AS OF 'f' WHERE true");
-		check(node.connect(options + "&at=v1"), "", "t WHERE true");
-		Connection plain = node.connect(options);
+		check(node.connect("?at=v1"), "", "t WHERE true");
+		Connection plain = node.connect("");
 		check(plain, "", "dolt_history_t WHERE n = 0");
 		check(plain, "to_", "dolt_diff_t WHERE to_n = 1");
 		check(plain, "from_", "dolt_diff_t WHERE to_n = 1");
@@ -89,16 +87,15 @@ class EarlierTypesTests {
 				"CALL dolt_conflicts_resolve('--ours', 't')");
 		this.softly.assertThat(query(main, "SELECT DISTINCT tags, price FROM t")).containsExactly("{x} 1.01");
 		check(main, "", "t AS OF 'HEAD^2' WHERE true");
-		check(node.connect(options + "&branch=empty"), "to_", "dolt_diff('v0', 'v1', 't') WHERE true");
+		check(node.connect("?branch=empty"), "to_", "dolt_diff('v0', 'v1', 't') WHERE true");
 		run(main, "DROP TABLE t", "DROP TYPE mood", "CALL dolt_commit('-Am', 'gone')");
 		check(main, "", "t AS OF 'v1' WHERE true");
 		this.softly.assertAll();
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "?strict=true", "?strict=false" })
-	void eachStateHasTheTypesOfItsTime(String options) throws SQLException {
-		Connection main = node.connect(options + "&versions=true");
+	@Test
+	void eachStateHasTheTypesOfItsTime() throws SQLException {
+		Connection main = node.connect();
 		run(main, "CREATE TYPE mood AS ENUM ('sad', 'ok')",
 				"CREATE TABLE t (id INT PRIMARY KEY, price NUMERIC(10,2), m mood, n INT, w NUMERIC(6,3))",
 				"INSERT INTO t VALUES (1, 1.5, 'ok', 2, 5.678), (2, 10, 'sad', 0, 1)", "CALL dolt_commit('-Am', 'one')",
@@ -109,7 +106,7 @@ class EarlierTypesTests {
 		assertThat(query(main, "SELECT price, n FROM t AS OF 'v1' WHERE m > 'calm'")).containsExactly("1.50 2");
 		assertThat(query(main, "SELECT from_cents, to_cents FROM dolt_diff('v1', 'HEAD', 't') WHERE from_m < to_m"))
 			.containsExactly("10.00 1000");
-		assertThat(query(node.connect(options + "&at=v1"), "SELECT cents FROM t ORDER BY m")).containsExactly("10.00",
+		assertThat(query(node.connect("?at=v1"), "SELECT cents FROM t ORDER BY m")).containsExactly("10.00",
 				"1.50");
 		assertThat(query(main, "SELECT cents * 2, w, w * 2 FROM dolt_history_t WHERE id = 1 ORDER BY m"))
 			.containsExactly("300 5.7 11.4", "3.0 5.678 11.356");

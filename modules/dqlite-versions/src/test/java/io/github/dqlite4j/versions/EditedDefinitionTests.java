@@ -43,9 +43,9 @@ class EditedDefinitionTests {
 
 	@BeforeEach
 	void createTables() throws SQLException {
-		this.main = node.connect("?versions=true&strict=true");
+		this.main = node.connect("?versions=true");
 		run(this.main, START, COMMIT, "CALL dolt_tag('start')", "CALL dolt_branch('f')");
-		this.branch = node.connect("?branch=f&strict=true");
+		this.branch = node.connect("?branch=f");
 	}
 
 	@ParameterizedTest
@@ -99,7 +99,7 @@ class EditedDefinitionTests {
 			""")
 	void laterValueThatNeedsTheEditStopsItsRevertAndAMergeIntoIt(String edit, String value) throws SQLException {
 		run(this.main, edit, COMMIT, "CALL dolt_tag('edit')", "CALL dolt_branch('later')");
-		Connection later = node.connect("?branch=later&strict=true");
+		Connection later = node.connect("?branch=later");
 		run(later, "UPDATE t SET " + value + " WHERE id = 2", COMMIT);
 		assertThatThrownBy(() -> run(later, "CALL dolt_revert('edit')")).hasMessageContaining("Nothing was changed");
 		run(this.main, "CALL dolt_revert('edit')");

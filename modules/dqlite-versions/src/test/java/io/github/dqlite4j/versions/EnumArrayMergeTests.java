@@ -47,7 +47,7 @@ class EnumArrayMergeTests {
 	}
 
 	private static Connection diverged(String change) throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TYPE mood AS ENUM ('sad', 'ok')", "CALL dolt_commit('-Am', 'type')",
 				"CALL dolt_checkout('-b', 'other')", "CREATE TABLE t (id INT PRIMARY KEY, g mood ARRAY)",
 				"INSERT INTO t VALUES (1, '{ok,sad}')", "CALL dolt_commit('-Am', 'table')",

@@ -32,13 +32,13 @@ class FeatureTests {
 
 	@BeforeEach
 	void connect() throws SQLException {
-		this.main = node.connect("?versions=true&strict=true");
+		this.main = node.connect("?versions=true");
 	}
 
 	private Connection branchAfter(String... statements) throws SQLException {
 		run(this.main, statements);
 		run(this.main, COMMIT, "CALL dolt_branch('f')");
-		return node.connect("?branch=f&strict=true");
+		return node.connect("?branch=f");
 	}
 
 	@ParameterizedTest
@@ -71,7 +71,7 @@ class FeatureTests {
 	void firstIdOfABranchStepsAsideForAnInnerTransaction(String insert) throws SQLException {
 		Connection outer = branchAfter("CREATE TABLE t (id SERIAL PRIMARY KEY, a INT)",
 				"CREATE TABLE audit (id SERIAL PRIMARY KEY, a INT)");
-		Connection inner = node.connect("?branch=f&strict=true");
+		Connection inner = node.connect("?branch=f");
 		outer.setAutoCommit(false);
 		run(outer, insert);
 		run(inner, "INSERT INTO audit (a) VALUES (2)");
@@ -131,7 +131,7 @@ class FeatureTests {
 		run(this.main, "CALL dolt_tag('v1')", "CALL dolt_merge('f')", "INSERT INTO sales.line VALUES (1)");
 		assertThatThrownBy(() -> run(this.main, "SELECT * FROM stock.line")).hasMessageContaining("sales");
 		assertThat(query(this.main, "SELECT name FROM stock.item AS OF 'v1'")).containsExactly("tea");
-		assertThat(query(node.connect("?at=v1&strict=true"), "SELECT name FROM stock.item")).containsExactly("tea");
+		assertThat(query(node.connect("?at=v1"), "SELECT name FROM stock.item")).containsExactly("tea");
 		run(this.main, "SET search_path = stock");
 		assertThat(query(this.main, "SELECT name FROM item AS OF 'v1'")).containsExactly("tea");
 		assertThat(query(this.main, "SELECT to_name FROM dolt_diff('v1', 'HEAD', 'item')")).containsExactly("rum");

@@ -55,9 +55,9 @@ class JsonColumnMergeTests {
 				"CALL dolt_branch('text')");
 		for (String type : List.of("jsonb", "JSON_Text")) {
 			String row = type.equals("jsonb") ? " VALUES (1, '0.5')" : " VALUES (2, '19.90')";
-			run(main, "ALTER TABLE t ADD doc " + type, "CREATE TABLE u (id BIGINT PRIMARY KEY, doc " + type + ")",
-					"INSERT INTO t" + row, "INSERT INTO u" + row, "CALL dolt_commit('-Am', 'script')",
-					"CALL dolt_checkout('text')");
+			run(main, "/* verbatim */ ALTER TABLE t ADD doc " + type,
+					"/* verbatim */ CREATE TABLE u (id BIGINT PRIMARY KEY, doc " + type + ")", "INSERT INTO t" + row,
+					"INSERT INTO u" + row, "CALL dolt_commit('-Am', 'script')", "CALL dolt_checkout('text')");
 		}
 		run(main, "CALL dolt_checkout('" + ours + "')", "CALL dolt_merge('" + theirs + "')");
 		assertThat(query(main, STORED)).containsExactly("'0.5'", "'19.90'");
@@ -66,7 +66,7 @@ class JsonColumnMergeTests {
 	}
 
 	private static Connection converted() throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "/* verbatim */ CREATE TABLE t (id BIGINT PRIMARY KEY, doc JSONB, other JSONB)",
 				"INSERT INTO t (id, doc) VALUES (1, '0.5'), (2, '{\"a\": 1}')", "CALL dolt_commit('-Am', 'old')",
 				"CALL dolt_checkout('-b', 'text')", "ALTER TABLE t ALTER doc TYPE jsonb",

@@ -28,9 +28,9 @@ class MergeConstraintTests {
 	static final TestNode node = new TestNode();
 
 	private Connection diverge(String start, String onBranch, String onMain) throws SQLException {
-		Connection main = node.connect("?versions=true&strict=true");
+		Connection main = node.connect("?versions=true");
 		run(main, TABLE + start, "CALL dolt_commit('-Am', 'start')", "CALL dolt_branch('f')", onMain);
-		run(node.connect("?branch=f&strict=true"), onBranch, "CALL dolt_commit('-Am', 'work')");
+		run(node.connect("?branch=f"), onBranch, "CALL dolt_commit('-Am', 'work')");
 		return main;
 	}
 

@@ -39,6 +39,10 @@ class NestedTransactionTests {
 
 	@Test
 	void versionThatTheInnerCommitsLacksTheChangesOfTheOuter() throws SQLException {
+		// with row locks, the inner one can't commit a row that the outer has locked
+		this.outer = node.connect("?versions=true&rowLocks=false");
+		this.outer.setAutoCommit(false);
+		this.inner = node.connect("?versions=true&rowLocks=false");
 		run(this.inner, "UPDATE person SET name = 'Ann' WHERE id = 1");
 		run(this.outer, "UPDATE person SET name = 'Amy' WHERE id = 1", "INSERT INTO person (name) VALUES ('Dan')");
 		run(this.inner, "INSERT INTO person (name) VALUES ('Eve')", "CALL dolt_commit('-am', 'inner')");

@@ -63,10 +63,10 @@ class RecordedMigrationTests {
 
 	@BeforeEach
 	void createBranch() throws SQLException {
-		this.main = node.connect("?versions=true&strict=true");
+		this.main = node.connect("?versions=true");
 		commit(this.main, START);
 		run(this.main, "CALL dolt_branch('f')");
-		this.branch = node.connect("?branch=f&strict=true");
+		this.branch = node.connect("?branch=f");
 	}
 
 	@ParameterizedTest
@@ -442,7 +442,7 @@ class RecordedMigrationTests {
 	}
 
 	private static List<String> inARow(String... steps) throws SQLException {
-		Connection plain = node.connect("_plain?strict=true");
+		Connection plain = node.connect("_plain");
 		run(plain, START, sql(String.join(";", steps)));
 		return content(plain);
 	}

@@ -230,7 +230,10 @@ class SqlTests {
 
 	@Test
 	void historyIsLostIfAnotherClientDropsTheTable() throws SQLException {
-		run(node.connect(""), "DROP TABLE person");
+		Connection plain = node.connect("");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(plain, "DROP TABLE person"))
+			.returns("2BP01", SQLException::getSQLState);
+		run(plain, "/* verbatim */ DROP TABLE person");
 		assertThat(query(this.connection, "SELECT table_name, status FROM dolt_status"))
 			.containsExactly("person deleted");
 		assertThatExceptionOfType(SQLException.class)
@@ -314,14 +317,15 @@ class SqlTests {
 
 	@Test
 	void failedTableChangeChangesNothing() throws SQLException {
-		for (boolean autoCommit : List.of(true, false)) {
-			this.connection.setAutoCommit(autoCommit);
+		Connection goingOn = node.connect("?versions=true&abortOnError=false");
+		goingOn.setAutoCommit(false);
+		for (Connection each : List.of(this.connection, goingOn)) {
 			assertThatExceptionOfType(SQLException.class)
-				.isThrownBy(() -> run(this.connection, "ALTER TABLE person DROP COLUMN nothing"));
-			assertThat(query(this.connection, "SELECT * FROM dolt_status")).isEmpty();
-			assertThat(query(this.connection, "SELECT name FROM dolt_history_person")).containsExactly("Ada");
+				.isThrownBy(() -> run(each, "ALTER TABLE person DROP COLUMN nothing"));
+			assertThat(query(each, "SELECT * FROM dolt_status")).isEmpty();
+			assertThat(query(each, "SELECT name FROM dolt_history_person")).containsExactly("Ada");
 		}
-		this.connection.commit();
+		goingOn.commit();
 	}
 
 	@Test
@@ -558,7 +562,7 @@ class SqlTests {
 				try {
 					for (int j = 0; j < 5; j++) {
 						writer.setAutoCommit(false);
-						run(writer, "INSERT INTO person VALUES (" + (100 + number * 10 + j) + ", 'x')",
+						run(writer, "LOCK TABLE person", "INSERT INTO person VALUES (" + (100 + number * 10 + j) + ", 'x')",
 								"CALL dolt_commit('-am', 'one of many')");
 						writer.commit();
 					}

@@ -55,7 +55,7 @@ class UndoneMigrationTests {
 
 	@BeforeEach
 	void createTables() throws SQLException {
-		this.main = node.connect("?versions=true&strict=true");
+		this.main = node.connect("?versions=true");
 		run(this.main, START, COMMIT);
 	}
 
@@ -201,7 +201,7 @@ class UndoneMigrationTests {
 			migrate(this.main, CENTS);
 		}
 		run(this.main, "CALL dolt_branch('f')", picks ? "SELECT 1" : REVERT);
-		Connection branch = node.connect("?branch=f&strict=true");
+		Connection branch = node.connect("?branch=f");
 		if (picks) {
 			migrate(branch, CENTS);
 		}
@@ -221,7 +221,7 @@ class UndoneMigrationTests {
 		assertThatThrownBy(() -> run(this.main, "CALL dolt_revert('mistake')")).hasMessageContainingAll("V2.sql",
 				"'ink'", "dolt_branch('undo', '" + hash + "')");
 		run(this.main, "CALL dolt_branch('undo', '" + hash + "')");
-		Connection undo = node.connect("?branch=undo&strict=true");
+		Connection undo = node.connect("?branch=undo");
 		run(undo, "CALL dolt_revert('" + hash + "')");
 		script(undo, 2, SLUG);
 		run(undo, COMMIT);
@@ -245,7 +245,7 @@ class UndoneMigrationTests {
 	@ValueSource(booleans = { true, false })
 	void mergeAndPreviewCountTheValuesOfADroppedColumn(boolean onMain) throws SQLException {
 		run(this.main, "CALL dolt_branch('f')");
-		Connection branch = node.connect("?branch=f&strict=true");
+		Connection branch = node.connect("?branch=f");
 		run(onMain ? this.main : branch, "ALTER TABLE t DROP name", COMMIT);
 		run(onMain ? branch : this.main, "UPDATE t SET name = 'nib' WHERE id = 1", NEW_ROW, COMMIT);
 		Versions versions = this.main.unwrap(Versions.class);
@@ -291,7 +291,7 @@ class UndoneMigrationTests {
 	void branchOnlyWarnsOfATableWithoutVersions(String undo) throws SQLException {
 		migrate(this.main, "CREATE TABLE ses (id INT); INSERT INTO dolt_ignore VALUES ('ses', 1); " + CENTS);
 		run(this.main, "CALL dolt_branch('old')");
-		Connection branch = node.connect("?branch=old&strict=true");
+		Connection branch = node.connect("?branch=old");
 		assertThat(TestNode.loggedBy(() -> run(branch, undo)))
 			.anySatisfy((warning) -> assertThat(warning).contains("V2.sql", "ses, which has no versions"));
 		assertThat(query(branch, "SELECT price FROM t WHERE id = 1")).containsExactly("1");
@@ -400,7 +400,7 @@ class UndoneMigrationTests {
 			""")
 	void revertNamesRowsThatOthersHaveWrittenBetweenTheTransactionsOfAScript(String first, String second, String other)
 			throws SQLException {
-		scriptInSteps(this.main, first, second, node.connect("?versions=true&strict=true"), other);
+		scriptInSteps(this.main, first, second, node.connect("?versions=true"), other);
 		assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContainingAll("would also undo changes of t",
 				"--force");
 		assertThat(query(this.main, "SELECT name FROM t")).contains("cap");
@@ -412,7 +412,7 @@ class UndoneMigrationTests {
 	void revertNamesAWriteThatTheScriptHasOverwritten(String script, boolean during) throws SQLException {
 		String write = "UPDATE t SET name = 'paid' WHERE id = 2";
 		if (during) {
-			scriptInSteps(this.main, "UPDATE u SET t = 2", script, node.connect("?versions=true&strict=true"), write);
+			scriptInSteps(this.main, "UPDATE u SET t = 2", script, node.connect("?versions=true"), write);
 		}
 		else {
 			script(this.main, 2, "UPDATE u SET t = 2");
@@ -437,7 +437,7 @@ class UndoneMigrationTests {
 					UPDATE t SET name = gen_random_uuid() ! UPDATE t SET name = 'x'
 					""")
 	void revertTellsWhetherAWriteWasOverwrittenBetweenTwoStatements(String first, String second) throws SQLException {
-		Connection other = node.connect("?versions=true&strict=true");
+		Connection other = node.connect("?versions=true");
 		scriptInSteps(this.main, first, second, other, "UPDATE u SET t = NULL");
 		run(this.main, REVERT, "CALL dolt_tag('-d', 'script')");
 		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 null");
@@ -459,14 +459,14 @@ class UndoneMigrationTests {
 	@Test
 	void revertIsRefusedIfAScriptHasOnlyDeletedARowOfOthers() throws SQLException {
 		scriptInSteps(this.main, "DELETE FROM t WHERE id > 2", "DELETE FROM t WHERE id > 2",
-				node.connect("?versions=true&strict=true"), NEW_ROW);
+				node.connect("?versions=true"), NEW_ROW);
 		assertRevert(true);
 	}
 
 	@Test
 	void renamedTableKeepsTheMarkOfAnOverwrittenWrite() throws SQLException {
 		scriptInSteps(this.main, CENTS, "UPDATE t SET name = 'x'; ALTER TABLE t RENAME TO s",
-				node.connect("?versions=true&strict=true"), PAID);
+				node.connect("?versions=true"), PAID);
 		assertThatThrownBy(() -> run(this.main, REVERT)).hasMessageContaining("would also undo changes of");
 	}
 
@@ -534,7 +534,7 @@ class UndoneMigrationTests {
 	@ValueSource(strings = { CENTS, SLUG, "ALTER TABLE t ALTER price TYPE TEXT", "DELETE FROM t WHERE id = 2",
 			"ALTER TABLE u ADD x INT", "CREATE TABLE v AS SELECT * FROM t" })
 	void scriptOutsideATransactionIsRevertedIfOthersHaveKeptOutOfItsRows(String script) throws SQLException {
-		scriptInSteps(this.main, script, "CREATE INDEX by_name ON t (name)", node.connect("?versions=true&strict=true"),
+		scriptInSteps(this.main, script, "CREATE INDEX by_name ON t (name)", node.connect("?versions=true"),
 				"UPDATE u SET t = NULL");
 		run(this.main, REVERT);
 		assertThat(rows()).containsExactly("1 pen 1", "2 ink 0", "1 null");
@@ -544,8 +544,8 @@ class UndoneMigrationTests {
 	@ValueSource(strings = { "SELECT 1", "UPDATE t SET name = 'nib' WHERE id = 2", NEW_ROW })
 	void mergeKeepsWhatOthersHaveWrittenDuringAScriptOfBothSides(String other) throws SQLException {
 		run(this.main, "CALL dolt_branch('f')");
-		Connection branch = node.connect("?branch=f&strict=true");
-		scriptInSteps(branch, CENTS, "SELECT 1", node.connect("?branch=f&strict=true"), other);
+		Connection branch = node.connect("?branch=f");
+		scriptInSteps(branch, CENTS, "SELECT 1", node.connect("?branch=f"), other);
 		List<String> expected = query(branch, "SELECT * FROM t ORDER BY id");
 		script(this.main, 2, CENTS + "; SELECT 1");
 		run(this.main, COMMIT, "CALL dolt_merge('f')");

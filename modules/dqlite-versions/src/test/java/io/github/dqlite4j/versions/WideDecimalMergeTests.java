@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,7 +30,7 @@ class WideDecimalMergeTests {
 
 	@Test
 	void mergeWidensTheRowsOfTheOtherSideAndLeavesOtherColumns() throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "/* verbatim */ CREATE TABLE t (id BIGINT PRIMARY KEY, a NUMERIC(38,2), b NUMERIC)",
 				"INSERT INTO t VALUES (1, 1.5, 1.5)", "CALL dolt_commit('-Am', 'narrow')",
 				"CALL dolt_checkout('-b', 'wide')",
@@ -81,7 +82,7 @@ class WideDecimalMergeTests {
 
 	@Test
 	void historyStillShowsAnEarlierText() throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE s (id INT PRIMARY KEY, p TEXT)", "INSERT INTO s VALUES (1, 'none')",
 				"CALL dolt_commit('-Am', 'text')", "ALTER TABLE s ALTER p TYPE INT USING 1",
 				"CALL dolt_commit('-Am', 'int')", "ALTER TABLE s ALTER p TYPE NUMERIC",
@@ -91,7 +92,7 @@ class WideDecimalMergeTests {
 
 	@Test
 	void twoSpellingsOfANewKeyMergeOnceOneIsDeleted() throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE p (k NUMERIC PRIMARY KEY)", "CALL dolt_commit('-Am', 'table')",
 				"CALL dolt_checkout('-b', 'other')", "INSERT INTO p VALUES (5.0)", "CALL dolt_commit('-Am', 'one')",
 				"CALL dolt_checkout('main')", "INSERT INTO p VALUES (5.00)", "CALL dolt_commit('-Am', 'two')");
@@ -101,7 +102,7 @@ class WideDecimalMergeTests {
 	}
 
 	private static Connection retyped(String before, String after) throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE s (id INT PRIMARY KEY, p " + before + ")", "INSERT INTO s VALUES (1, 9.25), (2, 100)",
 				"CALL dolt_commit('-Am', 'before')", "ALTER TABLE s ALTER p TYPE " + after,
 				"CALL dolt_commit('-Am', 'after')");
@@ -118,7 +119,7 @@ class WideDecimalMergeTests {
 			UPDATE t SET n = 1.50 | DELETE FROM t | ''
 			""")
 	void equalDecimalsDoNotConflict(String onBranch, String onMain, String merged) throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE t (id INT PRIMARY KEY, n NUMERIC)", "INSERT INTO t VALUES (1, 1.5)",
 				"CALL dolt_commit('-Am', 'row')", "CALL dolt_checkout('-b', 'other')", onBranch,
 				"CALL dolt_commit('-Am', 'other')", "CALL dolt_checkout('main')", onMain, "CALL dolt_merge('other')");
@@ -127,7 +128,7 @@ class WideDecimalMergeTests {
 
 	@Test
 	void mergedKeysGoByValue() throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE p (k NUMERIC PRIMARY KEY, u NUMERIC UNIQUE)",
 				"CREATE TABLE c (id BIGINT PRIMARY KEY, k NUMERIC REFERENCES p)", "CALL dolt_commit('-Am', 'tables')",
 				"CALL dolt_checkout('-b', 'other')", "INSERT INTO p VALUES (1.0, 5.0)",
@@ -144,7 +145,7 @@ class WideDecimalMergeTests {
 			"ALTER TABLE c ADD other NUMERIC DEFAULT 1.50 REFERENCES p",
 			"CREATE TABLE d (id BIGINT PRIMARY KEY, k NUMERIC REFERENCES p)" })
 	void aNewForeignKeyRespellsCommittedRows(String sql) throws SQLException {
-		Connection main = node.connect("?strict=true&versions=true");
+		Connection main = node.connect("?versions=true");
 		run(main, "CREATE TABLE p (k NUMERIC PRIMARY KEY)", "CREATE TABLE c (id BIGINT PRIMARY KEY, k NUMERIC)",
 				"INSERT INTO p VALUES (1.50)", "INSERT INTO c VALUES (1, 1.500)", "CALL dolt_commit('-Am', 'rows')",
 				"CALL dolt_branch('other')", sql);
@@ -159,18 +160,16 @@ class WideDecimalMergeTests {
 	}
 
 	@Test
-	void aStrictMergeRepeatsANarrowConversionAsItWas() throws SQLException {
-		Connection lenient = node.connect("?versions=true");
-		run(lenient, "CREATE TABLE t (id BIGINT PRIMARY KEY, a TEXT)", "CALL dolt_commit('-Am', 'text')",
-				"CALL dolt_checkout('-b', 'narrow')", "ALTER TABLE t ALTER a TYPE NUMERIC(38,2)",
+	void aMergeRepeatsANarrowConversionAsItWas() throws SQLException {
+		Connection main = node.connect();
+		run(main, "CREATE TABLE t (id BIGINT PRIMARY KEY, a TEXT)", "CALL dolt_commit('-Am', 'text')",
+				"CALL dolt_checkout('-b', 'narrow')",
+				"ALTER TABLE t ALTER a TYPE " + WideDecimals.notWidened("NUMERIC(38,2)"),
 				"CALL dolt_commit('-Am', 'convert')", "CALL dolt_checkout('main')",
 				"INSERT INTO t VALUES (1, '12345678901234567890.12')", "CALL dolt_commit('-Am', 'long')");
-		try (Connection strict = DriverManager
-			.getConnection(lenient.getMetaData().getURL().split("\\?")[0] + "?strict=true&versions=true")) {
-			assertThatThrownBy(() -> run(strict, "CALL dolt_merge('narrow')")).hasMessageContaining("15 digits");
-			run(strict, "UPDATE t SET a = '1.499'", "CALL dolt_commit('-Am', 'short')", "CALL dolt_merge('narrow')");
-			assertThat(query(strict, "/* verbatim */ SELECT quote(a) FROM t")).containsExactly("1.5");
-		}
+		assertThatThrownBy(() -> run(main, "CALL dolt_merge('narrow')")).hasMessageContaining("15 digits");
+		run(main, "UPDATE t SET a = '1.499'", "CALL dolt_commit('-Am', 'short')", "CALL dolt_merge('narrow')");
+		assertThat(query(main, "/* verbatim */ SELECT quote(a) FROM t")).containsExactly("1.5");
 	}
 
 }

@@ -24,7 +24,7 @@ record Overflow(String table, String column, String condition, ColumnChange chan
 
 	/**
 	 * Report the merged rows for which the conversion fails. A value that the side has
-	 * itself, as one written without {@code strict}, may stay and is left out.
+	 * itself, as one written by verbatim SQL, may stay and is left out.
 	 * @return whether any value does not fit
 	 */
 	boolean find(Database database, Violations violations) throws SQLException {

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A strict connection understands the SQL that versions write.
+ * Tests that the driver understands the SQL that versions write.
  */
 @Tag("slow")
-class StrictTests {
+class TranslatedQueryTests {
 
 	@Test
 	void earlierViewsHaveTheTypesOfTheirTables() throws SQLException {
-		String url = SharedNode.createDatabase() + "?versions=true&strict=true";
+		String url = SharedNode.createDatabase() + "?versions=true";
 		Sql.execute(url, "create table p (id int primary key, price numeric(10, 2))", "insert into p values (1, 10)",
 				"create view v as select price / 4 as part from p",
 				"create view w as select part * 100 as cents from v", "call dolt_commit('-Am', 'first')",
@@ -28,7 +28,7 @@ class StrictTests {
 
 	@Test
 	void changesOfArraysAndDocumentsCanBeRead() throws SQLException {
-		String url = SharedNode.createDatabase() + "?versions=true&strict=true";
+		String url = SharedNode.createDatabase() + "?versions=true";
 		Sql.execute(url, "create table t (id int primary key, r int[], d numeric[], doc jsonb)",
 				"insert into t values (1, '{1}', '{1.5}', '{}')", "call dolt_commit('-Am', 'first')",
 				"update t set r = r || 2", "call dolt_commit('-Am', 'second')", "update t set r = r || 3");
