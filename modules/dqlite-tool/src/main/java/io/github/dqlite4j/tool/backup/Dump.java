@@ -35,6 +35,11 @@ final class Dump {
 	private static final Pattern OF_POSTGRESQL = Pattern
 		.compile(FIRST_LINE + "|SET standard_conforming_strings = on;|SELECT pg_catalog\\.set_config\\(");
 
+	/**
+	 * The first line of what {@code .dump} writes in SQLite's shell, after its comments.
+	 */
+	private static final String OF_SQLITE = "PRAGMA foreign_keys=OFF;";
+
 	private static final int LINES_OF_SETTINGS = 50;
 
 	private Dump() {
@@ -55,22 +60,29 @@ final class Dump {
 	}
 
 	/**
-	 * Return whether pg_dump has written a dump.
+	 * Return whether a dump is in SQLite's dialect, and not in the one that the driver
+	 * translates. The program that has written it decides.
+	 * @param otherwise the answer for a script that does not show its origin
 	 */
-	static boolean isOfPostgreSql(Path file, @Nullable Charset encoding) throws IOException {
+	static boolean isForSqlite(Path file, @Nullable Charset encoding, boolean mysql, boolean otherwise)
+			throws IOException {
 		try (BufferedReader text = new BufferedReader(ScriptFile.open(file, encoding))) {
 			for (int i = 0; i < LINES_OF_SETTINGS; i++) {
-				if (OF_POSTGRESQL.matcher(Objects.toString(text.readLine(), "")).lookingAt()) {
+				String line = Objects.toString(text.readLine(), "");
+				if (mysql || OF_POSTGRESQL.matcher(line).lookingAt()) {
+					return false;
+				}
+				if (line.equals(OF_SQLITE)) {
 					return true;
 				}
 			}
-			return false;
+			return otherwise;
 		}
 	}
 
 	/**
 	 * Run a dump in an empty database, without printing its results.
-	 * @throws CommandFailure at the first error, with its line
+	 * @throws CommandFailure at the first error, with its line and statement
 	 */
 	static void load(Path file, @Nullable Charset encoding, boolean mysql, Connection connection, Progress progress)
 			throws IOException, SQLException {
@@ -84,7 +96,9 @@ final class Dump {
 			SqlCommand.runQuietly(file, encoding, mysql, connection, progress);
 		}
 		catch (CommandFailure ex) {
-			throw new CommandFailure(ex.status(), "Nothing was restored: " + ex.getMessage(), ex.getCause());
+			throw new CommandFailure(ex.status(), "Nothing was restored: " + ex.getMessage()
+					+ "\nCorrect that in the other database and make the dump again, or edit the file."
+					+ " A script that was written for SQLite needs -o verbatim=true.", ex.getCause());
 		}
 		try (Statement statement = connection.createStatement()) {
 			if (!statement.executeQuery("SELECT 1 FROM sqlite_schema").next()) {

@@ -155,36 +155,12 @@ public final class RestoreCommand implements Callable<Integer> {
 			return restore(options, Path.of(this.source), name);
 		}
 		try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-			Staged staged = (!url && !this.cluster.sets(OptionKey.STRICT)
-					&& Dump.isOfPostgreSql(Path.of(this.source), this.encoding))
-							? stageWithTypesOfPostgreSql(directory.path(), options)
-							: stage(directory.path(), options, url);
+			boolean verbatim = !url && Dump.isForSqlite(Path.of(this.source), this.encoding, this.mysql,
+					this.cluster.connectionOptions().verbatim());
+			Staged staged = stage(directory.path(), options.toBuilder().verbatim(verbatim).build(), url);
 			int status = restore(options, staged.file(), name);
 			staged.omissions().forEach((omission) -> this.output.err().println("Not copied: " + omission));
 			return status;
-		}
-	}
-
-	/**
-	 * Only {@code strict} gives a column all that its type holds in PostgreSQL. A dump
-	 * that it refuses has always been restored without it.
-	 */
-	private Staged stageWithTypesOfPostgreSql(Path directory, ConnectionOptions options)
-			throws IOException, SQLException {
-		try {
-			return stage(directory, options.toBuilder().set(OptionKey.STRICT, "true").build(), false);
-		}
-		catch (CommandFailure refusal) {
-			try {
-				Staged staged = stage(directory, options, false);
-				warn("The dump is restored without strict, so its NUMERIC columns hold only 15 digits."
-						+ " 'dqlite check' prints the statements that widen them. With strict: "
-						+ String.valueOf(refusal.getMessage()).replace("Nothing was restored: ", ""));
-				return staged;
-			}
-			catch (CommandFailure ex) {
-				throw refusal;
-			}
 		}
 	}
 

@@ -28,17 +28,17 @@ final class Staging implements Closeable {
 	/**
 	 * Start the database.
 	 * @param directory an empty directory
-	 * @param target the database that it is for, whose limits and strictness apply
+	 * @param target the database that it is for, whose limits and dialect apply
 	 */
 	Staging(Path directory, ConnectionOptions target) throws IOException {
 		this.node = DevelopmentNode.start(directory.resolve("node"));
 		ConnectionOptions.Builder builder = DqliteUrl
 			.parse("jdbc:dqlite://" + this.node.address() + "/" + target.database())
 			.toBuilder();
-		for (OptionKey key : new OptionKey[] { OptionKey.MAX_MESSAGE_SIZE, OptionKey.READ_TIMEOUT, OptionKey.STRICT }) {
+		for (OptionKey key : new OptionKey[] { OptionKey.MAX_MESSAGE_SIZE, OptionKey.READ_TIMEOUT }) {
 			builder.set(key, String.valueOf(key.get(target)));
 		}
-		this.options = builder.build();
+		this.options = builder.verbatim(target.verbatim()).build();
 	}
 
 	Connection connect() throws SQLException {

@@ -67,14 +67,14 @@ final class Script {
 				Copy copy = part.isStatement() ? Copy.parse(part.text()) : null;
 				if (copy != null) {
 					Copy.Rows rows = Copy.rows(splitter);
-					attempt(name, part.line(), () -> this.runner.copy(copy, rows, progress));
+					attempt(name, part, () -> this.runner.copy(copy, rows, progress));
 					rows.skip();
 				}
 				else {
 					if (part.isStatement() && text instanceof ScriptFile) {
 						this.runner.progress().showTime(name + ", line " + part.line());
 					}
-					attempt(name, part.line(), () -> run(current));
+					attempt(name, part, () -> run(current));
 				}
 				if (this.commands.isDone()) {
 					break;
@@ -100,15 +100,15 @@ final class Script {
 		}
 	}
 
-	private void attempt(String name, int line, Step step) throws ScriptFailure {
+	private void attempt(String name, Part part, Step step) throws ScriptFailure {
 		try {
 			step.run();
 		}
 		catch (SQLException | IOException | IllegalArgumentException ex) {
-			String message = name + ", line " + line + ": " + FailureReporter.describe(ex);
+			String message = name + ", line " + part.line() + ": " + FailureReporter.describe(ex);
 			int failure = FailureReporter.statusOf(ex);
 			if (!this.keepsGoing) {
-				throw new ScriptFailure(failure, message, ex);
+				throw new ScriptFailure(failure, message, part.text(), ex);
 			}
 			this.runner.progress().clear();
 			this.err.println("dqlite: " + message);

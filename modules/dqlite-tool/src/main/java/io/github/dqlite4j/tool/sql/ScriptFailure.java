@@ -9,9 +9,16 @@ final class ScriptFailure extends Exception {
 
 	private final int status;
 
-	ScriptFailure(int status, String message, Throwable cause) {
+	private final String statement;
+
+	ScriptFailure(int status, String message, String statement, Throwable cause) {
 		super(message, cause);
 		this.status = status;
+		this.statement = statement;
+	}
+
+	String statement() {
+		return this.statement;
 	}
 
 	int status() {

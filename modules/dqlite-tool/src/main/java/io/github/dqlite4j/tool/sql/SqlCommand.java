@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -122,7 +123,10 @@ public final class SqlCommand implements Callable<Integer> {
 			new Script(runner, false, nowhere).run(file);
 		}
 		catch (ScriptFailure ex) {
-			throw new CommandFailure(ex.status(), String.valueOf(ex.getMessage()), ex.getCause());
+			// the file may be too large for an editor
+			String statement = SqlErrors.shorten(ex.statement().strip().replaceAll("\\s+", " "));
+			throw new CommandFailure(ex.status(), ex.getMessage() + "\nStatement: " + Output.printable(statement),
+					ex.getCause());
 		}
 	}
 

@@ -65,24 +65,80 @@ class DumpTests {
 				\\.
 				"""));
 		assertThat(Tool.run("restore", "--url", url, file.toString()).ok().err()).doesNotContain("Warning");
-		Sql.execute(url + "?strict=true", "insert into pay values (1, 2 / 3.0)");
+		Sql.execute(url, "insert into pay values (1, 2 / 3.0)");
 		assertThat(Sql.rows(url, "select * from pay order by amount")).containsExactly("1.0000|0.66666666666666666667",
 				"123456789012345.6789|1.50");
 	}
 
 	@Test
-	void dumpThatStrictRefusesIsRestoredWithAWarning(@TempDir Path directory) throws IOException, SQLException {
+	void dumpWithAnInvalidValueIsRefusedWithItsStatement(@TempDir Path directory) throws IOException, SQLException {
 		String file = Files.writeString(directory.resolve("lax.sql"), """
 				SET standard_conforming_strings = on;
 				CREATE TABLE t (n numeric, i integer);
 				INSERT INTO t VALUES (1.50, CAST('10 kg' AS double precision));
 				""").toString();
-		assertThat(Tool.run("restore", "--url", node.url("lax"), file).ok().err()).contains("without strict",
-				"15 digits", "line 3");
-		assertThat(Sql.rows(node.url("lax"), "select * from t")).containsExactly("1.5|10");
-		Tool.run("restore", "--url", node.url("stern"), "-o", "strict=true", file).failed(ExitStatus.FAILED, "line 3");
-		assertThat(Tool.run("restore", "--url", node.url("chosen") + "?strict=false", file).ok().err())
-			.doesNotContain("without strict");
+		for (String keys : List.of("", "?verbatim=true")) {
+			Tool run = Tool.run("restore", "--url", node.url("lax") + keys, file).failed(ExitStatus.FAILED, "line 3");
+			assertThat(run.err()).contains("Nothing was restored", "22P02", "Statement: INSERT INTO t VALUES (1.50",
+					"make the dump again");
+		}
+		assertThat(Sql.rows(node.url("lax"), "select name from sqlite_schema")).isEmpty();
+	}
+
+	@Test
+	void scriptForSqliteKeepsItsValuesAndRules(@TempDir Path directory) throws IOException, SQLException {
+		String script = """
+				BEGIN TRANSACTION;
+				CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, code VARCHAR(2) CHECK (code LIKE 'a%'), day DATE);
+				INSERT INTO t VALUES(1,'ABC','soon');
+				DELETE FROM sqlite_sequence;
+				INSERT INTO sqlite_sequence VALUES('t',7);
+				COMMIT;
+				""";
+		String dump = Files.writeString(directory.resolve("a.sql"), "PRAGMA foreign_keys=OFF;\n" + script).toString();
+		String other = Files.writeString(directory.resolve("b.sql"), script).toString();
+		Tool.run("restore", "--url", node.url("dumped"), dump).ok();
+		Tool.run("restore", "--url", node.url("written"), other).failed(ExitStatus.FAILED, "-o verbatim=true");
+		Tool.run("restore", "--url", node.url("written"), "-o", "verbatim=true", other).ok();
+		for (String database : List.of("dumped", "written")) {
+			Sql.execute(node.url(database), "insert into t (code) values ('Az')");
+			assertThat(Sql.rows(node.url(database), "select * from t")).containsExactly("1|ABC|soon", "8|Az|null");
+		}
+	}
+
+	@Test
+	void dumpOfMySqlKeepsItsTypes(@TempDir Path directory) throws IOException, SQLException {
+		String dump = """
+				-- MySQL dump 10.13  Distrib 8.0.36, for Linux (x86_64)
+				/*!40101 SET @OLD_CHARACTER_SET_CLIENT=@@CHARACTER_SET_CLIENT */;
+				/*!40103 SET TIME_ZONE='+00:00' */;
+				DROP TABLE IF EXISTS `item`;
+				CREATE TABLE `item` (
+				  `id` bigint unsigned NOT NULL AUTO_INCREMENT,
+				  `price` decimal(30,4) NOT NULL DEFAULT '0.0000',
+				  `active` tinyint(1) NOT NULL DEFAULT '1',
+				  `size` enum('s','l') DEFAULT NULL,
+				  `doc` json DEFAULT NULL,
+				  `made` datetime(3) DEFAULT NULL,
+				  `changed` timestamp NULL DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP,
+				  PRIMARY KEY (`id`),
+				  KEY `by_size` (`size`)
+				) ENGINE=InnoDB AUTO_INCREMENT=9 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci;
+				LOCK TABLES `item` WRITE;
+				/*!40000 ALTER TABLE `item` DISABLE KEYS */;
+				INSERT INTO `item` VALUES (1,12345678901234567890.1234,1,'l','{\\"a\\": 1}','2026-01-02 03:04:05.678',NULL);
+				UNLOCK TABLES;
+				-- Dump completed on 2026-01-02  3:04:05
+				""";
+		Path file = Files.writeString(directory.resolve("my.sql"), dump);
+		Tool.run("restore", "--mysql", "--url", node.url("types"), file.toString()).ok();
+		assertThat(Sql.rows(node.url("types"),
+				"select price, size, doc ->> 'a' from item where active and made = '2026-01-02 03:04:05.678'"))
+			.containsExactly("12345678901234567890.1234|l|1");
+		Files.writeString(file, dump.replace("2026-01-02 03:04:05.678", "0000-00-00 00:00:00"));
+		Tool.run("restore", "--mysql", "--url", node.url("zero"), file.toString())
+			.failed(ExitStatus.FAILED, "0000-00-00")
+			.failed(ExitStatus.FAILED, "Statement: INSERT INTO `item`");
 	}
 
 	@Test
