@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -112,25 +111,7 @@ public final class ClusterOptions {
 		return this.nodes != null || this.url != null || this.database != null;
 	}
 
-	/**
-	 * Return whether the URL or an option gives a key a value, even its default.
-	 * @param key the key
-	 * @return whether it is set
-	 */
-	public boolean sets(OptionKey key) {
-		String[] parts = url(ANY_DATABASE, null).split("[?&;]");
-		return hasOption(key) || Stream.of(parts)
-			.skip(1)
-			.flatMap((part) -> OptionKey.of(part.split("=", 2)[0]).stream())
-			.anyMatch(key::equals);
-	}
-
-	/**
-	 * Return whether {@code --option} gives a key a value.
-	 * @param key the key
-	 * @return whether it does
-	 */
-	public boolean hasOption(OptionKey key) {
+	private boolean hasOption(OptionKey key) {
 		return this.options.keySet().stream().flatMap((name) -> OptionKey.of(name).stream()).anyMatch(key::equals);
 	}
 

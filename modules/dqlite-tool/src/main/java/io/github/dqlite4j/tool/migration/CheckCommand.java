@@ -54,8 +54,8 @@ import picocli.CommandLine.Spec;
 				"Runs scripts in a new, empty database, and lists what fails with the reason and the replacement."
 						+ " Notes name the statements that stop other writers for longer as a table grows."
 						+ " SQL in the code of the application is not checked.",
-				"Of a database, lists the rows that strict=true would refuse, and values that queries may miss."
-						+ " Nothing is changed." })
+				"Of a database, lists values that do not fit their columns or that queries may miss, and views"
+						+ " whose answer may change. Nothing is changed." })
 public final class CheckCommand implements Callable<Integer> {
 
 	private static final Pattern NUMBER = Pattern.compile("\\d+");
@@ -262,17 +262,11 @@ public final class CheckCommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Only {@code strict} is passed on. Other options, such as those for TLS, are meant
-	 * for a cluster.
+	 * The options are checked, but not passed on: they are meant for a cluster.
 	 */
 	private Connection connect(DevelopmentNode node) throws SQLException {
 		String url = "jdbc:dqlite://" + node.address() + "/check";
-		if (this.cluster.hasOption(OptionKey.STRICT)) {
-			url += "?strict=" + this.cluster.connectionOptions(url).strict();
-		}
-		else if (!this.output.isJson()) {
-			this.output.err().println("Checking without strict. If the application uses it, add -o strict=true.");
-		}
+		this.cluster.connectionOptions(url);
 		DqliteDataSource dataSource = new DqliteDataSource();
 		dataSource.setUrl(url);
 		return dataSource.getConnection();

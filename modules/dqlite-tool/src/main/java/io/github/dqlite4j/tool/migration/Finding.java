@@ -111,7 +111,7 @@ final class Finding {
 		List<String> lines = new ArrayList<>();
 		String name = this.table + ((this.column != null) ? "." + this.column : "");
 		lines.add(name + ": " + switch (this.kind) {
-			case REFUSED -> "strict would refuse " + counted("row") + " (SQLState " + this.state + ")";
+			case REFUSED -> "invalid value in " + counted("row") + " (SQLState " + this.state + ")";
 			case SPELLING -> "queries may miss " + counted("row");
 			case NARROW -> "keeps only 15 digits, and refuses longer values such as an average";
 			case VIEW -> "the view has " + counted("string") + " in double quotes";
@@ -120,8 +120,11 @@ final class Finding {
 		if (!this.examples.isEmpty() && this.count > this.examples.size()) {
 			lines.add("    and " + (this.count - this.examples.size()) + " more");
 		}
+		if (this.kind == Kind.REFUSED) {
+			lines.add("    Correct the values, or change the column");
+		}
 		if (this.repair != null) {
-			lines.add(((this.kind == Kind.NARROW) ? "    Widen it with strict=true: " : "    Repair: ") + this.repair);
+			lines.add(((this.kind == Kind.NARROW) ? "    Widen it: " : "    Repair: ") + this.repair);
 		}
 		return lines;
 	}

@@ -71,10 +71,9 @@ final class ScriptCheck {
 	private final List<Map<String, Object>> problems = new ArrayList<>();
 
 	/**
-	 * The foreign keys to tables that a later statement may still create. The place is
-	 * {@code null} for those that are reported.
+	 * The foreign keys to tables that a later statement may still create.
 	 */
-	private final Map<String, @Nullable Place> missingParents = new LinkedHashMap<>();
+	private final Map<String, Place> missingParents = new LinkedHashMap<>();
 
 	private final BlockingWork blocking;
 
@@ -108,11 +107,8 @@ final class ScriptCheck {
 	 * Return the problems after the last script, each with its script, line and SQL.
 	 */
 	List<Map<String, Object>> finish() {
-		this.missingParents.forEach((key, place) -> {
-			if (place != null) {
-				report(place, "The table " + key + ", which no script creates: correct the name");
-			}
-		});
+		this.missingParents
+			.forEach((key, place) -> report(place, "The table " + key + ", which no script creates: correct the name"));
 		return this.problems;
 	}
 
@@ -193,7 +189,7 @@ final class ScriptCheck {
 			added.forEach((type) -> report(place, "The type " + type + UNKNOWN));
 		}
 		if (words.contains("TABLE")) {
-			checkParents(place, words.indexOf("DROP") == 0);
+			checkParents(place);
 		}
 	}
 
@@ -210,23 +206,10 @@ final class ScriptCheck {
 		return !KNOWN_TYPE.matcher(type.toUpperCase(Locale.ROOT)).find() || SqlType.isUnknown(type);
 	}
 
-	/**
-	 * The driver lets a table be dropped while no row refers to it, and here there are no
-	 * rows.
-	 */
-	private void checkParents(Place place, boolean drops) throws SQLException {
+	private void checkParents(Place place) throws SQLException {
 		List<String> missing = texts(MISSING_PARENTS);
 		this.missingParents.keySet().retainAll(missing);
-		for (String key : missing) {
-			if (!this.missingParents.containsKey(key)) {
-				boolean refused = drops && texts("PRAGMA foreign_keys").contains("1");
-				this.missingParents.put(key, refused ? null : place);
-				if (refused) {
-					report(place, "The table " + key + ", so this is refused once it has rows. Use ALTER TABLE to"
-							+ " change a table, or drop the tables that refer to it first");
-				}
-			}
-		}
+		missing.forEach((key) -> this.missingParents.putIfAbsent(key, place));
 	}
 
 	private void checkTable(Place place, @Nullable SQLException failure) throws SQLException {

@@ -134,7 +134,7 @@ class BlockingWorkTests {
 	private List<String> notes(String script) throws IOException {
 		Files.writeString(this.directory.resolve("V1__tables.sql"), TABLES);
 		Files.writeString(this.directory.resolve("V2__change.sql"), script);
-		Tool run = Tool.run("check", "-o", "strict=true", this.directory.toString());
+		Tool run = Tool.run("check", this.directory.toString());
 		assertThat(run.out()).contains("No problems found");
 		assertThat(run.status()).isZero();
 		return run.out().lines().filter((line) -> line.startsWith(NOTE)).map((line) -> line.replace(NOTE, "")).toList();

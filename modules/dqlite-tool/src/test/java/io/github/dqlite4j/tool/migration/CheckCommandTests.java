@@ -45,15 +45,15 @@ class CheckCommandTests {
 	}
 
 	@Test
-	void findsWhatOnlyStrictRefusesIfThatIsSet() throws IOException {
+	void followsTheRulesOfPostgreSqlWhateverTheOptionsAre() throws IOException {
 		script("V1__a.sql", "create table t (a varchar(2));\ninsert into t values ('abc');");
 		String scripts = this.directory.toString();
-		assertThat(Tool.run("check", "-o", "strict=true", scripts).out()).contains(":2: insert", "longer than 2");
-		assertThat(Tool.run("check", "-o", "strict=maybe", scripts).err()).contains("strict", "maybe");
-		assertThat(Tool.run("check", "-o", "strict=false", scripts).err()).isEmpty();
-		Tool unset = Tool.run("check", "-o", "sslRootCert=ca.pem", scripts);
-		assertThat(unset.out()).contains("No problems found");
-		assertThat(unset.err()).contains("add -o strict=true");
+		for (String option : List.of("--rows=1", "-ostrict=true", "-osslRootCert=ca.pem")) {
+			Tool run = Tool.run("check", option, scripts).failed(ExitStatus.FAILED, "Problems found: 1");
+			assertThat(run.out()).contains(":2: insert", "longer than 2");
+			assertThat(run.err()).doesNotContain("strict");
+		}
+		Tool.run("check", "-o", "strict=false", scripts).failed(ExitStatus.USAGE, "strict=false");
 	}
 
 	@Test
@@ -175,7 +175,7 @@ class CheckCommandTests {
 				(array) -> assertThat(array).startsWith("7: tags").contains("JSON"),
 				(view) -> assertThat(view).startsWith("18: create").contains("no_such_function"),
 				(block) -> assertThat(block).startsWith("19: do"),
-				(drop) -> assertThat(drop).startsWith("23: drop").contains("refused once it has rows"),
+				(drop) -> assertThat(drop).startsWith("23: drop").contains("can't be dropped"),
 				(comment) -> assertThat(comment).startsWith("24: /*").contains("never closed"),
 				(parent) -> assertThat(parent).startsWith("22: create").contains("note refers to topik"));
 	}

@@ -26,8 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the check of the data in a database. It is written verbatim, as by an earlier
- * release.
+ * Tests for the check of the data in a database. It is written verbatim.
  */
 @Tag("slow")
 class DataCheckTests {
@@ -89,7 +88,7 @@ class DataCheckTests {
 	}
 
 	@Test
-	void listsWhatStrictRefusesWithTheDriversReason() throws SQLException {
+	void listsInvalidValuesWithTheDriversReason() throws SQLException {
 		write(ITEM + REFUSED);
 		assertThat(summary()).containsExactly("id 23502 1", "name 22001 1", "price 22003 1", "price 22P02 1",
 				"qty 22003 1", "active 22P02 1", "due 22008 1", "created 22007 1", "ref 22P02 1", "doc 22P02 1");
@@ -97,11 +96,11 @@ class DataCheckTests {
 		assertThat(example.get("key")).hasToString("{\"id\":\"1\"}");
 		assertThat(example.get("value").asString()).isEqualTo("'Alexander'");
 		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> Sql.execute(this.url + "?strict=true", "update item set name = 'Alexander'"))
+			.isThrownBy(() -> Sql.execute(this.url, "update item set name = 'Alexander'"))
 			.withMessage(example.get("reason").asString());
 		assertThat(
 				Tool.run("check", this.url).failed(ExitStatus.FAILED, "Problems found: 10. Tables: 1, rows: 4").out())
-			.contains("item.name: strict would refuse 1 row (SQLState 22001)\n    id=1: The value 'Alexander'",
+			.contains("item.name: invalid value in 1 row (SQLState 22001)\n    id=1: The value 'Alexander'",
 					"    id=NULL, rowid=4: The column item.id is a part of the primary key");
 	}
 
@@ -170,9 +169,9 @@ class DataCheckTests {
 				+ " with recursive n(i) as (select 1 union all select i + 1 from n limit 1000)"
 				+ " select char(27) || hex(zeroblob(500)), 'x', 'yes' from n");
 		String out = Tool.run("check", "--rows", "2", this.url).failed(ExitStatus.FAILED, "found: 2000").out();
-		assertThat(out).contains("\\u001b[2J.a\\nb: strict would refuse 1000 rows", "_rowid_=2: ", "and 998 more")
+		assertThat(out).contains("\\u001b[2J.a\\nb: invalid value in 1000 rows", "_rowid_=2: ", "and 998 more")
 			.doesNotContain("\u001b", "_rowid_=3")
-			.hasLineCount(9)
+			.hasLineCount(10)
 			.hasSizeLessThan(1500);
 		write(repairs().get(0));
 		assertThat(summary()).containsExactly("a\nb 22001 1000");
@@ -202,8 +201,8 @@ class DataCheckTests {
 	@Test
 	void leavesOutVersionsAndWhatTheEngineCalculates() throws SQLException {
 		Sql.execute(this.url + "?versions=true", "create table t (id integer primary key, name varchar(2))",
-				"insert into t values (1, 'long')", "call dolt_commit('-A', '-m', 'first')", "update t set name = 'ok'",
-				"call dolt_commit('-A', '-m', 'second')");
+				SqlParser.verbatim("insert into t values (1, 'long')"), "call dolt_commit('-A', '-m', 'first')",
+				"update t set name = 'ok'", "call dolt_commit('-A', '-m', 'second')");
 		write("create table g (a text, b varchar(1) as (a)); insert into g values ('long');"
 				+ " create virtual table f using fts5(a); insert into f values ('text')");
 		Tool.run("check", this.url).ok();
@@ -261,7 +260,7 @@ class DataCheckTests {
 		write("create table review (stars decimal, total numeric(38,2), cents numeric(18)); insert into review values (4.5, 1, 1)");
 		assertThat(Tool.run("check", this.url).ok().out()).contains("review.stars: keeps only 15 digits");
 		assertThat(summary()).containsExactly("stars narrow 0", "total narrow 0");
-		Sql.execute(this.url + "?strict=true", repairs().toArray(String[]::new));
+		Sql.execute(this.url, repairs().toArray(String[]::new));
 		Sql.execute(this.url, "update review set stars = stars / 7");
 		assertThat(stored("select stars || ' ' || total from review")).containsExactly("0.64285714285714285714 1.00");
 		assertThat(summary()).isEmpty();
