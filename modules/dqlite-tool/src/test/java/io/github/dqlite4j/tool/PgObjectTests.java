@@ -11,8 +11,6 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.util.PGInterval;
 import org.postgresql.util.PGobject;
 
@@ -40,12 +38,10 @@ class PgObjectTests {
 			mood ; glad ; ? = 'glad'
 			""";
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void hasTheTypeThatItNames(boolean strict, @TempDir Path directory) throws Exception {
+	@Test
+	void hasTheTypeThatItNames(@TempDir Path directory) throws Exception {
 		try (DqliteNode node = DqliteNode.builder(directory).start();
-				Connection connection = DriverManager
-					.getConnection("jdbc:dqlite://" + node.address() + "/objects?strict=" + strict)) {
+				Connection connection = DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/objects")) {
 			Sql.execute(connection, "create table t (doc jsonb, seen timestamptz)");
 			Sql.execute(connection, "insert into t values ('{\"a\":1}', '2024-03-01 10:00Z')");
 			for (String line : CASES.lines().toList()) {
@@ -64,8 +60,7 @@ class PgObjectTests {
 	@Test
 	void isBoundAsItsText(@TempDir Path directory) throws Exception {
 		try (DqliteNode node = DqliteNode.builder(directory).start();
-				Connection connection = DriverManager
-					.getConnection("jdbc:dqlite://" + node.address() + "/objects?strict=true");
+				Connection connection = DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/objects");
 				PreparedStatement insert = connection
 					.prepareStatement("insert into t values (?, date '2024-03-01' + ?::interval)")) {
 			Sql.execute(connection, "create table t (doc jsonb, due date)");

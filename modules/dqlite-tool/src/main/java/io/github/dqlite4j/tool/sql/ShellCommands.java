@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 
 /**
  * The commands of the shell. They begin with a dot, as in SQLite's shell, or with a
@@ -83,15 +84,13 @@ final class ShellCommands {
 		String name = SHORT.getOrDefault(given, given);
 		String argument = (words.size() > 1) ? words.get(1).strip() : "";
 		switch (name) {
-			case "tables" -> this.runner.run("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view')"
+			case "tables" -> list("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view')"
 					+ " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name NOT IN ('dqlite_definition', 'vc_dqlite_event')"
 					+ (argument.isEmpty() ? " AND NOT " + CatalogAdditions.OF_VERSIONS
 							: " AND name LIKE " + Quoting.literal(argument))
 					+ " ORDER BY name");
-			case "indexes" ->
-				this.runner.run("SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
-						+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + Quoting.literal(argument))
-						+ " ORDER BY 2, 1");
+			case "indexes" -> list("SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
+					+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + Quoting.literal(argument)) + " ORDER BY 2, 1");
 			case "schema" -> schema(argument);
 			case "translate" -> this.runner.translate(argument);
 			case "mode" -> this.runner.settings().mode(mode(argument));
@@ -107,6 +106,13 @@ final class ShellCommands {
 				throw new IllegalArgumentException("unknown command '" + words.get(0) + "'; .help lists all commands");
 		}
 		this.runner.out().flush();
+	}
+
+	/**
+	 * SQLite's LIKE ignores the case, as its names do.
+	 */
+	private void list(String query) throws SQLException {
+		this.runner.run(SqlParser.verbatim(query));
 	}
 
 	private void schema(String name) throws SQLException {

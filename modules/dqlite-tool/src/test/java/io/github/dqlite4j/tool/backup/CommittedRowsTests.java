@@ -142,10 +142,11 @@ class CommittedRowsTests {
 	@Test
 	void checkThatHasExpired() throws Exception {
 		String url = node.url(newDatabase());
-		Sql.execute(url, "CREATE TABLE booking (id INTEGER PRIMARY KEY, until CHECK (until >= current_timestamp))",
+		Sql.execute(url + "?verbatim=true",
+				"CREATE TABLE booking (id INTEGER PRIMARY KEY, until CHECK (until >= current_timestamp))",
 				"INSERT INTO booking VALUES (1, current_timestamp)");
 		Awaiting.until("the row has expired",
-				() -> Sql.number(url, "SELECT +until < current_timestamp FROM booking") == 1);
+				() -> Sql.number(url, "/* verbatim */ SELECT +until < current_timestamp FROM booking") == 1);
 		String target = node.url(newDatabase());
 		assertThat(assertRoundTrip(url, target).err()).contains("Warning", "'booking' violate a CHECK");
 		assertThatExceptionOfType(SQLException.class)

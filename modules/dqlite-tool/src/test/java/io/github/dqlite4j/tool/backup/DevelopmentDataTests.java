@@ -33,7 +33,7 @@ class DevelopmentDataTests {
 			try (Connection connection = connect(development, "app")) {
 				Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, a, at TIMESTAMP, done BOOLEAN)");
 				Sql.execute(connection,
-						"INSERT INTO t (a, at, done) VALUES ('ä', '2026-11-21', 1), (x'00ff', NULL, NULL), (0.1, 5, 0)");
+						"INSERT INTO t (a, at, done) VALUES ('ä', '2026-11-21', 1), (x'00ff', NULL, NULL), (0.1, '2026-11-22 05:00', 0)");
 				Sql.execute(connection, "CREATE SEQUENCE s");
 				assertThat(Content.query(connection, "SELECT NEXT VALUE FOR s")).containsExactly("1");
 			}

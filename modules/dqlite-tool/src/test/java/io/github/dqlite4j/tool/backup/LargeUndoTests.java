@@ -98,7 +98,6 @@ class LargeUndoTests {
 		NodeProcess.Program server = NodeProcess.Program.of(DqliteTool.class.getName(), "server")
 			.wrappedBy(this.environment);
 		this.nodes.useSecret(this.secret);
-		this.nodes.useOptions("?strict=true");
 		this.nodes.startThreeTogether(server, this.directory, "--join-timeout", "4m", "--archive", archive, "--memory",
 				"128MB", "--disk-reserve", "0");
 		this.nodes.awaitVoters();

@@ -37,8 +37,8 @@ class MissingRowsTests {
 	private String url = node.url("d" + UUID.randomUUID().toString().replace("-", ""));
 
 	@Test
-	void bringsValuesBackAsStoredWithStrictAndVersions() throws Exception {
-		this.url += "?strict=true&versions=true";
+	void bringsValuesBackAsStoredWithVersions() throws Exception {
+		this.url += "?versions=true";
 		backUp("CREATE TYPE mood AS ENUM ('sad', 'glad')",
 				"""
 						CREATE TABLE "Order" (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, price NUMERIC(8,2),

@@ -43,10 +43,27 @@ class ReleasedBackupTests {
 	}
 
 	@Test
-	void restoresViewsAndValuesThatStrictRefuses() throws Exception {
+	void restoresViewsAndValuesThatFollowTheRulesOfSqlite() throws Exception {
 		Path file = Fixtures.unpack(Fixtures.SEVENTH_RELEASE, "backup", this.directory).resolve("store.db");
 		Tool.run("restore", "--url", node.url("store"), file.toString()).ok();
 		ReleasedData.verifyStoreOfDefaults(node.url("store"));
+	}
+
+	@Test
+	void backsUpAndExportsValuesThatDoNotFitTheirColumns(@TempDir Path data) throws Exception {
+		String file = this.directory.resolve("store.db").toString();
+		Path script = this.directory.resolve("store.sql");
+		Path stored = Fixtures.unpack(Fixtures.SEVENTH_RELEASE, "defaults", data).resolve("node");
+		try (DqliteNode old = DqliteNode.builder(stored).diskReserve(0).start()) {
+			Tool.run("backup", "-n", old.address(), "-d", "store", file).ok();
+			Tool.run("export", "-n", old.address(), "-d", "store", script.toString())
+				.failed(ExitStatus.FAILED, "loose.a_date");
+			assertThat(script).doesNotExist();
+			Tool.run("export", "-n", old.address(), "-d", "store", "--exclude", "loose", script.toString()).ok();
+			assertThat(script).content().contains("3\tCy\tCY@EXAMPLE.COM");
+		}
+		Tool.run("restore", "--url", node.url("again"), file).ok();
+		ReleasedData.verifyStoreOfDefaults(node.url("again"));
 	}
 
 	@ParameterizedTest

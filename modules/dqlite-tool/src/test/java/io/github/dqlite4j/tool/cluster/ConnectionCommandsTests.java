@@ -43,7 +43,7 @@ class ConnectionCommandsTests {
 		try (Connection holder = node.connectTo("held")) {
 			Sql.execute(holder, "CREATE TABLE account (pin TEXT, amount INTEGER)");
 			holder.setAutoCommit(false);
-			Sql.execute(holder, "INSERT INTO account VALUES ('secret', 987654321)");
+			Sql.execute(holder, "LOCK TABLE account", "INSERT INTO account VALUES ('secret', 987654321)");
 			JsonNode listed = find(node.address(), "held", "idle in transaction");
 			assertThat(listed.get("lock").asString()).isEqualTo("write");
 			assertThat(listed.get("statement").asString()).isEqualTo("INSERT INTO account VALUES (?, ?)");
@@ -62,7 +62,7 @@ class ConnectionCommandsTests {
 
 	@Test
 	void eachHolderOfRowsIsListedAndEndedAlone() throws SQLException {
-		String url = node.url("rows") + "?rowLocks=true&applicationName=";
+		String url = node.url("rows") + "?applicationName=";
 		Sql.execute(url + "setup", "CREATE TABLE note (text TEXT)");
 		try (Connection kept = DriverManager.getConnection(url + "kept");
 				Connection ended = DriverManager.getConnection(url + "ended")) {

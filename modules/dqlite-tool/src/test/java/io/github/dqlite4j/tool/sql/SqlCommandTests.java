@@ -39,7 +39,7 @@ class SqlCommandTests {
 	@BeforeAll
 	static void createTable() {
 		run("-c", "create table item (id integer primary key, name text, price real, data blob);"
-				+ "insert into item values (1, 'pen', 1.5, x'00ff'), (2, 'a \"b\", c', null, null), (10, '', 3, 'two\nlines');"
+				+ "/* verbatim */ insert into item values (1, 'pen', 1.5, x'00ff'), (2, 'a \"b\", c', null, null), (10, '', 3, 'two\nlines');"
 				+ "create index item_name on item (name);")
 			.ok();
 	}
@@ -67,7 +67,7 @@ class SqlCommandTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "table", "line", "csv" })
 	void decimalsKeepTheirScale(String mode) {
-		String out = Tool.run("sql", "--url", node.url("prices_" + mode) + "?strict=true", "--mode", mode, "-c",
+		String out = Tool.run("sql", "--url", node.url("prices_" + mode), "--mode", mode, "-c",
 				"create table p (a numeric(8,2), b numeric(12,10)); insert into p values (12.50, 0.00000001), (3, null); select * from p")
 			.ok()
 			.out();
@@ -237,6 +237,8 @@ class SqlCommandTests {
 	@Test
 	void commandsShowTheSchema() throws Exception {
 		assertThat(lines("-m", "csv", "--no-headers", "-c", ".tables it%")).containsExactly("item,table");
+		assertThat(lines("-m", "csv", "--no-headers", "-c", ".tables ITEM", "-c", ".indexes ITEM"))
+			.containsExactly("item,table", "item_name,item");
 		assertThat(lines("-c", "\\d item")).containsExactly(
 				"CREATE TABLE item (id integer primary key, name text, price real, data blob);",
 				"CREATE INDEX item_name on item (name);");

@@ -97,7 +97,7 @@ class PostgreSqlExportTests {
 
 	private final String name = "db" + UUID.randomUUID().toString().replace("-", "");
 
-	private final String source = node.url(this.name) + "?strict=true";
+	private final String source = node.url(this.name);
 
 	private final String target = url(this.name, "app");
 
