@@ -47,7 +47,8 @@ class ToolPageTests {
 			.stream()
 			.flatMap((command) -> command.getCommandSpec().options().stream())
 			.toList();
-		assertThat(named).containsAll(options.stream().map(OptionSpec::longestName).toList())
+		assertThat(named)
+			.containsAll(options.stream().filter((option) -> !option.hidden()).map(OptionSpec::longestName).toList())
 			.isSubsetOf(options.stream().flatMap((option) -> Stream.of(option.names())).toList());
 	}
 

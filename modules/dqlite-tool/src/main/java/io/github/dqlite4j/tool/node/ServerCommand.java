@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
+import io.github.dqlite4j.client.internal.RemovedSetting;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Password;
@@ -78,6 +79,9 @@ public final class ServerCommand implements Callable<Integer> {
 					+ " clients.")
 	private @Nullable Path rootCertificate;
 
+	@Option(names = "--shared-commit", hidden = true)
+	private String sharedCommit = "true";
+
 	/**
 	 * Add an option for each setting of a node.
 	 */
@@ -126,6 +130,7 @@ public final class ServerCommand implements Callable<Integer> {
 		List<DatabaseName> names;
 		ReadyFile ready;
 		try {
+			RemovedSetting.SHARED_COMMIT.check("--shared-commit", this.sharedCommit);
 			ClusterSecret secret = ClusterSecret.fromEnvironment();
 			builder = DqliteNode.builder(options().standAlone()).tls((secret != null) ? secret.forNode(tls()) : tls());
 			RestoreSource.parse(options().get(NodeKey.RESTORE));

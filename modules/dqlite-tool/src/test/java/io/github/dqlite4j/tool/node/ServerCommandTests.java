@@ -44,7 +44,8 @@ class ServerCommandTests {
 
 	@Test
 	void readsValuesAsTheyAreTyped() {
-		assertThat(parse("x ", "--latency=2S", "--disk-reserve", "128", "--join", "a:1, b:2,", "--join", "c:3"))
+		assertThat(parse("x ", "--latency=2S", "--disk-reserve", "128", "--join", "a:1, b:2,", "--join", "c:3",
+				"--shared-commit", "true"))
 			.isEqualTo(DEFAULTS.with(NodeKey.NETWORK_LATENCY, "2000ms")
 				.with(NodeKey.DISK_RESERVE, "128MB")
 				.with(NodeKey.JOIN, "a:1,b:2,c:3"));
@@ -59,7 +60,8 @@ class ServerCommandTests {
 	@ParameterizedTest
 	@CsvSource({ "--voters, 2, odd and positive", "--snapshot-trailing, many, 'many'' of snapshot-trailing'",
 			"--snapshot-threshold, 2000, they are 2000 and 1024", "--database, a b, the database name",
-			"--ready-file, /no/such/ready, The --ready-file /no/such/ready", "--ready-file, src, Name a file in" })
+			"--ready-file, /no/such/ready, The --ready-file /no/such/ready", "--ready-file, src, Name a file in",
+			"--shared-commit, false, --shared-commit=false is no longer possible" })
 	void invalidValueStartsNothing(String flag, String value, String message) {
 		Tool.run("server", "--data-dir", this.directory.toString(), flag, value).failed(ExitStatus.USAGE, message);
 		assertThat(this.directory).isEmptyDirectory();
