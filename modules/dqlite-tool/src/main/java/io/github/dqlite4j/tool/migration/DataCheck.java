@@ -13,6 +13,8 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.queries.UnmarkedViews;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -59,6 +61,7 @@ final class DataCheck {
 			this.tables++;
 			findings.addAll(check.findings());
 		}
+		Catalog catalog = new StoredCatalog(this.connection);
 		for (Map.Entry<String, String> view : definitions("view").entrySet()) {
 			Finding finding = Finding.view(view.getKey());
 			for (SqlToken string : doubleQuotedStrings(view.getValue())) {
@@ -69,6 +72,10 @@ final class DataCheck {
 			}
 			if (finding.count() > 0) {
 				findings.add(finding);
+			}
+			String notice = UnmarkedViews.notice(view.getKey(), catalog);
+			if (notice != null) {
+				findings.add(Finding.dialect(view.getKey(), notice));
 			}
 		}
 		return findings;

@@ -64,6 +64,17 @@ final class Finding {
 	}
 
 	/**
+	 * Return the problem of a view that may have been written for the rules of SQLite.
+	 * @param notice the reason and the remedy
+	 */
+	static Finding dialect(String view, String notice) {
+		Finding finding = new Finding(Kind.DIALECT, view, null, null, null);
+		finding.count = 1;
+		finding.add(Map.of(), view, notice);
+		return finding;
+	}
+
+	/**
 	 * Return a value as SQL, with dots in place of the end of a long one.
 	 */
 	static String show(@Nullable Object value) {
@@ -115,6 +126,7 @@ final class Finding {
 			case SPELLING -> "queries may miss " + counted("row");
 			case NARROW -> "keeps only 15 digits, and refuses longer values such as an average";
 			case VIEW -> "the view has " + counted("string") + " in double quotes";
+			case DIALECT -> "the answer of the view depends on the dialect";
 		});
 		this.examples.forEach((example) -> lines.add("    " + example.line()));
 		if (!this.examples.isEmpty() && this.count > this.examples.size()) {
@@ -135,7 +147,7 @@ final class Finding {
 
 	private enum Kind {
 
-		REFUSED, SPELLING, VIEW, NARROW
+		REFUSED, SPELLING, VIEW, DIALECT, NARROW
 
 	}
 

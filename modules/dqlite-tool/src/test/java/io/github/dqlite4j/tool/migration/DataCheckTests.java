@@ -12,6 +12,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -158,8 +160,45 @@ class DataCheckTests {
 				create view fine ("x") as select "t"."a" as "y" from "t" order by "y";
 				create view wrong as select "a", (select "a" from (select 1)), "nmae" from t union select "a", 1, 2;
 				""");
-		assertThat(findings().valueStream().map((finding) -> finding.get("table").asString())).containsExactly("wrong");
-		assertThat(findings().findValuesAsString("value")).containsExactly("'nmae'", "'a'");
+		assertThat(findings().findValuesAsString("table")).containsOnly("wrong");
+		assertThat(findings().get(0).findValuesAsString("value")).containsExactly("'nmae'", "'a'");
+	}
+
+	@Test
+	void namesTheViewsAndValuesOfAnOldDatabase(@TempDir Path directory) throws Exception {
+		Path data = Fixtures.unpack(Fixtures.SEVENTH_RELEASE, "defaults", directory).resolve("node");
+		try (DqliteNode old = DqliteNode.builder(data).diskReserve(0).start()) {
+			String store = "jdbc:dqlite://" + old.address() + "/store";
+			JsonNode findings = Tool.run("check", "--json", store).failed(ExitStatus.FAILED, "Problems found").json();
+			assertThat(tables(findings, "dialect")).containsExactly("a_name_count", "a_names", "by_details",
+					"first_note", "first_purchase", "mixed_sets", "piece_price");
+			assertThat(tables(findings, "refused")).containsOnly("loose");
+			assertThat(tables(findings, "narrow")).containsOnly("setting");
+			assertThat(Tool.run("check", store).out()).containsPattern("view a_names .*LIKE.*CREATE OR REPLACE VIEW")
+				.containsPattern("view mixed_sets runs as it is stored.*CREATE OR REPLACE VIEW")
+				.doesNotContain("strict");
+			String file = directory.resolve("store.db").toString();
+			Tool.run("backup", "--url", store, file).ok();
+			assertThat(Tool.run("check", "--json", file).json()).isEqualTo(findings);
+			Sql.execute(store, "CREATE OR REPLACE VIEW a_names AS SELECT name FROM customer WHERE name ILIKE 'a%'",
+					"CREATE OR REPLACE VIEW first_note AS SELECT id FROM purchase ORDER BY note LIMIT 1");
+			assertThat(tables(Tool.run("check", "--json", store).json(), "dialect")).contains("piece_price")
+				.doesNotContain("a_names", "first_note");
+		}
+	}
+
+	@Test
+	void knowsTheEnumsOfAView() throws SQLException {
+		Sql.execute(this.url, "create type mood as enum ('ok', 'glad'); create table t (a text)");
+		write("create view v as select cast(a as mood) as m from t");
+		Tool.run("check", this.url).ok();
+	}
+
+	private static List<String> tables(JsonNode findings, String kind) {
+		return findings.valueStream()
+			.filter((finding) -> finding.get("kind").asString().equals(kind))
+			.map((finding) -> finding.get("table").asString())
+			.toList();
 	}
 
 	@Test
