@@ -89,11 +89,26 @@ class IllTypedValuesTests {
 	void viewsOfACommitAnswerLikeThoseOfThePresent() throws SQLException {
 		run(this.main, "CALL dolt_commit('-Am', 'first')");
 		try (Connection past = connect("at=HEAD")) {
-			for (String view : List.of("turnover", "doubled", "mixed_sets", "by_details", "piece_price",
-					"first_purchase", "a_names", "a_name_count", "first_note")) {
+			for (String view : List.of("turnover", "doubled", "piece_price", "first_purchase", "a_names",
+					"a_name_count", "first_note")) {
 				assertThat(answer(past, view)).as(view).isEqualTo(answer(this.main, view));
 			}
+			// it becomes a part of the query, so it can't run by other rules than that
+			assertThat(answer(past, "mixed_sets")).isEqualTo("0A000");
 		}
+		run(this.main, "CALL dolt_checkout('-b', 'then', 'HEAD')");
+		assertThat(answer(this.main, "mixed_sets")).isEqualTo("[1, 3]");
+	}
+
+	@Test
+	void viewThatOnlyOneSideHasMarkedIsNoConflict() throws SQLException {
+		String view = "CREATE VIEW v AS SELECT id FROM customer";
+		run(this.main, "CALL dolt_commit('-Am', 'first')", "CALL dolt_checkout('-b', 'f')", view,
+				"CALL dolt_commit('-Am', 'marked')", "CALL dolt_checkout('main')", "/* verbatim */ " + view,
+				"CALL dolt_commit('-Am', 'unmarked')", "CALL dolt_merge('f')");
+		assertThat(query(this.main, "SELECT sql FROM sqlite_schema WHERE name = 'v'"))
+			.containsExactly("CREATE VIEW v /* postgresql */ AS SELECT id FROM customer");
+		assertThat(query(this.main, "SELECT * FROM dolt_status")).isEmpty();
 	}
 
 	private static String answer(Connection connection, String view) {

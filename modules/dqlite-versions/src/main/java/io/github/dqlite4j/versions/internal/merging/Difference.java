@@ -181,7 +181,7 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 	 * @param changes the changes that led to the other start from a state that both
 	 * starts have had
 	 */
-	public Difference fromMergeWith(Difference other, Difference changes) {
+	public Difference fromMergeWith(Difference other, Difference changes) throws SQLException {
 		changes.rows.forEach((table, since) -> {
 			RowChanges none = since.emptied();
 			CombinedChanges.startFromMergeWith(this.rows.computeIfAbsent(table, (name) -> since.emptied()),

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.versions.internal.merging;
 
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,12 +11,12 @@ import java.util.TreeMap;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the definitions of tables, indexes, views and triggers. If only one side has
@@ -35,7 +36,8 @@ final class SchemaMerge {
 	 * result contains those of the current branch
 	 * @return the merged definitions
 	 */
-	static Set<SchemaObject> merge(Difference difference, Set<SchemaObject> ours, Set<String> conflicts) {
+	static Set<SchemaObject> merge(Difference difference, Set<SchemaObject> ours, Set<String> conflicts)
+			throws SQLException {
 		Map<List<String>, SchemaObject> before = byName(difference.before());
 		Map<List<String>, SchemaObject> theirs = byName(difference.after());
 		Map<List<String>, SchemaObject> present = byName(ours);
@@ -55,7 +57,7 @@ final class SchemaMerge {
 			else {
 				String sql = (base != null && own != null && their != null && own.isTable())
 						? TableParts.parse(own.sql()).merge(TableParts.parse(base.sql()), TableParts.parse(their.sql()))
-						: null;
+						: sameView(own, their);
 				if (sql == null) {
 					conflicts.add(String.join(" ", name));
 				}
@@ -63,6 +65,20 @@ final class SchemaMerge {
 			}
 		}
 		return merged;
+	}
+
+	/**
+	 * One script gives a view its mark on only one of two branches if it has run before
+	 * an upgrade on the other.
+	 * @return the definition with the mark, or {@code null} if they differ in more
+	 */
+	private static @Nullable String sameView(@Nullable SchemaObject own, @Nullable SchemaObject their)
+			throws SQLException {
+		if (own == null || their == null || !own.type().equals("view")) {
+			return null;
+		}
+		String marked = WrittenView.marked(own.sql());
+		return marked.equals(WrittenView.marked(their.sql())) ? marked : null;
 	}
 
 	/**
