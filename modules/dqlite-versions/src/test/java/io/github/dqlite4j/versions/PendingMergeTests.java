@@ -1,6 +1,7 @@
 package io.github.dqlite4j.versions;
 
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.Iterator;
 import java.util.List;
 
@@ -79,7 +80,9 @@ class PendingMergeTests {
 		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6 WHERE id = 1");
 		shop.main().setAutoCommit(false);
 		shop.run("UPDATE t SET a = 1 WHERE id = 1", "DELETE FROM dolt_conflicts_t");
+		Savepoint resolved = shop.main().setSavepoint();
 		shop.assertRefused("CALL dolt_commit('-am', 'x')", "Commit the transaction");
+		shop.main().rollback(resolved);
 		shop.main().setAutoCommit(true);
 		shop.commitOnBranch("UPDATE t SET a = 8 WHERE id = 1");
 		shop.assertRefused("CALL dolt_commit('-am', 'x')", "a = 1 here, but would get a = 8");

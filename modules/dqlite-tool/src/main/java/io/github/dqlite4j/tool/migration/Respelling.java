@@ -27,11 +27,10 @@ sealed interface Respelling {
 	 * Return the rule for a column, or {@code null} if its type has only one spelling.
 	 */
 	static @Nullable Respelling of(Table.Column column, SpellingUses uses) {
-		boolean exact = uses.isInKey(column.name()) || !uses.neighbours(column.name()).isEmpty();
 		int scale = column.type().scale();
 		return switch (column.type().kind()) {
 			case DATE, TIME, TIMESTAMP, INSTANT, BOOLEAN, UUID ->
-				new OfText(column.type().kind(), exact && uses.checks(column.name()).isEmpty());
+				new OfText(column.type().kind(), uses.needsOneSpelling(column.name()));
 			case DECIMAL -> (scale < 0 || column.type().isTrimmed()) ? null
 					: column.type().keepsText() ? new OfDigits(scale) : new OfDouble(scale);
 			case BYTEA -> new OfBytes();

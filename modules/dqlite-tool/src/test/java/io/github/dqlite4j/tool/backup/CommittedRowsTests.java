@@ -159,7 +159,7 @@ class CommittedRowsTests {
 	@MethodSource("kinds")
 	void restores(String name, String warning, String[] statements) throws SQLException {
 		String url = node.url(newDatabase());
-		Sql.execute(url, statements);
+		Sql.execute(url + "?verbatim=true", statements);
 		Tool restore = assertRoundTrip(url, node.url(newDatabase()));
 		if (warning.isEmpty()) {
 			assertThat(restore.err()).doesNotContain("Warning");

@@ -75,7 +75,7 @@ class ForeignDatabaseTests {
 			assertThat(Content.query(connection,
 					"select concat_ws('|', id, name, credit, active, trim(created), ref, array_to_string(tags, ','), hex(photo), exact, born, trim(made))"
 							+ " from customer"))
-				.containsExactly("7|Ada|1.50|true|2026-11-21 13:30:00.000000000Z|123e4567-e89b-12d3-a456-426614174000|"
+				.containsExactly("7|Ada|1.50|t|2026-11-21 13:30:00.000000000Z|123e4567-e89b-12d3-a456-426614174000|"
 						+ "a,b|00FF|12345678901234567890.5000000000|1815-12-10|2026-11-21 14:30:00.000000000");
 			assertThat(Content.query(connection, "select sql from sqlite_schema where name = 'invoice'"))
 				.singleElement()

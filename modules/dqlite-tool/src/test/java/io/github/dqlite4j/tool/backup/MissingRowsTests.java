@@ -80,8 +80,9 @@ class MissingRowsTests {
 
 	@Test
 	void followsReferencesToLaterRowsAndInCircles() throws Exception {
-		backUp("CREATE TABLE team (id INT PRIMARY KEY, head INT REFERENCES person)",
+		backUp("CREATE TABLE team (id INT PRIMARY KEY, head INT)",
 				"CREATE TABLE person (id INT PRIMARY KEY, boss INT REFERENCES person (ID), team INT REFERENCES team)",
+				"ALTER TABLE team ADD FOREIGN KEY (head) REFERENCES person",
 				NUMBERS + "INSERT INTO person SELECT i, 2500 - (2500 - i) / 3, NULL FROM n",
 				"INSERT INTO team SELECT id, 2501 - id FROM person WHERE id <= 1100",
 				"UPDATE person SET team = 1 + id % 1100");

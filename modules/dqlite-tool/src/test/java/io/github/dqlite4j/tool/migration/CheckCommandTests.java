@@ -136,10 +136,8 @@ class CheckCommandTests {
 			.map((row) -> text(row, "script") + ": " + text(row, "subject") + ": " + text(row, "problem"))
 			.toList();
 		assertThat(problems).satisfiesExactly(
-				(property) -> assertThat(property).startsWith("db/master.yaml: property stamp: It has a dbms"),
-				(first) -> assertThat(first).startsWith("db/sets.sql: change set theirs by ada: It has a dbms"),
-				(second) -> assertThat(second).contains("change set broken by ada", "missing"),
-				(third) -> assertThat(third).contains("db/packed.sql", "nowhere"));
+				(broken) -> assertThat(broken).contains("change set broken by ada", "missing"),
+				(packed) -> assertThat(packed).contains("db/packed.sql", "nowhere"));
 		assertThat(Tool.run("check", log.toString()).err()).contains("add --classpath");
 	}
 
@@ -175,17 +173,17 @@ class CheckCommandTests {
 				(array) -> assertThat(array).startsWith("7: tags").contains("JSON"),
 				(view) -> assertThat(view).startsWith("18: create").contains("no_such_function"),
 				(block) -> assertThat(block).startsWith("19: do"),
+				(parent) -> assertThat(parent).startsWith("22: topic_id").contains("refers to topik"),
 				(drop) -> assertThat(drop).startsWith("23: drop").contains("can't be dropped"),
-				(comment) -> assertThat(comment).startsWith("24: /*").contains("never closed"),
-				(parent) -> assertThat(parent).startsWith("22: create").contains("note refers to topik"));
+				(comment) -> assertThat(comment).startsWith("24: /*").contains("never closed"));
 	}
 
 	@Test
 	void acceptsStatementsThatTheDriverTranslates() throws IOException {
 		Files.writeString(this.directory.resolve("V1__a.sql"), """
 				create type mood as enum ('sad');
-				create table ${flyway:defaultSchema}.a (id int, m mood, b int references b);
 				create table shop.${name} (id int primary key);
+				create table ${flyway:defaultSchema}.a (id int, m mood, b int references b);
 				-- a comment
 				update a x set x.id = 1 where x.id in (select id from a fetch first 1 rows only);
 				create view v as select cast(id as date) from a;

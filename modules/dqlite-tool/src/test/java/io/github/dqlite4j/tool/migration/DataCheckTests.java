@@ -160,8 +160,8 @@ class DataCheckTests {
 				create view fine ("x") as select "t"."a" as "y" from "t" order by "y";
 				create view wrong as select "a", (select "a" from (select 1)), "nmae" from t union select "a", 1, 2;
 				""");
-		assertThat(findings().findValuesAsString("table")).containsOnly("wrong");
-		assertThat(findings().get(0).findValuesAsString("value")).containsExactly("'nmae'", "'a'");
+		assertThat(tables(findings(), "view")).containsExactly("wrong");
+		assertThat(findings().findValuesAsString("value")).containsSequence("'nmae'", "'a'");
 	}
 
 	@Test

@@ -98,6 +98,20 @@ class SavedFilesTests {
 	}
 
 	@Test
+	void copyJoinsTheTransactionOfItsScript() throws IOException {
+		String file = file("""
+				create table t (a text);
+				begin;
+				copy t from stdin;
+				1
+				\\.
+				select count(*) n from t;
+				rollback;
+				select count(*) n from t;""", StandardCharsets.UTF_8);
+		assertThat(run("joined", "-f", file).ok().out()).isEqualTo("n\n1\nn\n0\n");
+	}
+
+	@Test
 	void schemaOfAScriptMeansThisDatabase() {
 		assertThat(run("schema", "-c", "create schema shop; create table shop.t (a); select a from t").ok().out())
 			.isEqualTo("a\n");

@@ -183,10 +183,9 @@ class SqlCommandTests {
 		assertThat(lines("-c", ".translate delete from fee where amount / 4 > ?; drop table fee")).satisfiesExactly(
 				(note) -> assertThat(note).startsWith("-- These steps ran on an empty copy"),
 				(note) -> assertThat(note).startsWith("-- those of a table that is created again"),
-				(delete) -> assertThat(delete).startsWith("delete from fee where dqlite_divide((amount) + 0, 2, 4, 0)"),
+				(delete) -> assertThat(delete).startsWith("delete from fee where dqlite_divide(amount, 2, 4, 0)"),
 				(drop) -> assertThat(drop).matches("DROP TABLE .*fee.*;"));
-		assertThat(lines("-c", ".translate delete from fee where 2 @@ 3 = 8").get(0)).contains("left to SQLite",
-				"search words with MATCH");
+		run("-c", ".translate delete from fee where 2 @@ 3 = 8").failed(ExitStatus.FAILED, "search words with MATCH");
 		assertThat(lines("-c", ".translate delete from fee")).containsExactly("delete from fee;");
 		assertThat(lines("-m", "csv", "--no-headers", "-c", "select count(*) from fee; drop table fee"))
 			.containsExactly("1");
