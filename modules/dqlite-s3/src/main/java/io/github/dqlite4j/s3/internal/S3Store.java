@@ -88,13 +88,18 @@ final class S3Store implements ArchiveStore {
 	private volatile boolean sizeChecked;
 
 	S3Store(S3Location location, S3Client client, boolean ownsClient, List<String> secrets, Duration timeout) {
+		this(location, client, ownsClient, secrets, timeout, new Patience(timeout.multipliedBy(PATIENCE_TIMEOUTS)));
+	}
+
+	S3Store(S3Location location, S3Client client, boolean ownsClient, List<String> secrets, Duration timeout,
+			Patience patience) {
 		this.location = location;
 		this.bucket = location.bucket();
 		this.client = client;
 		this.ownsClient = ownsClient;
 		this.secrets = secrets;
 		this.timeout = timeout;
-		this.patience = new Patience(timeout.multipliedBy(PATIENCE_TIMEOUTS));
+		this.patience = patience;
 	}
 
 	/**
@@ -141,11 +146,16 @@ final class S3Store implements ArchiveStore {
 									(request) -> request.bucket(this.bucket).key(key).overrideConfiguration(limit(0))))
 						.uploadId());
 		}
+		long partSize = Math.max(PART_SIZE, size / MOST_PARTS + 1);
+		boolean joining = false;
 		try {
-			finish(upload, name, file, size);
+			List<CompletedPart> parts = sendParts(upload, name, file, size, partSize);
+			joining = true;
+			join(upload, name, parts, partSize);
 		}
 		catch (IOException | RuntimeException ex) {
-			if (ex instanceof S3Exception refusal && hasLostParts(refusal)) {
+			// Ceph reports a lost upload as its own fault when it is to join the parts
+			if (ex instanceof S3Exception refusal && (hasLostParts(refusal) || joining && Patience.mayPass(refusal))) {
 				this.unfinished.abandon(upload);
 			}
 			else {
@@ -161,11 +171,11 @@ final class S3Store implements ArchiveStore {
 	}
 
 	/**
-	 * Send the parts that the server lacks, and join all. The others are read too, since
-	 * the file may have another content than at the last call.
+	 * Send the parts that the server lacks. The others are read too, since the file may
+	 * have another content than at the last call.
 	 */
-	private void finish(Upload upload, String name, Path file, long size) throws IOException {
-		long partSize = Math.max(PART_SIZE, size / MOST_PARTS + 1);
+	private List<CompletedPart> sendParts(Upload upload, String name, Path file, long size, long partSize)
+			throws IOException {
 		List<CompletedPart> parts = new ArrayList<>();
 		NameChecksum checksum = new NameChecksum(name);
 		try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
@@ -186,6 +196,10 @@ final class S3Store implements ArchiveStore {
 			}
 		}
 		checksum.verify(file);
+		return parts;
+	}
+
+	private void join(Upload upload, String name, List<CompletedPart> parts, long partSize) throws IOException {
 		patiently("write " + name + " to",
 				() -> this.client.completeMultipartUpload((request) -> request.bucket(this.bucket)
 					.key(upload.key())

@@ -29,6 +29,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -188,13 +189,16 @@ class FaultyServerTests {
 	 * Return a client as an application would build it.
 	 */
 	static S3Client client(String endpoint) {
+		return builder(endpoint).build();
+	}
+
+	static S3ClientBuilder builder(String endpoint) {
 		return S3Client.builder()
 			.endpointOverride(URI.create(endpoint))
 			.forcePathStyle(true)
 			.region(Region.US_EAST_1)
 			.credentialsProvider(StaticCredentialsProvider
-				.create(AwsBasicCredentials.create(S3Server.ACCESS_KEY, S3Server.SECRET_KEY)))
-			.build();
+				.create(AwsBasicCredentials.create(S3Server.ACCESS_KEY, S3Server.SECRET_KEY)));
 	}
 
 }

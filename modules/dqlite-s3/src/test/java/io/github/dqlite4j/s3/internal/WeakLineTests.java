@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.S3Client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -60,6 +62,9 @@ class WeakLineTests {
 
 	private volatile byte[] object = {};
 
+	/** The answer to the completion of an upload that the server does not know. */
+	private volatile int unknownUpload = 404;
+
 	private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
 
 	private final Path file;
@@ -72,8 +77,7 @@ class WeakLineTests {
 		this.server.createContext("/", this::handle);
 		this.server.start();
 		this.store = ArchiveStore.open("s3://bucket",
-				Map.of("endpoint", "http://127.0.0.1:" + this.server.getAddress().getPort(), "access-key",
-						S3Server.ACCESS_KEY, "secret-key", S3Server.SECRET_KEY));
+				Map.of("endpoint", endpoint(), "access-key", S3Server.ACCESS_KEY, "secret-key", S3Server.SECRET_KEY));
 	}
 
 	@AfterEach
@@ -114,6 +118,24 @@ class WeakLineTests {
 		this.uploads.clear();
 		assertThatIOException().isThrownBy(() -> this.store.put("a", this.file));
 		this.store.put("a", this.file);
+		assertStored(this.content);
+	}
+
+	@Test
+	void uploadWhoseCompletionKeepsFailingBeginsAgain() throws IOException {
+		this.unknownUpload = 500;
+		S3Client client = FaultyServerTests.builder(endpoint())
+			.serviceConfiguration((s3) -> s3.chunkedEncodingEnabled(false))
+			.build();
+		try (S3Store impatient = new S3Store(S3Location.of("s3://bucket"), client, true, List.of(), S3Store.TIMEOUT,
+				new Patience(Duration.ZERO))) {
+			fail("complete", 403, 1);
+			assertThatIOException().isThrownBy(() -> impatient.put("a", this.file)).withMessageContaining("403");
+			this.uploads.clear();
+			assertThatIOException().isThrownBy(() -> impatient.put("a", this.file)).withMessageContaining("500");
+			assertThat(this.served).containsExactly("create", "part 1", "part 2", "part 3");
+			impatient.put("a", this.file);
+		}
 		assertStored(this.content);
 	}
 
@@ -160,6 +182,10 @@ class WeakLineTests {
 		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target))).isEqualTo("rw-------");
 	}
 
+	private String endpoint() {
+		return "http://127.0.0.1:" + this.server.getAddress().getPort();
+	}
+
 	private void refuseLastPart(String name) {
 		fail("part 3", 413, 1);
 		assertThatIOException().isThrownBy(() -> this.store.put(name, this.file)).withMessageContaining("413");
@@ -196,7 +222,8 @@ class WeakLineTests {
 				answer(exchange, fault, "<Error><Code>Fault</Code></Error>");
 			}
 			else if (query.contains("uploadId") && !this.uploads.containsKey(id)) {
-				answer(exchange, 404, "<Error><Code>NoSuchUpload</Code></Error>");
+				int status = request.equals("complete") ? this.unknownUpload : 404;
+				answer(exchange, status, "<Error><Code>NoSuchUpload</Code></Error>");
 			}
 			else {
 				this.served.add(request);
