@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
-import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -47,10 +46,11 @@ class LostTransactionTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void decisionOfTheApplicationGivesWayToARetryableFailure(boolean jpa) {
-		assertThatExceptionOfType(ConcurrencyFailureException.class).isThrownBy(() -> afterTheLoss(jpa, () -> {
-			throw new IllegalStateException("already paid");
-		}));
+	void rollbackDoesNotHideTheDecisionOfTheApplication(boolean jpa) {
+		IllegalStateException own = new IllegalStateException("already paid");
+		assertThatException().isThrownBy(() -> afterTheLoss(jpa, () -> {
+			throw own;
+		})).isSameAs(own);
 		template(jpa).executeWithoutResult((status) -> lock());
 	}
 
