@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.hibernate.function.CastPatterns;
 import io.github.dqlite4j.hibernate.function.DqliteFunctions;
@@ -16,6 +17,7 @@ import io.github.dqlite4j.hibernate.internal.InetJdbcType;
 import io.github.dqlite4j.hibernate.internal.WideningTableMigrator;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import org.hibernate.HibernateException;
@@ -76,21 +78,19 @@ public class DqliteDialect extends TextTemporalDialect {
 
 	private final boolean abortOnError;
 
-	private final NullOrdering nullOrdering;
-
 	static {
 		GeneratedSql.recognizeWith(GeneratedStatements::isOneRunning);
 	}
 
 	/**
-	 * Create a dialect for the oldest supported version of SQLite.
+	 * Create a dialect for the oldest supported version of SQLite, and the driver's
+	 * defaults.
 	 */
 	public DqliteDialect() {
 		super(MINIMUM_VERSION);
 		this.verbatim = false;
-		this.rowLocks = false;
-		this.abortOnError = false;
-		this.nullOrdering = NullOrdering.SMALLEST;
+		this.rowLocks = true;
+		this.abortOnError = true;
 	}
 
 	/**
@@ -99,27 +99,19 @@ public class DqliteDialect extends TextTemporalDialect {
 	 */
 	public DqliteDialect(DialectResolutionInfo info) {
 		super(info);
-		this.verbatim = isOn("verbatim", info.getDatabaseMetadata());
-		this.rowLocks = isOn("rowLocks", info.getDatabaseMetadata());
-		this.abortOnError = isOn("abortOnError", info.getDatabaseMetadata());
-		this.nullOrdering = nullOrdering(info.getDatabaseMetadata());
+		ConnectionOptions options = options(info.getDatabaseMetadata());
+		this.verbatim = options != null && options.verbatim();
+		this.rowLocks = options == null || options.rowLocks();
+		this.abortOnError = options == null || options.abortOnError();
 	}
 
-	private static NullOrdering nullOrdering(@Nullable DatabaseMetaData database) {
+	private static @Nullable ConnectionOptions options(@Nullable DatabaseMetaData database) {
 		try {
-			return (database != null && database.nullsAreSortedHigh()) ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
+			return (database != null && database.getConnection().isWrapperFor(DqliteConnection.class))
+					? database.getConnection().unwrap(DqliteConnection.class).options() : null;
 		}
 		catch (SQLException ex) {
-			throw new HibernateException("The metadata of the connection can't be read", ex);
-		}
-	}
-
-	private static boolean isOn(String key, @Nullable DatabaseMetaData database) {
-		try {
-			return database != null && String.valueOf(database.getURL()).matches(".*[?&]" + key + "=true(&.*)?");
-		}
-		catch (SQLException ex) {
-			throw new HibernateException("The URL of the connection can't be read", ex);
+			throw new HibernateException("The options of the connection can't be read", ex);
 		}
 	}
 
@@ -138,7 +130,7 @@ public class DqliteDialect extends TextTemporalDialect {
 
 	@Override
 	public NullOrdering getNullOrdering() {
-		return this.nullOrdering;
+		return NullOrdering.GREATEST;
 	}
 
 	@Override

@@ -1,24 +1,16 @@
 package io.github.dqlite4j.hibernate;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.hibernate.internal.VarianceFunction;
-import io.github.dqlite4j.jdbc.internal.functions.Signatures;
-import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.sql.GlobPattern;
-import jakarta.persistence.criteria.Nulls;
-import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.type.PostgreSQLEnumJdbcType;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.query.SortDirection;
 import org.hibernate.query.common.FetchClauseType;
 import org.hibernate.query.sqm.BinaryArithmeticOperator;
 import org.hibernate.query.sqm.ComparisonOperator;
 import org.hibernate.sql.ast.Clause;
-import org.hibernate.sql.ast.SqlAstNodeRenderingMode;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
 import org.hibernate.sql.ast.tree.Statement;
@@ -27,7 +19,6 @@ import org.hibernate.sql.ast.tree.expression.Any;
 import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
 import org.hibernate.sql.ast.tree.expression.Every;
 import org.hibernate.sql.ast.tree.expression.Expression;
-import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.sql.ast.tree.expression.Literal;
 import org.hibernate.sql.ast.tree.expression.ModifiedSubQueryExpression;
 import org.hibernate.sql.ast.tree.expression.Over;
@@ -95,23 +86,6 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 				&& queryPart.getFetchClauseType() != FetchClauseType.ROWS_ONLY;
 	}
 
-	/**
-	 * Hibernate leaves out the place of NULL where it expects the database to choose it.
-	 * That depends on {@code strict}, which a dialect without metadata does not know.
-	 */
-	@Override
-	protected void visitSortSpecification(Expression expression, SortDirection direction, @Nullable Nulls nulls,
-			boolean ignoreCase) {
-		super.visitSortSpecification(expression, direction, nulls, ignoreCase);
-		Nulls wanted = (nulls != null && nulls != Nulls.NONE) ? nulls
-				: getSessionFactory().getSessionFactoryOptions().getDefaultNullPrecedence();
-		boolean first = (direction == SortDirection.DESCENDING) == (getDialect()
-			.getNullOrdering() == NullOrdering.GREATEST);
-		if (wanted == (first ? Nulls.FIRST : Nulls.LAST)) {
-			appendSql(first ? " nulls first" : " nulls last");
-		}
-	}
-
 	@Override
 	public void visitOffsetFetchClause(QueryPart queryPart) {
 		if (!isRowNumberingCurrentQueryPart()) {
@@ -135,25 +109,9 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 			arithmeticExpression.getRightHandOperand().accept(this);
 			appendSql(')');
 		}
-		else if (subtractsParameterFromDateCall(arithmeticExpression)) {
-			// without strict, Hibernate's cast would take the year of a date for days
-			appendSql('(');
-			arithmeticExpression.getLeftHandOperand().accept(this);
-			appendSql('-');
-			render(arithmeticExpression.getRightHandOperand(), SqlAstNodeRenderingMode.DEFAULT);
-			appendSql("::integer)");
-		}
 		else {
 			super.visitBinaryArithmeticExpression(arithmeticExpression);
 		}
-	}
-
-	private boolean subtractsParameterFromDateCall(BinaryArithmeticExpression expression) {
-		SqlFunction function = (expression.getLeftHandOperand() instanceof FunctionExpression call)
-				? Signatures.function(call.getFunctionName().toUpperCase(Locale.ROOT)) : null;
-		return expression.getOperator() == BinaryArithmeticOperator.SUBTRACT
-				&& isParameter(expression.getRightHandOperand()) && function != null
-				&& function.usualResult().kind() == Kind.DATE;
 	}
 
 	private static boolean isInteger(BinaryArithmeticExpression expression) {

@@ -26,10 +26,11 @@ import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
 /**
  * The capabilities of SQLite.
  * <p>
- * Pessimistic locks have the clauses of Hibernate's dialect for PostgreSQL. With
- * {@code rowLocks}, the driver locks those rows. Otherwise it acquires the write lock of
- * the database before it reads them. A lock timeout is part of the clause, because
- * Hibernate would not restore a setting of the connection after a failure.
+ * Pessimistic locks have the clauses of Hibernate's dialect for PostgreSQL. The driver
+ * locks those rows. With {@code rowLocks=false}, or on a leader without row locks, it
+ * acquires the write lock of the database before it reads them. A lock timeout is part of
+ * the clause, because Hibernate would not restore a setting of the connection after a
+ * failure.
  */
 abstract class SqliteCapabilities extends Dialect {
 

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.hibernate;
 
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
 import java.util.Map;
 
 import io.github.dqlite4j.testing.Sql;
@@ -26,7 +25,8 @@ class AdvisoryLockTests {
 			session.createNativeQuery("select pg_advisory_xact_lock(:key)", Object.class)
 				.setParameter("key", 1L)
 				.getSingleResult();
-			assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(() -> Sql.rows(other, LOCK));
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.rows(other, LOCK))
+				.withMessageContaining("busyTimeout");
 		});
 		assertThat(Sql.rows(other, LOCK)).hasSize(1);
 	}

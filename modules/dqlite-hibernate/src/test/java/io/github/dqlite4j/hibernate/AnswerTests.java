@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,28 +43,20 @@ class AnswerTests {
 
 	@Test
 	void inAGeneratedTable(TestDatabase database) throws IOException {
-		check(ItemTable.GENERATED.create(database, false), List.of("Europe/Berlin"));
+		check(ItemTable.GENERATED.create(database), List.of("Europe/Berlin"));
 	}
 
 	@Tag("slow")
 	@ParameterizedTest
 	@EnumSource
 	void inEveryTable(ItemTable table, TestDatabase database) throws IOException {
-		check(table.create(database, false), ZONES);
+		check(table.create(database), ZONES);
 	}
 
-	@Tag("slow")
-	@ParameterizedTest
-	@EnumSource
-	void ifStrict(ItemTable table, TestDatabase database) throws IOException {
-		check(table.create(database, true), ZONES);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "false, 0CC175B9", "true, 0cc175b9" })
-	void hexHasSmallLettersOnlyIfStrict(boolean strict, String digits, TestDatabase database) {
+	@Test
+	void hexHasSmallLetters(TestDatabase database) {
 		String[] fields = { "name", "'a'", "select left(hex(md5(name)), 8) from Item" };
-		assertThat(answer(ItemTable.GENERATED.create(database, strict), fields)).isEqualTo(digits);
+		assertThat(answer(ItemTable.GENERATED.create(database), fields)).isEqualTo("0cc175b9");
 	}
 
 	private static void check(SessionFactory factory, List<String> zones) throws IOException {

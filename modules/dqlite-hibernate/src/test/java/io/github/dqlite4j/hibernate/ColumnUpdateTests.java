@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -34,19 +33,18 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("boot-4.0")
 class ColumnUpdateTests {
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void storesTheValuesOfAChangedEntity(boolean strict, TestDatabase database) {
-		start(database, strict, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
+	@Test
+	void storesTheValuesOfAChangedEntity(TestDatabase database) {
+		start(database, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
 		database.execute(
 				"create table part (rate_id bigint references rate on delete cascade); insert into part values (1)");
-		assertThat(Logged.by("io.github.dqlite4j.hibernate", () -> assertWide(start(database, strict, Wide.class))))
+		assertThat(Logged.by("io.github.dqlite4j.hibernate", () -> assertWide(start(database, Wide.class))))
 			.anyMatch((line) -> line.contains("widens the column rate.code from varchar(5) to varchar(50)")
 					&& line.contains("ALTER TABLE rate ALTER COLUMN code TYPE varchar(5),"));
 		assertThat(database.query("select rate_id from part")).containsExactly("1");
-		assertKeepsTheSchema(database, strict, Wide.class);
+		assertKeepsTheSchema(database, Wide.class);
 		List<String> warnings = Logged.by("io.github.dqlite4j.hibernate",
-				() -> assertKeepsTheSchema(database, strict, Narrow.class));
+				() -> assertKeepsTheSchema(database, Narrow.class));
 		assertThat(warnings).map((line) -> line.replaceFirst(".*does not narrow.* COLUMN ", ""))
 			.containsExactlyInAnyOrder("code TYPE varchar(5)", "price TYPE decimal(10,2)",
 					"total TYPE decimal_text(38,2)", "share TYPE integer", "zip TYPE integer");
@@ -54,37 +52,36 @@ class ColumnUpdateTests {
 
 	@Test
 	void threeInstancesStartAtOnce(TestDatabase database) throws Exception {
-		start(database, true, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
+		start(database, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
 		List<FutureTask<Boolean>> starts = IntStream.range(0, 3).mapToObj((i) -> new FutureTask<>(() -> {
 			try (TestDatabase instance = new TestDatabase(database.url() + "?busyTimeout=2m&applicationName=a" + i)) {
-				start(instance, true, Wide.class);
+				start(instance, Wide.class);
 			}
 		}, true)).toList();
 		starts.forEach((start) -> new Thread(start).start());
 		for (FutureTask<Boolean> start : starts) {
 			start.get();
 		}
-		assertWide(database.build("validate", Map.of("hibernate.connection.url", database.url(true)), Wide.class));
+		assertWide(database.build("validate", Map.of(), Wide.class));
 	}
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
-			false ; price decimal(10,4), total decimal_text(38,4), code varchar(50), hits integer, due timestamp_text
-			true  ; price numeric, total text, code text, hits bigint, due timestamp with time zone
-			true  ; price numeric(14,6), total decimal_text, code varchar(99), hits numeric(21,0), due text
+			price decimal(10,4), total decimal_text(38,4), code varchar(50), hits integer, due timestamp_text
+			price numeric, total text, code text, hits bigint, due timestamp with time zone
+			price numeric(14,6), total decimal_text, code varchar(99), hits numeric(21,0), due text
 			""")
-	void keepsTheTablesOfReleasesAndScripts(boolean strict, String columns, TestDatabase database) {
+	void keepsTheTablesOfReleasesAndScripts(String columns, TestDatabase database) {
 		database.execute("create table rate (id integer not null, zip varchar(255), note text, share real, " + columns
 				+ ", primary key (id))");
-		assertKeepsTheSchema(database, strict, Wide.class);
+		assertKeepsTheSchema(database, Wide.class);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void aLongDecimalLosesItsScaleForADouble(boolean strict, TestDatabase database) {
+	@Test
+	void aLongDecimalLosesItsScaleForADouble(TestDatabase database) {
 		database.execute(
 				"create table rate (id integer primary key, hits bigint, share decimal_text(38,2)); insert into rate values (1, 0, '12345678901234567890.12')");
-		SessionFactory factory = start(database, strict, Wide.class);
+		SessionFactory factory = start(database, Wide.class);
 		Wide wide = new Wide();
 		wide.share = 1.23456;
 		factory.inTransaction((session) -> session.persist(wide));
@@ -92,13 +89,13 @@ class ColumnUpdateTests {
 				session.createQuery("select share from rate where share < 10", Double.class).list())
 			.containsExactly(1.23456));
 		assertThat(database.query("select share from rate where id = 1")).containsExactly("12345678901234567890.12");
-		assertKeepsTheSchema(database, strict, Wide.class);
+		assertKeepsTheSchema(database, Wide.class);
 	}
 
 	@Test
 	void aViolatedKeyHasTheNameThatTheUpdateGaveIt(TestDatabase database) {
-		start(database, true, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
-		SessionFactory factory = start(database, true, Narrow.class);
+		start(database, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
+		SessionFactory factory = start(database, Narrow.class);
 		assertThatExceptionOfType(ConstraintViolationException.class)
 			.isThrownBy(() -> factory.inTransaction((session) -> session.persist(new Narrow())))
 			.satisfies((ex) -> assertThat(database.query("select lower(name) from pragma_index_list('rate')"))
@@ -108,7 +105,7 @@ class ColumnUpdateTests {
 	@Test
 	void keepsTheSequenceOfAColumn(TestDatabase database) {
 		database.execute("create table rate (id serial primary key, hits serial); insert into rate default values");
-		start(database, true, Wide.class);
+		start(database, Wide.class);
 		database.execute("insert into rate default values");
 		assertThat(database.query("select id || ' ' || hits from rate")).containsExactly("1 1", "2 2");
 	}
@@ -119,7 +116,7 @@ class ColumnUpdateTests {
 				"create table rate (id integer primary key, zip text, note text, share real, price numeric(10,2), total text, code varchar(5), hits int, due timestamp)");
 		List<String> remedies = Logged
 			.by("io.github.dqlite4j.hibernate",
-					() -> database.build("validate", Map.of("hibernate.connection.url", database.url(true)),
+					() -> database.build("validate", Map.of(),
 							Wide.class))
 			.stream()
 			.map((line) -> line.replaceFirst(".*run: ", ""))
@@ -139,14 +136,14 @@ class ColumnUpdateTests {
 		});
 	}
 
-	private static void assertKeepsTheSchema(TestDatabase database, boolean strict, Class<?> entity) {
+	private static void assertKeepsTheSchema(TestDatabase database, Class<?> entity) {
 		List<@Nullable String> version = database.query("pragma schema_version");
-		start(database, strict, entity);
+		start(database, entity);
 		assertThat(database.query("pragma schema_version")).isEqualTo(version);
 	}
 
-	private static SessionFactory start(TestDatabase database, boolean strict, Class<?> entity) {
-		return database.build("update", Map.of("hibernate.connection.url", database.url(strict)), entity);
+	private static SessionFactory start(TestDatabase database, Class<?> entity) {
+		return database.build("update", Map.of(), entity);
 	}
 
 	@Entity(name = "rate")

@@ -2,11 +2,9 @@ package io.github.dqlite4j.hibernate;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.testing.Sql;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -139,7 +137,7 @@ class DecimalTests {
 	@Test
 	void rejectsDecimalsThatANumericColumnWouldRound(TestDatabase database) {
 		database.execute(
-				"create table account (id integer primary key, amount decimal(30,2), price numeric, copy, serial)");
+				"/* verbatim */ create table account (id integer primary key, amount decimal(30,2), price numeric, copy, serial)");
 		SessionFactory factory = database.build("none", Map.of(), Account.class);
 		factory.inTransaction((session) -> session.persist(new Account(1, "1234567890123.45")));
 		factory.inSession((session) -> assertThat(session.find(Account.class, 1L).amount)
@@ -168,10 +166,10 @@ class DecimalTests {
 	}
 
 	@Test
-	void aScriptForPostgreSqlIsValidAndKeepsAllDigits(TestDatabase database) throws SQLException {
-		Sql.execute(database.url(true),
+	void aScriptForPostgreSqlIsValidAndKeepsAllDigits(TestDatabase database) {
+		database.execute(
 				"create table account (id bigint primary key, price numeric(38,2), amount numeric(38,2), copy numeric, serial numeric(38))");
-		SessionFactory factory = database.build("validate", Map.of("hibernate.connection.url", database.url(true)),
+		SessionFactory factory = database.build("validate", Map.of(),
 				Account.class);
 		String value = "12345678901234567890.10";
 		factory.inTransaction((session) -> {

@@ -21,24 +21,16 @@ class DifferenceTests {
 
 	@Test
 	void aGeneratedTableNumbersARowWithoutAKey(TestDatabase database) {
-		ItemTable.GENERATED.create(database, true)
+		ItemTable.GENERATED.create(database)
 			.inTransaction((session) -> session.createNativeMutationQuery("insert into Item (name) values ('a')")
 				.executeUpdate());
 		assertThat(database.query("select id from Item")).containsExactly("1");
 	}
 
 	@Test
-	void aTextThatIsNoBooleanIsNullUnlessStrict(TestDatabase database) {
-		ItemTable.GENERATED.create(database, false)
-			.inSession((session) -> assertThat(
-					session.createSelectionQuery("select cast('maybe' as Boolean)", Boolean.class).list())
-				.containsOnlyNulls());
-	}
-
-	@Test
 	void aLocalTimeThatAnEarlierReleaseHasGeneratedIsComparedInUtc(TestDatabase database) {
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
-		SessionFactory factory = ItemTable.RELEASED.create(database, false);
+		SessionFactory factory = ItemTable.RELEASED.create(database);
 		database.execute("insert into Item (id, created) values (1, '2024-03-01 12:00:00.000000000Z')");
 		factory.inSession((session) -> assertThat(
 				session.createSelectionQuery("select created from Item where created = ?1", LocalDateTime.class)

@@ -50,7 +50,7 @@ class FlushComparisonTests {
 			int size = List.of(50, 2, 5).get(seed % 3);
 			Map<String, Object> settings = new HashMap<>(Map.of("hibernate.jdbc.batch_size", size,
 					"hibernate.order_inserts", seed % 4 < 2, "hibernate.connection.url",
-					database.url(seed % 2 == 0) + ((seed % 5 == 4) ? "&statementCacheSize=2" : "")));
+					(seed % 5 == 4) ? database.url("statementCacheSize=2") : database.url()));
 			if (!together) {
 				settings.put("hibernate.jdbc.batch.builder", new BatchBuilderImpl(size));
 			}

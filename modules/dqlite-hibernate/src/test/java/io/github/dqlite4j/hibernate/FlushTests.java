@@ -62,7 +62,7 @@ class FlushTests {
 		String node = database.url().split("/")[2];
 		try (Relay<Turns> relay = Relay.to(node, Turns::new);
 				SessionFactory factory = FlushModel.create(database, Map.of("hibernate.connection.url",
-						database.url(true).replace(node, relay.address()) + "&allowedNodes="))) {
+						database.url("allowedNodes=").replace(node, relay.address())))) {
 			factory.inTransaction((session) -> plant(session, 0));
 			List<Integer> roundTrips = new ArrayList<>();
 			IntStream.range(0, 6).forEach((id) -> {
@@ -86,7 +86,7 @@ class FlushTests {
 		String node = database.url().split("/")[2];
 		try (Relay<Turns> relay = Relay.to(node, Turns::new);
 				SessionFactory factory = FlushModel.create(database, Map.of("hibernate.connection.url",
-						database.url(true).replace(node, relay.address()) + "&allowedNodes=&replay=false"))) {
+						database.url("allowedNodes=&replay=false").replace(node, relay.address())))) {
 			factory.inTransaction((session) -> plant(session, 0));
 			assertThatExceptionOfType(PersistenceException.class).isThrownBy(() -> factory.inTransaction((session) -> {
 				session.persist(new Note());
@@ -116,7 +116,7 @@ class FlushTests {
 				TestDatabase database = new TestDatabase("jdbc:dqlite://" + leader.address() + "," + next.address()
 						+ "/app?busyTimeout=4m&leaderTimeout=4m")) {
 			SessionFactory factory = FlushModel.create(database,
-					Map.of("hibernate.connection.url", database.url(true)));
+					Map.of());
 			// the stop waits for the holder, so the writers are told once that it is busy
 			leader.holdBackWritersOf("app");
 			Connection holder = lock(database);
@@ -197,7 +197,7 @@ class FlushTests {
 	@Test
 	void waitsForTheLockOnceForAllStatements(TestDatabase database) throws Exception {
 		SessionFactory factory = FlushModel.create(database,
-				Map.of("hibernate.connection.url", database.url(true) + "&busyTimeout=500ms"));
+				Map.of("hibernate.connection.url", database.url("busyTimeout=500ms")));
 		try (Connection holder = lock(database); Session session = factory.openSession()) {
 			// less than the sum of the waits
 			session.getTransaction().setTimeout(15);
@@ -227,7 +227,7 @@ class FlushTests {
 	 * Take the write lock as another process would.
 	 */
 	private static Connection lock(TestDatabase database) throws Exception {
-		Connection holder = DriverManager.getConnection(database.url(false) + "&applicationName=holder");
+		Connection holder = DriverManager.getConnection(database.url("applicationName=holder"));
 		FutureTask<Boolean> locking = new FutureTask<>(() -> holder.createStatement().execute("begin immediate"));
 		new Thread(locking).start();
 		locking.get();

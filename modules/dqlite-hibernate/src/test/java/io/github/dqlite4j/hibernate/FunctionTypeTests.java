@@ -26,8 +26,6 @@ import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -51,17 +49,16 @@ class FunctionTypeTests {
 			.toList();
 		assertThat(listed).contains("make_date");
 		// an interval is only an argument
-		assertThat(Stream.concat(Stream.of("age"), calls(true).stream().map(Call::name))).as("function-types.txt")
+		assertThat(Stream.concat(Stream.of("age"), calls().stream().map(Call::name))).as("function-types.txt")
 			.containsAll(listed);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void eachFunctionHasItsType(boolean strict, TestDatabase database) throws IOException {
-		List<Call> calls = calls(strict);
+	@Test
+	void eachFunctionHasItsType(TestDatabase database) throws IOException {
+		List<Call> calls = calls();
 		database.execute("create sequence counter");
 		database.execute("create table numbered (id serial primary key)");
-		create(database, strict).inTransaction((session) -> assertSoftly((softly) -> {
+		create(database).inTransaction((session) -> assertSoftly((softly) -> {
 			session.createNativeMutationQuery("insert into numbered default values").executeUpdate();
 			for (Call call : calls) {
 				String hql = "select " + call.name() + call.arguments() + " from Item";
@@ -82,10 +79,9 @@ class FunctionTypeTests {
 		}));
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void callsAreOperands(boolean strict, TestDatabase database) {
-		create(database, strict).inTransaction((session) -> {
+	@Test
+	void callsAreOperands(TestDatabase database) {
+		create(database).inTransaction((session) -> {
 			assertThat(holds(session, "due <= make_date(:p, 6, 30)", 2026)).isTrue();
 			assertThat(holds(session, "due <= make_date(:p, 6, 30)", 2025)).isFalse();
 			assertThat(holds(session, "due = to_date(:p, 'DD.MM.YYYY')", "04.03.2026")).isTrue();
@@ -107,11 +103,10 @@ class FunctionTypeTests {
 		});
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void aParameterBesideACallKeepsItsClass(boolean strict, TestDatabase database) {
+	@Test
+	void aParameterBesideACallKeepsItsClass(TestDatabase database) {
 		LocalDateTime past = LocalDateTime.of(2020, 1, 2, 3, 4);
-		create(database, strict).inSession((session) -> {
+		create(database).inSession((session) -> {
 			for (Object time : List.of(past, past.toLocalDate(), past.atOffset(ZoneOffset.UTC), Instant.EPOCH,
 					Timestamp.valueOf(past), Date.from(Instant.EPOCH))) {
 				assertThat(holds(session, ":p < now()", time)).isTrue();
@@ -125,28 +120,25 @@ class FunctionTypeTests {
 		});
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void aParameterKeepsItsClassWhereTheTypeIsInherited(boolean strict, TestDatabase database) {
-		assertAnyClassIsBound(create(database, strict), ":p < coalesce(CALL, CALL)", ":p < nullif(CALL, null)",
+	@Test
+	void aParameterKeepsItsClassWhereTheTypeIsInherited(TestDatabase database) {
+		assertAnyClassIsBound(create(database), ":p < coalesce(CALL, CALL)", ":p < nullif(CALL, null)",
 				":p < case when active then CALL end", ":p < case qty when 3 then CALL end",
 				":p < (select CALL from Item)", ":p < all (select CALL from Item)", ":p not in (select CALL from Item)",
 				"exists (select 1 from (select CALL v from Item) x where :p < x.v)",
 				"exists (with c as (select CALL v from Item) select 1 from c x where :p < x.v)");
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void aParameterKeepsItsClassBesideAnExtreme(boolean strict, TestDatabase database) {
-		assertAnyClassIsBound(create(database, strict), ":p < (select max(CALL) from Item)",
+	@Test
+	void aParameterKeepsItsClassBesideAnExtreme(TestDatabase database) {
+		assertAnyClassIsBound(create(database), ":p < (select max(CALL) from Item)",
 				":p < (select min(CALL) from Item)", ":p < least(CALL, CALL)", ":p < greatest(CALL, CALL)");
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void otherValuesDoNotGetTheClassOfACall(boolean strict, TestDatabase database) {
+	@Test
+	void otherValuesDoNotGetTheClassOfACall(TestDatabase database) {
 		String day = "make_date(2026, 3, 4)";
-		create(database, strict).inSession((session) -> {
+		create(database).inSession((session) -> {
 			assertThat(select(session, "coalesce(nullif(strpos(name, 'd'), 3), 1.5)")).hasToString("1.5");
 			assertThat(select(session, "coalesce(nullif(" + day + ", due), created)")).hasToString("2026-03-04T10:30");
 			assertThat(holds(session, "coalesce(nullif(" + day + ", due), seen) = to_timestamp(:p)", 1772620200))
@@ -163,11 +155,10 @@ class FunctionTypeTests {
 		});
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void aDateIsNotTakenForDays(boolean strict, TestDatabase database) {
+	@Test
+	void aDateIsNotTakenForDays(TestDatabase database) {
 		LocalDate date = LocalDate.of(2026, 3, 1);
-		create(database, strict).inSession((session) -> {
+		create(database).inSession((session) -> {
 			assertThat(holds(session, "make_date(2026, 3, 4) - :p = make_date(2026, 3, 3)", 1)).isTrue();
 			assertThat(holds(session, "(cast(make_date(2026, 3, 4) as LocalDate) - :p) by day = 3", date)).isTrue();
 			assertThatException().isThrownBy(() -> holds(session, "make_date(2026, 3, 4) - :p is null", date))
@@ -176,18 +167,8 @@ class FunctionTypeTests {
 	}
 
 	@Test
-	void functionsOfHqlLeaveTheClassesOfOtherResultsAlone(TestDatabase database) {
-		create(database, false).inSession((session) -> {
-			for (String other : List.of("year(created)", "trunc(seen, day)", "format(due as 'd?')", "created + 1 month",
-					"every(active)", "any(active)", "listagg(distinct name, ',')", "rand()")) {
-				assertThat((Object[]) select(session, "date(created), " + other)).as(other).startsWith("2026-03-04");
-			}
-		});
-	}
-
-	@Test
 	void aTypeThatTheQueryNamesCounts(TestDatabase database) {
-		create(database, true).inSession((session) -> {
+		create(database).inSession((session) -> {
 			assertThat(select(session, "function('strpos' as Long, name, 'd')")).isEqualTo(3L);
 			assertThat(select(session, "function('make_date', 2026, 3, 4)")).hasToString("2026-03-04");
 			assertThat(select(session, "cast(to_timestamp(5) as Instant)")).isEqualTo(Instant.ofEpochSecond(5));
@@ -202,7 +183,7 @@ class FunctionTypeTests {
 
 	@Test
 	void aggregatesKeepTheirClausesAndClasses(TestDatabase database) {
-		create(database, true).inSession((session) -> {
+		create(database).inSession((session) -> {
 			assertThat(select(session, "bool_or(active) filter (where qty > 5)")).isNull();
 			assertThat(select(session, "bool_or(active) over ()")).isEqualTo(true);
 			assertThat(select(session, "ntile(2) over (order by id)")).isEqualTo(1);
@@ -229,8 +210,8 @@ class FunctionTypeTests {
 		}));
 	}
 
-	private static SessionFactory create(TestDatabase database, boolean strict) {
-		SessionFactory factory = ItemTable.WRITTEN.create(database, strict);
+	private static SessionFactory create(TestDatabase database) {
+		SessionFactory factory = ItemTable.WRITTEN.create(database);
 		database.execute("""
 				insert into Item (id, name, qty, active, due, created, seen, ref, doc)
 				values (1, 'red pen', 3, true, '2026-03-04', '2026-03-04 10:30:00', '2026-03-04 10:30:00Z',
@@ -249,13 +230,13 @@ class FunctionTypeTests {
 			.isEmpty();
 	}
 
-	private static List<Call> calls(boolean strict) throws IOException {
+	private static List<Call> calls() throws IOException {
 		List<Call> calls = new ArrayList<>();
 		for (String line : Files.readAllLines(Path.of("src/test/resources/function-types.txt"))) {
 			if (!line.isBlank() && !line.startsWith("#")) {
 				String[] cells = line.split(" ; ");
 				for (String name : cells[0].split(" ")) {
-					calls.add(new Call(name, cells[1], cells[strict ? 2 : cells.length - 1]));
+					calls.add(new Call(name, cells[1], cells[2]));
 				}
 			}
 		}

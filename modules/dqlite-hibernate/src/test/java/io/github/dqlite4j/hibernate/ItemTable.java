@@ -16,6 +16,16 @@ enum ItemTable {
 			created timestamp default current_timestamp, seen timestamp with time zone default current_timestamp,
 			ref uuid, doc jsonb)"""),
 
+	/**
+	 * By the same script in 80178aee without a setting, which stored narrow decimals and
+	 * numeric JSON.
+	 */
+	NARROW("""
+			/* verbatim */ CREATE TABLE Item (id bigint not null primary key, name varchar(20), price numeric(12,2),
+			total numeric(38,2), qty integer, active BOOL, due DATE(10), opens time,
+			created TIMESTAMP(9) default current_timestamp, seen timestamp with time zone default current_timestamp,
+			ref uuid, doc jsonb)"""),
+
 	/** By Hibernate. */
 	GENERATED(null),
 
@@ -32,12 +42,12 @@ enum ItemTable {
 		this.definition = definition;
 	}
 
-	SessionFactory create(TestDatabase database, boolean strict) {
+	SessionFactory create(TestDatabase database) {
 		if (this.definition != null) {
 			database.execute(this.definition);
 		}
-		return database.build((this.definition != null) ? "validate" : "create", Map.of("hibernate.connection.url",
-				database.url(strict), "hibernate.query.hql.json_functions_enabled", "true"), Item.class);
+		return database.build((this.definition != null) ? "validate" : "create",
+				Map.of("hibernate.query.hql.json_functions_enabled", "true"), Item.class);
 	}
 
 }

@@ -40,7 +40,8 @@ import static org.assertj.core.api.Assertions.within;
 @Tag("slow")
 @ExtendWith(DqliteExtension.class)
 @ParameterizedClass
-@CsvSource({ "WRITTEN, UTC", "WRITTEN, Europe/Berlin", "GENERATED, UTC", "GENERATED, Europe/Berlin" })
+@CsvSource({ "WRITTEN, UTC", "WRITTEN, Europe/Berlin", "GENERATED, UTC", "GENERATED, Europe/Berlin",
+		"NARROW, Europe/Berlin" })
 @RestoresTimeZone
 class ItemTests {
 
@@ -61,7 +62,7 @@ class ItemTests {
 
 	@Test
 	void roundsAmountsToTheirColumn(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
+		SessionFactory factory = this.table.create(database);
 		save(factory, (item) -> {
 			item.price = new BigDecimal("23.7881");
 			item.total = new BigDecimal("23.7881");
@@ -72,7 +73,7 @@ class ItemTests {
 
 	@Test
 	void addsAHundredTimesWithoutAnError(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
+		SessionFactory factory = this.table.create(database);
 		save(factory, (item) -> item.price = new BigDecimal("0.00"));
 		factory.inTransaction((session) -> {
 			for (int i = 0; i < 100; i++) {
@@ -87,9 +88,9 @@ class ItemTests {
 
 	@Test
 	void keepsOrRefusesLongAmounts(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
+		SessionFactory factory = this.table.create(database);
 		save(factory, (item) -> item.total = new BigDecimal("12345678901234567.00"));
-		if (this.table == ItemTable.GENERATED) {
+		if (this.table != ItemTable.NARROW) {
 			execute(factory, "update Item set total = total + 0.89");
 			execute(factory, "update Item set total = total + 0.01");
 			assertThat(load(factory).total).isEqualTo("12345678901234567.90");
@@ -101,8 +102,8 @@ class ItemTests {
 
 	@Test
 	void keepsOrRefusesTheDigitsOfJson(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
-		if (this.table == ItemTable.GENERATED) {
+		SessionFactory factory = this.table.create(database);
+		if (this.table != ItemTable.NARROW) {
 			save(factory, (item) -> item.doc = "1.10");
 			assertThat(load(factory).doc).isEqualTo("1.10");
 		}
@@ -113,7 +114,7 @@ class ItemTests {
 
 	@Test
 	void readsInstantsThatSqlHasWritten(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
+		SessionFactory factory = this.table.create(database);
 		for (String literal : List.of("2024-03-01 12:00:00+00", "2024-03-01 14:00:00+02:00")) {
 			database.execute("insert or replace into item (id, seen) values (1, '" + literal + "')");
 			assertThat(load(factory).seen).as(literal).isEqualTo(NOON);
@@ -132,7 +133,7 @@ class ItemTests {
 
 	@Test
 	void nativeQueriesFindSavedValues(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
+		SessionFactory factory = this.table.create(database);
 		save(factory, (item) -> {
 			item.seen = NOON;
 			item.created = LocalDateTime.parse("2024-03-01T10:00");
@@ -149,7 +150,7 @@ class ItemTests {
 
 	@Test
 	void criteriaCalculateExactly(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
+		SessionFactory factory = this.table.create(database);
 		save(factory, (item) -> {
 			item.price = new BigDecimal("1.10");
 			item.qty = 3;
@@ -175,7 +176,7 @@ class ItemTests {
 
 	@Test
 	void criteriaCompareTimesAndNames(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, false);
+		SessionFactory factory = this.table.create(database);
 		database.execute("insert into item (id, name, created) values (1, 'Müller', '2024-03-01 00:00:00')");
 		assertThat(count(factory, (cb, item) -> cb.equal(item.get("created"), LocalDateTime.parse("2024-03-01T00:00"))))
 			.isOne();
@@ -189,16 +190,16 @@ class ItemTests {
 	}
 
 	@Test
-	void defaultsAreNowIfStrict(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, true);
+	void defaultsAreNow(TestDatabase database) {
+		SessionFactory factory = this.table.create(database);
 		save(factory, (item) -> item.name = "a");
 		assertThat(load(factory).created).isCloseTo(LocalDateTime.now(), within(MARGIN));
 		assertThat(load(factory).seen).isCloseTo(Instant.now(), within(MARGIN));
 	}
 
 	@Test
-	void refusesWhatTheColumnsCannotHoldIfStrict(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, true);
+	void refusesWhatTheColumnsCannotHold(TestDatabase database) {
+		SessionFactory factory = this.table.create(database);
 		assertRefused("22001", "name", () -> save(factory, (item) -> item.name = "x".repeat(21)));
 		assertRefused("22003", "price", () -> save(factory, (item) -> item.price = new BigDecimal("12345678901.00")));
 		assertRefused("22P02", "doc", () -> save(factory, (item) -> item.doc = "{oops"));
@@ -211,15 +212,15 @@ class ItemTests {
 	}
 
 	@Test
-	void aKeyHasAllItsBitsIfStrict(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, true);
+	void aKeyHasAllItsBits(TestDatabase database) {
+		SessionFactory factory = this.table.create(database);
 		save(factory, (item) -> item.id = Long.MAX_VALUE);
 		assertThat(database.query("select id from item")).containsExactly(Long.toString(Long.MAX_VALUE));
 	}
 
 	@Test
-	void refusesResultsThatDoNotExistIfStrict(TestDatabase database) {
-		SessionFactory factory = this.table.create(database, true);
+	void refusesResultsThatDoNotExist(TestDatabase database) {
+		SessionFactory factory = this.table.create(database);
 		database.execute("insert into item (id, price, qty) values (1, 5.00, 0), (2, 5.00, 1)");
 		assertRefused("22012", "zero", () -> execute(factory, "update Item set price = price / qty"));
 		assertRefused("21000", "more than one row",

@@ -38,7 +38,7 @@ class JsonNumberTests {
 
 	@Test
 	void updateLeavesNumericColumnsAsTheyAre(TestDatabase database) {
-		database.execute("create table Setting (id integer not null primary key, factor json, price jsonb)");
+		database.execute("/* verbatim */ create table Setting (id integer not null primary key, factor json, price jsonb)");
 		start(database, "update");
 		start(database, "validate");
 		assertThat(database.query("select type from pragma_table_info('Setting') where name <> 'id'"))
@@ -46,7 +46,7 @@ class JsonNumberTests {
 	}
 
 	private static SessionFactory start(TestDatabase database, String action) {
-		return database.build(action, Map.of("hibernate.connection.url", database.url(true)), Setting.class);
+		return database.build(action, Map.of(), Setting.class);
 	}
 
 	@Entity(name = "Setting")

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests for lock modes.
+ * Tests for lock modes with {@code rowLocks=false}.
  */
 @ExtendWith(DqliteExtension.class)
 @Tag("slow")
@@ -162,7 +162,8 @@ class LockingTests {
 	}
 
 	private static SessionFactory staff(TestDatabase database) {
-		SessionFactory factory = database.create(Team.class, Employee.class);
+		SessionFactory factory = database.build("create",
+				Map.of("hibernate.connection.url", database.url("rowLocks=false")), Team.class, Employee.class);
 		factory.inTransaction((session) -> session.persist(new Employee("Ann", "A", 1, null)));
 		return factory;
 	}

@@ -142,8 +142,7 @@ class PostgreSqlMappingTests {
 
 	@Test
 	void aNativeQueryCanPreferTheTimesOfJdbc(TestDatabase database) {
-		SessionFactory factory = database.build("create", Map.of("hibernate.connection.url", database.url(true),
-				"hibernate.query.native.prefer_jdbc_datetime_types", "true"), Item.class);
+		SessionFactory factory = database.build("create", Map.of("hibernate.query.native.prefer_jdbc_datetime_types", "true"), Item.class);
 		database.execute(
 				"insert into Item (id, due, opens, created) values (1, '2026-03-01', '09:00', '2026-03-01 09:00')");
 		factory.inSession((session) -> assertThat(
@@ -167,7 +166,7 @@ class PostgreSqlMappingTests {
 
 	@Test
 	void warnsOfOperandTypesOnlyInSqlOfTheApplication(TestDatabase database) {
-		SessionFactory factory = ItemTable.GENERATED.create(database, true);
+		SessionFactory factory = ItemTable.GENERATED.create(database);
 		assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inTransaction((session) -> {
 			session.createMutationQuery("update Item set active = false where year(created) = 2026").executeUpdate();
 			session.createSelectionQuery("select created + 1 month from Item where active = true", Object.class).list();
@@ -251,8 +250,7 @@ class PostgreSqlMappingTests {
 	@ParameterizedTest
 	@ValueSource(classes = { LocalTemporaryTableInsertStrategy.class, PersistentTableInsertStrategy.class })
 	void insertsAJoinedSubclassWithAnIdentity(Class<?> strategy, TestDatabase database) {
-		SessionFactory factory = database.build("create", Map.of("hibernate.connection.url", database.url(true),
-				"hibernate.query.insert_strategy", strategy.getName()), Vehicle.class, Bus.class);
+		SessionFactory factory = database.build("create", Map.of("hibernate.query.insert_strategy", strategy.getName()), Vehicle.class, Bus.class);
 		factory.inTransaction((session) -> {
 			session.createMutationQuery("insert into Bus (name, seats) values ('a', 10), ('b', 20)").executeUpdate();
 			session.createMutationQuery("insert into Bus (name, seats) select upper(name), seats + 1 from Bus")
@@ -329,7 +327,7 @@ class PostgreSqlMappingTests {
 	}
 
 	private static SessionFactory start(TestDatabase database, String action, Class<?>... entities) {
-		return database.build(action, Map.of("hibernate.connection.url", database.url(true)), entities);
+		return database.build(action, Map.of(), entities);
 	}
 
 	private static List<Object> select(SessionFactory factory, String hql, Object... values) {

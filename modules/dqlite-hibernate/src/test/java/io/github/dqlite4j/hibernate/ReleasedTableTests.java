@@ -9,21 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
+import java.util.UUID;
 
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Index;
 import jakarta.persistence.Table;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.query.SelectionQuery;
 import org.hibernate.resource.jdbc.spi.StatementInspector;
+import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import io.github.dqlite4j.testing.RestoresTimeZone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,11 +103,9 @@ class ReleasedTableTests {
 	 * and its twin that ignores case.
 	 */
 	@Tag("slow")
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void usesTheIndexesOfAGeneratedTable(boolean strict, TestDatabase database) {
-		Map<String, Object> settings = Map.of("hibernate.connection.url", database.url(strict),
-				"hibernate.session_factory.statement_inspector", (StatementInspector) this::note);
+	@Test
+	void usesTheIndexesOfAGeneratedTable(TestDatabase database) {
+		Map<String, Object> settings = Map.of("hibernate.session_factory.statement_inspector", (StatementInspector) this::note);
 		SessionFactory factory = database.build("update", settings, Offer.class);
 		database.execute("create index by_upper on Offer (upper(name))");
 		database.execute("insert into Offer (id, name, price) values (1, 'a_i', 100), (2, 'abi', 9.1)");
@@ -121,6 +121,31 @@ class ReleasedTableTests {
 			assertThat(select(factory, query)).containsExactly(new BigDecimal("100.00"));
 			assertThat(plan(factory)).as(query).contains("dqlite_sort_").doesNotContain("B-TREE");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "validate", "update" })
+	void readsAndWritesTextsAndNarrowNumbers(String action, TestDatabase database) {
+		// as Liquibase has declared int, uuid, jsonb and numeric in 80178aee
+		database.execute("/* verbatim */ create table Entry (id INTEGER primary key, hits INTEGER, ref char(36), "
+				+ "doc TEXT, total NUMBER(38, 2))");
+		database.execute("/* verbatim */ insert into Entry values "
+				+ "(1, 5000000000, 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11', '{\"a\": 1}', 19.9)");
+		SessionFactory factory = database.build(action, Map.of(), Entry.class);
+		Entry added = new Entry();
+		factory.inTransaction((session) -> {
+			Entry stored = session.find(Entry.class, 1L);
+			assertThat(stored).extracting("hits", "ref", "doc", "total")
+				.containsExactly(5_000_000_000L, UUID.fromString("a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11"),
+						Map.of("a", 1), new BigDecimal("19.90"));
+			stored.hits = action.equals("update") ? Long.MAX_VALUE : 7;
+			session.persist(added);
+		});
+		assertThat(select(factory, "from Entry where ref = ?1", added.ref)).singleElement()
+			.usingRecursiveComparison()
+			.isEqualTo(added);
+		assertThat(select(factory, "select hits from Entry where id = 1"))
+			.containsExactly(action.equals("update") ? Long.MAX_VALUE : 7L);
 	}
 
 	private String note(String sql) {
@@ -159,6 +184,23 @@ class ReleasedTableTests {
 				return plan.toString();
 			}
 		}));
+	}
+
+	@Entity(name = "Entry")
+	static class Entry {
+
+		@Id
+		long id = 2;
+
+		long hits = 1;
+
+		UUID ref = new UUID(1, 2);
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		Map<String, Integer> doc = Map.of("b", 2);
+
+		BigDecimal total = new BigDecimal("1.50");
+
 	}
 
 	@Entity(name = "Offer")

@@ -36,9 +36,9 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for lock modes with {@code rowLocks}. Hibernate's dialect for PostgreSQL gives
- * the same results there, except that it has no {@code wait} in a clause, and that every
- * failure aborts the transaction.
+ * Tests for lock modes with row locks. Hibernate's dialect for PostgreSQL gives the same
+ * results there, except that it has no {@code wait} in a clause, and that every failure
+ * aborts the transaction.
  */
 @ExtendWith(DqliteExtension.class)
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
@@ -246,7 +246,7 @@ class RowLockingTests {
 	}
 
 	private SessionFactory build(TestDatabase database, String schemaAction, boolean abortOnError) {
-		String url = database.url(true) + "&rowLocks=true&busyTimeout=4m&abortOnError=" + abortOnError;
+		String url = database.url("busyTimeout=4m" + (abortOnError ? "" : "&abortOnError=false"));
 		StatementInspector inspector = (sql) -> {
 			this.statements.add(sql);
 			return sql;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Queries on a strict connection have the order and the classes of PostgreSQL.
+ * Queries have the order and the classes of PostgreSQL.
  */
 @ExtendWith(DqliteExtension.class)
 @Tag("slow")
@@ -27,7 +27,7 @@ class StrictQueryTests {
 
 	@Test
 	void nullIsAboveAllValues(TestDatabase database) {
-		SessionFactory factory = ItemTable.WRITTEN.create(database, true);
+		SessionFactory factory = ItemTable.WRITTEN.create(database);
 		assertThat(factory.unwrap(SessionFactoryImplementor.class).getJdbcServices().getDialect().getNullOrdering())
 			.isEqualTo(NullOrdering.GREATEST);
 		checkOrder(database, factory);
@@ -35,16 +35,16 @@ class StrictQueryTests {
 
 	@Test
 	void aDialectWithoutMetadataKeepsThePlaceOfNull(TestDatabase database) {
-		ItemTable.WRITTEN.create(database, true);
+		ItemTable.WRITTEN.create(database);
 		checkOrder(database, database.build("none",
-				Map.of("hibernate.connection.url", database.url(true), "hibernate.dialect", new DqliteDialect()),
+				Map.of("hibernate.dialect", new DqliteDialect()),
 				Item.class));
 	}
 
 	@ParameterizedTest
 	@EnumSource
 	void nativeQueriesReturnTheClassesOfTheirTypes(ItemTable table, TestDatabase database) {
-		SessionFactory factory = table.create(database, true);
+		SessionFactory factory = table.create(database);
 		Item item = new Item();
 		item.due = LocalDate.parse("2024-03-01");
 		item.opens = LocalTime.parse("09:00");

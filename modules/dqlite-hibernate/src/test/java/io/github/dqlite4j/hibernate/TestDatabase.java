@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestDatabase implements AutoCloseable {
 
-	/** {@code -Ddqlite.test.strict=true} runs all tests with a strict driver. */
-	private static final boolean STRICT = Boolean.getBoolean("dqlite.test.strict");
-
 	private final String url;
 
 	private final List<SessionFactory> factories = new ArrayList<>();
@@ -35,8 +32,8 @@ final class TestDatabase implements AutoCloseable {
 		return this.url;
 	}
 
-	String url(boolean strict) {
-		return this.url + (this.url.contains("?") ? "&" : "?") + "strict=" + strict;
+	String url(String keys) {
+		return this.url + (this.url.contains("?") ? "&" : "?") + keys;
 	}
 
 	/**
@@ -47,7 +44,7 @@ final class TestDatabase implements AutoCloseable {
 	}
 
 	SessionFactory build(String schemaAction, Map<String, Object> settings, Class<?>... entities) {
-		Map<String, Object> all = new HashMap<>(Map.of("hibernate.connection.url", url(STRICT),
+		Map<String, Object> all = new HashMap<>(Map.of("hibernate.connection.url", this.url,
 				"hibernate.hbm2ddl.auto", schemaAction, "hibernate.hbm2ddl.halt_on_error", "true", "hibernate.show_sql",
 				System.getProperty("showsql", "false")));
 		all.putAll(settings);

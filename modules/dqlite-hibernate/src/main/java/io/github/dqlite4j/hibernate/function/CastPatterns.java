@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CastPatterns {
 
-	// the driver knows more words for true, and a strict one refuses all others
+	// the driver knows more words for true, and refuses all others
 	private static final String STRING_TO_BOOLEAN = "case when lower(trim(?1)) in ('true','t','y','1') then 1 "
 			+ "when lower(trim(?1)) in ('false','fals','fal','fa','f','no','n','off','of','0') then 0 "
 			+ "else nullif(cast(?1 as boolean),0) end";

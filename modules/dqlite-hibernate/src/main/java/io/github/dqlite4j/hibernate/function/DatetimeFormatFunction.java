@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.hibernate.dialect.function.FormatFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
+import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
@@ -32,7 +33,7 @@ final class DatetimeFormatFunction extends FormatFunction {
 			throw new IllegalArgumentException("The format '" + pattern
 					+ "' has a field of a date, which a time of day lacks. Write m for minutes and H for hours");
 		}
-		DriverCalls.render(DatetimePattern.toSql(TemporalKind.typed(datetime, "?1"), pattern), sqlAppender,
+		new PatternRenderer(DatetimePattern.toSql(TemporalKind.typed(datetime, "?1"), pattern)).render(sqlAppender,
 				List.of(datetime), walker);
 	}
 

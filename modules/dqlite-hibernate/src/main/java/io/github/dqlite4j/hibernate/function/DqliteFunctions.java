@@ -71,8 +71,7 @@ public final class DqliteFunctions {
 			.setArgumentTypeResolver(StandardFunctionArgumentTypeResolvers.ARGUMENT_OR_IMPLIED_RESULT_TYPE)
 			.register();
 		this.factory.leastGreatest();
-		// without strict, random() is a 64-bit integer unless it is a factor
-		this.registry.patternDescriptorBuilder("rand", "(random()*1e0)")
+		this.registry.patternDescriptorBuilder("rand", "random()")
 			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.DOUBLE))
 			.setExactArgumentCount(0)
 			.setArgumentListSignature("()")
@@ -98,8 +97,7 @@ public final class DqliteFunctions {
 		this.factory.substr();
 		this.factory.trim2();
 		this.factory.soundex();
-		// other connections keep SQLite's capitals
-		this.factory.hex(isStrict() ? "encode(?1,'hex')" : "case when ?1 is not null then hex(?1) end");
+		this.factory.hex("encode(?1,'hex')");
 		this.factory.md5("unhex(md5(?1))");
 		this.factory.sha("sha256(convert_to(?1,'UTF8'))");
 		this.registry.namedDescriptorBuilder("chr")
@@ -146,14 +144,9 @@ public final class DqliteFunctions {
 					.register();
 			}
 			else if (DriverFunction.canType(name, function)) {
-				this.registry.register(key,
-						new DriverFunction(key, function, new SignatureTypeResolver(name, function, isStrict())));
+				this.registry.register(key, new DriverFunction(key, function, new SignatureTypeResolver(name, function)));
 			}
 		});
-	}
-
-	private boolean isStrict() {
-		return DriverCalls.isStrict(this.dialect);
 	}
 
 	private void registerTemporal() {
@@ -175,8 +168,7 @@ public final class DqliteFunctions {
 				.register();
 		}
 		Map.of("every", "bool_and", "any", "bool_or")
-			.forEach((name, function) -> this.registry
-				.namedAggregateDescriptorBuilder(name, DriverCalls.name(function, this.dialect))
+			.forEach((name, function) -> this.registry.namedAggregateDescriptorBuilder(name, function)
 				.setExactArgumentCount(1)
 				.setParameterTypes(FunctionParameterType.BOOLEAN)
 				.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.BOOLEAN))

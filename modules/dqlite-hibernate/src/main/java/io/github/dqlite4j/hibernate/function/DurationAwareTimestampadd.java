@@ -9,6 +9,7 @@ import org.hibernate.metamodel.model.domain.ReturnableType;
 import org.hibernate.query.common.TemporalUnit;
 import org.hibernate.query.spi.QueryEngine;
 import org.hibernate.query.sqm.function.SelfRenderingSqmFunction;
+import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
@@ -47,7 +48,7 @@ final class DurationAwareTimestampadd extends TimestampaddFunction {
 		TemporalUnit unit = (type instanceof DurationJdbcType) ? TemporalUnit.NANOSECOND
 				: ((DurationUnit) arguments.get(0)).getUnit();
 		Expression to = (Expression) arguments.get(2);
-		DriverCalls.render(pattern(unit, type.isInteger(), to, walker), sqlAppender, arguments, walker);
+		new PatternRenderer(pattern(unit, type.isInteger(), to, walker)).render(sqlAppender, arguments, walker);
 	}
 
 	private static String pattern(TemporalUnit unit, boolean whole, Expression to, SqlAstTranslator<?> walker) {

@@ -31,8 +31,7 @@ final class GroupConcatFunction extends ListaggFunction {
 			@Nullable List<SortSpecification> withinGroup, ReturnableType<?> returnType,
 			SqlAstTranslator<?> translator) {
 		SqlAstNode value = sqlAstArguments.get(0);
-		Dialect dialect = translator.getSessionFactory().getJdbcServices().getDialect();
-		sqlAppender.appendSql((value instanceof Distinct) ? DriverCalls.name("string_agg", dialect) : "group_concat");
+		sqlAppender.appendSql((value instanceof Distinct) ? "string_agg" : "group_concat");
 		sqlAppender.appendSql('(');
 		value.accept(translator);
 		sqlAppender.appendSql(',');

@@ -34,9 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the function, in upper case
  * @param function its entry
- * @param strict whether the driver returns the classes of PostgreSQL
  */
-record SignatureTypeResolver(String name, SqlFunction function, boolean strict) implements FunctionReturnTypeResolver {
+record SignatureTypeResolver(String name, SqlFunction function) implements FunctionReturnTypeResolver {
 
 	@Override
 	public ReturnableType<?> resolveFunctionReturnType(@Nullable ReturnableType<?> named,
@@ -81,14 +80,14 @@ record SignatureTypeResolver(String name, SqlFunction function, boolean strict) 
 		};
 	}
 
-	private Class<?> javaType(SqlType type) {
+	private static Class<?> javaType(SqlType type) {
 		return switch (type.kind()) {
 			case TEXT, JSON -> String.class;
 			case BOOLEAN -> Boolean.class;
-			case INTEGER -> (this.strict && type.size() == Integer.SIZE) ? Integer.class : Long.class;
+			case INTEGER -> (type.size() == Integer.SIZE) ? Integer.class : Long.class;
 			case DECIMAL -> BigDecimal.class;
 			case DOUBLE -> Double.class;
-			case UUID -> this.strict ? UUID.class : String.class;
+			case UUID -> UUID.class;
 			case BYTEA -> byte[].class;
 			case DATE -> LocalDate.class;
 			case TIME -> LocalTime.class;

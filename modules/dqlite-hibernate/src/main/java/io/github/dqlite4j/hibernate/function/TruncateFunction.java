@@ -12,6 +12,7 @@ import org.hibernate.query.sqm.function.SelfRenderingSqmFunction;
 import org.hibernate.query.sqm.produce.function.ArgumentTypesValidator;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
 import org.hibernate.query.sqm.produce.function.StandardArgumentsValidators;
+import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.query.sqm.tree.expression.SqmExtractUnit;
 import org.hibernate.sql.ast.SqlAstTranslator;
@@ -57,7 +58,7 @@ final class TruncateFunction extends TruncFunction {
 		public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> sqlAstArguments,
 				ReturnableType<?> returnType, SqlAstTranslator<?> walker) {
 			Expression datetime = (Expression) sqlAstArguments.get(0);
-			DriverCalls.render(pattern(TemporalKind.widest(datetime)), sqlAppender, List.of(datetime), walker);
+			new PatternRenderer(pattern(TemporalKind.widest(datetime))).render(sqlAppender, List.of(datetime), walker);
 		}
 
 		private String pattern(Expression datetime) {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.function.ExtractFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
+import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
@@ -26,8 +27,9 @@ final class ZoneAwareExtract extends ExtractFunction {
 	@Override
 	public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> arguments, ReturnableType<?> returnType,
 			SqlAstTranslator<?> walker) {
-		DriverCalls.render(TemporalExtraction.pattern(((ExtractUnit) arguments.get(0)).getUnit(),
-				TemporalKind.typed((Expression) arguments.get(1), "?2")), sqlAppender, arguments, walker);
+		new PatternRenderer(TemporalExtraction.pattern(((ExtractUnit) arguments.get(0)).getUnit(),
+				TemporalKind.typed((Expression) arguments.get(1), "?2")))
+			.render(sqlAppender, arguments, walker);
 	}
 
 }

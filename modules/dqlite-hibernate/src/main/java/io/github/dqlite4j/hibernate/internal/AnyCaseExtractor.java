@@ -85,8 +85,7 @@ public final class AnyCaseExtractor extends InformationExtractorJdbcDatabaseMeta
 		// an INTEGER PRIMARY KEY has 64 bits
 		String type = (column.getTypeCode() == Types.BIGINT) ? "bigint"
 				: declaredTypes(row.getString("TABLE_NAME")).getOrDefault(row.getString("COLUMN_NAME"), "");
-		boolean strict = getExtractionContext().getJdbcDatabaseMetaData().nullsAreSortedHigh();
-		return new ColumnFit.Declared(column, type, strict);
+		return new ColumnFit.Declared(column, type);
 	}
 
 	private Map<String, String> declaredTypes(String table) throws SQLException {

@@ -30,9 +30,8 @@ import org.slf4j.LoggerFactory;
  * @param column the mapping
  * @param mappedName the type that a new column would get
  * @param storedName the type that the column has
- * @param strict whether the driver limits integers to the bits of their type
  */
-record ColumnFit(Column column, String mappedName, String storedName, boolean strict) {
+record ColumnFit(Column column, String mappedName, String storedName) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ColumnFit.class);
 
@@ -47,7 +46,7 @@ record ColumnFit(Column column, String mappedName, String storedName, boolean st
 					&& column.getValue() != null && !column.isIdentity()) {
 				String mapped = typeOf(
 						column.getSqlType(column.getValue().getBuildingContext().getMetadataCollector()));
-				fits.add(new ColumnFit(column, mapped, declared.type, declared.strict));
+				fits.add(new ColumnFit(column, mapped, declared.type));
 			}
 		}
 		return fits;
@@ -80,7 +79,7 @@ record ColumnFit(Column column, String mappedName, String storedName, boolean st
 		}
 		boolean narrow = switch (mapped.kind()) {
 			case TEXT -> isNumber(stored) || stored.kind() == Kind.BOOLEAN || isShorterText(stored, mapped);
-			case INTEGER -> this.strict && stored.kind() == Kind.INTEGER && stored.size() < mapped.size();
+			case INTEGER -> stored.kind() == Kind.INTEGER && stored.size() < mapped.size();
 			case DOUBLE -> isFixedPoint(stored);
 			case TIMESTAMP, INSTANT -> stored.kind() == Kind.DATE;
 			default -> false;
@@ -178,13 +177,10 @@ record ColumnFit(Column column, String mappedName, String storedName, boolean st
 
 		private final String type;
 
-		private final boolean strict;
-
-		Declared(ColumnInformation column, String type, boolean strict) {
+		Declared(ColumnInformation column, String type) {
 			super(column.getContainingTableInformation(), column.getColumnIdentifier(), column.getTypeCode(),
 					column.getTypeName(), column.getColumnSize(), column.getDecimalDigits(), column.getNullable());
 			this.type = type;
-			this.strict = strict;
 		}
 
 		/**
