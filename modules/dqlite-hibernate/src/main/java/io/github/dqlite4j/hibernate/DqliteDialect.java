@@ -33,11 +33,13 @@ import org.hibernate.dialect.temptable.TemporaryTableExporter;
 import org.hibernate.dialect.temptable.TemporaryTableStrategy;
 import org.hibernate.dialect.unique.UniqueDelegate;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
 import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
 import org.hibernate.mapping.Table;
 import org.hibernate.metamodel.mapping.EntityMappingType;
 import org.hibernate.metamodel.spi.RuntimeModelCreationContext;
+import org.hibernate.persister.entity.mutation.EntityMutationTarget;
 import org.hibernate.query.sqm.CastType;
 import org.hibernate.query.sqm.TrimSpec;
 import org.hibernate.query.sqm.mutation.internal.temptable.LocalTemporaryTableInsertStrategy;
@@ -47,6 +49,9 @@ import org.hibernate.query.sqm.mutation.spi.SqmMultiTableMutationStrategy;
 import org.hibernate.service.ServiceRegistry;
 import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.SqlAppender;
+import org.hibernate.sql.model.MutationOperation;
+import org.hibernate.sql.model.internal.OptionalTableUpdate;
+import org.hibernate.sql.model.jdbc.OptionalTableUpdateWithUpsertOperation;
 import org.hibernate.tool.schema.extract.spi.ExtractionContext;
 import org.hibernate.tool.schema.extract.spi.InformationExtractor;
 import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
@@ -246,6 +251,16 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public SqlAstTranslatorFactory getSqlAstTranslatorFactory() {
 		return new DqliteSqlAstTranslator.Factory();
+	}
+
+	/**
+	 * Insert with {@code on conflict do nothing}. Hibernate's default catches a duplicate
+	 * key and goes on, but that error aborts the transaction.
+	 */
+	@Override
+	public MutationOperation createOptionalTableUpdateOperation(EntityMutationTarget target, OptionalTableUpdate update,
+			SessionFactoryImplementor factory) {
+		return new OptionalTableUpdateWithUpsertOperation(target, update, factory);
 	}
 
 	@Override

@@ -43,6 +43,7 @@ import org.hibernate.sql.ast.tree.update.UpdateStatement;
 import org.hibernate.sql.exec.internal.JdbcOperationQueryInsertImpl;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.sql.exec.spi.JdbcOperationQueryInsert;
+import org.hibernate.sql.model.internal.OptionalTableInsert;
 import org.hibernate.sql.model.internal.TableInsertStandard;
 import org.jspecify.annotations.Nullable;
 
@@ -349,6 +350,25 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 	@Override
 	protected void visitConflictClause(ConflictClause conflictClause) {
 		visitStandardConflictClause(conflictClause);
+	}
+
+	/**
+	 * The insert of an upsert yields to an existing row with its key.
+	 */
+	@Override
+	public void visitStandardTableInsert(TableInsertStandard insert) {
+		if (!(insert instanceof OptionalTableInsert optional)) {
+			super.visitStandardTableInsert(insert);
+			return;
+		}
+		getCurrentClauseStack().push(Clause.INSERT);
+		try {
+			renderInsertInto(insert);
+			appendSql(" on conflict(" + String.join(",", optional.getConstraintColumnNames()) + ") do nothing");
+		}
+		finally {
+			getCurrentClauseStack().pop();
+		}
 	}
 
 	@Override
