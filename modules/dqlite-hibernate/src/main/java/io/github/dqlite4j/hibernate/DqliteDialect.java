@@ -269,17 +269,17 @@ public class DqliteDialect extends TextTemporalDialect {
 	}
 
 	/**
-	 * Tell failed row locks that end their transaction. JPA reports those as
-	 * {@code PessimisticLockException}, and the others as {@code LockTimeoutException}.
+	 * Tell the failures that end their transaction. JPA reports only the others as
+	 * {@code LockTimeoutException} or {@code QueryTimeoutException}, which promise that
+	 * it can go on.
 	 */
 	@Override
 	public boolean causesRollback(SQLException failure) {
 		String state = failure.getSQLState();
-		if (SqlState.LOCK_NOT_AVAILABLE.equals(state)) {
-			boolean hasWaited = failure.getErrorCode() != FailureKind.ROW_IS_LOCKED_CODE;
-			return hasWaited || this.abortOnError;
-		}
-		return SqlState.DEADLOCK_DETECTED.equals(state);
+		boolean hasWaited = SqlState.LOCK_NOT_AVAILABLE.equals(state)
+				&& failure.getErrorCode() != FailureKind.ROW_IS_LOCKED_CODE;
+		return this.abortOnError || hasWaited || SqlState.DEADLOCK_DETECTED.equals(state)
+				|| SqlState.QUERY_CANCELED.equals(state);
 	}
 
 	@Override

@@ -1,13 +1,20 @@
 package io.github.dqlite4j.hibernate;
 
+import java.util.Map;
+
 import jakarta.persistence.OptimisticLockException;
+import jakarta.persistence.PersistenceException;
+import jakarta.persistence.QueryTimeoutException;
 import org.hibernate.SessionFactory;
 import org.hibernate.exception.ConstraintViolationException;
 import org.hibernate.exception.ConstraintViolationException.ConstraintKind;
 import org.hibernate.exception.SQLGrammarException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -55,6 +62,25 @@ class ExceptionConversionTests {
 		SessionFactory factory = staff(database);
 		assertThatExceptionOfType(SQLGrammarException.class).isThrownBy(() -> factory
 			.inSession((session) -> session.createNativeQuery("select nothing from nowhere", Object.class).list()));
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@ValueSource(strings = { "", "abortOnError=false" })
+	void timeoutTellsThatTheTransactionHasEnded(String keys, TestDatabase database) {
+		Map<String, Object> settings = keys.isEmpty() ? Map.of()
+				: Map.of("hibernate.connection.url", database.url(keys));
+		database.build("create", settings, Team.class, Employee.class).inSession((session) -> {
+			session.beginTransaction();
+			session.persist(new Team("red"));
+			String endless = "with recursive n (i) as (select 1 union all select 1 from n) select count(*) from n";
+			assertThatExceptionOfType(PersistenceException.class)
+				.isThrownBy(() -> session.createNativeQuery(endless, Long.class).setTimeout(1).list())
+				.isNotInstanceOf(QueryTimeoutException.class)
+				.withStackTraceContaining("SQLTimeoutException");
+			assertThat(session.getTransaction().getRollbackOnly()).isTrue();
+			session.getTransaction().rollback();
+		});
 	}
 
 	@Test
