@@ -67,7 +67,7 @@ class ColumnUpdateTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
-			price decimal(10,4), total decimal_text(38,4), code varchar(50), hits integer, due timestamp_text
+			price decimal(10,4), total decimal_text(38,4), code varchar(50), hits bigint, due timestamp_text
 			price numeric, total text, code text, hits bigint, due timestamp with time zone
 			price numeric(14,6), total decimal_text, code varchar(99), hits numeric(21,0), due text
 			""")

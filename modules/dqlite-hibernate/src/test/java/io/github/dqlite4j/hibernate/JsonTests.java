@@ -37,7 +37,7 @@ class JsonTests {
 		written.numbers = new int[] { 1, 2, 3 };
 		factory.inTransaction((session) -> session.persist(written));
 		assertThat(database.query(
-				"select json_valid(entries) || typeof(raw) || json_extract(tags, '$[1]') || json_array_length(numbers) from Setting"))
+				"/* verbatim */ select json_valid(entries) || typeof(raw) || json_extract(tags, '$[1]') || json_array_length(numbers) from Setting"))
 			.containsExactly("1texty3");
 		factory.inSession(
 				(session) -> assertThat(session.find(Setting.class, 1L)).usingRecursiveComparison().isEqualTo(written));

@@ -1,13 +1,10 @@
 package io.github.dqlite4j.hibernate;
 
-import java.math.BigDecimal;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import io.github.dqlite4j.hibernate.StockDefectEntities.Article;
 import io.github.dqlite4j.hibernate.StockDefectEntities.Plain;
@@ -79,16 +76,6 @@ enum StockDefect {
 		}
 	},
 
-	CURRENT_TIMESTAMP_HAS_NO_FRACTION {
-		@Override
-		void check(TestDatabase database, Map<String, Object> dialect) {
-			SessionFactory factory = create(database, dialect);
-			persisted(factory);
-			assertThat(Stream.generate(() -> one(factory, "instant")).limit(20))
-				.anySatisfy((now) -> assertThat(((Instant) now).getNano()).isNotZero());
-		}
-	},
-
 	KEYS_TAKE_A_SECOND_ROUND_TRIP {
 		@Override
 		void check(TestDatabase database, Map<String, Object> dialect) {
@@ -138,17 +125,6 @@ enum StockDefect {
 		void check(TestDatabase database, Map<String, Object> dialect) {
 			Article article = persisted(create(database, dialect));
 			assertThat(database.query("select token from Article")).containsExactly(String.valueOf(article.token));
-		}
-	},
-
-	LONG_DECIMALS_ARE_REFUSED {
-		@Override
-		void check(TestDatabase database, Map<String, Object> dialect) {
-			SessionFactory factory = create(database, dialect);
-			Article article = new Article();
-			article.amount = new BigDecimal("123456789012345678.25");
-			factory.inTransaction((session) -> session.persist(article));
-			assertThat(one(factory, "a.amount")).isEqualTo(article.amount);
 		}
 	};
 

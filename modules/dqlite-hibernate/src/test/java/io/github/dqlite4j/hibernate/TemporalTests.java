@@ -124,10 +124,11 @@ class TemporalTests {
 	void currentTimeHasFractions(TestDatabase database) {
 		SessionFactory factory = database.create(Event.class);
 		Instant before = Instant.now().minusSeconds(60);
-		List<Instant> instants = factory.fromSession((session) -> java.util.stream.Stream
-			.generate(() -> session.createSelectionQuery("select instant", Instant.class).getSingleResult())
+		List<Instant> instants = Stream
+			.generate(() -> factory.fromTransaction(
+					(session) -> session.createSelectionQuery("select instant", Instant.class).getSingleResult()))
 			.limit(20)
-			.toList());
+			.toList();
 		assertThat(instants)
 			.allSatisfy((instant) -> assertThat(instant).isBetween(before, Instant.now().plusSeconds(60)));
 		assertThat(instants).anySatisfy((instant) -> assertThat(instant.getNano()).isNotZero());
@@ -159,13 +160,12 @@ class TemporalTests {
 
 	@Test
 	void currentTimeHasMicroseconds(TestDatabase database) {
-		database.create(Event.class).inSession((session) -> {
-			for (String now : List.of("instant", "local datetime", "local time")) {
-				assertThat(Stream.generate(() -> session.createSelectionQuery("select " + now, Temporal.class))
-					.map((query) -> query.getSingleResult().get(ChronoField.MICRO_OF_SECOND) % 1000)
-					.limit(20)).as(now).anyMatch((micros) -> micros != 0);
-			}
-		});
+		SessionFactory factory = database.create(Event.class);
+		for (String now : List.of("instant", "local datetime", "local time")) {
+			Stream<Temporal> times = Stream.generate(() -> factory.fromTransaction(
+					(session) -> session.createSelectionQuery("select " + now, Temporal.class).getSingleResult()));
+			assertThat(times.limit(20)).as(now).anyMatch((time) -> time.get(ChronoField.MICRO_OF_SECOND) % 1000 != 0);
+		}
 	}
 
 	@Test
