@@ -118,9 +118,9 @@ record SchemaName(String name) {
 	}
 
 	/**
-	 * Let the first schema that a script creates also stand for {@code public} without
-	 * {@code strict}, if none is configured. An index without rows on the history table
-	 * records it for later runs.
+	 * Announce the first schema that a script creates, if none is configured, so that
+	 * {@code clean} empties it too. An index without rows on the history table records it
+	 * for later runs.
 	 */
 	void useCreated(String schema, JdbcTemplate jdbcTemplate, String history) throws SQLException {
 		if (!isPublic() || created(jdbcTemplate, history) != null) {

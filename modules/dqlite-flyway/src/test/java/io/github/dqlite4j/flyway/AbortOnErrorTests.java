@@ -10,9 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class AbortOnErrorTests {
 
 	@Test
-	void failedMigrationReportsItsOwnErrorAndCanBeCorrected(TestDatabase plain) throws Exception {
-		TestDatabase database = new TestDatabase(
-				plain.url() + (plain.url().contains("?") ? "&" : "?") + "abortOnError=true", plain.directory());
+	void failedMigrationReportsItsOwnErrorAndCanBeCorrected(TestDatabase database) throws Exception {
 		database.script("V1__table.sql", "create table t (id int primary key);")
 			.script("V2__rows.sql", "insert into t values (1); insert into t values (1);");
 		assertThatThrownBy(database.flyway()::migrate).hasMessageContaining("t_pkey").hasMessageNotContaining("25P02");

@@ -149,7 +149,7 @@ class MigrateTests {
 
 	@Test
 	void configuredSchemaIsThisDatabase(TestDatabase database) throws SQLException {
-		database.script("V1__a.sql", "create table ${flyway:defaultSchema}.a (x); insert into public.a values (1)");
+		database.script("V1__a.sql", "create table ${flyway:defaultSchema}.a (x); insert into shop.a values (1)");
 		Flyway flyway = database.configure().schemas("shop", "public").createSchemas(false).load();
 		assertThat(flyway.migrate().migrationsExecuted).isOne();
 		database.script("V2__b.sql", "insert into shop.a values (2)");
@@ -232,7 +232,7 @@ class MigrateTests {
 		database.execute("drop table dqlite_definition");
 		database.script("V2__b.sql",
 				"create schema if not exists shop; create table if not exists shop.a (x); insert into shop.a values (1)");
-		String elsewhere = database.url().replace("127.0.0.1", "localhost") + "?strict=true";
+		String elsewhere = database.url().replace("127.0.0.1", "localhost");
 		database.configure().dataSource(elsewhere, null, null).defaultSchema("shop").load().migrate();
 		assertThat(database.query("select x from a")).containsExactly("1");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> database.execute("drop schema public cascade"))

@@ -128,13 +128,15 @@ class MigratingGuideTests {
 		database.execute("CREATE TABLE t (a STRING, b JSON, c VARCHAR(9), d UUID, e TEXT)");
 		database.execute("INSERT INTO t VALUES ('007', '5', '007', '123e4567-e89b-12d3-a456-426614174000', '007')");
 		assertThat(database.query("SELECT typeof(a), a, typeof(b), c, typeof(d), e FROM t"))
-			.containsExactly("integer|7|integer|007|text|007");
+			.containsExactly("integer|7|text|007|text|007");
 	}
 
 	@Test
-	void primaryKeyWithoutNotNullCanBeNull(TestDatabase database) throws SQLException {
-		database.execute("CREATE TABLE t (id BIGINT PRIMARY KEY, a TEXT); INSERT INTO t (a) VALUES ('x')");
-		assertThat(database.query("SELECT count(*) FROM t WHERE id IS NULL")).containsExactly("1");
+	void primaryKeyIsNeverNull(TestDatabase database) throws SQLException {
+		database.execute("CREATE TABLE t (id BIGINT PRIMARY KEY, a TEXT)");
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> database.execute("INSERT INTO t (a) VALUES ('x')"))
+			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("23502"));
 	}
 
 }

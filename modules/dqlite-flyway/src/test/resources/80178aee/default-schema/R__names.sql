@@ -1,0 +1,1 @@
+create view if not exists names as select name from item;
