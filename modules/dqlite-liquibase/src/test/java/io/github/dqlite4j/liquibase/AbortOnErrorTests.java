@@ -13,9 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class AbortOnErrorTests {
 
 	@Test
-	void updateGoesOnAfterTheErrorsThatLiquibaseExpects(TestDatabase plain) throws Exception {
-		TestDatabase database = new TestDatabase(
-				plain.url() + (plain.url().contains("?") ? "&" : "?") + "abortOnError=true", plain.directory());
+	void updateGoesOnAfterTheErrorsThatLiquibaseExpects(TestDatabase database) throws Exception {
 		database.changeSet("id: 1", "- sql: create table t (id int primary key)")
 			.changeSet("id: 2\nfailOnError: false", "- sql: insert into t values (1); insert into t values (1)")
 			.changeSet(

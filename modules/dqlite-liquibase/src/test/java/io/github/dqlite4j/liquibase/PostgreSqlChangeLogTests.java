@@ -25,7 +25,7 @@ class PostgreSqlChangeLogTests {
 	private final TestDatabase database;
 
 	PostgreSqlChangeLogTests(TestDatabase database) {
-		this.database = new TestDatabase(database.url() + "?strict=true", database.directory());
+		this.database = database;
 	}
 
 	@ParameterizedTest

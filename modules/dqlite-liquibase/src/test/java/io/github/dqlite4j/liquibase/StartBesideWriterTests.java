@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -34,15 +32,14 @@ class StartBesideWriterTests {
 		this.database = database;
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "", "&strict=true" })
-	void nothingToUpdateNeedsNoLock(String keys) throws Exception {
+	@Test
+	void nothingToUpdateNeedsNoLock() throws Exception {
 		this.database.changeSet("id: 1", "- sql: {sql: 'create table log (entry int)'}\n")
 			.changeSet("id: 2\nrunOnChange: true", INSERT)
 			.changeSet("id: 3\ndbms: oracle", INSERT);
-		start(keys);
+		start();
 		try (Connection writer = writer()) {
-			start(keys);
+			start();
 		}
 		assertThat(this.database.query("select count(*) from log")).containsExactly("1");
 	}
@@ -51,22 +48,21 @@ class StartBesideWriterTests {
 	void runAlwaysNeedsTheLockAndRunsOnceForEachStart() throws Exception {
 		this.database.changeSet("id: 1", "- sql: {sql: 'create table log (entry int)'}\n")
 			.changeSet("id: 2\nrunAlways: true", INSERT);
-		start("");
+		start();
 		try (Connection writer = writer()) {
-			assertThatExceptionOfType(LiquibaseException.class).isThrownBy(() -> start(""))
+			assertThatExceptionOfType(LiquibaseException.class).isThrownBy(this::start)
 				.withMessageContaining("another connection holds the write lock");
 		}
-		start("");
+		start();
 		assertThat(this.database.query("select count(*) from log")).containsExactly("2");
 	}
 
 	/**
 	 * Update as a new process would, and fail rather than wait.
 	 */
-	private void start(String keys) throws Exception {
+	private void start() throws Exception {
 		Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
-		TestDatabase impatient = new TestDatabase(this.database.url() + "?busyTimeout=50ms" + keys,
-				this.database.directory());
+		TestDatabase impatient = new TestDatabase(this.database.url() + "?busyTimeout=50ms", this.database.directory());
 		Scope.child("liquibase.changelogLockWaitTimeInMinutes", 0L, impatient::update);
 	}
 

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.liquibase.DqliteDatabase;
 import liquibase.database.Database;
 import liquibase.database.jvm.JdbcConnection;
@@ -28,14 +29,13 @@ public final class ColumnTypes {
 	}
 
 	/**
-	 * Return whether a database is dqlite with {@code strict}. Without it, programs may
-	 * rely on getting back the text that they have stored.
+	 * Return whether a database is dqlite with PostgreSQL's dialect. To verbatim SQL, the
+	 * names of these types mean numbers.
 	 */
-	private static boolean isStrict(Database database) {
+	private static boolean isTranslated(Database database) {
 		try {
-			// this is how the driver shows the option, also through a pool
-			return database instanceof DqliteDatabase && database.getConnection() instanceof JdbcConnection connection
-					&& connection.getUnderlyingConnection().getMetaData().nullsAreSortedHigh();
+			return database instanceof DqliteDatabase && !(database.getConnection() instanceof JdbcConnection connection
+					&& connection.getUnderlyingConnection().unwrap(DqliteConnection.class).options().verbatim());
 		}
 		catch (SQLException ex) {
 			throw new UnexpectedLiquibaseException("The options of the dqlite connection can't be read", ex);
@@ -80,7 +80,7 @@ public final class ColumnTypes {
 
 		@Override
 		public boolean supports(Database database) {
-			return isStrict(database);
+			return isTranslated(database);
 		}
 
 		@Override
@@ -99,7 +99,7 @@ public final class ColumnTypes {
 
 		@Override
 		public boolean supports(Database database) {
-			return isStrict(database);
+			return isTranslated(database);
 		}
 
 		@Override
@@ -118,7 +118,7 @@ public final class ColumnTypes {
 
 		@Override
 		public boolean supports(Database database) {
-			return isStrict(database);
+			return isTranslated(database);
 		}
 
 		@Override
