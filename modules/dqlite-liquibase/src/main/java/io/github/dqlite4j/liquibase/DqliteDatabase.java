@@ -101,8 +101,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	}
 
 	/**
-	 * Set the name with which Liquibase compares {@code dbms}. Applications use the
-	 * parameter {@code dqlite.dbms} instead.
+	 * Set the name with which Liquibase compares {@code dbms}. The parser of a change log
+	 * chooses it.
 	 */
 	public void setShortName(String shortName) {
 		this.shortName = shortName;

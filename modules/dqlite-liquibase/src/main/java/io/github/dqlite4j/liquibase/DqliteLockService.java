@@ -10,6 +10,7 @@ import java.util.Date;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.liquibase.internal.DbmsMark;
 import liquibase.GlobalConfiguration;
 import liquibase.Scope;
 import liquibase.database.Database;
@@ -155,6 +156,8 @@ public class DqliteLockService extends StandardLockService {
 				return false;
 			}
 			try {
+				// before versions begin to record the statements of change sets
+				DbmsMark.record(dqlite());
 				dqlite().mayIdle(true);
 				return super.acquireLock();
 			}

@@ -64,19 +64,25 @@ class DbmsTests {
 							+ "</sql>",
 					"><sql>create index one on job (owner)</sql><modifySql dbms='postgresql'>"
 							+ "<replace replace='create' with='create unique'/></modifySql>" })
-	void stopsUntilTheChangeSetNamesDqlite(String rest) throws Exception {
+	void runsWhatIsMeantForPostgreSql(String rest) throws Exception {
 		String log = JOB + "<changeSet id='unique' author='ada' " + rest + "</changeSet>";
-		assertThatException().isThrownBy(() -> update(log))
-			.withMessageContaining("The change set unique by ada in log.xml has a dbms that names postgresql");
-		assertThat(objects()).isEmpty();
-		update(log.replace("postgresql", "postgresql,dqlite"));
+		update(JOB);
+		update(log);
+		update(log + LATER);
 		assertThat(this.database.query("select \"unique\" from pragma_index_list('job')")).containsExactly("1");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dbms='!postgresql'><sql>", "><sql dbms='!postgresql'>",
+	@ValueSource(strings = { "dbms='!postgresql'><sql>", "><sql dbms='!postgresql'>", "dbms='sqlite'><sql>",
 			"><preConditions onFail='MARK_RAN'><not><dbms type='postgresql'/></not></preConditions><sql>" })
-	void runsWhatIsMeantForOtherDatabases(String start) throws Exception {
+	void leavesOutWhatIsMeantForOtherDatabases(String start) throws Exception {
+		update(JOB + ONLY + "<changeSet id='others' author='ada' " + start
+				+ "create index other on job (owner)</sql></changeSet>");
+		assertThat(objects()).containsExactly("job", "one");
+	}
+
+	@Test
+	void warnsOfWhatAnOlderDatabaseGoesWithout() throws Exception {
 		List<String> log = new ArrayList<>();
 		Logger logger = new AbstractLogger() {
 			@Override
@@ -91,39 +97,27 @@ class DbmsTests {
 				return logger;
 			}
 		};
-		Scope.child(Scope.Attr.logService.name(), service,
-				() -> update(JOB + ONLY + "<changeSet id='others' author='ada' " + start
-						+ "create index other on job (owner)</sql></changeSet>"));
+		updateAsDqlite(JOB + ONLY);
+		Scope.child(Scope.Attr.logService.name(), service, () -> update(
+				JOB + ONLY + set("others", "dbms='!postgresql'", "<sql>create index other on job (owner)</sql>")));
 		assertThat(objects()).containsExactly("job", "other");
 		assertThat(log.toString()).contains("WARNING Left out on dqlite: The change set only",
 				"WARNING Applied on dqlite: The change set others");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dbms='!postgresql'", "" })
-	void takesThePropertyForOtherDatabases(String dbms) throws Exception {
-		update("<property name='text' value='text' dbms='postgresql'/><property name='text' value='varchar(9)' " + dbms
-				+ "/>" + set("job", "", "<sql>create table job (name ${text})</sql>"));
-		assertThat(this.database.query("select type from pragma_table_info('job')")).containsExactly("varchar(9)");
+	@ValueSource(strings = { "dbms='!postgresql'", "dbms='sqlite'", "" })
+	void takesThePropertyForPostgreSql(String dbms) throws Exception {
+		update("<property name='text' value='varchar(7)' dbms='postgresql'/><property name='text' value='varchar(9)' "
+				+ dbms + "/>" + set("job", "", "<sql>create table job (name ${text})</sql>"));
+		assertThat(this.database.query("select type from pragma_table_info('job')")).containsExactly("varchar(7)");
 	}
 
 	@Test
-	void stopsAtAProperty() throws Exception {
-		String log = "<property name='stamp' value='timestamp' dbms='postgresql'/>"
-				+ set("job", "", "<sql>create table job (at ${stamp})</sql>");
-		assertThatException().isThrownBy(() -> update(log))
-			.withMessageContaining("The property stamp in log.xml")
-			.withMessageContaining("spring.liquibase.parameters.dqlite.dbms=postgresql");
-		update(log, Map.of("stamp", "date"));
-		assertThat(objects()).containsExactly("job");
-	}
-
-	@Test
-	void stopsInAnIncludedFileOfFormattedSql() throws Exception {
-		Files.writeString(this.database.directory().resolve("more.sql"),
-				"--liquibase formatted sql\n--changeset ada:unique dbms:postgresql\n" + INDEX + ";\n");
-		assertThatException().isThrownBy(() -> update(JOB + "<include file='more.sql'/>"))
-			.withMessageContaining("The change set unique by ada in more.sql");
+	void runsAChangeSetThatIsAddedBeforeAppliedOnes() throws Exception {
+		update(JOB + LATER);
+		update(JOB + ONLY + LATER);
+		assertThat(objects()).containsExactly("job", "later", "one");
 	}
 
 	@Test
@@ -133,37 +127,75 @@ class DbmsTests {
 	}
 
 	@Test
-	void keepsTheMeaningOfAChangeLogThatNamesDqlite() throws Exception {
-		update(JOB + ONLY + set("ours", "dbms='dqlite'", "<sql>create index ours on job (owner)</sql>"));
-		assertThat(objects()).containsExactly("job", "ours");
+	void refusesAChangeLogThatWasParsedWithoutTheParts() throws Exception {
+		write(JOB + ONLY + set("ours", "dbms='dqlite'", ""));
+		try (Liquibase liquibase = new Liquibase(FILE, new DirectoryResourceAccessor(this.database.directory()),
+				new JdbcConnection(this.database.connect()))) {
+			liquibase.getDatabaseChangeLog();
+			assertThatException().isThrownBy(() -> liquibase.update("production"))
+				.withMessageContaining("change set only by ada. Let the update parse the file");
+		}
+		assertThat(objects()).isEmpty();
 	}
 
 	@Test
 	void keepsADatabaseThatHasSkippedTheLastChangeSet() throws Exception {
-		update(JOB);
+		updateAsDqlite(JOB + ONLY);
 		update(JOB + ONLY);
 		update(JOB + ONLY + LATER);
 		update(JOB + ONLY + LATER);
 		assertThat(objects()).containsExactly("job", "later");
 	}
 
-	@Test
-	void keepsADatabaseThatHasSkippedAChange() throws Exception {
-		update(MIXED.replace("postgresql", "oracle"));
-		update(MIXED + LATER);
+	@ParameterizedTest
+	@ValueSource(strings = { "<sql dbms='postgresql'>" + INDEX + "</sql>",
+			"<modifySql dbms='postgresql'><replace replace='int' with='bigint'/></modifySql>" })
+	void keepsADatabaseThatHasSkippedAPart(String part) throws Exception {
+		String job = set("job", "", "<sql>create table job (owner int)</sql>" + part);
+		updateAsDqlite(job);
+		update(job + LATER);
+		update(job + LATER + ONLY);
 		assertThat(objects()).containsExactly("job", "later");
 	}
 
 	@Test
-	void stopsAtAChangeSetThatNoUpdateHasSeen() throws Exception {
-		update(JOB);
-		assertThatException().isThrownBy(() -> update(JOB + LATER + ONLY)).withMessageContaining("change set only");
-		assertThat(objects()).containsExactly("job");
+	void keepsThePropertiesOfADatabaseWithoutChecksums() throws Exception {
+		String log = "<property name='a' value='0' dbms='postgresql'/><property name='a' value='1' dbms='!postgresql'/>"
+				+ JOB + set("first", "", insert("all", "${a}"));
+		updateAsDqlite(log);
+		this.database.execute("update databasechangelog set md5sum = null");
+		update(log + set("second", "", insert("all", "${a}")));
+		assertThat(this.database.query("select owner from job")).containsExactly("1", "1");
+	}
+
+	@Test
+	void olderDatabaseThatHasSkippedNothingRunsAllFromNowOn() throws Exception {
+		updateAsDqlite(JOB);
+		update(JOB + LATER);
+		update(JOB + LATER + ONLY);
+		assertThat(objects()).containsExactly("job", "later", "one");
+	}
+
+	@Test
+	void olderDatabaseRunsAChangeSetThatNoUpdateHasSeen() throws Exception {
+		updateAsDqlite(JOB);
+		update(JOB + LATER + ONLY);
+		assertThat(objects()).containsExactly("job", "later", "one");
+	}
+
+	@Test
+	void databaseThatHasSkippedAPartStopsAtANewOne() throws Exception {
+		updateAsDqlite(MIXED);
+		assertThatException().isThrownBy(() -> update(MIXED + LATER + ONLY)).withMessageContaining("change set only");
+		update(MIXED + LATER + ONLY, SETTING);
+		update(MIXED + LATER + ONLY + set("row", "dbms='postgresql'", insert("all", "1")));
+		assertThat(objects()).containsExactly("job", "later", "one");
+		assertThat(this.database.query("select owner from job")).containsExactly("1");
 	}
 
 	@Test
 	void goesOnWithAHistoryFromPostgreSql() throws Exception {
-		update(MIXED.replace("postgresql", "dqlite"));
+		updateAsDqlite(MIXED.replace("postgresql", "dqlite"));
 		write(MIXED);
 		PostgresDatabase postgreSql = new PostgresDatabase();
 		DirectoryResourceAccessor files = new DirectoryResourceAccessor(this.database.directory());
@@ -181,7 +213,7 @@ class DbmsTests {
 	}
 
 	@Test
-	void settingSelectsAndSumsAsPostgreSql() throws Exception {
+	void selectsAndSumsAsPostgreSql() throws Exception {
 		Files.writeString(this.database.directory().resolve("postgresql.sql"),
 				"--liquibase formatted sql\n--changeset ada:sql dbms:postgresql\ninsert into job values (6);\n");
 		Files.writeString(this.database.directory().resolve("plain.sql"), "insert into job values (5)");
@@ -195,7 +227,7 @@ class DbmsTests {
 						insert("all", "0") + "<modifySql dbms='postgresql'><replace replace='0' with='4'/></modifySql>")
 				+ set("5", "", "<sqlFile dbms='postgresql' path='plain.sql'/>")
 				+ "<include file='${database.typeName}.sql'/>";
-		update(log, SETTING);
+		update(log);
 		update(log, SETTING);
 		assertThat(this.database.query("select owner from job")).containsExactly("1", "2", "3", "4", "5", "6");
 		ChangeLogParameters parameters = new ChangeLogParameters();
@@ -214,7 +246,7 @@ class DbmsTests {
 	}
 
 	@Test
-	void settingYieldsToWhatNamesDqlite() throws Exception {
+	void yieldsToWhatNamesDqlite() throws Exception {
 		update("<property name='a' value='0' dbms='postgresql'/><property name='a' value='1' dbms='dqlite'/>"
 				+ "<property name='b' value='0' dbms='dqlite'/>" + JOB
 				+ set("1", "dbms='dqlite'", insert("all", "${a}"))
@@ -224,7 +256,7 @@ class DbmsTests {
 								+ insert("!dqlite", "0"))
 				+ set("3", "",
 						insert("all", "0") + "<modifySql dbms='dqlite'><replace replace='0' with='3'/></modifySql>"),
-				Map.of("dqlite.dbms", "postgresql", "b", "2"));
+				Map.of("b", "2"));
 		assertThat(this.database.query("select owner from job")).containsExactly("1", "2", "3");
 	}
 
@@ -232,9 +264,9 @@ class DbmsTests {
 	void settingAcceptsTheChecksumsOfEarlierUpdates() throws Exception {
 		String log = "<property name='a' value='0' dbms='postgresql'/><property name='a' value='1' dbms='!postgresql'/>"
 				+ MIXED + set("other", "", insert("!postgresql", "2")) + set("row", "", insert("dqlite", "${a}"));
-		update(log);
+		updateAsDqlite(log);
 		update(log + LATER + ONLY, SETTING);
-		update(log + LATER + ONLY, SETTING);
+		update(log + LATER + ONLY);
 		assertThat(objects()).containsExactly("job", "later", "one");
 		assertThatException().isThrownBy(() -> update(log.replace("owner int", "owner text"), SETTING))
 			.withMessageContaining("check sum");
@@ -244,7 +276,7 @@ class DbmsTests {
 	@ValueSource(strings = { "all", "!postgresql" })
 	void settingDoesNotRunASkippedChangeSetLate(String dbms) throws Exception {
 		String next = set("next", "dbms='" + dbms + "'", insert("all", "1"));
-		update(JOB + next);
+		updateAsDqlite(JOB + next);
 		assertThatException().isThrownBy(() -> update(JOB + ONLY + next, SETTING))
 			.withMessageContaining("only by ada in log.xml is for postgresql");
 		update(JOB + ONLY.replace("postgresql", "postgresql,!dqlite") + next, SETTING);
@@ -254,10 +286,11 @@ class DbmsTests {
 	}
 
 	@Test
-	void settingIsNeverIgnored() {
-		assertThatException().isThrownBy(() -> update(JOB, Map.of("dqlite.dbms", "postgres")))
-			.withMessageContaining("Write postgresql or dqlite");
-		assertThatException().isThrownBy(() -> update("<property name='dqlite.dbms' value='postgresql'/>" + JOB))
+	void settingIsNeverIgnored() throws Exception {
+		assertThatException().isThrownBy(() -> update(JOB, Map.of("dqlite.dbms", "dqlite")))
+			.withMessageContaining("is 'dqlite', but can only be postgresql. Remove it");
+		updateAsDqlite(MIXED);
+		assertThatException().isThrownBy(() -> update("<property name='dqlite.dbms' value='postgresql'/>" + MIXED))
 			.withMessageContaining("not as a property");
 	}
 
@@ -277,6 +310,14 @@ class DbmsTests {
 					xsi:schemaLocation="http://www.liquibase.org/xml/ns/dbchangelog
 					http://www.liquibase.org/xml/ns/dbchangelog/dbchangelog-latest.xsd">
 				%s</databaseChangeLog>""".formatted(content));
+	}
+
+	/**
+	 * Leave the history of a database that has only answered to its own name.
+	 */
+	private void updateAsDqlite(String content) throws Exception {
+		update(content.replace("'postgresql'", "'oracle'").replace("'!postgresql'", "'!oracle'"));
+		this.database.execute("drop index \"DATABASECHANGELOG postgresql log.xml\"");
 	}
 
 	private void update(String content) throws Exception {

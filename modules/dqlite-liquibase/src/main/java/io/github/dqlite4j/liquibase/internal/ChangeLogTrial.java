@@ -10,7 +10,6 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 import io.github.dqlite4j.liquibase.DqliteDatabase;
-import io.github.dqlite4j.liquibase.internal.PostgreSqlReading.Omission;
 import liquibase.GlobalConfiguration;
 import liquibase.Scope;
 import liquibase.change.Change;
@@ -93,11 +92,6 @@ public final class ChangeLogTrial implements Callable<List<List<String>>> {
 		DatabaseChangeLog changeLog = ChangeLogParserFactory.getInstance()
 			.getParser(this.path, files)
 			.parse(this.path, values, files);
-		List<Omission> omissions = (changeLog.getChangeLogParameters() instanceof DbmsParameters) ? List.of()
-				: new PostgreSqlReading(changeLog, this.database, List.of()).omissions();
-		for (Omission omission : omissions) {
-			this.problems.add(List.of(omission.file(), omission.subject(), "It " + omission.advice()));
-		}
 		try {
 			if (changeLog.getPreconditions() != null) {
 				changeLog.getPreconditions().check(this.database, changeLog, null, null);

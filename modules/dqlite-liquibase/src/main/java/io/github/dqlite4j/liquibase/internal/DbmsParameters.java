@@ -15,8 +15,8 @@ import liquibase.parser.core.ParsedNodeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a change log that is read with {@link #SETTING}. Those of the
- * application come first, then the properties that name dqlite, and then the others.
+ * The parameters of a change log that is read as on PostgreSQL. Those of the application
+ * come first, then the properties that name dqlite, and then the others.
  */
 final class DbmsParameters extends ChangeLogParameters {
 
@@ -28,14 +28,23 @@ final class DbmsParameters extends ChangeLogParameters {
 
 	private final ChangeLogParameters forDqlite = new ChangeLogParameters();
 
+	private boolean dependOnDbms;
+
 	DbmsParameters(ChangeLogParameters given, String dbms) {
 		this.given = given;
 		setDatabase(dbms);
 		this.forDqlite.setDatabase(DQLITE);
 	}
 
-	DbmsParameters withoutSetting() {
+	DbmsParameters asDqlite() {
 		return new DbmsParameters(this.given, DQLITE);
+	}
+
+	/**
+	 * Return whether a property only applies under one of the two names.
+	 */
+	boolean dependOnDbms() {
+		return this.dependOnDbms;
 	}
 
 	@Override
@@ -51,6 +60,7 @@ final class DbmsParameters extends ChangeLogParameters {
 	@Override
 	public void set(String key, Object value, ContextExpression contexts, Labels labels, @Nullable String databases,
 			boolean global, DatabaseChangeLog file) {
+		this.dependOnDbms |= PostgreSqlReading.dependsOnName(DatabaseList.toDbmsSet(databases));
 		if (!DQLITE.equals(getDatabase()) && PostgreSqlReading.namesDqlite(DatabaseList.toDbmsSet(databases))) {
 			this.forDqlite.set(key, value, contexts, labels, databases, global, file);
 		}

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.liquibase.internal;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -9,12 +10,16 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.liquibase.DqliteDatabase;
 import liquibase.Scope;
 import liquibase.change.DbmsTargetedChange;
+import liquibase.changelog.ChangeLogHistoryService;
+import liquibase.changelog.ChangeLogHistoryServiceFactory;
 import liquibase.changelog.ChangeLogParameters;
 import liquibase.changelog.ChangeSet;
 import liquibase.changelog.DatabaseChangeLog;
+import liquibase.changelog.RanChangeSet;
 import liquibase.database.Database;
 import liquibase.database.DatabaseList;
 import liquibase.exception.ChangeLogParseException;
+import liquibase.exception.DatabaseException;
 import liquibase.parser.ChangeLogParser;
 import liquibase.parser.ChangeLogParserFactory;
 import liquibase.precondition.Precondition;
@@ -24,10 +29,13 @@ import liquibase.resource.ResourceAccessor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the parameter {@code dqlite.dbms=postgresql}, and leaves the parsing to
- * Liquibase. The database then has PostgreSQL's short name, so that Liquibase selects the
- * same changes and computes the same checksums as there. Only a parser sees the
- * parameters before anything is selected.
+ * Reads a change log as on PostgreSQL, and leaves the parsing to Liquibase. The database
+ * then has PostgreSQL's short name, so that Liquibase selects the same changes and
+ * computes the same checksums as there. Only a parser runs before anything is selected.
+ * <p>
+ * A database that {@linkplain EarlierUpdates#haveLeftOutParts has gone without} what is
+ * meant for PostgreSQL keeps its own name, because later parts build on the missing ones.
+ * The parameter {@code dqlite.dbms=postgresql} ends that.
  */
 public final class DbmsParser implements ChangeLogParser {
 
@@ -48,17 +56,61 @@ public final class DbmsParser implements ChangeLogParser {
 	public DatabaseChangeLog parse(String path, @Nullable ChangeLogParameters given, ResourceAccessor files)
 			throws ChangeLogParseException {
 		DqliteDatabase database = (DqliteDatabase) Scope.getCurrentScope().getDatabase();
-		Object dbms = (given != null) ? given.getValue(DbmsParameters.SETTING, null) : null;
-		if (given == null || dbms == null || DbmsParameters.DQLITE.equalsIgnoreCase(dbms.toString().strip())) {
-			return delegate(path, given, files, database);
+		if (given == null) {
+			return delegate(path, null, files, database);
 		}
-		if (!PostgreSqlParameters.POSTGRESQL.equalsIgnoreCase(dbms.toString().strip())) {
-			throw new ChangeLogParseException(
-					"The parameter " + DbmsParameters.SETTING + " is '" + dbms + "'. Write postgresql or dqlite");
+		DbmsParameters parameters = new DbmsParameters(given, PostgreSqlParameters.POSTGRESQL);
+		List<RanChangeSet> history = isRequested(given) ? List.of() : unmarkedHistory(database, path);
+		try {
+			DatabaseChangeLog changeLog = asOnPostgreSql(path, parameters, files, database);
+			if (!new EarlierUpdates(changeLog, database, history).haveLeftOutParts(parameters, files)) {
+				return changeLog;
+			}
 		}
+		catch (ChangeLogParseException ex) {
+			if (history.isEmpty()) {
+				throw ex;
+			}
+			// it may include a file by the name of the database
+			Scope.getCurrentScope().getLog(getClass()).fine("The change log can't have run as on PostgreSQL", ex);
+		}
+		database.setShortName(DbmsParameters.DQLITE);
+		return delegate(path, given, files, database);
+	}
+
+	private static boolean isRequested(ChangeLogParameters given) throws ChangeLogParseException {
+		Object dbms = given.getValue(DbmsParameters.SETTING, null);
+		if (dbms != null && !PostgreSqlParameters.POSTGRESQL.equalsIgnoreCase(dbms.toString().strip())) {
+			throw new ChangeLogParseException("The parameter " + DbmsParameters.SETTING + " is '" + dbms
+					+ "', but can only be postgresql. Remove it, and write \"postgresql,!dqlite\" in the dbms of what"
+					+ " a new database should leave out. An existing one goes on without what it has skipped");
+		}
+		return dbms != null;
+	}
+
+	private static List<RanChangeSet> unmarkedHistory(Database database, String path) throws ChangeLogParseException {
+		if (DbmsMark.of(database, path) != DbmsMark.ABSENT) {
+			return List.of();
+		}
+		ChangeLogHistoryService service = Scope.getCurrentScope()
+			.getSingleton(ChangeLogHistoryServiceFactory.class)
+			.getChangeLogService(database);
+		try {
+			return List.copyOf(service.getRanChangeSets());
+		}
+		catch (DatabaseException ex) {
+			throw new ChangeLogParseException("The history of the database can't be read: " + ex.getMessage(), ex);
+		}
+		finally {
+			// another instance may add to it before this one has the lock
+			service.reset();
+		}
+	}
+
+	private static DatabaseChangeLog asOnPostgreSql(String path, DbmsParameters parameters, ResourceAccessor files,
+			DqliteDatabase database) throws ChangeLogParseException {
 		database.setShortName(PostgreSqlParameters.POSTGRESQL);
-		DatabaseChangeLog changeLog = delegate(path, new DbmsParameters(given, PostgreSqlParameters.POSTGRESQL), files,
-				database);
+		DatabaseChangeLog changeLog = delegate(path, parameters, files, database);
 		retarget(changeLog.getPreconditions());
 		changeLog.getChangeSets().forEach(DbmsParser::retarget);
 		return changeLog;

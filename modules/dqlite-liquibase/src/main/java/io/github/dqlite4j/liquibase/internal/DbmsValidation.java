@@ -38,14 +38,19 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 
 			@Override
 			public void validate(Database database, DatabaseChangeLog changeLog) {
-				if (database instanceof DqliteDatabase) {
+				if (database instanceof DqliteDatabase dqlite) {
+					boolean asOnPostgreSql = changeLog.getChangeLogParameters() instanceof DbmsParameters;
+					dqlite.setShortName(asOnPostgreSql ? PostgreSqlParameters.POSTGRESQL : DbmsParameters.DQLITE);
 					secondSchema(changeLog, database, history).ifPresent(getValidationErrors()::addError);
 					adapt(changeLog.getPreconditions());
 					changeLog.getChangeSets().forEach((changeSet) -> adapt(changeSet.getPreconditions()));
 				}
 				super.validate(database, changeLog);
-				if (database instanceof DqliteDatabase && changeLog.getChangeLogParameters() != null) {
-					errors(changeLog, database, history).forEach(getValidationErrors()::addError);
+				if (database instanceof DqliteDatabase dqlite && changeLog.getChangeLogParameters() != null) {
+					List<String> errors = errors(changeLog, database, history);
+					errors.forEach(getValidationErrors()::addError);
+					boolean marks = errors.isEmpty() && changeLog.getChangeLogParameters() instanceof DbmsParameters;
+					DbmsMark.prepare(dqlite, marks ? changeLog.getPhysicalFilePath() : null);
 				}
 			}
 
@@ -95,8 +100,8 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 		if (parameters.hasValue(passed, changeLog)) {
 			return List.of();
 		}
-		List<String> errors = (parameters instanceof DbmsParameters withSetting)
-				? new EarlierUpdates(changeLog, database, history).reconcile(withSetting)
+		List<String> errors = (parameters instanceof DbmsParameters asOnPostgreSql)
+				? new EarlierUpdates(changeLog, database, history).reconcile(asOnPostgreSql)
 				: omissions(changeLog, database, history);
 		if (errors.isEmpty()) {
 			parameters.set(passed, true);
@@ -105,7 +110,7 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 	}
 
 	private static List<String> omissions(DatabaseChangeLog changeLog, Database database, List<RanChangeSet> history) {
-		if (!database.getShortName().equals(DbmsParameters.DQLITE) || PostgreSqlParameters.POSTGRESQL
+		if (PostgreSqlParameters.POSTGRESQL
 			.equals(changeLog.getChangeLogParameters().getValue(DbmsParameters.SETTING, changeLog))) {
 			return List.of("The change log " + changeLog.getFilePath() + " was parsed without " + DbmsParameters.SETTING
 					+ ". Give that to each update as a parameter, not as a property, and let the update parse the file");
@@ -121,6 +126,12 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 			// it may have been built in code, or need an extension for PostgreSQL
 			log.warning("The change log " + changeLog.getFilePath() + " can't be read as for PostgreSQL. What it has"
 					+ " with dbms=\"postgresql\" is left out: " + ex.getMessage());
+		}
+		if (!omissions.isEmpty()
+				&& (history.isEmpty() || DbmsMark.of(database, changeLog.getPhysicalFilePath()) == DbmsMark.PRESENT)) {
+			return List.of("The change log " + changeLog.getFilePath() + " was parsed before the update, and so lacks"
+					+ " what it has for postgresql, such as the " + omissions.get(0).subject()
+					+ ". Let the update parse the file");
 		}
 		omissions.stream()
 			.filter((omission) -> !omission.stops())

@@ -2,6 +2,7 @@ package io.github.dqlite4j.liquibase.internal;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,13 @@ import liquibase.database.Database;
 import liquibase.database.DatabaseList;
 import liquibase.exception.ChangeLogParseException;
 import liquibase.logging.Logger;
+import liquibase.resource.ResourceAccessor;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a database has run before it got {@code dqlite.dbms=postgresql}. The history does
- * not record the setting, so the change log is read once more without it.
+ * What a database has run under the name {@code dqlite}, as it did up to 80178aee without
+ * {@code dqlite.dbms=postgresql}. The history does not record the name, so the change log
+ * is read once more with it.
  */
 final class EarlierUpdates {
 
@@ -31,6 +35,8 @@ final class EarlierUpdates {
 	private final DatabaseChangeLog changeLog;
 
 	private final Database database;
+
+	private final Database plain = new DqliteDatabase();
 
 	private final List<RanChangeSet> history;
 
@@ -41,22 +47,86 @@ final class EarlierUpdates {
 	}
 
 	/**
+	 * Return whether those updates have left out something that is meant for PostgreSQL,
+	 * or have run its substitute. Where the history can't tell, they have, unless it
+	 * shows that other parts have run as on PostgreSQL.
+	 */
+	boolean haveLeftOutParts(DbmsParameters parameters, ResourceAccessor files) {
+		Map<String, ChangeSet> then = asDqlite(parameters, files);
+		if (then == null) {
+			return false;
+		}
+		Map<String, ChangeSet> now = runnable(this.changeLog, this.database);
+		boolean asOnPostgreSql = false;
+		boolean unknown = false;
+		for (RanChangeSet ran : this.history) {
+			ChangeSet earlier = then.get(PostgreSqlReading.key(ran));
+			ChangeSet present = now.get(PostgreSqlReading.key(ran));
+			boolean fitsEarlier = earlier != null && hasChecksum(earlier, ran, this.plain);
+			boolean fitsPresent = present != null && hasChecksum(present, ran, this.database);
+			if (earlier != null && (present == null || fitsEarlier && !fitsPresent)) {
+				return true;
+			}
+			asOnPostgreSql |= present != null && (earlier == null || fitsPresent && !fitsEarlier);
+			// the checksum was cleared, or the change set has changed
+			unknown |= earlier != null && !fitsPresent && parameters.dependOnDbms();
+		}
+		return !skipped(then.keySet(), now).isEmpty()
+				|| !asOnPostgreSql && (unknown || mayHaveMetAPart(then.keySet(), now));
+	}
+
+	/**
+	 * No update has come beyond a change set that follows the last one of the history,
+	 * and that it would have recorded.
+	 */
+	private boolean mayHaveMetAPart(Set<String> then, Map<String, ChangeSet> now) {
+		Set<String> ahead = this.history.stream()
+			.map(PostgreSqlReading::key)
+			.filter(now::containsKey)
+			.collect(Collectors.toCollection(HashSet::new));
+		if (ahead.isEmpty()) {
+			return false;
+		}
+		for (ChangeSet changeSet : now.values()) {
+			String key = PostgreSqlReading.key(changeSet);
+			if (ahead.isEmpty() && then.contains(key) && !PostgreSqlReading.mayStayPending(changeSet)) {
+				return false;
+			}
+			if (!then.contains(key) || PostgreSqlReading.dependsOnName(changeSet)) {
+				return true;
+			}
+			ahead.remove(key);
+		}
+		return false;
+	}
+
+	/**
+	 * Return the change sets that run under the name {@code dqlite}, or {@code null} if
+	 * none can have run.
+	 */
+	private @Nullable Map<String, ChangeSet> asDqlite(DbmsParameters parameters, ResourceAccessor files) {
+		if (this.history.isEmpty()) {
+			return null;
+		}
+		try {
+			return runnable(
+					DbmsParser.delegate(this.changeLog.getPhysicalFilePath(), parameters.asDqlite(), files, this.plain),
+					this.plain);
+		}
+		catch (ChangeLogParseException | RuntimeException ex) {
+			this.log.fine("The change log can't have run under the name dqlite", ex);
+			return null;
+		}
+	}
+
+	/**
 	 * Accept the checksums of those updates.
 	 * @return an error for each change set that they have skipped, and that would now run
 	 * out of order
 	 */
 	List<String> reconcile(DbmsParameters parameters) {
-		if (this.history.isEmpty()) {
-			return List.of();
-		}
-		Database plain = new DqliteDatabase();
-		Map<String, ChangeSet> then;
-		try {
-			then = runnable(DbmsParser.delegate(this.changeLog.getPhysicalFilePath(), parameters.withoutSetting(),
-					Scope.getCurrentScope().getResourceAccessor(), plain), plain);
-		}
-		catch (ChangeLogParseException | RuntimeException ex) {
-			this.log.fine("The change log can't have run without " + DbmsParameters.SETTING, ex);
+		Map<String, ChangeSet> then = asDqlite(parameters, Scope.getCurrentScope().getResourceAccessor());
+		if (then == null) {
 			return List.of();
 		}
 		Map<String, ChangeSet> now = runnable(this.changeLog, this.database);
@@ -66,7 +136,7 @@ final class EarlierUpdates {
 			if (earlier == null || present == null || present.isRunOnChange() || present.isAlwaysRun()) {
 				continue;
 			}
-			boolean differs = !hasChecksum(present, ran, this.database) && hasChecksum(earlier, ran, plain);
+			boolean differs = !hasChecksum(present, ran, this.database) && hasChecksum(earlier, ran, this.plain);
 			if (differs) {
 				present.addValidCheckSum(ran.getLastCheckSum().toString());
 			}
@@ -78,7 +148,8 @@ final class EarlierUpdates {
 								+ " If the database needs that, add a change set");
 			}
 		}
-		return skipped(then.keySet(), now);
+		DbmsMark mark = DbmsMark.of(this.database, this.changeLog.getPhysicalFilePath());
+		return (mark == DbmsMark.PRESENT) ? List.of() : skipped(then.keySet(), now);
 	}
 
 	/**

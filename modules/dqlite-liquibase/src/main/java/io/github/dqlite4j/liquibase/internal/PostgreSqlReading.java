@@ -38,8 +38,9 @@ import liquibase.sql.visitor.SqlVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change log as PostgreSQL would read it, to find what Liquibase leaves out here. It is
- * parsed once more, because the parsers drop what is meant for other databases.
+ * A change log as PostgreSQL would read it, to find what Liquibase leaves out of a
+ * database that keeps the name {@code dqlite}. It is parsed once more, because the
+ * parsers drop what is meant for other databases.
  * <p>
  * Nothing of it runs: the history does not record a skipped change set, so a new one may
  * look like one that a database has skipped for years.
@@ -134,7 +135,7 @@ final class PostgreSqlReading {
 		boolean isNew = lastRan < 0;
 		List<Omission> omissions = new ArrayList<>();
 		for (PostgreSqlParameters.Property property : this.parameters.properties()) {
-			if ((isLeftOut(property.dbms()) || isAdded(property.dbms())) && this.parameters.differs(property)
+			if (dependsOnName(property.dbms()) && this.parameters.differs(property)
 					&& !isDeclaredForDqlite(property.name())) {
 				omissions.add(new Omission(property.file().getFilePath(), "property " + property.name(),
 						isAdded(property.dbms()), isNew && !this.providesForDqlite && !hasFallback(property.name())));
@@ -226,6 +227,14 @@ final class PostgreSqlReading {
 		return dbms != null && (dbms.contains(DQLITE) || dbms.contains("!" + DQLITE));
 	}
 
+	static boolean dependsOnName(ChangeSet changeSet) {
+		return conditions(changeSet).anyMatch(PostgreSqlReading::dependsOnName);
+	}
+
+	static boolean dependsOnName(@Nullable Collection<String> dbms) {
+		return isLeftOut(dbms) || isAdded(dbms);
+	}
+
 	static boolean isLeftOut(@Nullable Collection<String> dbms) {
 		return DatabaseList.definitionMatches(dbms, PostgreSqlParameters.POSTGRESQL, true) && !applies(dbms)
 				&& !namesDqlite(dbms);
@@ -267,7 +276,7 @@ final class PostgreSqlReading {
 					"change set " + changeSet.getId() + " by " + changeSet.getAuthor(), added, stops);
 		}
 
-		String advice() {
+		private String advice() {
 			if (this.added) {
 				return "has a dbms that excludes postgresql, but not dqlite. Write \"!postgresql,!dqlite\""
 						+ " to do as on PostgreSQL, or \"dqlite\" to apply it" + FOR_ALL;
