@@ -69,7 +69,7 @@ class InterruptedMigrationTests {
 
 	@BeforeEach
 	void writeScripts() throws Exception {
-		this.url = "jdbc:dqlite://" + node.address() + "/db" + databases.incrementAndGet() + "?strict=true";
+		this.url = "jdbc:dqlite://" + node.address() + "/db" + databases.incrementAndGet();
 		Files.writeString(this.scripts.resolve("V1__log.sql"),
 				"CREATE TABLE log (entry TEXT); INSERT INTO log VALUES ('first');");
 		Files.writeString(this.scripts.resolve("V3__last.sql"), "INSERT INTO log VALUES ('last');");

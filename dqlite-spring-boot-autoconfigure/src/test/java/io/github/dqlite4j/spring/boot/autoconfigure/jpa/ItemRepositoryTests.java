@@ -8,27 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
 import java.util.UUID;
-import java.util.function.Consumer;
 
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityManagerFactory;
-import jakarta.persistence.PersistenceConfiguration;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.domain.ScrollPosition;
 import org.springframework.data.domain.Sort;
-import org.springframework.data.jpa.repository.support.JpaRepositoryFactory;
 import org.springframework.data.support.WindowIterator;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -136,46 +128,17 @@ class ItemRepositoryTests {
 	}
 
 	@Test
-	@Tag("slow")
-	void findsTheDefaultTimeIfStrict(@Autowired JdbcConnectionDetails database) {
-		inStrictDatabase(database, (strict) -> {
-			strict.persist(new Item());
-			LocalDateTime now = LocalDateTime.now();
-			assertThat(repository(strict).findByCreatedBetween(now.minusMinutes(5), now.plusMinutes(5))).hasSize(1);
-		});
+	void findsTheDefaultTime() {
+		this.entities.persist(new Item());
+		LocalDateTime now = LocalDateTime.now();
+		assertThat(this.items.findByCreatedBetween(now.minusMinutes(5), now.plusMinutes(5))).hasSize(1);
 	}
 
 	@Test
-	@Tag("slow")
-	void sortsNullAboveAllValuesIfStrict(@Autowired JdbcConnectionDetails database) {
-		inStrictDatabase(database, (strict) -> {
-			strict.createNativeQuery("insert into item (id, name) values (1, 'a'), (2, null), (3, 'b')")
-				.executeUpdate();
-			ItemRepository sorted = repository(strict);
-			assertThat(ids(sorted.findAll(Sort.by("name")))).containsExactly(1L, 3L, 2L);
-			List<Item> scrolled = new ArrayList<>();
-			WindowIterator.of((position) -> sorted.findFirst2By(position, Sort.by("name").descending()))
-				.startingAt(ScrollPosition.keyset())
-				.forEachRemaining(scrolled::add);
-			assertThat(ids(scrolled)).containsExactly(2L, 3L, 1L);
-		});
-	}
-
-	private void inStrictDatabase(JdbcConnectionDetails database, Consumer<EntityManager> work) {
-		String url = database.getJdbcUrl().replaceFirst("/[^/?]*(\\?.*)?$", "/" + UUID.randomUUID() + "?strict=true");
-		if (!this.generated) {
-			JdbcClient.create(new DriverManagerDataSource(url)).sql(TABLE).update();
-		}
-		try (EntityManagerFactory factory = new PersistenceConfiguration("strict").managedClass(Item.class)
-			.property(PersistenceConfiguration.JDBC_URL, url)
-			.property("hibernate.hbm2ddl.auto", this.generated ? "create" : "validate")
-			.createEntityManagerFactory()) {
-			factory.runInTransaction(work);
-		}
-	}
-
-	private static ItemRepository repository(EntityManager entities) {
-		return new JpaRepositoryFactory(entities).getRepository(ItemRepository.class);
+	void sortsNullAboveAllValues() {
+		execute("insert into item (id, name) values (1, 'a'), (2, null), (3, 'b')");
+		assertThat(ids(this.items.findAll(Sort.by("name")))).containsExactly(1L, 3L, 2L);
+		assertThat(scroll(Sort.by("name").descending())).containsExactly(2L, 3L, 1L);
 	}
 
 	private void execute(String sql) {

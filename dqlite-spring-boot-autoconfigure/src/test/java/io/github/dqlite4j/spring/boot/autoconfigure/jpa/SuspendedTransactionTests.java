@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.jpa;
 
+import org.hibernate.JDBCException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -7,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
-import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
@@ -65,15 +66,17 @@ class SuspendedTransactionTests {
 	}
 
 	@Test
-	void entityThatBothChangeFailsTheOuter() {
+	void entityThatBothChangeFailsTheInner() {
 		Book book = this.books.save(new Book("Draft", 100, this.authors.save(new Author("Ada"))));
-		assertThatExceptionOfType(ConcurrencyFailureException.class)
+		assertThatExceptionOfType(DataAccessException.class)
 			.isThrownBy(() -> run(TransactionDefinition.PROPAGATION_REQUIRED, () -> {
 				rename(book, "Outer");
 				run(TransactionDefinition.PROPAGATION_REQUIRES_NEW, () -> rename(book, "Inner"));
-			}));
+			}))
+			.satisfies((ex) -> assertThat(ex.getCause()).isInstanceOfSatisfying(JDBCException.class,
+					(cause) -> assertThat(cause.getSQLState()).isEqualTo("25001")));
 		assertThat(this.books.findAll()).extracting(Book::getTitle, Book::getVersion)
-			.containsExactly(tuple("Inner", 1));
+			.containsExactly(tuple("Draft", 0));
 	}
 
 	private void rename(Book book, String title) {
