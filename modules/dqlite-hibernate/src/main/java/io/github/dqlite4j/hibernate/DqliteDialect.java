@@ -51,7 +51,6 @@ import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.model.MutationOperation;
 import org.hibernate.sql.model.internal.OptionalTableUpdate;
-import org.hibernate.sql.model.jdbc.OptionalTableUpdateWithUpsertOperation;
 import org.hibernate.tool.schema.extract.spi.ExtractionContext;
 import org.hibernate.tool.schema.extract.spi.InformationExtractor;
 import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
@@ -254,13 +253,16 @@ public class DqliteDialect extends TextTemporalDialect {
 	}
 
 	/**
-	 * Insert with {@code on conflict do nothing}. Hibernate's default catches a duplicate
-	 * key and goes on, but that error aborts the transaction.
+	 * Upsert with {@code on conflict}. Hibernate's default catches a duplicate key and
+	 * goes on, but that error aborts the transaction. It stays for an optional secondary
+	 * table, whose update may lack columns that an insert needs.
 	 */
 	@Override
 	public MutationOperation createOptionalTableUpdateOperation(EntityMutationTarget target, OptionalTableUpdate update,
 			SessionFactoryImplementor factory) {
-		return new OptionalTableUpdateWithUpsertOperation(target, update, factory);
+		return update.getMutatingTable().getTableMapping().isOptional()
+				? super.createOptionalTableUpdateOperation(target, update, factory)
+				: new DqliteSqlAstTranslator<>(factory, update).upsert(update);
 	}
 
 	@Override

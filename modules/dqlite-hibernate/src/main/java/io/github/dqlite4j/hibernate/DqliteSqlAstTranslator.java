@@ -1,16 +1,26 @@
 package io.github.dqlite4j.hibernate;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.hibernate.internal.VarianceFunction;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.sql.GlobPattern;
 import org.hibernate.dialect.type.PostgreSQLEnumJdbcType;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.jdbc.Expectation;
+import org.hibernate.metamodel.mapping.SelectableMapping;
+import org.hibernate.persister.entity.mutation.EntityTableMapping;
 import org.hibernate.query.common.FetchClauseType;
 import org.hibernate.query.sqm.BinaryArithmeticOperator;
 import org.hibernate.query.sqm.ComparisonOperator;
 import org.hibernate.sql.ast.Clause;
+import org.hibernate.sql.ast.SqlAstNodeRenderingMode;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
 import org.hibernate.sql.ast.tree.Statement;
@@ -19,6 +29,7 @@ import org.hibernate.sql.ast.tree.expression.Any;
 import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
 import org.hibernate.sql.ast.tree.expression.Every;
 import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.sql.ast.tree.expression.Literal;
 import org.hibernate.sql.ast.tree.expression.ModifiedSubQueryExpression;
 import org.hibernate.sql.ast.tree.expression.Over;
@@ -43,8 +54,12 @@ import org.hibernate.sql.ast.tree.update.UpdateStatement;
 import org.hibernate.sql.exec.internal.JdbcOperationQueryInsertImpl;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.sql.exec.spi.JdbcOperationQueryInsert;
-import org.hibernate.sql.model.internal.OptionalTableInsert;
+import org.hibernate.sql.model.MutationOperation;
+import org.hibernate.sql.model.ast.ColumnValueBinding;
+import org.hibernate.sql.model.internal.OptionalTableUpdate;
 import org.hibernate.sql.model.internal.TableInsertStandard;
+import org.hibernate.sql.model.jdbc.DeleteOrUpsertOperation;
+import org.hibernate.sql.model.jdbc.UpsertOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,9 +125,25 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 			arithmeticExpression.getRightHandOperand().accept(this);
 			appendSql(')');
 		}
+		else if (subtractsParameterFromDateCall(arithmeticExpression)) {
+			// Hibernate's cast would accept a date, and take its year for days
+			appendSql('(');
+			arithmeticExpression.getLeftHandOperand().accept(this);
+			appendSql('-');
+			render(arithmeticExpression.getRightHandOperand(), SqlAstNodeRenderingMode.DEFAULT);
+			appendSql("::integer)");
+		}
 		else {
 			super.visitBinaryArithmeticExpression(arithmeticExpression);
 		}
+	}
+
+	private boolean subtractsParameterFromDateCall(BinaryArithmeticExpression expression) {
+		SqlFunction function = (expression.getLeftHandOperand() instanceof FunctionExpression call)
+				? Signatures.function(call.getFunctionName().toUpperCase(Locale.ROOT)) : null;
+		return expression.getOperator() == BinaryArithmeticOperator.SUBTRACT
+				&& isParameter(expression.getRightHandOperand()) && function != null
+				&& function.usualResult().kind() == Kind.DATE;
 	}
 
 	private static boolean isInteger(BinaryArithmeticExpression expression) {
@@ -353,22 +384,79 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 	}
 
 	/**
-	 * The insert of an upsert yields to an existing row with its key.
+	 * Return an upsert as one statement. It counts no row if the stored one has another
+	 * version, for which Hibernate reports stale state.
 	 */
-	@Override
-	public void visitStandardTableInsert(TableInsertStandard insert) {
-		if (!(insert instanceof OptionalTableInsert optional)) {
-			super.visitStandardTableInsert(insert);
-			return;
+	MutationOperation upsert(OptionalTableUpdate row) {
+		List<ColumnValueBinding> keys = row.getKeyBindings();
+		List<ColumnValueBinding> inserted = Stream.concat(keys.stream(), values(row, SelectableMapping::isInsertable))
+			.toList();
+		appendSql("insert into " + row.getTableName() + " as t_ (" + columns(inserted) + ") values ");
+		String separator = "(";
+		for (ColumnValueBinding value : inserted) {
+			appendSql(separator);
+			value.getValueExpression().accept(this);
+			separator = ",";
 		}
-		getCurrentClauseStack().push(Clause.INSERT);
-		try {
-			renderInsertInto(insert);
-			appendSql(" on conflict(" + String.join(",", optional.getConstraintColumnNames()) + ") do nothing");
+		appendSql(") on conflict(" + columns(keys) + ") do ");
+		List<ColumnValueBinding> updated = values(row, SelectableMapping::isUpdateable).toList();
+		Expectation expectation = row.getExpectation();
+		if (updated.isEmpty() && row.getOptimisticLockBindings().isEmpty()) {
+			appendSql("nothing");
+			expectation = new Expectation.OptionalRowCount();
 		}
-		finally {
-			getCurrentClauseStack().pop();
+		else {
+			renderUpsertUpdate(updated.isEmpty() ? keys : updated, inserted, row.getOptimisticLockBindings());
 		}
+		EntityTableMapping table = (EntityTableMapping) row.getMutatingTable().getTableMapping();
+		return new DeleteOrUpsertOperation(row.getMutationTarget(), table,
+				new UpsertOperation(table, row.getMutationTarget(), getSql(), expectation, getParameterBinders()), row);
+	}
+
+	private static Stream<ColumnValueBinding> values(OptionalTableUpdate row,
+			Function<SelectableMapping, Boolean> written) {
+		return row.getValueBindings()
+			.stream()
+			.filter((value) -> !(value.getValueExpression().getSqlTypedMapping() instanceof SelectableMapping column)
+					|| written.apply(column));
+	}
+
+	/**
+	 * Hibernate binds each value once, so one that the insert has is taken from there.
+	 */
+	private void renderUpsertUpdate(List<ColumnValueBinding> updated, List<ColumnValueBinding> inserted,
+			List<ColumnValueBinding> expected) {
+		String separator = "update set ";
+		for (ColumnValueBinding value : updated) {
+			appendSql(separator + column(value) + "=");
+			if (inserted.contains(value)) {
+				appendSql("excluded." + column(value));
+			}
+			else {
+				value.getValueExpression().accept(this);
+			}
+			separator = ",";
+		}
+		separator = " where ";
+		for (ColumnValueBinding value : expected) {
+			appendSql(separator + "t_." + column(value));
+			if (value.getValueExpression() == null || value.getValueExpression().getFragment() == null) {
+				appendSql(" is null");
+			}
+			else {
+				appendSql('=');
+				value.getValueExpression().accept(this);
+			}
+			separator = " and ";
+		}
+	}
+
+	private static String columns(List<ColumnValueBinding> values) {
+		return values.stream().map(DqliteSqlAstTranslator::column).collect(Collectors.joining(","));
+	}
+
+	private static String column(ColumnValueBinding value) {
+		return value.getColumnReference().getColumnExpression();
 	}
 
 	@Override

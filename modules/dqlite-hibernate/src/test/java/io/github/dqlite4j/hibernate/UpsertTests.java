@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.PausedWork;
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
@@ -46,7 +47,7 @@ class UpsertTests {
 		this.factory = database.build("create",
 				Map.of("hibernate.connection.url", database.url("busyTimeout=4m"),
 						"hibernate.session_factory.statement_inspector", inspector),
-				Link.class, Note.class, Draft.class);
+				Link.class, Word.class, Note.class, Draft.class);
 	}
 
 	@Test
@@ -54,9 +55,20 @@ class UpsertTests {
 		this.factory.inStatelessTransaction((session) -> {
 			session.upsert(new Link());
 			session.upsert(new Link());
+			session.upsert(new Word());
+			session.upsert(new Word());
 			session.insert(note(1, "after"));
 		});
-		assertThat(database.query("select text from Link, Note")).containsExactly("after");
+		assertThat(database.query("select text from Link, Word, Note")).containsExactly("after");
+	}
+
+	@Test
+	void columnsAreOnlyWrittenAsTheyAreMapped(TestDatabase database) {
+		String row = "select concat_ws(' ', text, \"first\", later) from Note";
+		this.factory.inStatelessTransaction((session) -> session.upsert(note(1, "a")));
+		assertThat(database.query(row)).containsExactly("a a");
+		this.factory.inStatelessTransaction((session) -> session.upsert(note(1, "b")));
+		assertThat(database.query(row)).containsExactly("b a b");
 	}
 
 	@Test
@@ -83,7 +95,6 @@ class UpsertTests {
 	}
 
 	@Test
-	@Tag("boot-4.1")
 	@DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 	void twoTransactionsWithTheSameNewIdCommit(TestDatabase database) {
 		try (PausedWork first = PausedWork.start((pause) -> this.factory.inStatelessTransaction((session) -> {
@@ -93,7 +104,7 @@ class UpsertTests {
 			this.statements.clear();
 			CompletableFuture<Void> second = CompletableFuture
 				.runAsync(() -> this.factory.inStatelessTransaction((session) -> session.upsert(note(1, "second"))));
-			Awaiting.until("the second has found no row",
+			Awaiting.until("the second upserts",
 					() -> this.statements.stream().anyMatch((sql) -> sql.startsWith("insert")));
 			first.finish();
 			assertThat(second).succeedsWithin(Awaiting.DEADLINE);
@@ -105,6 +116,8 @@ class UpsertTests {
 		Note note = new Note();
 		note.id = id;
 		note.text = text;
+		note.first = text;
+		note.later = text;
 		return note;
 	}
 
@@ -123,6 +136,14 @@ class UpsertTests {
 
 	}
 
+	@Entity(name = "Word")
+	static class Word {
+
+		@Id
+		String id = "a";
+
+	}
+
 	@Entity(name = "Note")
 	static class Note {
 
@@ -130,6 +151,12 @@ class UpsertTests {
 		long id;
 
 		String text = "";
+
+		@Column(updatable = false)
+		String first = "";
+
+		@Column(insertable = false)
+		String later = "";
 
 	}
 
