@@ -58,7 +58,7 @@
 			<column name="category_code" value="PEN"/>
 			<column name="name" value="Bob's pen"/>
 			<column name="price" valueNumeric="1.50"/>
-			<column name="details" value="007"/>
+			<column name="details" value="1.10"/>
 			<column name="listed" valueBoolean="false"/>
 			<column name="added" valueDate="2026-03-01T10:15:30"/>
 		</insert>

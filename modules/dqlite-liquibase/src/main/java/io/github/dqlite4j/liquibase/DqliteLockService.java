@@ -10,7 +10,6 @@ import java.util.Date;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
-import io.github.dqlite4j.liquibase.internal.DbmsMark;
 import liquibase.GlobalConfiguration;
 import liquibase.Scope;
 import liquibase.database.Database;
@@ -26,6 +25,11 @@ import liquibase.lockservice.StandardLockService;
  * relevant for change sets that run outside of a transaction.
  */
 public class DqliteLockService extends StandardLockService {
+
+	/**
+	 * The attribute of a database with a {@link Runnable} that needs the write lock.
+	 */
+	public static final String WHEN_LOCKED = "dqlite.whenLocked";
 
 	private boolean hasOwnWaitTime;
 
@@ -157,7 +161,9 @@ public class DqliteLockService extends StandardLockService {
 			}
 			try {
 				// before versions begin to record the statements of change sets
-				DbmsMark.record(dqlite());
+				if (dqlite().get(WHEN_LOCKED) instanceof Runnable action) {
+					action.run();
+				}
 				dqlite().mayIdle(true);
 				return super.acquireLock();
 			}

@@ -46,7 +46,7 @@ class ChangeLogTests {
 		List<String> schema = schema();
 		assertThat(this.database
 			.query("select id, name, price, amount, listed, trim(added), built, details, supplier from product"))
-			.containsExactly("1000|Bob's pen|1.50|5|0|2026-03-01 10:15:30.000000000|2026-01-31|007|unknown");
+			.containsExactly("1000|Bob's pen|1.50|5|0|2026-03-01 10:15:30.000000000|2026-01-31|1.10|unknown");
 		assertThat(this.database.query("select code, name from category order by code")).containsExactly("INK|Inks",
 				"PAP|Paper", "PEN|Pens");
 		assertThat(this.database.query("select nextval('invoice_seq')")).containsExactly("100");

@@ -128,13 +128,8 @@ class DbmsTests {
 
 	@Test
 	void refusesAChangeLogThatWasParsedWithoutTheParts() throws Exception {
-		write(JOB + ONLY + set("ours", "dbms='dqlite'", ""));
-		try (Liquibase liquibase = new Liquibase(FILE, new DirectoryResourceAccessor(this.database.directory()),
-				new JdbcConnection(this.database.connect()))) {
-			liquibase.getDatabaseChangeLog();
-			assertThatException().isThrownBy(() -> liquibase.update("production"))
-				.withMessageContaining("change set only by ada. Let the update parse the file");
-		}
+		assertThatException().isThrownBy(() -> updateParsedBefore(JOB + ONLY + set("ours", "dbms='dqlite'", "")))
+			.withMessageContaining("change set only by ada. Let the update parse the file");
 		assertThat(objects()).isEmpty();
 	}
 
@@ -264,7 +259,8 @@ class DbmsTests {
 	void settingAcceptsTheChecksumsOfEarlierUpdates() throws Exception {
 		String log = "<property name='a' value='0' dbms='postgresql'/><property name='a' value='1' dbms='!postgresql'/>"
 				+ MIXED + set("other", "", insert("!postgresql", "2")) + set("row", "", insert("dqlite", "${a}"));
-		updateAsDqlite(log);
+		updateAsDqlite(set("start", "", ""));
+		updateParsedBefore(log);
 		update(log + LATER + ONLY, SETTING);
 		update(log + LATER + ONLY);
 		assertThat(objects()).containsExactly("job", "later", "one");
@@ -318,6 +314,19 @@ class DbmsTests {
 	private void updateAsDqlite(String content) throws Exception {
 		update(content.replace("'postgresql'", "'oracle'").replace("'!postgresql'", "'!oracle'"));
 		this.database.execute("drop index \"DATABASECHANGELOG postgresql log.xml\"");
+	}
+
+	/**
+	 * Outside an update, Liquibase parses a change log under the name dqlite.
+	 */
+	private void updateParsedBefore(String content) throws Exception {
+		write(content);
+		Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
+		try (Liquibase liquibase = new Liquibase(FILE, new DirectoryResourceAccessor(this.database.directory()),
+				new JdbcConnection(this.database.connect()))) {
+			liquibase.getDatabaseChangeLog();
+			liquibase.update("production");
+		}
 	}
 
 	private void update(String content) throws Exception {

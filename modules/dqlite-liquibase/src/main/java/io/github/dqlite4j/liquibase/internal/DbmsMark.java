@@ -8,14 +8,12 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import liquibase.Scope;
 import liquibase.changelog.DatabaseChangeLog;
-import liquibase.database.AbstractJdbcDatabase;
 import liquibase.database.Database;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.executor.ExecutorService;
 import liquibase.statement.core.RawParameterizedSqlStatement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records that a database runs what a change log has for PostgreSQL. The history has no
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The mark is an index without rows on the history table, and so is copied and dropped
  * with it. It names its change log, because several can share a history.
  */
-public enum DbmsMark {
+enum DbmsMark {
 
 	/** The database has no history table. */
 	NO_HISTORY,
@@ -38,8 +36,6 @@ public enum DbmsMark {
 
 	private static final String OBJECTS = SqlParser
 		.verbatim("SELECT count(*), max(name = ? COLLATE NOCASE) FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE");
-
-	private static final String CHANGE_LOG = "dqlite.changeLog";
 
 	static DbmsMark of(Database database, String changeLog) {
 		if (!(database.getConnection() instanceof JdbcConnection connection)) {
@@ -60,25 +56,23 @@ public enum DbmsMark {
 	}
 
 	/**
-	 * Choose the change log that the next lock records, or none.
-	 */
-	static void prepare(AbstractJdbcDatabase database, @Nullable String changeLog) {
-		database.set(CHANGE_LOG, changeLog);
-	}
-
-	/**
-	 * Mark the history if an update has read its change log as on PostgreSQL.
+	 * Mark the history, unless it has the mark or does not exist yet.
 	 * @param database a database whose connection holds the write lock
 	 */
-	public static void record(AbstractJdbcDatabase database) throws DatabaseException {
-		if (database.get(CHANGE_LOG) instanceof String changeLog && of(database, changeLog) == ABSENT) {
+	static void record(Database database, String changeLog) {
+		if (of(database, changeLog) == ABSENT) {
 			String sql = "CREATE INDEX " + Quoting.name(index(database, changeLog)) + " ON "
 					+ Quoting.name(database.getDatabaseChangeLogTableName()) + " (ID) WHERE 0";
-			Scope.getCurrentScope()
-				.getSingleton(ExecutorService.class)
-				.getExecutor("jdbc", database)
-				.execute(new RawParameterizedSqlStatement(SqlParser.verbatim(sql)));
-			database.commit();
+			try {
+				Scope.getCurrentScope()
+					.getSingleton(ExecutorService.class)
+					.getExecutor("jdbc", database)
+					.execute(new RawParameterizedSqlStatement(SqlParser.verbatim(sql)));
+				database.commit();
+			}
+			catch (DatabaseException ex) {
+				throw new UnexpectedLiquibaseException("The history can't be marked: " + sql, ex);
+			}
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.liquibase.DqliteDatabase;
+import io.github.dqlite4j.liquibase.DqliteLockService;
 import io.github.dqlite4j.liquibase.internal.PostgreSqlReading.Omission;
 import liquibase.Scope;
 import liquibase.changelog.ChangeLogParameters;
@@ -50,7 +51,8 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 					List<String> errors = errors(changeLog, database, history);
 					errors.forEach(getValidationErrors()::addError);
 					boolean marks = errors.isEmpty() && changeLog.getChangeLogParameters() instanceof DbmsParameters;
-					DbmsMark.prepare(dqlite, marks ? changeLog.getPhysicalFilePath() : null);
+					Runnable mark = () -> DbmsMark.record(database, changeLog.getPhysicalFilePath());
+					dqlite.set(DqliteLockService.WHEN_LOCKED, marks ? mark : null);
 				}
 			}
 
