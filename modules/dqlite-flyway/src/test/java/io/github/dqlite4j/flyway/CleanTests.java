@@ -16,9 +16,9 @@ class CleanTests {
 	@Test
 	void dropsTablesWithCircularReferences(TestDatabase database) throws SQLException {
 		database.script("V1__cycle.sql", """
-				create table a(id integer primary key, b_id integer not null references b(id)
-					on delete restrict deferrable initially deferred);
+				create table a(id integer primary key, b_id integer not null);
 				create table b(id integer primary key, a_id integer not null references a(id) on delete restrict);
+				alter table a add foreign key (b_id) references b(id) on delete restrict deferrable initially deferred;
 				create table self(id integer primary key, parent_id integer references self);
 				insert into a values (1, 1);
 				insert into b values (1, 1);
