@@ -11,8 +11,8 @@ import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
+import io.github.dqlite4j.spring.internal.pool.ConnectionPool.CopySettings;
 import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
-import io.github.dqlite4j.spring.internal.pool.HiddenOptions;
 import io.github.dqlite4j.testing.SharedNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -116,9 +116,9 @@ class SparePoolTests {
 	@ValueSource(strings = { "commit", "rollback", "close", "abort" })
 	void threadIsNoHolderAfterItsTransactionHasEndedWhileAside(String ending) throws SQLException {
 		DqliteDataSource source = new DqliteDataSource();
-		source.setUrl(this.url);
+		source.setUrl(this.url + "?rowLocks=false");
 		Connection outer = lock(source);
-		execute(this.url, "insert into note values ('inner')");
+		execute(this.url + "?rowLocks=false", "insert into note values ('inner')");
 		assertThat(DqliteDataSource.currentThreadHoldsWriteLock()).isTrue();
 		switch (ending) {
 			case "commit" -> outer.commit();
@@ -193,30 +193,21 @@ class SparePoolTests {
 	}
 
 	@Test
-	void copyWithoutSettingsHasThoseOfItsPool() throws SQLException {
+	void copyHasItsOwnSizeAndConnectsOnDemand() throws SQLException {
 		try (HikariDataSource pool = new HikariDataSource()) {
 			pool.setJdbcUrl(this.url);
 			pool.setMaximumPoolSize(3);
 			pool.setConnectionTimeout(0);
 			ConnectionPool.Bounded adapter = (ConnectionPool.Bounded) ConnectionPools.of(pool);
-			try (HikariDataSource copy = (HikariDataSource) adapter.copy().pool();
+			CopySettings settings = new CopySettings("-spare", 2, false, Duration.ofMillis(Integer.MAX_VALUE));
+			try (HikariDataSource copy = (HikariDataSource) adapter.copy(settings).pool();
 					Connection connection = copy.getConnection()) {
 				assertThat(rows(connection, "select * from note")).isEmpty();
-				assertThat(copy.getMaximumPoolSize()).isEqualTo(3);
+				assertThat(copy.getMaximumPoolSize()).isEqualTo(2);
 				assertThat(copy.getMinimumIdle()).isZero();
 				assertThat(copy.getConnectionTimeout()).isEqualTo(pool.getConnectionTimeout());
 			}
 		}
-	}
-
-	@Test
-	void implementationForAnEarlierReleaseStillWorks() throws SQLException {
-		ConnectionPool.Bounded pool = new EarlierPool(new DqliteDataSource());
-		assertThat(pool.copy()).isEqualTo(pool);
-		assertThat(pool.maxSize()).isEqualTo(Integer.MAX_VALUE);
-		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> pool.copy(new ConnectionPool.CopySettings("-spare", 1, false, Duration.ZERO)))
-			.withMessageContaining("Implement copy(CopySettings)");
 	}
 
 	private static Connection lock(DataSource source) throws SQLException {
@@ -238,51 +229,6 @@ class SparePoolTests {
 			runner = runner.withPropertyValues("spring.datasource." + property);
 		}
 		return runner;
-	}
-
-	/** Has only the methods that release 58e546e4 asked for. */
-	private record EarlierPool(DataSource pool) implements ConnectionPool.Bounded {
-
-		@Override
-		public String url() {
-			return null;
-		}
-
-		@Override
-		public void validateOnBorrow() {
-		}
-
-		@Override
-		public void connectBy(HiddenOptions options) {
-		}
-
-		@Override
-		public void resetOnReturn() {
-		}
-
-		@Override
-		public void evict() {
-		}
-
-		@Override
-		public boolean isSubclassed() {
-			return false;
-		}
-
-		@Override
-		public boolean hasInitSql() {
-			return false;
-		}
-
-		@Override
-		public Bounded copy() {
-			return new EarlierPool(this.pool);
-		}
-
-		@Override
-		public void close() {
-		}
-
 	}
 
 }

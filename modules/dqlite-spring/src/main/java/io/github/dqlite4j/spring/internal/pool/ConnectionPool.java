@@ -1,7 +1,6 @@
 package io.github.dqlite4j.spring.internal.pool;
 
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 
 import javax.sql.DataSource;
@@ -74,9 +73,7 @@ public interface ConnectionPool {
 		 * Return how many connections the pool may have.
 		 * @return the number, which is {@link Integer#MAX_VALUE} if no limit is known
 		 */
-		default int maxSize() {
-			return Integer.MAX_VALUE;
-		}
+		int maxSize();
 
 		/**
 		 * Return how many connections are in use.
@@ -87,25 +84,12 @@ public interface ConnectionPool {
 		}
 
 		/**
-		 * Create a pool with the same settings, but without meters or MBeans. Unless it
-		 * has init SQL, it only connects on demand.
-		 * @return the new pool, which the caller closes
-		 * @throws SQLException if this pool can't start
-		 */
-		default Bounded copy() throws SQLException {
-			return copy(new CopySettings("-spare", maxSize(), hasInitSql(), Duration.ofMillis(Integer.MAX_VALUE)));
-		}
-
-		/**
 		 * Create a pool like this one, but without meters or MBeans.
 		 * @param settings what else differs
 		 * @return the new pool, which the caller closes
-		 * @throws SQLException if this pool can't start, or does not implement this
+		 * @throws SQLException if this pool can't start
 		 */
-		default Bounded copy(CopySettings settings) throws SQLException {
-			throw new SQLFeatureNotSupportedException(
-					getClass().getName() + " can't be copied with " + settings + ". Implement copy(CopySettings).");
-		}
+		Bounded copy(CopySettings settings) throws SQLException;
 
 		/**
 		 * Fill those fields of a proxy of the pool that libraries read by reflection.
