@@ -141,8 +141,8 @@ public final class DqliteDataSourceAutoConfiguration {
 	static class EclipseLinkConfiguration {
 
 		@Bean
-		static EclipseLinkPlatformWarning dqliteEclipseLinkPlatformWarning() {
-			return new EclipseLinkPlatformWarning();
+		static EclipseLinkPlatform dqliteEclipseLinkPlatform() {
+			return new EclipseLinkPlatform();
 		}
 
 	}

@@ -49,7 +49,8 @@ class EclipseLinkTests {
 	private static final String SET_IT = "Set spring.jpa.database=postgresql";
 
 	@ParameterizedTest
-	@ValueSource(strings = { POSTGRESQL, "spring.jpa.properties.eclipselink.target-database=PostgreSQL" })
+	@ValueSource(strings = { "spring.jpa.show-sql=false", POSTGRESQL,
+			"spring.jpa.properties.eclipselink.target-database=PostgreSQL" })
 	void worksWithThePlatformForPostgreSql(String setting, CapturedOutput output) {
 		try (ConfigurableApplicationContext context = start(WithEclipseLink.class, setting)) {
 			EntityManagerFactory factory = createTable(context);
@@ -81,8 +82,9 @@ class EclipseLinkTests {
 	}
 
 	@Test
-	void theStartWarnsWithoutAPlatform(CapturedOutput output) {
-		try (ConfigurableApplicationContext context = start(WithEclipseLink.class)) {
+	void theStartWarnsIfEclipseLinkIsToldToDetectThePlatform(CapturedOutput output) {
+		try (ConfigurableApplicationContext context = start(WithEclipseLink.class,
+				"spring.jpa.properties.eclipselink.target-database=Auto")) {
 			assertThat(output).containsOnlyOnce(SET_IT);
 			EntityManagerFactory factory = createTable(context);
 			assertThatException()
@@ -106,8 +108,7 @@ class EclipseLinkTests {
 
 	private static ConfigurableApplicationContext start(Class<?> application, String... settings) {
 		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.properties("libraries=hibernate", "spring.datasource.url=" + SharedNode.createDatabase(),
-					"spring.datasource.dqlite.strict=true")
+			.properties("libraries=hibernate", "spring.datasource.url=" + SharedNode.createDatabase())
 			.properties(settings)
 			.run();
 	}

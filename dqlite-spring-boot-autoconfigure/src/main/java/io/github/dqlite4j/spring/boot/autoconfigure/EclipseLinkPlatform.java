@@ -14,20 +14,45 @@ import jakarta.persistence.spi.PersistenceUnitInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
+import org.springframework.orm.jpa.JpaVendorAdapter;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.persistenceunit.DefaultPersistenceUnitManager;
+import org.springframework.orm.jpa.persistenceunit.PersistenceUnitPostProcessor;
 
 /**
- * Warns if EclipseLink is left to detect the database. It has no platform for the product
- * name {@code SQLite}, and its generic one takes even the values of identity columns from
- * a table. The application would start, and fail at its first insert.
+ * Gives EclipseLink its platform for PostgreSQL, unless the application has chosen one.
+ * It has none for the product name {@code SQLite}, and its generic one takes even the
+ * values of identity columns from a table, so the first insert would fail.
  */
-final class EclipseLinkPlatformWarning implements BeanPostProcessor {
+final class EclipseLinkPlatform implements BeanPostProcessor {
 
-	private static final Logger logger = LoggerFactory.getLogger(EclipseLinkPlatformWarning.class);
+	private static final Logger logger = LoggerFactory.getLogger(EclipseLinkPlatform.class);
 
 	private static final String PLATFORM = "eclipselink.target-database";
 
+	/**
+	 * The default goes into the persistence unit, whose properties yield to those of the
+	 * factory and its adapter.
+	 */
+	@Override
+	public Object postProcessBeforeInitialization(Object bean, String beanName) {
+		if (bean instanceof LocalContainerEntityManagerFactoryBean factory && isEclipseLinkOnDqlite(factory)
+				&& System.getProperty(PLATFORM) == null && new DirectFieldAccessor(factory)
+					.getPropertyValue("internalPersistenceUnitManager") instanceof DefaultPersistenceUnitManager units) {
+			PersistenceUnitPostProcessor platform = (unit) -> unit.getProperties().putIfAbsent(PLATFORM, "PostgreSQL");
+			factory.setPersistenceUnitPostProcessors(
+					Stream.concat(Stream.ofNullable(units.getPersistenceUnitPostProcessors()).flatMap(Stream::of),
+							Stream.of(platform)).toArray(PersistenceUnitPostProcessor[]::new));
+		}
+		return bean;
+	}
+
+	/**
+	 * The units of an application's own manager are out of reach.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof AbstractEntityManagerFactoryBean factory && isEclipseLinkOnDqlite(factory)
@@ -41,6 +66,10 @@ final class EclipseLinkPlatformWarning implements BeanPostProcessor {
 
 	private static boolean isEclipseLinkOnDqlite(AbstractEntityManagerFactoryBean factory) {
 		PersistenceProvider provider = factory.getPersistenceProvider();
+		JpaVendorAdapter adapter = factory.getJpaVendorAdapter();
+		if (provider == null && adapter != null) {
+			provider = adapter.getPersistenceProvider();
+		}
 		if (provider == null || !provider.getClass().getName().equals(JpaProviders.ECLIPSELINK)) {
 			return false;
 		}
