@@ -31,9 +31,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Spring Batch: a cursor stays open while chunks are written, a failed job continues
- * behind its last chunk, and partitions do not block each other.
+ * behind its last chunk, and partitions do not block each other under the one lock.
  */
-@LibraryTest({ "libraries=batch", "spring.batch.jdbc.initialize-schema=always", "spring.batch.job.enabled=false" })
+@LibraryTest({ "libraries=batch", "spring.batch.jdbc.initialize-schema=always", "spring.batch.job.enabled=false",
+		"spring.datasource.dqlite.row-locks=false" })
 class BatchTests {
 
 	@Autowired
