@@ -8,6 +8,9 @@ import java.util.concurrent.locks.Lock;
 import javax.sql.DataSource;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -18,11 +21,14 @@ import org.springframework.integration.jdbc.lock.LockRepository;
 import org.springframework.integration.jdbc.metadata.JdbcMetadataStore;
 import org.springframework.integration.jdbc.store.JdbcChannelMessageStore;
 import org.springframework.integration.jdbc.store.JdbcMessageStore;
+import org.springframework.integration.jdbc.store.channel.ChannelMessageStoreQueryProvider;
 import org.springframework.integration.jdbc.store.channel.MySqlChannelMessageStoreQueryProvider;
+import org.springframework.integration.jdbc.store.channel.PostgresChannelMessageStoreQueryProvider;
 import org.springframework.integration.metadata.ConcurrentMetadataStore;
 import org.springframework.integration.store.MessageGroup;
 import org.springframework.integration.store.MessageGroupQueue;
 import org.springframework.integration.store.MessageGroupStore;
+import org.springframework.integration.support.MessageBuilder;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.support.GenericMessage;
@@ -63,6 +69,17 @@ class IntegrationTests {
 		assertThat(this.orders.receive(0)).extracting(Message::getPayload).isEqualTo("first");
 		assertThat(this.orders.receive(0)).extracting(Message::getPayload).isEqualTo("second");
 		assertThat(this.orders.receive(0)).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "storeForMySql", "storeForPostgreSql" })
+	void messageWithoutAPriorityComesLast(String name, @Autowired BeanFactory beans) {
+		JdbcChannelMessageStore store = beans.getBean(name, JdbcChannelMessageStore.class);
+		store.addMessageToGroup(name, new GenericMessage<>("plain"));
+		store.addMessageToGroup(name, MessageBuilder.withPayload("urgent").setPriority(9).build());
+		assertThat(store.pollMessageFromGroup(name)).extracting(Message::getPayload).isEqualTo("urgent");
+		assertThat(store.pollMessageFromGroup(name)).extracting(Message::getPayload).isEqualTo("plain");
+		assertThat(store.pollMessageFromGroup(name)).isNull();
 	}
 
 	@Test
@@ -110,8 +127,24 @@ class IntegrationTests {
 
 		@Bean
 		JdbcChannelMessageStore channelMessageStore(DataSource dataSource) {
+			return new JdbcChannelMessageStore(dataSource);
+		}
+
+		@Bean
+		JdbcChannelMessageStore storeForMySql(DataSource dataSource) {
+			return withPriorities(dataSource, new MySqlChannelMessageStoreQueryProvider());
+		}
+
+		@Bean
+		JdbcChannelMessageStore storeForPostgreSql(DataSource dataSource) {
+			return withPriorities(dataSource, new PostgresChannelMessageStoreQueryProvider());
+		}
+
+		private static JdbcChannelMessageStore withPriorities(DataSource dataSource,
+				ChannelMessageStoreQueryProvider queries) {
 			JdbcChannelMessageStore store = new JdbcChannelMessageStore(dataSource);
-			store.setChannelMessageStoreQueryProvider(new MySqlChannelMessageStoreQueryProvider());
+			store.setChannelMessageStoreQueryProvider(queries);
+			store.setPriorityEnabled(true);
 			return store;
 		}
 

@@ -17,8 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@LibraryTest({ "libraries=quartz", "spring.quartz.job-store-type=jdbc", "spring.quartz.jdbc.initialize-schema=always",
-		"spring.quartz.properties.org.quartz.jobStore.isClustered=true" })
+@LibraryTest({ "libraries=quartz", "spring.quartz.job-store-type=jdbc", "spring.quartz.jdbc.initialize-schema=always" })
 class QuartzTests {
 
 	private static final BlockingQueue<String> greeted = new LinkedBlockingQueue<>();
@@ -29,6 +28,7 @@ class QuartzTests {
 	@Test
 	void runsJobRepeatedly() throws SchedulerException, InterruptedException {
 		assertThat(this.scheduler.getMetaData().isJobStoreClustered()).isTrue();
+		assertThat(this.scheduler.getSchedulerInstanceId()).isNotEqualTo("NON_CLUSTERED");
 		Trigger trigger = TriggerBuilder.newTrigger()
 			.withSchedule(SimpleScheduleBuilder.simpleSchedule().withIntervalInMilliseconds(50).withRepeatCount(2))
 			.build();

@@ -35,6 +35,26 @@ class SessionTests {
 		assertThat(this.sessions.findByPrincipalName("ada")).isEmpty();
 	}
 
+	/**
+	 * The library catches the violated foreign key of its batch, and commits.
+	 */
+	@Test
+	void attributesOfASessionThatAnotherRequestHasRemovedAreDropped() {
+		String id = create(this.sessions, "eve", Instant.now());
+		addAttributesAfterRemoval(this.sessions, id);
+		assertThat(this.sessions.findByPrincipalName("eve")).isEmpty();
+	}
+
+	private static <S extends Session> void addAttributesAfterRemoval(FindByIndexNameSessionRepository<S> sessions,
+			String id) {
+		S session = sessions.findById(id);
+		assertThat(session).isNotNull();
+		sessions.deleteById(id);
+		session.setAttribute("theme", "dark");
+		session.setAttribute("language", "de");
+		sessions.save(session);
+	}
+
 	private static <S extends Session> String create(FindByIndexNameSessionRepository<S> sessions, String user,
 			Instant accessed) {
 		S session = sessions.createSession();

@@ -1,22 +1,34 @@
 package io.github.dqlite4j.libraries.mybatis;
 
 import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import javax.sql.DataSource;
 
 import io.github.dqlite4j.libraries.LibraryTest;
+import io.github.dqlite4j.testing.Sql;
 import org.apache.ibatis.annotations.Insert;
 import org.apache.ibatis.annotations.Mapper;
 import org.apache.ibatis.annotations.Options;
 import org.apache.ibatis.annotations.Select;
+import org.apache.ibatis.exceptions.PersistenceException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mybatis.spring.SqlSessionTemplate;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * MyBatis: mappers with generated keys, objects and maps.
@@ -49,8 +61,33 @@ class MyBatisTests {
 		assertThat(this.cities.count()).containsEntry("name", "Wien").containsKey("number");
 	}
 
+	@Test
+	void lockedRowGivesTheExceptionOfPostgreSql(@Autowired DataSource dataSource) throws SQLException {
+		this.jdbc.sql("create table mayor (id int primary key)").update();
+		this.jdbc.sql("insert into mayor values (1)").update();
+		try (Connection holder = dataSource.getConnection()) {
+			holder.setAutoCommit(false);
+			Sql.rows(holder, "select id from mayor for update");
+			assertThatException().isThrownBy(() -> CompletableFuture.runAsync(this.cities::lockMayor).join())
+				.withCauseExactlyInstanceOf(CannotAcquireLockException.class);
+			holder.rollback();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "40P01, DeadlockLoserDataAccessException", "40001, CannotSerializeTransactionException" })
+	void stateGivesTheExceptionOfPostgreSql(String state, String type, @Autowired SqlSessionTemplate sessions) {
+		assertThat(sessions.getPersistenceExceptionTranslator()
+			.translateExceptionIfPossible(new PersistenceException(new SQLException("failed", state))))
+			.extracting((ex) -> ex.getClass().getSimpleName())
+			.isEqualTo(type);
+	}
+
 	@Mapper
 	interface Cities {
+
+		@Select("select id from mayor for update nowait")
+		int lockMayor();
 
 		@Insert("insert into city (name, tax_rate, capital, founded_at)"
 				+ " values (#{name}, #{taxRate}, #{capital}, #{foundedAt})")
