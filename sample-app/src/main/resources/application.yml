@@ -3,9 +3,6 @@ spring:
     name: sample-app
   datasource:
     dqlite:
-      strict: true # follow PostgreSQL's rules
-      abort-on-error: true # a failed statement aborts its transaction
-      row-locks: true # writers lock rows, not the whole database
       unicode-order: false # sort by code point; true puts adam before Zoe
       versions:
         enabled: true

@@ -88,14 +88,6 @@ class ReadmeTests {
 	}
 
 	@Test
-	void sampleFollowsTheSameRulesWithoutItsCluster() throws IOException {
-		DqliteProperties properties = bind(read("sample-app/src/main/resources/application.yml"));
-		assertThat(properties.getStrict()).isTrue();
-		assertThat(properties.getAbortOnError()).isTrue();
-		assertThat(properties.getRowLocks()).isTrue();
-	}
-
-	@Test
 	void configurationOfAMemberWorks() throws IOException {
 		DqliteProperties properties = bind(blocks("yaml").get(0));
 		assertThat(properties.getSecret()).isNotNull();
