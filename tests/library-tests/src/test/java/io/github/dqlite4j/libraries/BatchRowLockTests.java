@@ -46,7 +46,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * steps take it.
  */
 @LibraryTest({ "libraries=batch", "spring.batch.jdbc.initialize-schema=always", "spring.batch.job.enabled=false",
-		"spring.datasource.dqlite.row-locks=true", "spring.datasource.dqlite.abort-on-error=true",
 		"spring.datasource.dqlite.busy-timeout=20s" })
 class BatchRowLockTests {
 

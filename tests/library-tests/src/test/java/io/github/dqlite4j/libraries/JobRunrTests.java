@@ -4,6 +4,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.spring.internal.libraries.SkipLockedStorageProvider;
 import io.github.dqlite4j.testing.Awaiting;
 import org.jobrunr.jobs.JobId;
 import org.jobrunr.jobs.states.StateName;
@@ -25,6 +26,11 @@ class JobRunrTests {
 
 	@Autowired
 	private StorageProvider storage;
+
+	@Test
+	void takesJobsWithSkipLocked() {
+		assertThat(this.storage).isInstanceOf(SkipLockedStorageProvider.class);
+	}
 
 	@Test
 	void runsJob() throws InterruptedException {

@@ -16,7 +16,7 @@ class JooqSliceTests {
 
 	@Test
 	void hasADatabaseWithoutConfiguration() {
-		assertThat(this.dsl.dialect()).isEqualTo(SQLDialect.SQLITE);
+		assertThat(this.dsl.dialect()).isEqualTo(SQLDialect.POSTGRES);
 		String url = this.dsl.connectionResult((connection) -> connection.getMetaData().getURL());
 		assertThat(url).startsWith("jdbc:dqlite:");
 		assertThat(this.dsl.selectOne().fetchSingle().value1()).isEqualTo(1);

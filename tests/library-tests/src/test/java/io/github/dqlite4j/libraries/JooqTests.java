@@ -3,7 +3,6 @@ package io.github.dqlite4j.libraries;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 
 import org.jooq.DSLContext;
@@ -58,8 +57,8 @@ class JooqTests {
 	}
 
 	@Test
-	void speaksSqlite() {
-		assertThat(this.dsl.dialect()).isEqualTo(SQLDialect.SQLITE);
+	void speaksPostgreSql() {
+		assertThat(this.dsl.dialect()).isEqualTo(SQLDialect.POSTGRES);
 	}
 
 	@Test
@@ -105,20 +104,20 @@ class JooqTests {
 
 	@Test
 	void sharesValuesWithOtherLibraries() {
-		LocalDateTime at = LocalDateTime.of(2026, 12, 24, 18, 30, 0, 123_456_789);
+		LocalDateTime at = LocalDateTime.of(2026, 12, 24, 18, 30, 0, 123_456_000);
 		UUID key = UUID.randomUUID();
-		this.jdbc.sql("CREATE TABLE event (at TIMESTAMP, day DATE, open BOOLEAN, price DECIMAL(10, 2), key CHAR(36))")
+		this.jdbc.sql("CREATE TABLE event (at TIMESTAMP, day DATE, open BOOLEAN, price DECIMAL(10, 2), key UUID)")
 			.update();
 		this.dsl.insertInto(table("event"), AT, DAY, OPEN, PRICE, KEY)
 			.values(at, at.toLocalDate(), true, new BigDecimal("1.25"), key)
 			.execute();
-		assertThat(this.jdbc.sql("SELECT (at = ?) || (day = ?) || (open = ?) || (price = ?) || (key = ?) FROM event")
+		assertThat(this.jdbc.sql("SELECT count(*) FROM event WHERE at = ? AND day = ? AND open = ? AND price = ? AND key = ?")
 			.params(at, at.toLocalDate(), true, new BigDecimal("1.25"), key)
-			.query(String.class)
-			.single()).isEqualTo("true".repeat(5));
+			.query(Integer.class)
+			.single()).isOne();
 		this.jdbc.sql("UPDATE event SET price = 1.5").update();
 		assertThat(this.dsl.select(AT, DAY, OPEN, PRICE, KEY).from("event").where(AT.eq(at)).fetchSingle().intoList())
-			.containsExactly(at.truncatedTo(ChronoUnit.MILLIS), at.toLocalDate(), true, new BigDecimal("1.50"), key);
+			.containsExactly(at, at.toLocalDate(), true, new BigDecimal("1.50"), key);
 	}
 
 }

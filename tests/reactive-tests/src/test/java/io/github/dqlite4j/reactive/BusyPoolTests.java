@@ -54,10 +54,10 @@ class BusyPoolTests {
 	private final String url = SharedNode.createDatabase();
 
 	@ParameterizedTest
-	@CsvSource({ "r2dbc:, strict", "r2dbc:pool:, strict", "r2dbc:, versions.enabled" })
-	void holderOfTheLockDoesNotWaitForThePool(String scheme, String feature) throws SQLException {
+	@CsvSource({ "r2dbc:, row-locks=false", "r2dbc:pool:, versions.enabled=false", "r2dbc:, versions.enabled=true" })
+	void holderOfTheLockDoesNotWaitForThePool(String scheme, String setting) throws SQLException {
 		Sql.execute(this.url, "create table note (id bigserial primary key, text text)");
-		runner(scheme).withPropertyValues("spring.datasource.dqlite." + feature + "=true").run((context) -> {
+		runner(scheme).withPropertyValues("spring.datasource.dqlite." + setting).run((context) -> {
 			ConnectionPool pool = context.getBean(ConnectionPool.class);
 			Flux.range(0, WRITERS).flatMap((i) -> write(pool)).blockLast(Duration.ofMinutes(4));
 			assertThat(Sql.rows(this.url, "select text from note group by text having count(*) = " + WRITERS))
@@ -113,7 +113,7 @@ class BusyPoolTests {
 			try (Connection holder = DriverManager.getConnection(this.url)) {
 				holder.setClientInfo(DqliteConnection.MAY_IDLE, "true");
 				holder.setAutoCommit(false);
-				Sql.execute(holder, "insert into note values ('holder')");
+				Sql.execute(holder, "select 1 for update", "insert into note values ('holder')");
 				writes = Flux.range(0, 25).flatMap((i) -> write).then().toFuture();
 				read.repeat(40).blockLast(Duration.ofMinutes(2));
 				assertThat(writes).isNotDone();

@@ -145,7 +145,7 @@ class CacheTests {
 		Awaiting.until("the other instance is told", () -> other() == 1);
 		try (Connection writer = DriverManager.getConnection(this.url)) {
 			writer.setAutoCommit(false);
-			Sql.execute(writer, "update price set amount = 2");
+			Sql.execute(writer, "select 1 for update", "update price set amount = 2");
 			Mono.fromRunnable(() -> this.a.cache().evict(1)).subscribeOn(Schedulers.parallel()).block();
 			writer.commit();
 		}
@@ -420,7 +420,7 @@ class CacheTests {
 			this.context = new SpringApplicationBuilder(Application.class, ConcurrentMapCacheManager.class,
 					ReactivePrices.class)
 				.web(WebApplicationType.NONE)
-				.properties("spring.datasource.url=" + url, "spring.datasource.dqlite.strict=true",
+				.properties("spring.datasource.url=" + url,
 						"spring.datasource.dqlite.busy-timeout=10m", "spring.datasource.dqlite.cache.enabled=true",
 						"spring.datasource.dqlite.versions.enabled=" + versions)
 				.run();

@@ -70,7 +70,7 @@ class ConfigurationTests {
 			"spring.r2dbc.url, r2dbc:pool:, ?maxSize=12&statementTimeout=PT5M" })
 	void urlNamesTheClusterForMigrationsAndQueries(String property, String scheme, String query) {
 		this.flyway.withBean(EarlyReader.class)
-			.withPropertyValues(property + "=" + this.url.replace("jdbc:", scheme) + query, PREFIX + "strict=true")
+			.withPropertyValues(property + "=" + this.url.replace("jdbc:", scheme) + query)
 			.run((context) -> {
 				assertThat(context).hasSingleBean(ConnectionPool.class).doesNotHaveBean("dqliteEmbeddedNode");
 				assertThat(Sql.number(this.url, "select count(*) from product")).isZero();

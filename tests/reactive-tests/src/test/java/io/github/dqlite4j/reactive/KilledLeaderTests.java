@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Kills the leader under an application without retries, in the recommended
- * configuration: strict, with row locks, a secret, an archive and Boot's pool.
+ * configuration: a secret, an archive and Boot's pool.
  */
 @Tag("slow")
 class KilledLeaderTests {
@@ -61,8 +61,7 @@ class KilledLeaderTests {
 		cluster = new FailoverCluster(directory, SECRET.text());
 		context = new SpringApplicationBuilder(ShopApplication.class).web(WebApplicationType.NONE)
 			.run("--spring.r2dbc.url=r2dbc:dqlite://" + cluster.relays() + "/shop?leaderTimeout=4m",
-					"--spring.datasource.dqlite.allowed-nodes=", "--spring.datasource.dqlite.strict=true",
-					"--spring.datasource.dqlite.row-locks=true", "--spring.datasource.dqlite.secret=" + SECRET.text());
+					"--spring.datasource.dqlite.allowed-nodes=", "--spring.datasource.dqlite.secret=" + SECRET.text());
 	}
 
 	@AfterAll

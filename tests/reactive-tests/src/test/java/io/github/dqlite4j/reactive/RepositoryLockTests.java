@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for Spring Data R2DBC's {@code @Lock} with row locks.
  */
 @Tag("slow")
-@DataR2dbcTest(properties = "spring.datasource.dqlite.row-locks=true")
+@DataR2dbcTest
 class RepositoryLockTests {
 
 	@Test

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 @Tag("boot-4.0")
 class TransactionManagerTests {
 
-	private static final String READ = "select count(*) from payment for update";
+	private static final String READ = "select id from payment for update";
 
 	@AutoClose
 	private CuttingProxy proxy;

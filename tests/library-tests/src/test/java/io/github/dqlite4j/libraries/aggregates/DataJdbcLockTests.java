@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Spring Data JDBC's {@code @Lock} with row locks.
  */
-@LibraryTest({ "libraries=data.jdbc", "spring.datasource.dqlite.row-locks=true", "spring.datasource.dqlite.strict=true",
+@LibraryTest({ "libraries=data.jdbc",
 		"spring.datasource.dqlite.busy-timeout=4m" })
 @Tag("slow")
 class DataJdbcLockTests {

@@ -10,10 +10,9 @@ import org.springframework.test.context.TestPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The same in a schema, for which Modulith uses its SQL for PostgreSQL.
+ * The same in a schema.
  */
-@TestPropertySource(
-		properties = { "spring.modulith.events.jdbc.schema=events", "spring.datasource.dqlite.strict=true" })
+@TestPropertySource(properties = "spring.modulith.events.jdbc.schema=events")
 @ContextConfiguration(classes = ModulithJdbcTests.Shipping.class)
 class ModulithSchemaTests extends ModulithJdbcTests {
 

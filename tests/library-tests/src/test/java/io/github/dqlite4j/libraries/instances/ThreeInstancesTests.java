@@ -126,7 +126,7 @@ class ThreeInstancesTests {
 	private JavaProcess start(String node, String join) throws IOException {
 		String dqlite = "--spring.datasource.dqlite.";
 		return JavaProcess.start(ShopApplication.class, "--libraries=tomcat,servlet,webmvc,http,security,session",
-				"--server.address=127.0.0.1", "--server.port=0", dqlite + "strict=true", dqlite + "row-locks=true",
+				"--server.address=127.0.0.1", "--server.port=0",
 				dqlite + "secret=" + this.secret, dqlite + "node.address=" + node, dqlite + "node.join=" + join,
 				dqlite + "node.data-dir=" + this.directory.resolve("node" + this.instances.size()),
 				dqlite + "node.archive=file:" + Files.createDirectories(this.directory.resolve("archive")),

@@ -58,10 +58,7 @@ class TwoInstancesTests {
 				"--spring.sql.init.schema-locations=classpath:db/run.sql,classpath:db/shedlock.sql",
 				"--spring.batch.jdbc.initialize-schema=always", "--spring.batch.job.enabled=false",
 				"--spring.integration.jdbc.initialize-schema=always", "--spring.quartz.job-store-type=jdbc",
-				"--spring.quartz.jdbc.initialize-schema=always",
-				"--spring.quartz.properties.org.quartz.jobStore.isClustered=true",
-				"--spring.quartz.properties.org.quartz.jobStore.acquireTriggersWithinLock=true",
-				"--spring.quartz.properties.org.quartz.scheduler.instanceId=AUTO");
+				"--spring.quartz.jdbc.initialize-schema=always");
 	}
 
 }

@@ -195,7 +195,7 @@ class PerInstanceCheckTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "spring.main.lazy-initialization=true", DQLITE + "strict=true" })
+	@ValueSource(strings = { "spring.main.lazy-initialization=true", "spring.main.lazy-initialization=false" })
 	void servletSessionsCountOnceOneIsMade(String setting) {
 		start(SERVLET + " " + setting, Parts.ServletPages.class);
 		assertThat(namesAfterRequest(false)).isEmpty();

@@ -57,9 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Queues with four workers and row locks, set up as the manual says. The busy timeout is
  * as long as the patience of the tests, so it can't resolve a wait.
  */
-@LibraryTest({ "libraries=quartz,integration,org.jobrunr,com.github.kagkarlsson",
-		"spring.datasource.dqlite.row-locks=true", "spring.datasource.dqlite.strict=true",
-		"spring.datasource.dqlite.abort-on-error=true", "spring.datasource.dqlite.busy-timeout=4m",
+@LibraryTest({ "libraries=quartz,integration,org.jobrunr,com.github.kagkarlsson", "spring.datasource.dqlite.busy-timeout=4m",
 		"spring.sql.init.mode=always",
 		"spring.sql.init.schema-locations=classpath:db/scheduled_tasks.sql,classpath:db/outbox.sql",
 		"spring.integration.jdbc.initialize-schema=always", "db-scheduler.threads=4",

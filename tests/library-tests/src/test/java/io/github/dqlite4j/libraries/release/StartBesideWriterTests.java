@@ -105,8 +105,7 @@ class StartBesideWriterTests {
 		Path scripts = this.directory.resolve("scripts");
 		return SpringApplication.run(Application.class,
 				"--libraries=hibernate,jpa,cache,session,integration,tomcat,servlet,jackson," + library,
-				"--server.address=127.0.0.1", "--server.port=0", dqlite + "strict=true", dqlite + "abort-on-error=true",
-				dqlite + "row-locks=true", dqlite + "secret=" + this.secret, dqlite + "node.address=" + address,
+				"--server.address=127.0.0.1", "--server.port=0", dqlite + "secret=" + this.secret, dqlite + "node.address=" + address,
 				dqlite + "node.join=" + this.first, dqlite + "node.data-dir=" + this.directory.resolve(name),
 				dqlite + "node.disk-reserve=0", dqlite + "node.archive=file:" + this.directory.resolve("archive"),
 				dqlite + "versions.enabled=true", dqlite + "cache.enabled=true", dqlite + "busy-timeout=9m",

@@ -23,8 +23,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -46,21 +44,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * An application with the starter, Flyway and Spring Data JPA, whose property
  * {@code nodes} names a cluster of dqlite's own engine.
  */
-@ParameterizedClass
-@EnumSource(Settings.class)
 class ApplicationCheck {
 
 	private static final Instant NOON = Instant.parse("2024-02-29T12:00:00.123456Z");
 
 	private static UneditedCluster cluster;
 
-	private final Settings settings;
-
 	private final String database = "db" + UUID.randomUUID();
-
-	ApplicationCheck(Settings settings) {
-		this.settings = settings;
-	}
 
 	@BeforeAll
 	static void startCluster(@TempDir Path directory) throws Exception {
@@ -154,7 +144,6 @@ class ApplicationCheck {
 		List<String> arguments = new ArrayList<>(List.of("--libraries=hibernate,jpa,data.jpa,flyway,persistence",
 				"--spring.main.web-application-type=none", "--spring.datasource.dqlite.nodes=" + cluster.addressList(),
 				"--spring.datasource.dqlite.database=" + this.database));
-		arguments.addAll(this.settings.arguments());
 		arguments.addAll(List.of(more));
 		SpringApplication application = new SpringApplication(Application.class);
 		application.setDefaultProperties(Map.of("spring.flyway.locations", "classpath:db/unedited",

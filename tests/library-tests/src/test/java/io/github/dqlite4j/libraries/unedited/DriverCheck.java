@@ -29,11 +29,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,22 +40,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The JDBC driver on a node of dqlite's own engine.
  */
-@ParameterizedClass
-@EnumSource(Settings.class)
 class DriverCheck {
 
 	private static UneditedCluster cluster;
 
-	private final Settings settings;
-
-	private final String url;
+	private final String url = cluster.url("db" + UUID.randomUUID());
 
 	private Connection connection;
-
-	DriverCheck(Settings settings) {
-		this.settings = settings;
-		this.url = cluster.url("db" + UUID.randomUUID()) + settings.options();
-	}
 
 	@BeforeAll
 	static void startNode(@TempDir Path directory) throws Exception {
@@ -179,37 +168,27 @@ class DriverCheck {
 	}
 
 	@Test
-	void onlyStrictRefusesATextThatIsTooLong() throws SQLException {
+	void textThatIsTooLongIsRefused() throws SQLException {
 		String insert = "insert into item (name) values ('" + "x".repeat(21) + "')";
-		if (this.settings.isStrict()) {
-			assertFails("22001", () -> execute(insert));
-		}
-		else {
-			execute(insert);
-		}
-		assertThat(rows("select name from item")).hasSize(this.settings.isStrict() ? 0 : 1);
+		assertFails("22001", () -> execute(insert));
+		assertThat(rows("select name from item")).isEmpty();
 	}
 
 	@Test
-	void errorEndsTheTransactionOnlyWithAbortOnError() throws SQLException {
+	void errorEndsTheTransaction() throws SQLException {
 		this.connection.setAutoCommit(false);
 		execute("insert into item (name) values ('a')");
 		assertFails("23505", () -> execute("insert into item (name) values ('a')"));
-		if (this.settings.isStrict()) {
-			assertFails("25P02", this.connection::commit);
-		}
-		else {
-			this.connection.commit();
-		}
-		assertThat(Sql.rows(this.url, "select name from item")).hasSize(this.settings.isStrict() ? 0 : 1);
+		assertFails("25P02", this.connection::commit);
+		assertThat(Sql.rows(this.url, "select name from item")).isEmpty();
 	}
 
 	@Test
-	void writerOfAnotherRowWaitsForTheOneLockAlsoWithRowLocks() throws SQLException {
+	void writerOfAnotherRowWaitsForTheOneLock() throws SQLException {
 		execute("insert into item (name, qty) values ('a', 0), ('b', 0)");
 		this.connection.setAutoCommit(false);
 		rows("select qty from item where name = 'a' for update");
-		String impatient = this.url + (this.settings.isStrict() ? "&" : "?") + "busyTimeout=100";
+		String impatient = this.url + "?busyTimeout=100";
 		String update = "update item set qty = qty + 1 where name = 'b'";
 		assertFails("40001", () -> Sql.execute(impatient, update));
 		this.connection.commit();

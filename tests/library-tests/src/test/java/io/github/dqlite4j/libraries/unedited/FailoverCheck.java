@@ -19,8 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -29,28 +27,20 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Kills the leader of three processes of dqlite's own engine. That engine can't tell what
  * became of a commit, so the driver must say when it does not know, and never guess.
  */
-@ParameterizedClass
-@EnumSource(Settings.class)
 class FailoverCheck {
 
 	private static final int WRITERS = 4;
 
 	private static final int WRITES_PER_LEADER = 20;
 
-	private final Settings settings;
-
 	private UneditedCluster cluster;
 
 	private String url;
 
-	FailoverCheck(Settings settings) {
-		this.settings = settings;
-	}
-
 	@BeforeEach
 	void startCluster(@TempDir Path directory) throws Exception {
 		this.cluster = UneditedCluster.start(3, directory);
-		this.url = this.cluster.url("app") + this.settings.options();
+		this.url = this.cluster.url("app");
 		// without a key, which would hide a write that is sent twice
 		Sql.execute(this.url, "create table entry (name text not null)", "create table total (n bigint not null)",
 				"insert into total values (0)");

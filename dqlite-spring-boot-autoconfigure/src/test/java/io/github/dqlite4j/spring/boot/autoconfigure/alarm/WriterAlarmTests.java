@@ -174,7 +174,7 @@ class WriterAlarmTests {
 		Connection connection = application.getBean(DataSource.class).getConnection();
 		Sql.execute(connection, "CREATE TABLE note (number INTEGER)");
 		connection.setAutoCommit(false);
-		Sql.execute(connection, "INSERT INTO note VALUES (1)");
+		Sql.execute(connection, "SELECT 1 FOR UPDATE", "INSERT INTO note VALUES (1)");
 		return connection;
 	}
 

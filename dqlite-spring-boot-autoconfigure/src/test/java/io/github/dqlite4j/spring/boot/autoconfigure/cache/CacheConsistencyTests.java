@@ -208,6 +208,7 @@ class CacheConsistencyTests {
 		List<Integer> ids = List.of(this.id, second);
 		ids.forEach(b::price);
 		a.transaction().executeWithoutResult((status) -> {
+			a.bean(JdbcTemplate.class).execute("select 1 for update");
 			ids.forEach(a.prices()::write);
 			ids.forEach((each) -> CompletableFuture.runAsync(() -> {
 				if (inOwnTransaction) {

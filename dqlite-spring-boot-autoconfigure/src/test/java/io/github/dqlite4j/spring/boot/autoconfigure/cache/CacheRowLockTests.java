@@ -18,8 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class CacheRowLockTests {
 
-	private static final String[] PROPERTIES = { "spring.datasource.dqlite.row-locks=true",
-			"spring.datasource.dqlite.busy-timeout=4m" };
+	private static final String[] PROPERTIES = { "spring.datasource.dqlite.busy-timeout=4m" };
 
 	@Test
 	void earlyEvictionThatCommitsLastReachesEveryInstance() {

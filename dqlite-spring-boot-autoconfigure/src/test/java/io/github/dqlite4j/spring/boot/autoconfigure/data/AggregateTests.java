@@ -142,10 +142,14 @@ class AggregateTests {
 	}
 
 	@Test
-	void constraintViolationsAreTranslated() {
+	void duplicateKeyIsTranslated() {
 		this.customers.save(Customer.of("Ada", 36));
 		assertThatExceptionOfType(DuplicateKeyException.class)
 			.isThrownBy(() -> this.customers.save(Customer.of("Ada", 1)));
+	}
+
+	@Test
+	void violatedCheckIsTranslated() {
 		assertThatExceptionOfType(DataIntegrityViolationException.class)
 			.isThrownBy(() -> this.customers.save(Customer.of("Bob", -1)));
 	}

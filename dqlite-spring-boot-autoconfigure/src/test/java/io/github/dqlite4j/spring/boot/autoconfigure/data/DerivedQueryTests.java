@@ -115,7 +115,9 @@ class DerivedQueryTests {
 		assertThat(slice.hasNext()).isTrue();
 		assertThat(this.customers.findByAgeLessThan(100, slice.nextPageable()).hasNext()).isFalse();
 		assertThat(this.customers.findByAgeGreaterThan(1, Limit.of(2))).hasSize(2);
-		assertThat(this.customers.findFirstByOrderByAgeDesc()).map(Customer::name).contains("Carol");
+		assertThat(this.customers.findFirstByOrderByAgeDesc()).as("NULL is above all values")
+			.map(Customer::name)
+			.contains("adam");
 	}
 
 	@Test

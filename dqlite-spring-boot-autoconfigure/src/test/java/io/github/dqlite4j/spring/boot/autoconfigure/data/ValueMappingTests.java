@@ -71,9 +71,8 @@ class ValueMappingTests {
 	}
 
 	@Test
-	void aTimeKeepsItsDigitsIfStrict(@Autowired JdbcConnectionDetails database, @Autowired JdbcConverter converter) {
-		Object time = JdbcClient.create(new DriverManagerDataSource(database.getJdbcUrl() + "?strict=true"))
-			.sql("select time '09:00:00.123456'")
+	void aTimeKeepsItsDigits(@Autowired JdbcConverter converter) {
+		Object time = this.jdbc.sql("select time '09:00:00.123456'")
 			.query()
 			.singleValue();
 		assertThat(time).isInstanceOf(Time.class);
@@ -141,7 +140,7 @@ class ValueMappingTests {
 	@Transactional(propagation = Propagation.NOT_SUPPORTED)
 	void readsColumnsWithRecognizedTypes(@Autowired JdbcConnectionDetails details) {
 		JdbcClient other = JdbcClient
-			.create(new DriverManagerDataSource(details.getJdbcUrl() + "?declaredTypeGuard=false"));
+			.create(new DriverManagerDataSource(details.getJdbcUrl() + "?verbatim=true"));
 		other
 			.sql("CREATE TABLE declared (day DATE, local TIMESTAMP, moment DATETIME, shifted TIMESTAMP, "
 					+ "zoned TIMESTAMP, valid BOOLEAN, exact DECIMAL(10, 2))")

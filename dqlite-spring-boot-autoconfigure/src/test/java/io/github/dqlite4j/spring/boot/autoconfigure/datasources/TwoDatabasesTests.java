@@ -84,6 +84,7 @@ class TwoDatabasesTests {
 			audited.countDown();
 		}));
 		transaction.executeWithoutResult((status) -> {
+			notes.sql("SELECT 1 FOR UPDATE").query().singleValue();
 			notes.sql("INSERT INTO note (text) VALUES ('first')").update();
 			auditor.start();
 			assertThat(await(audited)).isTrue();
@@ -110,8 +111,7 @@ class TwoDatabasesTests {
 	private static ConfigurableApplicationContext run(Path directory) {
 		return new SpringApplicationBuilder(ArchiveApplication.class).web(WebApplicationType.NONE)
 			.properties("spring.datasource.dqlite.node.data-dir=" + directory,
-					"spring.flyway.locations=classpath:db/notes", "app.audit.hikari.maximum-pool-size=2",
-					"spring.jooq.sql-dialect=sqlite")
+					"spring.flyway.locations=classpath:db/notes", "app.audit.hikari.maximum-pool-size=2")
 			.run();
 	}
 

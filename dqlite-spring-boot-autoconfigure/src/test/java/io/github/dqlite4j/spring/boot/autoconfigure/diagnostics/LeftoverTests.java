@@ -49,7 +49,7 @@ class LeftoverTests {
 
 	private static final String URL = "jdbc:postgresql://127.0.0.1/app?password=secret";
 
-	private static final String STRICT = "spring.datasource.dqlite.strict=true";
+	private static final String SETTING = "spring.datasource.dqlite.database=shop";
 
 	private final SpringApplication application = new SpringApplication(WithFlyway.class);
 
@@ -115,7 +115,7 @@ class LeftoverTests {
 			new ContainerImageMetadata("postgres:17").addTo(details);
 			((BeanDefinitionRegistry) context).registerBeanDefinition("jdbcConnectionDetailsForDb", details);
 		});
-		assertThat(report(STRICT))
+		assertThat(report(SETTING))
 			.contains("remove the @ServiceConnection container or Docker Compose service postgres:17.");
 	}
 
@@ -132,7 +132,7 @@ class LeftoverTests {
 
 	@Test
 	void warnsIfItsSettingsAreIgnored() {
-		start("spring.datasource.url=jdbc:h2:mem:leftover", STRICT).close();
+		start("spring.datasource.url=jdbc:h2:mem:leftover", SETTING).close();
 		assertThat(this.output).containsPattern("WARN.*backs off because of spring.datasource.url=jdbc:h2:mem:leftover")
 			.doesNotContain("Using the dqlite database");
 	}
@@ -152,10 +152,12 @@ class LeftoverTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void saysWhichDatabaseIsInUse(boolean strict) {
-		start(node(), "spring.datasource.dqlite.database=shop", "spring.datasource.dqlite.strict=" + strict).close();
+	void saysWhichDatabaseIsInUse(boolean verbatim) {
+		start(node(), "spring.datasource.dqlite.database=shop",
+				"spring.datasource.dqlite.verbatim=" + verbatim)
+			.close();
 		assertThat(this.output).containsOnlyOnce("Using the dqlite database shop with an embedded node")
-			.contains(strict ? "], strict" : "], not strict");
+			.containsPattern("embedded node, at \\[.*]" + (verbatim ? ", verbatim" : "") + "\\R");
 	}
 
 	@Test

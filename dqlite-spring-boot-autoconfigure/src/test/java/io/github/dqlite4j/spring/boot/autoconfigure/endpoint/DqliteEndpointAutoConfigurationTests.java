@@ -122,7 +122,7 @@ class DqliteEndpointAutoConfigurationTests {
 				assertThat(cluster.connections()).singleElement().satisfies((listed) -> {
 					assertThat(listed.database()).isEqualTo("orders");
 					assertThat(listed.state()).isEqualTo("idle in transaction");
-					assertThat(listed.lock()).isEqualTo("write");
+					assertThat(listed.lock()).isEqualTo("rows");
 					assertThat(listed.ageMillis()).isGreaterThanOrEqualTo(listed.lockMillis());
 					assertThat(listed.statement()).isEqualTo("INSERT INTO account VALUES (?)");
 				});

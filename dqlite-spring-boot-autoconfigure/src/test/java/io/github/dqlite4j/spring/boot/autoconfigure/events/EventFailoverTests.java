@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests events on three nodes with strict, a secret and an archive, and without retries.
+ * Tests events on three nodes with a secret and an archive, and without retries.
  */
 @Tag("slow")
 @Timeout(600)

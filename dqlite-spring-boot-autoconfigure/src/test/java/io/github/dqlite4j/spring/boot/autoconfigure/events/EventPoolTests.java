@@ -79,7 +79,9 @@ class EventPoolTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "auto-commit=true", "auto-commit=false", "data-source-properties.readTimeout=7m" })
 	void holderOfTheLockPassesPublishersThatWaitForIt(String property) throws Exception {
-		try (Instance instance = new Instance(this.url, "spring.datasource.hikari." + property).ready()) {
+		try (Instance instance = new Instance(this.url, "spring.datasource.hikari." + property,
+				"spring.datasource.dqlite.row-locks=false")
+			.ready()) {
 			List<Thread> others = IntStream.range(0, 12)
 				.mapToObj((i) -> new Thread(() -> instance.publish("other")))
 				.toList();

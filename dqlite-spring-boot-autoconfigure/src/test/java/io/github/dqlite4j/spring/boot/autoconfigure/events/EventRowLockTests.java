@@ -18,8 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class EventRowLockTests {
 
-	private static final String ROW_LOCKS = "spring.datasource.dqlite.row-locks=true";
-
 	private static Instance a;
 
 	private static Instance b;
@@ -27,8 +25,8 @@ class EventRowLockTests {
 	@BeforeAll
 	static void start() {
 		String url = SharedNode.createDatabase();
-		a = new Instance(url, ROW_LOCKS).ready();
-		b = new Instance(url, ROW_LOCKS).ready();
+		a = new Instance(url).ready();
+		b = new Instance(url).ready();
 	}
 
 	@AfterAll

@@ -52,8 +52,7 @@ final class Instance implements AutoCloseable {
 			.web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
 			.logStartupInfo(false)
-			.properties("spring.datasource.url=" + url, "spring.datasource.dqlite.strict=true",
-					"spring.datasource.dqlite.abort-on-error=true", "spring.datasource.dqlite.leader-timeout=4m",
+			.properties("spring.datasource.url=" + url, "spring.datasource.dqlite.leader-timeout=4m",
 					"spring.datasource.dqlite.busy-timeout=4m", "spring.datasource.hikari.minimum-idle=1")
 			.properties(properties)
 			.run();

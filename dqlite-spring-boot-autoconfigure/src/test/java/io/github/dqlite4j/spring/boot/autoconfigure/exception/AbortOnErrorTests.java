@@ -16,7 +16,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-@JdbcTest(properties = { "spring.datasource.dqlite.abort-on-error=true", "spring.flyway.enabled=false" })
+@JdbcTest(properties = "spring.flyway.enabled=false")
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 class AbortOnErrorTests {
 
@@ -30,7 +30,7 @@ class AbortOnErrorTests {
 		assertThatThrownBy(() -> transaction.executeWithoutResult((status) -> {
 			book.run();
 			assertThatThrownBy(book::run).isInstanceOf(DuplicateKeyException.class).hasMessageContaining("\"taken\"");
-		})).isInstanceOf(TransactionSystemException.class).hasStackTraceContaining("abortOnError is set");
+		})).isInstanceOf(TransactionSystemException.class).rootCause().hasMessageContaining("\"taken\"");
 		transaction.executeWithoutResult((outer) -> {
 			book.run();
 			assertThatThrownBy(() -> transaction.executeWithoutResult((inner) -> book.run()))

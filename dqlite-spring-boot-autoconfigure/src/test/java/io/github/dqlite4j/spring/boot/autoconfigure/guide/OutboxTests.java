@@ -20,8 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Runs the outbox of the page on transactions.
  */
-@JdbcTest(properties = { "spring.flyway.enabled=false", "spring.datasource.dqlite.strict=true",
-		"spring.datasource.dqlite.abort-on-error=true", "spring.datasource.dqlite.row-locks=true" })
+@JdbcTest(properties = "spring.flyway.enabled=false")
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 @Import(Outbox.class)
 @Tag("slow")

@@ -86,7 +86,7 @@ class JdbcClientTests {
 	@Test
 	void returningClause() {
 		this.jdbc.sql("INSERT INTO task (title) VALUES ('a'), ('b')").update();
-		assertThat(this.jdbc.sql("UPDATE task SET done = 1 WHERE title > :title RETURNING title")
+		assertThat(this.jdbc.sql("UPDATE task SET done = TRUE WHERE title > :title RETURNING title")
 			.param("title", "a")
 			.query(String.class)
 			.list()).containsExactly("b");
@@ -133,11 +133,11 @@ class JdbcClientTests {
 		try (Stream<String> titles = this.jdbc.sql(failingAtTheEnd).query(String.class).stream()) {
 			assertThat(titles.limit(3)).as("rows before the failure").hasSize(3);
 		}
+		assertThat(this.jdbc.sql("SELECT count(*) FROM task").query(Integer.class).single()).isEqualTo(20000);
 		try (Stream<String> titles = this.jdbc.sql(failingAtTheEnd).query(String.class).stream()) {
 			assertThatExceptionOfType(DataAccessException.class).isThrownBy(titles::count)
 				.withMessageContaining("integer overflow");
 		}
-		assertThat(this.jdbc.sql("SELECT count(*) FROM task").query(Integer.class).single()).isEqualTo(20000);
 	}
 
 }

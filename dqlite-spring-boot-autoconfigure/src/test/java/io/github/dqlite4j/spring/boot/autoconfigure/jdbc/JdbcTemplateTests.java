@@ -40,10 +40,10 @@ class JdbcTemplateTests {
 		int[] counts = this.jdbc.batchUpdate("INSERT INTO task (title) VALUES (?)",
 				List.of(new Object[] { "a" }, new Object[] { "b" }, new Object[] { "c" }));
 		assertThat(counts).containsExactly(1, 1, 1);
-		assertThat(this.jdbc.batchUpdate("UPDATE task SET done = 1 WHERE title > ?", List.of("a", "z"), 10,
+		assertThat(this.jdbc.batchUpdate("UPDATE task SET done = TRUE WHERE title > ?", List.of("a", "z"), 10,
 				(statement, title) -> statement.setString(1, title))[0])
 			.containsExactly(2, 0);
-		assertThat(this.jdbc.batchUpdate("DELETE FROM task WHERE title = 'a'", "UPDATE task SET done = 0"))
+		assertThat(this.jdbc.batchUpdate("DELETE FROM task WHERE title = 'a'", "UPDATE task SET done = FALSE"))
 			.containsExactly(1, 2);
 	}
 

@@ -89,9 +89,24 @@ class TransactionTests {
 	}
 
 	@Test
-	void outerThatCannotBeRepeatedFailsWithAnExceptionToRetry() {
-		assertThatExceptionOfType(ConcurrencyFailureException.class)
+	void innerThatWouldWaitForItsOuterFails() {
+		assertThatExceptionOfType(DataAccessException.class)
 			.isThrownBy(() -> transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult((outer) -> {
+				insert("same");
+				transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+					.executeWithoutResult((inner) -> insert("same"));
+			}))
+			.havingCause()
+			.hasFieldOrPropertyWithValue("SQLState", "25001");
+		assertThat(titles()).isEmpty();
+	}
+
+	@Test
+	void outerThatCannotBeRepeatedFailsWithAnExceptionToRetry() {
+		TransactionTemplate whole = transaction(TransactionDefinition.PROPAGATION_REQUIRED);
+		whole.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+		assertThatExceptionOfType(ConcurrencyFailureException.class)
+			.isThrownBy(() -> whole.executeWithoutResult((outer) -> {
 				insert("same");
 				insert("outer");
 				transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)

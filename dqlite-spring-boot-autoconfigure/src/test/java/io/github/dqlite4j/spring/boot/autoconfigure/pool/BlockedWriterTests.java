@@ -228,7 +228,7 @@ class BlockedWriterTests {
 	private static void lock(Connection holder) throws SQLException {
 		holder.setClientInfo(DqliteConnection.MAY_IDLE, "true");
 		holder.setAutoCommit(false);
-		Sql.execute(holder, "insert into note values (0)");
+		Sql.execute(holder, "select 1 for update", "insert into note values (0)");
 	}
 
 	private long waitingForLock() throws Exception {
@@ -287,7 +287,7 @@ class BlockedWriterTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class))
-			.withPropertyValues("spring.datasource.url=" + this.url, "spring.datasource.dqlite.strict=true",
+			.withPropertyValues("spring.datasource.url=" + this.url,
 					"spring.datasource.dqlite.busy-timeout=9m", "spring.datasource.hikari.connection-timeout=540000",
 					"spring.datasource.tomcat.max-active=10", "spring.datasource.tomcat.max-wait=540000",
 					"spring.datasource.dbcp2.max-total=10");

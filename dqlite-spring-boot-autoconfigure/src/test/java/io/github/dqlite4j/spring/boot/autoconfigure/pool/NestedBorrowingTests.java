@@ -118,7 +118,7 @@ class NestedBorrowingTests {
 
 	@Test
 	void writersThatWaitInTheSparePoolDoNotStopTheHolderOfTheLock() {
-		runner().run((context) -> {
+		runner("dqlite.row-locks=false").run((context) -> {
 			DataSource pool = context.getBean(DataSource.class);
 			CountDownLatch full = new CountDownLatch(1);
 			Future<?> waiting;

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.Set;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -69,9 +70,11 @@ class PlainPoolTests {
 					"create table part (item int references item)", "create sequence numbers");
 			connection.setAutoCommit(false);
 			Sql.execute(connection, "insert into item values (1)");
+			Savepoint before = connection.setSavepoint();
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(connection, sql))
 				.withMessageContaining(reason)
 				.satisfies((ex) -> assertThat(ex.getSQLState()).startsWith("0A"));
+			connection.rollback(before);
 			connection.commit();
 			assertThat(Sql.rows(connection, "select id from item")).containsExactly("1");
 		}

@@ -69,7 +69,7 @@ class PoolResetTests {
 				try (Connection connection = pool.getConnection()) {
 					round.forEach((name) -> changes.get(name).accept(connection));
 				}
-				execute(this.url + "?busyTimeout=2s", "delete from note where text = 'none'");
+				execute(this.url + "?busyTimeout=2s", "begin immediate", "rollback");
 				try (Connection connection = pool.getConnection()) {
 					assertThat(settings(connection)).as("after %s", round).isEqualTo(initial);
 					execute(connection, "insert into note values ('next')");
@@ -114,7 +114,7 @@ class PoolResetTests {
 				"analysis_limit")) {
 			settings.put(pragma, number(connection, "pragma " + pragma));
 		}
-		settings.put("like", number(connection, "select 'a' like 'A'"));
+		settings.put("like", number(connection, "/* verbatim */ select 'a' like 'A'"));
 		settings.put("auto-commit", connection.getAutoCommit());
 		settings.put("read-only", connection.isReadOnly());
 		settings.put("isolation", connection.getTransactionIsolation());

@@ -68,7 +68,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Kills the leader under an application without retries, in the recommended
- * configuration: strict, with row locks, a secret, an archive and Boot's pool. A kill
+ * configuration: a secret, an archive and Boot's pool. A kill
  * takes seconds, so each transaction covers several features.
  */
 @Tag("slow")
@@ -116,7 +116,6 @@ class UnnoticedFailoverTests {
 			.properties(
 					"spring.datasource.url=jdbc:dqlite://" + hosts + "/" + database
 							+ "?allowedNodes=&leaderTimeout=4m&busyTimeout=4m",
-					"spring.datasource.dqlite.strict=true", "spring.datasource.dqlite.row-locks=true",
 					"spring.datasource.dqlite.secret=" + SECRET.text(),
 					"spring.datasource.dqlite.versions.enabled=" + versions,
 					"spring.flyway.locations=classpath:db/replay", "spring.jpa.properties.hibernate.jdbc.batch_size=25")
@@ -330,7 +329,7 @@ class UnnoticedFailoverTests {
 			for (String database : List.of("app", "versioned/main", "versioned/draft")) {
 				try (Connection live = cluster.connect(database);
 						Connection restored = DriverManager.getConnection(
-								"jdbc:dqlite://" + node.address() + "/" + database + "?strict=true", null,
+								"jdbc:dqlite://" + node.address() + "/" + database + "", null,
 								SECRET.text())) {
 					for (String table : List.of("invoice", "line", "payment")) {
 						String query = "select * from " + table + " order by id";

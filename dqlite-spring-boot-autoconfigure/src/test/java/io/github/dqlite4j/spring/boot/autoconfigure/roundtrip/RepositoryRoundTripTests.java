@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for how many round trips the common calls of Spring Data JPA keep other writers
- * waiting, with {@code strict}. One is the least for a write, because COMMIT is never
+ * waiting. One is the least for a write, because COMMIT is never
  * sent ahead.
  */
 @Tag("slow")
@@ -60,7 +60,7 @@ class RepositoryRoundTripTests {
 		node = DqliteNode.builder(directory).address(FreePort.address()).start();
 		proxy = new WriteLockProxy(node.address());
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("spring.datasource.url=" + proxy.url(), "spring.datasource.dqlite.strict=true",
+			.properties("spring.datasource.url=" + proxy.url(),
 					"spring.flyway.enabled=false", "spring.jpa.hibernate.ddl-auto=create")
 			.run();
 	}

@@ -76,8 +76,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * the patience of the tests, so it can't resolve a wait.
  */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE,
-		properties = { "spring.datasource.dqlite.row-locks=true", "spring.datasource.dqlite.strict=true",
-				"spring.datasource.dqlite.busy-timeout=4m", "spring.jpa.hibernate.ddl-auto=create",
+		properties = { "spring.datasource.dqlite.busy-timeout=4m", "spring.jpa.hibernate.ddl-auto=create",
 				"spring.jpa.properties.hibernate.jdbc.batch_size=20",
 				"spring.datasource.dqlite.rewrite-batched-inserts=true" })
 @DirtiesContext

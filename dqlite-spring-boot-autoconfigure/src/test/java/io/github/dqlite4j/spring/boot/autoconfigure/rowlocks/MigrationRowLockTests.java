@@ -44,7 +44,7 @@ class MigrationRowLockTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "flyway", "liquibase" })
 	void migrationWaitsForOpenWritersAndIsNotOvertaken(String tool) throws Exception {
-		DataSource source = new DriverManagerDataSource(node.url() + "?rowLocks=true&busyTimeout=4m");
+		DataSource source = new DriverManagerDataSource(node.url() + "?busyTimeout=4m");
 		JdbcTemplate jdbc = new JdbcTemplate(source);
 		migrate(tool, source, 1, "create table price (amount int)");
 		try (PausedWork open = PausedWork.start((pause) -> new TransactionTemplate(new JdbcTransactionManager(source))

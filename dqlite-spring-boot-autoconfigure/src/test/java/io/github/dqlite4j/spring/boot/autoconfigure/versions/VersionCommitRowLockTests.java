@@ -30,8 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * such methods can't deadlock at their commits.
  */
 @VersionsTest
-@TestPropertySource(
-		properties = { "spring.datasource.dqlite.row-locks=true", "spring.datasource.dqlite.busy-timeout=4m" })
+@TestPropertySource(properties = "spring.datasource.dqlite.busy-timeout=4m")
 @DirtiesContext
 @Tag("slow")
 class VersionCommitRowLockTests {

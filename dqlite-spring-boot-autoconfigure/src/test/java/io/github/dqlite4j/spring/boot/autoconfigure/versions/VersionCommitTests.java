@@ -243,7 +243,9 @@ class VersionCommitTests {
 
 	@Test
 	void commitIsRepeatedIfTheCallerStepsAsideLater() {
-		this.transactions.executeWithoutResult((status) -> {
+		TransactionTemplate whole = new TransactionTemplate(this.transactions.getTransactionManager());
+		whole.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+		whole.executeWithoutResult((status) -> {
 			add("earlier");
 			this.editor.edit("edit", () -> add("ink"));
 			inNewTransaction(() -> add("audit"));

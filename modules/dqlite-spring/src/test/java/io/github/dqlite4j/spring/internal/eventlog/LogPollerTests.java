@@ -84,7 +84,7 @@ class LogPollerTests implements EventLog.Subscriber {
 
 	@Test
 	void publisherCreatesAMissingTableInItsTransaction() throws SQLException {
-		try (Connection connection = DriverManager.getConnection(this.url + "?versions=true&strict=true")) {
+		try (Connection connection = DriverManager.getConnection(this.url + "?versions=true")) {
 			connection.setAutoCommit(false);
 			assertThat(this.writer.tryAppend(connection, true, "type", "first")).isTrue();
 			connection.commit();

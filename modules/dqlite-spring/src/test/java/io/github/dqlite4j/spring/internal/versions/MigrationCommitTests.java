@@ -96,7 +96,7 @@ class MigrationCommitTests {
 	void flywayCommitsTheVersionOnTheNextLeader(@TempDir Path directory) throws Exception {
 		try (NodeProcess node = NodeProcess.launch(directory.resolve("node"), "--address", FreePort.address())
 			.awaitReady()) {
-			String url = "jdbc:dqlite://" + node.address() + "/app?strict=true&versions=true";
+			String url = "jdbc:dqlite://" + node.address() + "/app?versions=true";
 			Path scripts = Files.createDirectory(directory.resolve("scripts"));
 			migrate("Flyway", url, scripts, 1, "CREATE TABLE team (id INT PRIMARY KEY)");
 			Files.writeString(scripts.resolve("V2__script.sql"), "INSERT INTO team VALUES (1)");
@@ -141,8 +141,8 @@ class MigrationCommitTests {
 	void revertOfAMigrationKeepsTheRowsOfTheApplication(String library, boolean versionedBefore,
 			@TempDir Path directory) throws Exception {
 		try (DqliteNode node = DqliteNode.builder(directory.resolve("node")).diskReserve(0).start()) {
-			String plain = "jdbc:dqlite://" + node.address() + "/app?strict=true";
-			String url = plain + "&versions=true";
+			String plain = "jdbc:dqlite://" + node.address() + "/app";
+			String url = plain + "?versions=true";
 			Path scripts = Files.createDirectory(directory.resolve("scripts"));
 			migrate(library, versionedBefore ? url : plain, scripts, 1, "CREATE TABLE team (id INT PRIMARY KEY)");
 			Sql.execute(plain, "INSERT INTO team VALUES (1)");
@@ -159,7 +159,7 @@ class MigrationCommitTests {
 	void scriptsAfterOneOutsideATransactionAreRevertedIfNobodyElseHasWritten(String library, @TempDir Path directory)
 			throws Exception {
 		try (DqliteNode node = DqliteNode.builder(directory.resolve("node")).diskReserve(0).start()) {
-			String url = "jdbc:dqlite://" + node.address() + "/app?strict=true&versions=true";
+			String url = "jdbc:dqlite://" + node.address() + "/app?versions=true";
 			Path scripts = Files.createDirectory(directory.resolve("scripts"));
 			migrate(library, url, scripts, 1,
 					"CREATE TABLE team (id INT PRIMARY KEY, motto TEXT); INSERT INTO team VALUES (1, 'old')");

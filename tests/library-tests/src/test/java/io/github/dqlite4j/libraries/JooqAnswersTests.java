@@ -31,11 +31,11 @@ import static org.jooq.impl.DSL.select;
 import static org.jooq.impl.DSL.table;
 
 /**
- * With {@code strict}, jOOQ gives the answers that it gives on PostgreSQL.
+ * jOOQ gives the answers that it gives on PostgreSQL.
  */
-@JooqTest(properties = { "libraries=jooq", "spring.datasource.dqlite.strict=true" })
+@JooqTest(properties = "libraries=jooq")
 @Tag("slow")
-class StrictJooqTests {
+class JooqAnswersTests {
 
 	private static final Table<Record> BOOK = table(name("book"));
 
