@@ -161,13 +161,7 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		// exceptions that have moved down extend their former classes, which programs
-		// catch
-		check(slices().matching(BASE + "(**)")
-			.should()
-			.beFreeOfCycles()
-			.ignoreDependency(BASE + "node.failure.NodeStartException", BASE + "node.NodeStartException")
-			.ignoreDependency(BASE + "client.leader.NoLeaderException", BASE + "client.NoLeaderException"));
+		check(slices().matching(BASE + "(**)").should().beFreeOfCycles());
 	}
 
 	@Test
