@@ -11,9 +11,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import com.github.kagkarlsson.scheduler.SchedulerClient;
-import com.github.kagkarlsson.scheduler.boot.config.DbSchedulerCustomizer;
-import com.github.kagkarlsson.scheduler.jdbc.JdbcCustomization;
-import com.github.kagkarlsson.scheduler.jdbc.PostgreSqlJdbcCustomization;
 import com.github.kagkarlsson.scheduler.task.TaskDescriptor;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
@@ -64,10 +61,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 		"db-scheduler.polling-interval=100ms", "db-scheduler.polling-strategy=lock-and-fetch",
 		"jobrunr.background-job-server.enabled=true", "jobrunr.background-job-server.worker-count=4",
 		"jobrunr.background-job-server.poll-interval-in-seconds=5", "spring.quartz.job-store-type=jdbc",
-		"spring.quartz.jdbc.initialize-schema=always", "spring.quartz.properties.org.quartz.threadPool.threadCount=4",
-		"spring.quartz.properties.org.quartz.jobStore.isClustered=true",
-		"spring.quartz.properties.org.quartz.scheduler.instanceId=AUTO",
-		"spring.quartz.properties.org.quartz.jobStore.acquireTriggersWithinLock=true" })
+		"spring.quartz.jdbc.initialize-schema=always", "spring.quartz.properties.org.quartz.threadPool.threadCount=4" })
 @DirtiesContext
 @Tag("slow")
 class QueueTests {
@@ -190,18 +184,6 @@ class QueueTests {
 		@Bean
 		OneTimeTask<String> send(Mails mails) {
 			return Tasks.oneTime(SEND).execute((task, context) -> mails.send(task.getData()));
-		}
-
-		@Bean
-		DbSchedulerCustomizer skipLocked() {
-			return new DbSchedulerCustomizer() {
-
-				@Override
-				public Optional<JdbcCustomization> jdbcCustomization() {
-					return Optional.of(new PostgreSqlJdbcCustomization(false, true));
-				}
-
-			};
 		}
 
 	}

@@ -28,7 +28,8 @@ public final class AppliedScripts {
 	private static final List<String> LIBRARIES = List.of(CLASS_PATH + "org/springframework/",
 			CLASS_PATH + "org/quartz/");
 
-	private static final Set<String> BEFORE_NAME = Set.of("create", "unique", "table", "index", "sequence", "if", "not", "exists");
+	private static final Set<String> BEFORE_NAME = Set.of("create", "unique", "table", "index", "sequence", "if", "not",
+			"exists");
 
 	private AppliedScripts() {
 	}

@@ -11,6 +11,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.ResourceLoader;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
@@ -44,6 +46,18 @@ public final class DqliteLibrariesAutoConfiguration {
 		@Bean
 		static QuartzDefaults dqliteQuartzDefaults() {
 			return new QuartzDefaults();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = DbSchedulerDefaults.CUSTOMIZER)
+	@ConditionalOnBean(DqliteConnectionDetails.class)
+	static class DbSchedulerConfiguration {
+
+		@Bean
+		static DbSchedulerDefaults dqliteDbSchedulerDefaults(Environment environment, ResourceLoader resources) {
+			return new DbSchedulerDefaults(environment, resources.getClassLoader());
 		}
 
 	}

@@ -33,12 +33,11 @@ public final class DqliteLibraryScriptsAutoConfiguration {
 
 	static final class ScriptPostProcessor implements BeanPostProcessor {
 
-		/**
-		 * Is replaced for verbatim connections too, because the other script is also
-		 * valid for SQLite.
-		 */
 		private static final String SESSION = "org/springframework/session/jdbc/schema-sqlite.sql";
 
+		/**
+		 * Stays for verbatim connections, which enforce no type.
+		 */
 		private static final String CHAT_MEMORY = "org/springframework/ai/chat/memory/repository/jdbc/schema-sqlite.sql";
 
 		@Override
