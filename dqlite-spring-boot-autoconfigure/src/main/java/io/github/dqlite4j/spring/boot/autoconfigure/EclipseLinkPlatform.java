@@ -83,7 +83,9 @@ final class EclipseLinkPlatform implements BeanPostProcessor {
 		return Stream
 			.of(factory.getJpaPropertyMap().get(PLATFORM), (unit != null) ? unit.getProperties().get(PLATFORM) : null,
 					System.getProperty(PLATFORM))
-			.anyMatch((platform) -> !Objects.toString(platform, "Auto").equalsIgnoreCase("Auto"));
+			.filter(Objects::nonNull)
+			.limit(1)
+			.anyMatch((platform) -> !Objects.toString(platform).equalsIgnoreCase("Auto"));
 	}
 
 }

@@ -48,6 +48,7 @@ import org.springframework.modulith.events.CompletedEventPublications;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
+import org.springframework.session.jdbc.config.annotation.web.http.EnableJdbcHttpSession;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -70,7 +71,7 @@ class LibraryTablesTests {
 	@Test
 	void sessionsAreSavedInTheTablesForSqlite() {
 		runScript("org/springframework/session/jdbc/schema-sqlite.sql");
-		try (ConfigurableApplicationContext context = start(Plain.class, "session")) {
+		try (ConfigurableApplicationContext context = start(WithSessions.class, "session")) {
 			SessionRepository<?> sessions = context.getBean(JdbcIndexedSessionRepository.class);
 			Session saved = save(sessions);
 			assertThat(sessions.findById(saved.getId())).extracting(Session::getCreationTime)
@@ -214,6 +215,12 @@ class LibraryTablesTests {
 
 	@EnableAutoConfiguration
 	static class Plain {
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableJdbcHttpSession
+	static class WithSessions {
 
 	}
 
