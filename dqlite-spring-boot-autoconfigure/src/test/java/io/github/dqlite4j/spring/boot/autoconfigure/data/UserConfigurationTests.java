@@ -1,7 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
 import java.time.Duration;
-import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.util.List;
 
 import org.junit.jupiter.api.Tag;
@@ -25,8 +25,8 @@ class UserConfigurationTests {
 	@Test
 	void userConvertersTakePrecedence(@Autowired MeasurementRepository measurements, @Autowired JdbcClient jdbc) {
 		Measurement saved = measurements.save(ValueMappingTests.measurement());
-		assertThat(jdbc.sql("SELECT lasted || ' ' || shifted FROM measurement").query(String.class).single())
-			.isEqualTo("5400 2026-11-21T13:30Z");
+		assertThat(jdbc.sql("SELECT lasted || ' ' || opening FROM measurement").query(String.class).single())
+			.isEqualTo("5400 09:30+05:30");
 		assertThat(measurements.findAll().get(0)).usingRecursiveComparison().isEqualTo(saved);
 	}
 
@@ -41,7 +41,7 @@ class UserConfigurationTests {
 
 		@Override
 		protected List<?> userConverters() {
-			return List.of(ConverterBuilder.writing(OffsetDateTime.class, String.class, OffsetDateTime::toString),
+			return List.of(ConverterBuilder.writing(OffsetTime.class, String.class, OffsetTime::toString),
 					ConverterBuilder.writing(Duration.class, Long.class, Duration::toSeconds), ConverterBuilder.reading(
 							String.class, Duration.class, (seconds) -> Duration.ofSeconds(Long.parseLong(seconds))));
 		}
