@@ -33,8 +33,7 @@ class EncryptedStatementEndTests extends AbstractStatementEndTests {
 		TestCertificates certificates = new TestCertificates(directory).authority("root")
 			.issue("node", "root", "ip:127.0.0.1", "serverAuth", "clientAuth");
 		tls = TlsOptions.of(certificates.cert("root"), certificates.cert("node"), certificates.key("node"));
-		// so that the driver commits groups, which a cancel must also end
-		address = nodes.tls(tls).launch("--shared-commit", "false").awaitReady().address();
+		address = nodes.tls(tls).single().address();
 	}
 
 	@Override

@@ -41,18 +41,11 @@ final class RoundTripProxy implements AutoCloseable {
 	 * Return the number of round trips of an action.
 	 */
 	long roundTrips(Action action) throws Exception {
-		restartCount();
-		action.run();
-		return this.clock.now();
-	}
-
-	/**
-	 * Leave out what the current action has sent so far.
-	 */
-	void restartCount() {
 		this.clock.release();
 		this.clock.awaitQuiet();
 		this.clock.reset();
+		action.run();
+		return this.clock.now();
 	}
 
 	void delayNextResponse() {
