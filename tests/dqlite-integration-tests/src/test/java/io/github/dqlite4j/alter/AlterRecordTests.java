@@ -41,7 +41,7 @@ class AlterRecordTests {
 			}
 			for (CaseFile.Case each : file.cases()) {
 				try (Connection connection = DriverManager
-					.getConnection(record.createDatabase() + "&strict=" + each.title().contains("@strict"))) {
+					.getConnection(record.createDatabase() + "&" + AlterTableTests.GO_ON)) {
 					connection.setAutoCommit(each.title().contains("@auto"));
 					if (each.title().contains("@family")) {
 						Sql.execute(connection, AlterTableTests.FAMILY);

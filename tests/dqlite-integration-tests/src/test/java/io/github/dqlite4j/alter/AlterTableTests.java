@@ -46,6 +46,11 @@ class AlterTableTests {
 			insert into s values (1, 1), (2, 2);
 			insert into r values (1, 'a')""";
 
+	/**
+	 * Lets a transaction show that a refused statement has changed nothing.
+	 */
+	static final String GO_ON = "abortOnError=false";
+
 	@RegisterExtension
 	static final InProcessNode node = new InProcessNode();
 
@@ -71,7 +76,7 @@ class AlterTableTests {
 	}
 
 	private static void run(String title, List<String> steps, boolean autoCommit) throws SQLException {
-		Connection connection = node.connect("?strict=" + title.contains("@strict"));
+		Connection connection = node.connect(autoCommit ? "" : "?" + GO_ON);
 		connection.setAutoCommit(autoCommit);
 		if (title.contains("@family")) {
 			Sql.execute(connection, FAMILY);

@@ -54,7 +54,7 @@ class DefinitionWarningTests {
 	}
 
 	private static List<String> warnings(String statement) throws SQLException {
-		Connection connection = node.connect("?strict=true");
+		Connection connection = node.connect();
 		Sql.execute(connection, "create type mood as enum ('ok')", "create table t (code text, m mood)",
 				"insert into t values ('abc', 'ok')");
 		Logger logger = (Logger) LoggerFactory.getLogger(Refusals.class);

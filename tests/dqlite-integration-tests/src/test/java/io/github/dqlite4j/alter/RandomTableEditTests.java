@@ -57,8 +57,7 @@ class RandomTableEditTests {
 	void editEqualsTheRebuildThatItReplaces(@TempDir Path directory) throws Exception {
 		for (long seed = SEED; seed < SEED + HISTORIES; seed++) {
 			this.random = new Random(seed);
-			String options = "?strict=" + this.random.nextBoolean();
-			try (Connection edited = connect(options); Connection rebuilt = connect(options)) {
+			try (Connection edited = connect(); Connection rebuilt = connect()) {
 				edited.unwrap(HookableConnection.class)
 					.watch((step) -> this.edits += step.sql().startsWith("UPDATE main.sqlite_schema") ? 1 : 0);
 				compare(edited, rebuilt, seed);
@@ -73,8 +72,8 @@ class RandomTableEditTests {
 		assertThat(this.edits).isGreaterThan(HISTORIES * 5);
 	}
 
-	private static Connection connect(String options) throws SQLException {
-		return DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/" + UUID.randomUUID() + options);
+	private static Connection connect() throws SQLException {
+		return DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/" + UUID.randomUUID());
 	}
 
 	private void compare(Connection edited, Connection rebuilt, long seed) throws SQLException {

@@ -42,7 +42,7 @@ class TableEditTests {
 
 	@BeforeEach
 	void createTables() throws SQLException {
-		this.connection = node.connect("?strict=true");
+		this.connection = node.connect();
 		Sql.execute(this.connection, TABLES);
 	}
 
@@ -147,6 +147,7 @@ class TableEditTests {
 			"alter table t alter n set default 2, add check (missing > 0)" })
 	void definitionThatSqliteRefusesIsNotStored(String statement) throws SQLException {
 		List<String> before = Sql.rows(this.connection, "select * from sqlite_schema");
+		this.connection = node.connect("?abortOnError=false");
 		this.connection.setAutoCommit(false);
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(this.connection, statement));
 		this.connection.commit();

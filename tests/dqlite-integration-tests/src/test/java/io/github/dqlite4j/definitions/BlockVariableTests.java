@@ -9,8 +9,6 @@ import io.github.dqlite4j.testing.RestoresTimeZone;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.testing.Sql.execute;
 import static io.github.dqlite4j.testing.Sql.rows;
@@ -28,11 +26,10 @@ class BlockVariableTests {
 	@RegisterExtension
 	static final InProcessNode node = new InProcessNode();
 
-	@ParameterizedTest
-	@ValueSource(strings = { "?strict=true", "?strict=false" })
-	void timesKeepTheirValuesWhenTheClocksChange(String options) throws SQLException {
+	@Test
+	void timesKeepTheirValuesWhenTheClocksChange() throws SQLException {
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
-		try (Connection connection = node.connect(options)) {
+		try (Connection connection = node.connect()) {
 			execute(connection, "create table a (i timestamptz, l timestamp)",
 					"create table b (i timestamptz, l timestamp)",
 					"insert into a values ('2024-10-27 00:30:00.123456+00', '2024-03-31 02:30'), ('2024-10-27 01:30+00', null)",
@@ -50,7 +47,7 @@ class BlockVariableTests {
 
 	@Test
 	void wideDecimalsKeepAllDigits() throws SQLException {
-		try (Connection connection = node.connect("?strict=true")) {
+		try (Connection connection = node.connect()) {
 			execute(connection, "create table t (w numeric)", "insert into t values (12345678901234567890.01234567890)",
 					"do $$ declare v numeric; begin select w into v from t; v := v + 1; insert into t values (v); end $$");
 			assertThat(rows(connection, "select max(w) from t")).containsExactly("12345678901234567891.01234567890");
@@ -64,7 +61,7 @@ class BlockVariableTests {
 					insert into log values (0);
 					for r in select %s from t loop insert into log values (r.id); end loop;
 				end $$""";
-		try (Connection connection = node.connect("?strict=true&maxBufferedResult=100000")) {
+		try (Connection connection = node.connect("?maxBufferedResult=100000")) {
 			execute(connection, "create table log (id int)",
 					"create table t as select i as id, repeat('x', 10000) as s from generate_series(1, 20) i");
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, block.formatted("*")))

@@ -185,8 +185,8 @@ class DeclaredMeaningTests {
 	}
 
 	@Test
-	void strictKeepsTheNameOfAPrimaryKey() throws SQLException {
-		Connection connection = node.connect("?strict=true");
+	void primaryKeyKeepsItsName() throws SQLException {
+		Connection connection = node.connect();
 
 		execute(connection, "create table t (id serial primary key, a bit(1))", "alter table t rename to u");
 		assertThat(Sql.rows(connection, "select conname from pg_constraint")).containsExactly("t_pkey");

@@ -49,20 +49,6 @@ class DefinitionScriptTests {
 		}
 	}
 
-	static Stream<Named<List<String>>> guards() throws IOException {
-		return scripts().filter((script) -> script.getName().matches("definitions/(guards|scripts|variables).*"));
-	}
-
-	@ParameterizedTest
-	@MethodSource("guards")
-	void guardsAlsoHoldWithStrict(List<String> steps) throws SQLException {
-		try (Connection connection = node.connect("?strict=true")) {
-			for (String step : steps) {
-				run(connection, step);
-			}
-		}
-	}
-
 	private static void run(Connection connection, String step) throws SQLException {
 		String[] query = step.split("\\s=>\\s?", -1);
 		String[] failure = step.split("\\s!! ");

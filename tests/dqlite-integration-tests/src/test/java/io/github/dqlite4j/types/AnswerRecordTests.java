@@ -45,13 +45,13 @@ class AnswerRecordTests {
 			}
 			for (CaseFile.Case each : file.cases()) {
 				AnswerTests.enterZone(each.title());
-				try (Connection connection = connect(plain, each)) {
+				try (Connection connection = connect(plain)) {
 					record.begin(each.title(), connection);
 					run(record, connection, each.steps());
 					connection.rollback();
 				}
 				if (AnswerTests.usesItem(each)) {
-					try (Connection connection = connect(indexed, each)) {
+					try (Connection connection = connect(indexed)) {
 						record.repeat("## with indexes", connection);
 						run(record, connection, each.steps());
 						connection.rollback();
@@ -62,8 +62,8 @@ class AnswerRecordTests {
 		}
 	}
 
-	private static Connection connect(String url, CaseFile.Case each) throws SQLException {
-		Connection connection = DriverManager.getConnection(url + "&strict=" + each.title().contains("@strict"));
+	private static Connection connect(String url) throws SQLException {
+		Connection connection = DriverManager.getConnection(url + "&" + AnswerTests.GO_ON);
 		connection.setAutoCommit(false);
 		return connection;
 	}

@@ -47,8 +47,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * <p>
  * A case is a title with its options, and a statement on each line. After {@code =>} come
  * the rows, the update count, or {@code !} with an SQLState and a part of the message.
- * {@code ?[class value]} is a parameter. {@code old:} runs a statement as earlier
- * releases did, and {@code text:} reads with {@code getString}. {@code class:} gives the
+ * {@code ?[class value]} is a parameter. {@code old:} runs a statement verbatim, to store
+ * old forms, and {@code text:} reads with {@code getString}. {@code class:} gives the
  * classes of the values, and {@code label:} the labels of their columns.
  */
 @RestoresTimeZone
@@ -60,6 +60,11 @@ class AnswerTests {
 			total decimal_text(38,2), qty integer, active boolean, due date, opens time,
 			created timestamp default current_timestamp, seen timestamp with time zone default current_timestamp,
 			ref uuid, doc jsonb)""";
+
+	/**
+	 * A case is one transaction, in which the steps after a refusal show what it has left.
+	 */
+	static final String GO_ON = "abortOnError=false";
 
 	private static final List<String> INDEXED = List.of("lower(name)", "upper(name)", "price", "total", "price * qty",
 			"due", "opens", "created", "seen", "doc ->> 'n'");
@@ -111,8 +116,7 @@ class AnswerTests {
 	@MethodSource("cases")
 	void answer(String title, boolean indexed, List<String> steps) throws SQLException {
 		enterZone(title);
-		try (Connection connection = DriverManager
-			.getConnection(url + indexed + "?strict=" + title.contains("@strict"))) {
+		try (Connection connection = DriverManager.getConnection(url + indexed + "?" + GO_ON)) {
 			connection.setAutoCommit(false);
 			for (String step : steps) {
 				check(connection, step);
@@ -140,6 +144,13 @@ class AnswerTests {
 	}
 
 	@Test
+	void tryingAnAdvisoryLockIsRefusedWithOneLock() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "advisory?rowLocks=false")) {
+			check(connection, "select pg_try_advisory_xact_lock(1) => !42000 wait with pg_advisory_xact_lock");
+		}
+	}
+
+	@Test
 	void bothSpellingsOfAUuidAreFoundByTheIndex() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url + "binary")) {
 			check(connection, "create table t (id binary(16) primary key, n integer)");
@@ -153,7 +164,7 @@ class AnswerTests {
 
 	@Test
 	void indexesGiveTheOrderWithNullAboveAllValues() throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + "sorted?strict=true")) {
+		try (Connection connection = DriverManager.getConnection(url + "sorted")) {
 			check(connection, "create table t (id bigint primary key, shop int not null, due date, name text)");
 			for (String key : List.of("due, id", "shop, due")) {
 				check(connection, "create index on t (" + key + ")");
