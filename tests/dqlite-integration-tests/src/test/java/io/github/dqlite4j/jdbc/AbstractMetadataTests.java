@@ -26,7 +26,7 @@ abstract class AbstractMetadataTests {
 
 	@BeforeEach
 	void connect() throws SQLException {
-		this.connection = node.connect("?declaredTypeGuard=false");
+		this.connection = node.connect();
 		this.metadata = this.connection.getMetaData();
 	}
 

@@ -120,7 +120,7 @@ abstract class AbstractStatementEndTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 2 })
-	void cancelOfOneWriteOfAGroupLeavesTheOthers(int slow) throws Exception {
+	void cancelOfOneOfSeveralWritesLeavesTheOthers(int slow) throws Exception {
 		List<PreparedStatement> statements = new ArrayList<>();
 		List<Future<Integer>> writes = new ArrayList<>();
 		try (WriteQueue.Permit permit = Cluster.shared(DqliteUrl.parse(url(), credentials()))
@@ -252,7 +252,7 @@ abstract class AbstractStatementEndTests {
 			}
 			else {
 				assertCancelled(running);
-				assertThat(rows).isIn(end.startsWith(";") ? List.of(0L, 30000L) : List.of(0L));
+				assertThat(rows).isZero();
 			}
 		}
 	}

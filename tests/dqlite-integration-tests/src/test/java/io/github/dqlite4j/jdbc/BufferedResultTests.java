@@ -5,6 +5,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +29,7 @@ class BufferedResultTests extends AbstractMetadataTests {
 
 	@BeforeEach
 	void connectWithLimit() throws SQLException {
-		this.limited = DriverManager.getConnection(this.metadata.getURL() + "&maxBufferedResult=65536");
+		this.limited = DriverManager.getConnection(this.metadata.getURL() + "?maxBufferedResult=65536");
 		execute("create table t (a)");
 	}
 
@@ -69,11 +70,13 @@ class BufferedResultTests extends AbstractMetadataTests {
 				ResultSet rows = reading.executeQuery(LONG)) {
 			assertThat(rows.next()).isTrue();
 			writing.executeUpdate("insert into t values (1)");
+			Savepoint before = this.limited.setSavepoint();
 			assertThatExceptionOfType(SQLDataException.class).isThrownBy(() -> {
 				for (int expected = 2; rows.next(); expected++) {
 					assertThat(rows.getInt(1)).isEqualTo(expected);
 				}
 			}).withMessageContaining("raise maxBufferedResult");
+			this.limited.rollback(before);
 			writing.executeUpdate("insert into t values (2)");
 		}
 		this.limited.commit();

@@ -167,13 +167,14 @@ class CaughtErrorTests {
 		assertThat(balances()).containsExactly("10", "110");
 	}
 
-	@Test
-	void abortedTransactionStepsAsideAndReturnsToItsSavepoint() throws SQLException {
-		Connection outer = begin(true);
+	@ParameterizedTest
+	@ValueSource(strings = { "", "?rowLocks=false" })
+	void abortedTransactionStepsAsideAndReturnsToItsSavepoint(String options) throws SQLException {
+		Connection outer = begin(options);
 		Sql.execute(outer, "create table link (a int references account, b int references account)", "commit", DEPOSIT,
 				"savepoint a");
 		assertFails("23503", () -> Sql.execute(outer, "insert into link values (1, 9)"));
-		Connection inner = begin(true);
+		Connection inner = begin(options);
 		assertFails("23503", () -> Sql.execute(inner, "insert into link values (9, 1)"));
 		Sql.execute(inner, "rollback", "insert into account (id, n) values (3, 3)", "commit");
 		assertFails("25P02", () -> Sql.execute(outer, DEPOSIT));
@@ -203,7 +204,11 @@ class CaughtErrorTests {
 	}
 
 	private static Connection begin(boolean aborts) throws SQLException {
-		Connection connection = node.connect("?strict=true&abortOnError=" + aborts);
+		return begin(aborts ? "" : "?abortOnError=false");
+	}
+
+	private static Connection begin(String options) throws SQLException {
+		Connection connection = node.connect(options);
 		connection.setAutoCommit(false);
 		return connection;
 	}

@@ -38,7 +38,7 @@ class EndedTransactionTests {
 			.start(); Connection forgotten = connect(node); Connection other = connect(node)) {
 			execute(forgotten, "CREATE TABLE t (a)");
 			forgotten.setAutoCommit(false);
-			execute(forgotten, "INSERT INTO t VALUES (1)");
+			execute(forgotten, "LOCK TABLE t", "INSERT INTO t VALUES (1)");
 			FutureTask<?> write = new FutureTask<>(() -> other.createStatement().execute("INSERT INTO t VALUES (2)"));
 			new Thread(write).start();
 			write.get();

@@ -48,7 +48,7 @@ class FailedBatchTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "texts", "prepared", "rewritten", "returning" })
 	void updateCountsMatchTheTable(String kind) throws SQLException {
-		Connection connection = node.connect("?rewriteBatchedInserts=" + kind.equals("rewritten"));
+		Connection connection = node.connect("?abortOnError=false&rewriteBatchedInserts=" + kind.equals("rewritten"));
 		try (Statement statement = connection.createStatement()) {
 			statement.execute("create table t (id integer primary key, a default 5)");
 			statement.execute("insert into t (id) values (" + DUPLICATE + ")");
@@ -93,7 +93,8 @@ class FailedBatchTests {
 			true  | row, commit; begin, row, fails | [1, 0, -3, -3]
 			""")
 	void countsOfTextsShowWhatRemains(boolean autoCommit, String texts, String counts) throws SQLException {
-		try (Connection connection = node.connect(""); Statement statement = connection.createStatement()) {
+		try (Connection connection = node.connect("?abortOnError=false");
+				Statement statement = connection.createStatement()) {
 			statement.execute("create table part (id integer primary key, a not null, "
 					+ "parent references part deferrable initially deferred)");
 			connection.setAutoCommit(autoCommit);
@@ -117,7 +118,7 @@ class FailedBatchTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "select 1", "begin", "insert into t values (2); insert into t values (1)" })
 	void anyFailedTextAbortsTheTransaction(String text) throws SQLException {
-		Connection connection = node.connect("?abortOnError=true");
+		Connection connection = node.connect();
 		try (Statement statement = connection.createStatement()) {
 			statement.execute("create table t (id integer primary key)");
 			connection.setAutoCommit(false);
@@ -133,7 +134,7 @@ class FailedBatchTests {
 
 	@Test
 	void transactionGoesOnAfterAFailedEntry() throws SQLException {
-		Connection connection = node.connect();
+		Connection connection = node.connect("?abortOnError=false");
 		try (Statement statement = connection.createStatement()) {
 			statement.execute("create table t (id integer primary key)");
 			connection.setAutoCommit(false);

@@ -1,11 +1,9 @@
 package io.github.dqlite4j.jdbc;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Properties;
 
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
@@ -37,6 +35,7 @@ class FailedStatementTests extends AbstractMetadataTests {
 
 	@Test
 	void textLeavesAnEarlierTransactionOpen() throws SQLException {
+		this.connection = node.connect("?abortOnError=false");
 		Sql.execute(this.connection, "create table l (a)", "begin");
 		assertFails("insert into l values (5); bad");
 		Sql.execute(this.connection, "commit");
@@ -45,18 +44,17 @@ class FailedStatementTests extends AbstractMetadataTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			true  | insert into l values (1); insert into l values (1)                        | 0
-			true  | insert into l values (1) returning a; select 1; select nothing from l     | 0
-			true  | insert into l values (1); create table m (a); selec 1                     | 0
-			true  | insert into l values (1); alter table l add b text not null               | 0
-			true  | insert into l values (1); pragma foreign_keys = on; insert into l values (1) | 1
-			true  | insert into l values (1); set foreign_key_checks = 0; selec 1              | 0
-			true  | insert into l values (1); vacuum; insert into l values (1)                | 1
-			false | insert into l values (1); insert into l values (1)                        | 1
+			insert into l values (1); insert into l values (1)                        | 0
+			insert into l values (1) returning a; select 1; select nothing from l     | 0
+			insert into l values (1); create table m (a); selec 1                     | 0
+			insert into l values (1); alter table l add b text not null               | 0
+			insert into l values (1); pragma foreign_keys = on; insert into l values (1) | 1
+			insert into l values (1); set foreign_key_checks = 0; selec 1              | 0
+			insert into l values (1); vacuum; insert into l values (1)                | 1
 			""")
-	void strictTextIsAppliedAsAWhole(boolean strict, String text, long rows) throws SQLException {
+	void textIsAppliedAsAWhole(String text, long rows) throws SQLException {
 		Sql.execute(this.connection, "create table l (a integer unique)");
-		try (Connection other = connect(strict)) {
+		try (Connection other = node.connect()) {
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(other, text));
 			assertThat(Sql.number(this.connection, "select count(*) from l")).isEqualTo(rows);
 			Sql.execute(other, "create table m (a); insert into m values (1); insert into l values (2)");
@@ -65,8 +63,8 @@ class FailedStatementTests extends AbstractMetadataTests {
 	}
 
 	@Test
-	void strictTextReturnsAllItsResults() throws SQLException {
-		try (Connection other = connect(true); Statement statement = other.createStatement()) {
+	void textReturnsAllItsResults() throws SQLException {
+		try (Connection other = node.connect(); Statement statement = other.createStatement()) {
 			statement.execute("create table l (a); insert into l values (1), (2); select sum(a) from l");
 			assertThat(statement.getMoreResults()).isFalse();
 			assertThat(statement.getUpdateCount()).isEqualTo(2);
@@ -74,12 +72,6 @@ class FailedStatementTests extends AbstractMetadataTests {
 			assertThat(statement.getResultSet().next()).isTrue();
 			assertThat(statement.getResultSet().getInt(1)).isEqualTo(3);
 		}
-	}
-
-	private Connection connect(boolean strict) throws SQLException {
-		Properties properties = new Properties();
-		properties.setProperty("strict", String.valueOf(strict));
-		return DriverManager.getConnection(this.metadata.getURL(), properties);
 	}
 
 	private void assertFails(String text) {
@@ -90,7 +82,7 @@ class FailedStatementTests extends AbstractMetadataTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			select json_extract('{bad', '$.a')                                   | 22P02
-			select * from json_each('[1,')                                       | 22P02
+			select value from json_each('[1,')                                   | 22P02
 			select json_extract('{}', 'a b')                                     | 22023
 			select json_array(x'ff00ff')                                         | 22023
 			select json_object(1, 2)                                             | 22023
@@ -102,7 +94,7 @@ class FailedStatementTests extends AbstractMetadataTests {
 			select count(*) over (rows -1 preceding)                             | 22013
 			create virtual table f using fts5(b); select * from f('a AND')       | 22023
 			create virtual table f using fts5(b); select * from f('"a')          | 22023
-			select "malformed JSON".x                                            | 42000
+			select "malformed JSON".x                                            | 42703
 			select json_extrakt('{}', '$.a')                                     | 42000
 			""")
 	void tellsErrorsInDataFromErrorsInTheStatement(String sql, String state) {

@@ -118,40 +118,25 @@ class GeneratedKeysTests {
 		}
 	}
 
-	@Test
-	void optionKeepsTheFormerLabelForTheRightValue() throws SQLException {
-		Sql.execute(this.connection, "create table given (id bigint primary key)");
-		try (Statement statement = node.connect("?legacyKeyLabel=true").createStatement()) {
-			statement.executeUpdate("insert into given values (500)", Statement.RETURN_GENERATED_KEYS);
-			assertThat(keys(statement)).containsExactly("GENERATED_KEY=500");
-			statement.executeUpdate("insert into given values (501)", new String[] { "id" });
-			assertThat(keys(statement)).containsExactly("id=501");
-		}
-	}
-
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			uuid default gen_random_uuid() | java.lang.String | java.util.UUID
-			timestamptz default now()      | java.lang.String | java.sql.Timestamp
-			time default '10:00'           | java.lang.String | java.sql.Time
-			numeric(5,2) default 1         | java.lang.Long   | java.math.BigDecimal
-			boolean default true           | java.lang.Long   | java.lang.Boolean
+			uuid default gen_random_uuid() | java.util.UUID
+			timestamptz default now()      | java.sql.Timestamp
+			time default '10:00'           | java.sql.Time
+			numeric(5,2) default 1         | java.math.BigDecimal
+			boolean default true           | java.lang.Boolean
 			""")
-	void optionGivesKeysTheClassesOfTheirColumns(String column, Class<?> stored, Class<?> declared)
-			throws SQLException {
+	void keysHaveTheClassesOfTheirColumns(String column, Class<?> declared) throws SQLException {
 		Sql.execute(this.connection, "create table typed (n int, k " + column + ")");
-		for (boolean typed : List.of(false, true)) {
-			Connection strict = node.connect("?strict=true&typedKeys=" + typed);
-			for (String end : List.of("", ", (2)", " returning k")) {
-				try (PreparedStatement insert = strict.prepareStatement("insert into typed (n) values (1)" + end,
-						new String[] { "k" })) {
-					insert.executeUpdate();
-					assertThat(firstKey(insert)).as(end).isInstanceOf(typed ? declared : stored);
-					insert.addBatch();
-					insert.addBatch();
-					insert.executeBatch();
-					assertThat(firstKey(insert)).as(end).isInstanceOf(typed ? declared : stored);
-				}
+		for (String end : List.of("", ", (2)", " returning k")) {
+			try (PreparedStatement insert = this.connection.prepareStatement("insert into typed (n) values (1)" + end,
+					new String[] { "k" })) {
+				insert.executeUpdate();
+				assertThat(firstKey(insert)).as(end).isInstanceOf(declared);
+				insert.addBatch();
+				insert.addBatch();
+				insert.executeBatch();
+				assertThat(firstKey(insert)).as(end).isInstanceOf(declared);
 			}
 		}
 	}

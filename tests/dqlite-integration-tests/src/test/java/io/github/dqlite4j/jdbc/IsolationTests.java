@@ -144,6 +144,7 @@ class IsolationTests {
 		execute(this.first, "ALTER TABLE test ADD COLUMN added INT");
 		begin(READ_COMMITTED);
 		third.setAutoCommit(false);
+		execute(this.first, "LOCK TABLE test");
 		update(this.first, 1, 11);
 		CompletableFuture<Void> waiting = later(() -> {
 			execute(third, "INSERT INTO test VALUES (3, 30, 0) " + returning);
@@ -236,7 +237,9 @@ class IsolationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "FOR UPDATE", "for no key update of test nowait", "FOR SHARE SKIP LOCKED" })
-	void selectForUpdateLocksTheDatabase(String clause) throws SQLException {
+	void selectForUpdateLocksTheDatabaseWithoutRowLocks(String clause) throws SQLException {
+		this.first = node.connect("?busyTimeout=30s&rowLocks=false");
+		this.second = node.connect("?busyTimeout=30s&rowLocks=false");
 		begin(READ_COMMITTED);
 		String query = "SELECT value FROM test WHERE id = 1 " + clause;
 		assertThat(values(this.first, query)).containsExactly(10);

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc;
 
+import java.math.BigDecimal;
 import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -44,33 +45,33 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 	}
 
 	private static Stream<Call> numeric() {
-		return Stream.of(call("abs(-5)", 5L), call("acos(1)", 0.0), call("asin(1)", Math.PI / 2),
-				call("atan(1)", Math.PI / 4), call("atan2(1, -1)", 3 * Math.PI / 4), call("ceiling(1.2)", 2.0),
-				call("ceiling(-1.2)", -1.0), call("cos(0)", 1.0), call("cot(1)", 1 / Math.tan(1)),
-				call("degrees({fn pi()})", 180.0), call("exp(1)", Math.E), call("floor(-1.2)", -2.0),
-				call("log(exp(2))", 2.0), call("log10(1000)", 3.0), call("mod(7, 2)", 1L), call("mod(-7, 2)", -1L),
-				call("mod(5 + 2, 1 + 1)", 1L), call("mod(7.5, 2)", 1.5), call("mod(9007199254740993, 2)", 1L),
+		return Stream.of(call("abs(-5)", 5), call("acos(1)", 0.0), call("asin(1)", Math.PI / 2),
+				call("atan(1)", Math.PI / 4), call("atan2(1, -1)", 3 * Math.PI / 4), call("ceiling(1.2)", new BigDecimal("2")),
+				call("ceiling(-1.2)", new BigDecimal("-1")), call("cos(0)", 1.0), call("cot(1)", 1 / Math.tan(1)),
+				call("degrees({fn pi()})", 180.0), call("exp(1)", Math.E), call("floor(-1.2)", new BigDecimal("-2")),
+				call("log(exp(2))", 2.0), call("log10(1000)", 3.0), call("mod(7, 2)", 1), call("mod(-7, 2)", -1),
+				call("mod(5 + 2, 1 + 1)", 1), call("mod(7.5, 2)", new BigDecimal("1.5")), call("mod(9007199254740993, 2)", 1L),
 				call("mod(null, 2)", null), call("pi()", Math.PI), call("power(2, 10)", 1024.0),
 				call("radians(180)", Math.PI), call("round(2.345, 2)", 2.35), call("round(1250, -2)", 1300.0),
-				call("round(1249.0, 1 - 3)", 1200.0), call("round(1.5)", 2.0), call("round(null, 1)", null),
+				call("round(1249.0, 1 - 3)", 1200.0), call("round(1.5)", new BigDecimal("2")), call("round(null, 1)", null),
 				call("sign(-3)", -1L), call("sin(0)", 0.0), call("sqrt(2)", Math.sqrt(2)), call("tan(0)", 0.0),
 				call("ifnull(null, 'b')", "b"), call("user()", ""));
 	}
 
 	private static Stream<Call> strings() {
-		return Stream.of(call("ascii('Abc')", 65L), call("char(65)", "A"), call("char_length('añ ')", 3L),
-				call("character_length('añ', characters)", 2L), call("char_length('añ', octets)", 3L),
+		return Stream.of(call("ascii('Abc')", 65), call("char(65)", "A"), call("char_length('añ ')", 3),
+				call("character_length('añ', characters)", 2), call("char_length('añ', octets)", 3),
 				call("concat('a', 'b')", "ab"), call("concat(1 + 1, 'b')", "2b"), call("concat('a', null)", null),
 				call("insert('abcdef', 2, 3, 'X')", "aXef"), call("insert('abc', 1, 0, 'X')", "Xabc"),
 				call("insert('abc', 4, 5, 'X')", "abcX"), call("lcase('AbC')", "abc"), call("left('abc', 2)", "ab"),
 				call("left('abc', 0)", ""), call("left('abc', 9)", "abc"), call("left('abc', -1)", ""),
-				call("left(null, 1)", null), call("length('ab  ')", 2L), call("length(x'c3b10020')", 4L),
-				call("length('añ ', characters)", 2L), call("length('añ ', octets)", 3L),
-				call("locate('b', 'abcb')", 2L), call("locate('x', 'abc')", 0L), call("locate('b', 'abcb', 3)", 4L),
-				call("locate('a', 'abcb', 2)", 0L), call("locate('b', 'abcb', 0)", 2L),
-				call("locate(null, 'abcb', 2)", null), call("ltrim('  a ')", "a "), call("octet_length('añ')", 3L),
-				call("position('c' in 'abc')", 3L), call("position('ñ' in 'añ', characters)", 2L),
-				call("position('b' in 'ñb', octets)", 3L), call("position(('b') in {fn lcase('AB')})", 2L),
+				call("left(null, 1)", null), call("length('ab  ')", 2), call("length(x'c3b10020')", 4),
+				call("length('añ ', characters)", 2), call("length('añ ', octets)", 3),
+				call("locate('b', 'abcb')", 2), call("locate('x', 'abc')", 0), call("locate('b', 'abcb', 3)", 4),
+				call("locate('a', 'abcb', 2)", 0), call("locate('b', 'abcb', 0)", 2),
+				call("locate(null, 'abcb', 2)", null), call("ltrim('  a ')", "a "), call("octet_length('añ')", 3),
+				call("position('c' in 'abc')", 3), call("position('ñ' in 'añ', characters)", 2),
+				call("position('b' in 'ñb', octets)", 3), call("position(('b') in {fn lcase('AB')})", 2),
 				call("repeat('ab', 3)", "ababab"), call("repeat('ab', 0)", ""), call("repeat('ab', null)", null),
 				call("repeat(null, 2)", null), call("replace('aba', 'a', 'x')", "xbx"), call("right('abc', 2)", "bc"),
 				call("right('abc', 0)", ""), call("right('abc', 9)", "abc"), call("right('añb', 2)", "ñb"),
@@ -84,15 +85,15 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 		String time = "{ts '2026-11-21 14:30:07.999999999'}";
 		return Stream.of(call("dayname({d '2026-11-21'})", "Saturday"), call("dayname(null)", null),
 				call("dayname({ts '2026-11-21 23:59:59.999999999'})", "Saturday"),
-				call("dayofmonth(" + time + ")", 21L), call("dayofweek({d '2026-11-22'})", 1L),
-				call("dayofweek({ts '2026-11-21 23:59:59.999999999'})", 7L), call("dayofyear(" + time + ")", 325L),
-				call("extract(year from " + time + ")", 2026L), call("extract(month from " + time + ")", 11L),
-				call("extract(day from " + time + ")", 21L), call("extract(hour from " + time + ")", 14L),
-				call("extract(minute from " + time + ")", 30L), call("extract(second from " + time + ")", 7L),
-				call("hour({t '14:30:07'})", 14L), call("minute(" + time + ")", 30L), call("month(" + time + ")", 11L),
+				call("dayofmonth(" + time + ")", 21), call("dayofweek({d '2026-11-22'})", 1),
+				call("dayofweek({ts '2026-11-21 23:59:59.999999999'})", 7), call("dayofyear(" + time + ")", 325),
+				call("extract(year from " + time + ")", 2026), call("extract(month from " + time + ")", 11),
+				call("extract(day from " + time + ")", 21), call("extract(hour from " + time + ")", 14),
+				call("extract(minute from " + time + ")", 30), call("extract(second from " + time + ")", 7),
+				call("hour({t '14:30:07'})", 14), call("minute(" + time + ")", 30), call("month(" + time + ")", 11),
 				call("monthname({d '2026-01-31'})", "January"), call("monthname({d '2026-12-01'})", "December"),
 				call("quarter({d '2026-09-30'})", 3L), call("quarter({d '2026-10-01'})", 4L),
-				call("second(" + time + ")", 7L), call("year(" + time + ")", 2026L), call("year(null)", null));
+				call("second(" + time + ")", 7), call("year(" + time + ")", 2026), call("year(null)", null));
 	}
 
 	private static Call call(String text, Object expected) {
@@ -114,12 +115,9 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 
 	@ParameterizedTest
 	@CsvSource({ "curdate(),date", "current_date,date", "current_date(),date", "curtime(),time", "current_time(),time",
-			"now(),datetime", "current_timestamp,datetime", "current_timestamp(),datetime" })
-	void returnsTheCurrentTime(String call, String function) throws SQLException {
-		String text = "{fn " + call + "}";
-		assertThat(query("select " + text + " between " + function + "('now', '-1 seconds') and " + function
-				+ "('now') or " + function + "('now') < " + function + "('now', '-1 seconds')"))
-			.isEqualTo(1L);
+			"now(),timestamptz", "current_timestamp,timestamptz", "current_timestamp(),timestamptz" })
+	void returnsTheCurrentTime(String call, String type) throws SQLException {
+		assertThat(query("select {fn " + call + "} = cast(now() as " + type + ")")).isEqualTo(true);
 	}
 
 	@Test
@@ -203,13 +201,13 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 			now('2026-11-21'); 2026-11-21 00:00:00
 			ucase('a') || 'b'; Ab""")
 	void acceptsTheArgumentsOfSqlite(String call, String expected) throws SQLException {
-		assertThat(query("select {fn " + call + "}")).isEqualTo(expected);
+		assertThat(prepared("select {fn " + call + "}")).isEqualTo(expected);
 	}
 
 	@Test
 	void currentTimestampCanBeADefault() throws SQLException {
 		execute("create table t (a, b text default {fn current_timestamp})", "insert into t (a) values (1)");
-		assertThat(query("select b = datetime(b) from t")).isEqualTo(1L);
+		assertThat(query("select b = datetime(b) from t")).isEqualTo(true);
 	}
 
 	@Test

@@ -15,21 +15,21 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', nullValues = "-", value = {
 			// declared; type; name; size; digits; radix; octets
-			// (the engine writes the names of its own types in upper case)
+			// (the names of the engine's own types and of guarded ones are in upper case)
 			"integer; 4; INTEGER; 10; 0; 10; -", "INT; 4; INT; 10; 0; 10; -", "bigint; -5; bigint; 19; 0; 10; -",
 			"smallint; 5; smallint; 5; 0; 10; -", "tinyint(1); -6; tinyint; 3; 0; 10; -",
 			"unsigned big int; -5; unsigned big int; 19; 0; 10; -", "int unsigned; 4; int unsigned; 10; 0; 10; -",
-			"boolean; 16; boolean; 1; -; -; -", "bool; 16; bool; 1; -; -; -",
+			"boolean; 16; BOOL; 1; -; -; -", "bool; 16; bool; 1; -; -; -",
 			"decimal(10, 2); 3; decimal; 10; 2; 10; -", "NUMERIC(12); 2; NUMERIC; 12; 0; 10; -",
-			"numeric; 2; numeric; 15; -; 10; -", "real; 8; REAL; 15; -; 10; -",
+			"numeric; 2; numeric; 0; -; 10; -", "real; 8; REAL; 15; -; 10; -",
 			"double precision; 8; double precision; 15; -; 10; -", "float; 6; float; 15; -; 10; -",
 			"varchar(255); 12; varchar; 255; -; -; 255", "character varying(20); 12; character varying; 20; -; -; 20",
 			"char(3); 1; char; 3; -; -; 3", "nvarchar(7); -9; nvarchar; 7; -; -; 7",
 			"text; 12; TEXT; 1000000000; -; -; 1000000000", "clob; -1; clob; 1000000000; -; -; 1000000000",
 			"json; 12; json; 1000000000; -; -; 1000000000", "blob; 2004; BLOB; 1000000000; -; -; 1000000000",
-			"varbinary(16); -3; varbinary; 16; -; -; 16", "date; 91; date; 10; -; -; -", "time; 92; time; 15; 6; -; -",
-			"timestamp; 93; timestamp; 26; 6; -; -", "timestamp(3); 93; timestamp; 26; 3; -; -",
-			"datetime; 93; datetime; 26; 6; -; -", "timestamptz; 2014; timestamptz; 32; 6; -; -",
+			"varbinary(16); -3; varbinary; 16; -; -; 16", "date; 91; DATE; 10; -; -; -", "time; 92; time; 15; 6; -; -",
+			"timestamp; 93; TIMESTAMP; 26; 9; -; -", "timestamp(3); 93; timestamp; 26; 3; -; -",
+			"datetime; 93; DATETIME; 26; 9; -; -", "timestamptz; 2014; timestamptz; 32; 6; -; -",
 			"timestamp with time zone; 2014; timestamp with time zone; 32; 6; -; -",
 			"uuid; 1111; uuid; 1000000000; -; -; -", "my_int_type; 4; my_int_type; 10; 0; 10; -",
 			"longvarchary; 12; longvarchary; 1000000000; -; -; 1000000000", "whatever(3); 2; whatever; 3; 0; 10; -" })
@@ -120,7 +120,7 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 	void readsTablesWithManyColumns() throws SQLException {
 		StringBuilder sql = new StringBuilder("create table wide(c0 int");
 		for (int i = 1; i < 500; i++) {
-			sql.append(", c").append(i).append(" varchar(").append(i).append(") default 'value ").append(i).append("'");
+			sql.append(", c").append(i).append(" varchar(").append(i).append(") default '").append(i).append("'");
 		}
 		execute(sql.append(")").toString());
 		assertThat(columns("wide", "COLUMN_SIZE")).hasSize(500).last().isEqualTo("499");

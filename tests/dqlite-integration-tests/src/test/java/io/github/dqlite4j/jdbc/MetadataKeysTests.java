@@ -83,7 +83,7 @@ class MetadataKeysTests extends AbstractMetadataTests {
 
 	@Test
 	void readsForeignKeysToMissingTables() throws SQLException {
-		execute("create table child(a int references nowhere, b int references nowhere(x))");
+		execute("/* verbatim */ create table child(a int references nowhere, b int references nowhere(x))");
 		assertThat(rows(this.metadata.getImportedKeys(null, null, "child"), "PKTABLE_NAME", "PKCOLUMN_NAME", "PK_NAME"))
 			.containsExactly("nowhere|null|null", "nowhere|x|null");
 	}

@@ -38,10 +38,9 @@ class RandomBatchTests {
 	static final InProcessNode node = new InProcessNode();
 
 	@ParameterizedTest
-	@CsvSource({ "strict=false,false", "strict=false,true", "strict=true,false", "strict=true,true",
-			"abortOnError=true,false", "strict=true&abortOnError=true,true" })
+	@CsvSource({ "'', false", "'', true", "?abortOnError=false, false" })
 	void countsSayWhatWasKept(String options, boolean autoCommit) throws SQLException {
-		Connection connection = node.connect("?" + options);
+		Connection connection = node.connect(options);
 		execute(connection, "create table t (id integer primary key, a text not null)",
 				"create table copy (id integer)");
 		int failures = 0;

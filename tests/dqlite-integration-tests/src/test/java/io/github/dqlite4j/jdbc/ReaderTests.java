@@ -80,7 +80,7 @@ class ReaderTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "&at=v1", "&branch=spring", "&strict=true" })
+	@ValueSource(strings = { "&at=v1", "&branch=spring" })
 	void readsWhatTheUrlNames(String option) throws Exception {
 		assertSameRows(SHOP + option, "select * from product");
 	}

@@ -109,14 +109,14 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 					select distinct "a"."name" as x from main.Author as a           | Author.x varchar
 					select name from author union select 'x' where 0                   | Author.name varchar
 					select name + 1 as n from author                                | .n NULL
-					select 'name' from author                                       | .'name' NULL
-					select name isnull from author                                  | .name isnull NULL
-					select name is distinct from 'x' as d from author               | .d NULL
+					select 'name' from author                                       | .?column? NULL
+					select name isnull from author                                  | .?column? BOOLEAN
+					select name is distinct from 'x' as d from author               | .d BOOLEAN
 					select isbn from author left join book on author.id = book.author where 0 | book.isbn TEXT
 					select b.isbn from author natural join (select 1) x join book b on 1 | book.isbn TEXT
 					select isbn from author join (select 1) x join book b on 1      | book.isbn TEXT
 					select author from book                                         | book.author INT
-					with author as (select 1.5 as name) select name from author where 0 | .name NULL
+					with author as (select 1.5 as name) select name from author where 0 | .name NUMERIC
 					with x(y) as (select 1), z as materialized (select 2) select author.name from author, x | Author.name varchar
 					select "the name" from names                                    | Author.the name varchar
 					select [Größe, M] from `Bücher & mehr` where 0        | Bücher & mehr.Größe, m smallint
@@ -144,21 +144,21 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 
 	@Test
 	void valueOfAnotherTypeDeterminesTheType() throws SQLException {
-		execute("insert into book (isbn, author, price, seen) values ('x', null, 'cheap', 17)");
+		execute("/* verbatim */ insert into book (isbn, author, price, seen) values ('x', null, 'cheap', 17)");
 		assertThat(describe("select author, price, seen from book")).containsExactly("book.author INT=4(10,0) null",
 				"book.price TEXT=12(0,0) null", "book.seen INTEGER=-5(19,0) null");
 	}
 
 	@Test
-	void expressionHasTheTypeOfItsFirstValue() throws SQLException {
+	void expressionHasItsOwnTypeOrThatOfItsFirstValue() throws SQLException {
 		assertThat(describe("select 1 + 1 as a, 1.5 as b, 'x' as c, x'00' as d, null as e")).containsExactly(
-				".a INTEGER=-5(19,0)", ".b REAL=8(15,0)", ".c TEXT=12(0,0)", ".d BLOB=-3(0,0)", ".e NULL=0(0,0)");
+				".a INTEGER=4(10,0)", ".b NUMERIC=2(0,1)", ".c TEXT=12(0,0)", ".d BLOB=-3(0,0)", ".e NULL=0(0,0)");
 	}
 
 	@Test
 	void describesReturningClauses() throws SQLException {
 		assertThat(describe("insert into author (name) values ('x') returning id, name as n, 1 as one"))
-			.containsExactly("Author.id INTEGER=-5(19,0) auto", "Author.n varchar=12(80,0)", ".one INTEGER=-5(19,0)");
+			.containsExactly("Author.id INTEGER=-5(19,0) auto", "Author.n varchar=12(80,0)", ".one INTEGER=4(10,0)");
 		assertThat(describe("update author as a set name = 'y' returning name")).first()
 			.asString()
 			.startsWith("Author.name varchar");

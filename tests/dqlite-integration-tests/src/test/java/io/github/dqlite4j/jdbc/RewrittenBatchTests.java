@@ -76,8 +76,12 @@ class RewrittenBatchTests {
 
 	@BeforeEach
 	void connect() throws SQLException {
-		this.plain = connect("plain", "?rewriteBatchedInserts=false");
-		this.rewriting = connect("rewriting", "");
+		connectBoth("");
+	}
+
+	private void connectBoth(String options) throws SQLException {
+		this.plain = connect("plain", "?" + options + "rewriteBatchedInserts=false");
+		this.rewriting = connect("rewriting", "?" + options + "rewriteBatchedInserts=true");
 		databases++;
 	}
 
@@ -216,7 +220,9 @@ class RewrittenBatchTests {
 
 	@ParameterizedTest
 	@FieldSource("SCHEMAS")
-	void outcomeIsTheSameInMoreBatches(List<String> schema) throws SQLException {
+	void outcomeIsTheSameIfTransactionsGoOnAfterErrors(List<String> schema) throws SQLException {
+		close();
+		connectBoth("abortOnError=false&");
 		compareOutcomes(schema, 24);
 	}
 

@@ -47,7 +47,7 @@ class SchemaChangeTests extends AbstractMetadataTests {
 
 	@BeforeEach
 	void createTable() throws SQLException {
-		execute("create table t (a, b)", "insert into t values ('A', 'B')", "create view v as select * from t");
+		execute("create table t (a, b)", "insert into t values ('A', 'B')");
 		this.other = DriverManager.getConnection(this.metadata.getURL());
 	}
 
@@ -58,6 +58,7 @@ class SchemaChangeTests extends AbstractMetadataTests {
 
 	@Test
 	void joinsAKnownViewToATableOfANewerSchema() throws SQLException {
+		execute("create view v as select * from t");
 		select("select a from v");
 		change("create table later (c); insert into later values ('C')");
 		assertThat(select("select a, c from v, later")).isEqualTo(Map.of("a", "A", "c", "C"));
@@ -140,6 +141,7 @@ class SchemaChangeTests extends AbstractMetadataTests {
 
 	@Test
 	void viewAndSubqueryHaveTheNewColumns() throws SQLException {
+		execute("create view v as select * from t");
 		select("select * from v");
 		change("drop view v; create view v as select b as x, a as y from t");
 		assertThat(select("select * from v")).isEqualTo(Map.of("x", "B", "y", "A"));

@@ -53,15 +53,14 @@ class SpelledKeyBatchTests {
 
 	static Stream<Arguments> schemas() {
 		return TABLES.stream()
-			.flatMap((columns) -> Stream.of(KeyType.values())
-				.flatMap((type) -> Stream.of(Arguments.of(columns, type, false), Arguments.of(columns, type, true))));
+			.flatMap((columns) -> Stream.of(KeyType.values()).map((type) -> Arguments.of(columns, type)));
 	}
 
 	@ParameterizedTest
 	@MethodSource("schemas")
-	void batchEqualsSingleStatements(String columns, KeyType type, boolean strict) throws SQLException {
-		Random random = new Random((columns + type + strict).hashCode());
-		Connection connection = node.connect("?strict=" + strict + "&abortOnError=false");
+	void batchEqualsSingleStatements(String columns, KeyType type) throws SQLException {
+		Random random = new Random((columns + type).hashCode());
+		Connection connection = node.connect("?abortOnError=false");
 		connection.setAutoCommit(false);
 		createTables(connection, columns, type, random);
 		for (int run = 0; run < 2 * CASES; run++) {

@@ -46,7 +46,7 @@ class StatementEndTests extends AbstractStatementEndTests {
 
 	@Test
 	void lockTimeoutNamesAnotherClient() throws Exception {
-		execute(connect("applicationName=billing"), "BEGIN", "INSERT INTO t VALUES ('secret')");
+		execute(connect("applicationName=billing"), "BEGIN IMMEDIATE", "INSERT INTO t VALUES ('secret')");
 		Statement statement = connect("busyTimeout=100ms").createStatement();
 		// ends first if the node is not told how long to wait
 		statement.setQueryTimeout(2);
@@ -105,7 +105,7 @@ class StatementEndTests extends AbstractStatementEndTests {
 	@Test
 	void endedTransactionDoesNotBlockTheWritersOfItsProcess() throws Exception {
 		Connection forgotten = connect("");
-		execute(forgotten, "BEGIN", "INSERT INTO t VALUES (1.5), (x'00'), ('a''b') -- note");
+		execute(forgotten, "BEGIN IMMEDIATE", "INSERT INTO t VALUES (1.5), (x'00'), ('a''b') -- note");
 		OpenConnection holder = listed().stream().filter(OpenConnection::holdsWriteLock).findAny().orElseThrow();
 		assertThat(holder.state()).isEqualTo("idle in transaction");
 		assertThat(holder.statement()).isEqualTo("INSERT INTO t VALUES (?), (?), (?)");

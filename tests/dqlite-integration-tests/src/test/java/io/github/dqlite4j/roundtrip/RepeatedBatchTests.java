@@ -82,6 +82,7 @@ class RepeatedBatchTests extends AbstractRoundTripTests {
 			assertThatExceptionOfType(SQLTransientException.class).isThrownBy(() -> insertAll(MULTI_ROW));
 			Sql.execute(other, "commit");
 		}
+		this.connection.rollback();
 		insertAll(MULTI_ROW);
 		this.connection.commit();
 		assertThat(count(this.connection, "select id from t")).isEqualTo(MULTI_ROW);

@@ -22,6 +22,9 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 		}
 		try (Connection fresh = DriverManager.getConnection(url()); Statement statement = fresh.createStatement()) {
 			assertThat(this.proxy.roundTrips(() -> statement.executeUpdate("insert into t (name) values ('d')")))
+				.as("how the session locks, and the write")
+				.isEqualTo(2);
+			assertThat(this.proxy.roundTrips(() -> statement.executeUpdate("insert into t (name) values ('e')")))
 				.isOne();
 		}
 	}
@@ -31,7 +34,8 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 		assertThat(this.proxy.roundTrips(() -> count(this.connection, "select id from t where id > 0"))).isOne();
 		assertThat(this.proxy.roundTrips(() -> execute("insert into t (name) values ('x')"))).isOne();
 		assertThat(this.proxy.roundTrips(() -> execute("update t set name = 'y'"))).isOne();
-		assertThat(this.proxy.roundTrips(() -> execute("create table u (a)"))).isOne();
+		assertThat(this.proxy.roundTrips(() -> execute("create table u (a)"))).as("the whole lock, and the definition")
+			.isEqualTo(2);
 	}
 
 	@Test

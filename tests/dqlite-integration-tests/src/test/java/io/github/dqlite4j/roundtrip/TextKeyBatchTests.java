@@ -31,27 +31,25 @@ class TextKeyBatchTests extends AbstractRoundTripTests {
 		execute("create table parent (k " + type + " primary key)");
 		execute("create table child (k " + type + " references parent)");
 		execute("insert into parent values ('" + format.formatted(SIZE) + "')");
-		for (boolean strict : List.of(false, true)) {
-			reconnect(strict);
-			assertThat(fewestRoundTrips("insert into parent values (?)", format::formatted)).isOne();
-			assertThat(this.proxy.requests(EXEC_REQUEST)).as("32 rows and 16 rows").isEqualTo(2);
-			assertThat(fewestRoundTrips("insert into child values (?)", (i) -> format.formatted(SIZE))).isOne();
-			assertThat(this.proxy.requests(EXEC_REQUEST)).isEqualTo(2);
-		}
+		reconnect();
+		assertThat(fewestRoundTrips("insert into parent values (?)", format::formatted)).isOne();
+		assertThat(this.proxy.requests(EXEC_REQUEST)).as("32 rows and 16 rows").isEqualTo(2);
+		assertThat(fewestRoundTrips("insert into child values (?)", (i) -> format.formatted(SIZE))).isOne();
+		assertThat(this.proxy.requests(EXEC_REQUEST)).isEqualTo(2);
 	}
 
 	@Test
 	void rowsWithDifferentTranslationsShareRoundTrips() throws Exception {
 		execute("create table land (code char(3) primary key, n int)");
 		execute("insert into land values ('de', 0), ('fra', 0)");
-		reconnect(true);
+		reconnect();
 		assertThat(fewestRoundTrips("update land set n = n + 1 where code = ?", (i) -> (i % 2 == 0) ? "de" : "fra"))
 			.isEqualTo(2);
 	}
 
-	private void reconnect(boolean strict) throws SQLException {
+	private void reconnect() throws SQLException {
 		this.connection.close();
-		this.connection = DriverManager.getConnection(url() + "&strict=" + strict);
+		this.connection = DriverManager.getConnection(url());
 		this.connection.setAutoCommit(false);
 	}
 

@@ -1,11 +1,13 @@
 package io.github.dqlite4j.roundtrip;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,8 +72,10 @@ class TransactionRoundTripTests extends AbstractRoundTripTests {
 
 	@Test
 	void scriptOfDefinitions() throws Exception {
+		this.connection.close();
+		this.connection = DriverManager.getConnection(url() + "&abortOnError=false");
 		this.connection.setAutoCommit(false);
-		execute("insert into t (name) values ('before')");
+		execute("create table earlier (id)");
 		assertThat(
 				this.proxy.roundTrips(() -> execute("create table a (id); create table d (id); create table e (id)")))
 			.isOne();
@@ -197,6 +201,8 @@ class TransactionRoundTripTests extends AbstractRoundTripTests {
 	private static void warmUp(HikariDataSource pool) throws SQLException {
 		try (Connection borrowed = pool.getConnection()) {
 			assertThat(count(borrowed, "select count(*) from t")).isOne();
+			// the first write of a session also says how it locks
+			Sql.execute(borrowed, "update t set name = 'a' where id = 1");
 		}
 	}
 

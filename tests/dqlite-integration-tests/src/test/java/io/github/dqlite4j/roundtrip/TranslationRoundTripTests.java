@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,23 +20,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TranslationRoundTripTests extends AbstractRoundTripTests {
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			select name from t where id = ?    | false
-			select name from t where id = ?    | true
-			insert into t (name) values (?)    | false
-			insert into t (name) values (?)    | true
-			""")
-	void onlyTheFirstExecutionReadsTheTable(String sql, boolean strict) throws Exception {
-		List<Long> verbatim = executions(SqlParser.asStored(sql), strict);
-		List<Long> translated = executions(sql, strict);
+	@ValueSource(strings = { "select name from t where id = ?", "insert into t (name) values (?)" })
+	void onlyTheFirstExecutionReadsTheTable(String sql) throws Exception {
+		List<Long> verbatim = executions(SqlParser.asStored(sql));
+		List<Long> translated = executions(sql);
 		assertThat(verbatim).containsExactly(1L, 2L, 1L, 1L, 1L);
 		assertThat(translated).containsExactly(2L, 2L, 1L, 1L, 1L);
-		assertThat(executions(sql, strict)).as("another connection").isEqualTo(verbatim);
+		assertThat(executions(sql)).as("another connection").isEqualTo(verbatim);
 	}
 
-	private List<Long> executions(String sql, boolean strict) throws Exception {
+	private List<Long> executions(String sql) throws Exception {
 		List<Long> roundTrips = new ArrayList<>();
-		try (Connection fresh = DriverManager.getConnection(url() + "&applicationName=new&strict=" + strict)) {
+		try (Connection fresh = DriverManager.getConnection(url() + "&applicationName=new")) {
+			// the first write of a session also says how it locks
+			Sql.execute(fresh, SqlParser.asStored("update t set name = 'a' where id = 1"));
 			for (int i = 0; i < 5; i++) {
 				roundTrips.add(this.proxy.roundTrips(() -> {
 					try (PreparedStatement statement = fresh.prepareStatement(sql)) {

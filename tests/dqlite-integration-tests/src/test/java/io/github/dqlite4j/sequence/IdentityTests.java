@@ -127,9 +127,10 @@ class IdentityTests {
 	}
 
 	@Test
-	void scriptsWithOtherOptionsStillRun() throws SQLException {
-		execute(this.connection, "create table t (id int identity(10, 5) primary key)");
-		assertThat(nextId()).isEqualTo(10);
+	void optionThatTheCounterLacksIsRefused() {
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> execute(this.connection, "create table t (id int identity(10, 5) primary key)"))
+			.withMessageContainingAll("INCREMENT BY 5", "CREATE SEQUENCE");
 	}
 
 	@Test

@@ -102,6 +102,7 @@ class SequenceTests {
 		assertMissing("other");
 		this.connection.setAutoCommit(false);
 		assertMissing("inside");
+		this.connection.rollback();
 		assertThat(next(this.connection, "s")).isEqualTo(1);
 	}
 
@@ -128,6 +129,7 @@ class SequenceTests {
 		assertThat(next(this.connection, "s", 2)).containsExactly(5L, 6L);
 		this.connection.rollback();
 		assertMissing("s");
+		this.connection.rollback();
 		execute(this.connection, "create sequence s start 5");
 		assertThat(next(this.connection, "s")).as("not the counter of the one rolled back").isEqualTo(5);
 		this.connection.commit();
@@ -302,7 +304,7 @@ class SequenceTests {
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(other, "create sequence t"))
 				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("25006"));
 			execute(this.connection, "create table beside (id integer)");
-			other.commit();
+			other.rollback();
 		}
 	}
 
@@ -311,7 +313,7 @@ class SequenceTests {
 		execute(this.connection, "create sequence s", "create table t (id integer primary key)");
 		try (Connection writer = DriverManager.getConnection(this.url + "?busyTimeout=0")) {
 			writer.setAutoCommit(false);
-			execute(writer, "insert into t values (1)");
+			execute(writer, "lock table t", "insert into t values (1)");
 			this.connection.setAutoCommit(false);
 			assertThat(next(this.connection, "s")).isEqualTo(1);
 			assertThat(next(writer, "s")).isEqualTo(2);

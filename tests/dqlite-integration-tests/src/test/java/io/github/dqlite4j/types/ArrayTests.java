@@ -115,7 +115,7 @@ class ArrayTests {
 			fill(connection, type, values);
 			assertThat(query(connection, "explain query plan select id from t where v = any (?)",
 					connection.createArrayOf(type, values)))
-				.contains("SEARCH t USING INDEX by_value");
+				.contains("SEARCH t USING INDEX " + (type.equals("numeric") ? "dqlite_sort_" : "by_value"));
 		}
 	}
 
@@ -134,8 +134,8 @@ class ArrayTests {
 	@Test
 	void refusesWhatHasNoAnswer() throws SQLException {
 		try (Connection connection = node.connect()) {
-			Sql.execute(connection, "create table t (a varchar(2)[], old text array)",
-					"insert into t (old) values ('a,b')");
+			Sql.execute(connection, "create table t (a varchar(2)[])",
+					"/* verbatim */ alter table t add old text array", "insert into t (old) values ('a,b')");
 			assertRefused(connection, "insert into t (a) values (?) returning a", "is longer than 2");
 			assertRefused(connection, "insert into t (old) values (?) returning a", "can't be stored in t.old");
 			assertRefused(connection, "select 1 from t where old in (?)", "Comparing an array");

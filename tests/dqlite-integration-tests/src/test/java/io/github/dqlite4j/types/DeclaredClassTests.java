@@ -6,6 +6,7 @@ import java.sql.Date;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ class DeclaredClassTests {
 				arguments("TIMESTAMP", "'2026-11-21 14:30:00.000000000'", Timestamp.valueOf("2026-11-21 14:30:00")),
 				arguments("TIMESTAMP WITH TIME ZONE", "'2026-11-21 14:30:00Z'",
 						Timestamp.from(Instant.parse("2026-11-21T14:30:00Z"))),
-				arguments("TIME", "'14:30'", "14:30:00"));
+				arguments("TIME", "'14:30'", Time.valueOf("14:30:00")));
 	}
 
 	@ParameterizedTest

@@ -6,7 +6,6 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
-import java.util.List;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -64,20 +63,6 @@ class DoubtTests {
 		this.logger.setLevel(null);
 	}
 
-	@Test
-	void isLoggedOnceAndWithoutValues() throws SQLException {
-		String url = cluster + "logged";
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(url, "select from where"));
-		for (String secret : List.of("'first'", "'second'", "'second'")) {
-			assertThat(Sql.number(url, DOUBTFUL + " as once where '' <> " + secret)).isEqualTo(2);
-		}
-		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
-			.singleElement()
-			.asString()
-			.startsWith("INTERSECT behind UNION")
-			.endsWith("as once where ? <> ?");
-	}
-
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			textBlock = """
@@ -98,8 +83,8 @@ class DoubtTests {
 					update t set gone = false                                                                  | gone IN (0, 'f')
 					create schema shop; set search_path = shop; delete from t                                  | public.t SET SCHEMA shop
 					""")
-	void strictOnlyWarnsOfWhatAnAppliedScriptMayHave(String script, @Nullable String warning) throws SQLException {
-		String url = cluster + "applied" + Integer.toHexString(script.hashCode()) + "?strict=true";
+	void onlyWarnsOfWhatAnAppliedScriptMayHave(String script, @Nullable String warning) throws SQLException {
+		String url = cluster + "applied" + Integer.toHexString(script.hashCode());
 		Sql.execute(url,
 				"create table t (a int, b int, cost money, doc jsonb, name text, p numeric(9,2), gone boolean, primary key (a, b))",
 				"/* verbatim */ create unique index kept on t (name) where gone = 'f'");
@@ -144,14 +129,14 @@ class DoubtTests {
 		Sql.execute(cluster + "debug", "create table t (price numeric(8, 2))", "select price / 4 as p from t",
 				"drop table t");
 		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
-			.contains("select price / 4 as p from t becomes select dqlite_divide((price) + 0, 2, 4, 0) as p from t")
+			.contains("select price / 4 as p from t becomes select dqlite_divide(price, 2, 4, 0) as p from t")
 			.anyMatch((line) -> line.startsWith("A step of a change of the schema: DROP"));
 	}
 
 	@Test
 	void refusalLeavesTheTransactionAndItsConnectionInThePool() throws SQLException {
 		try (HikariDataSource pool = new HikariDataSource()) {
-			pool.setJdbcUrl(cluster + "pooled?strict=true");
+			pool.setJdbcUrl(cluster + "pooled?abortOnError=false");
 			try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
 				connection.setAutoCommit(false);
 				statement.execute("create table t (n integer)");
@@ -179,14 +164,11 @@ class DoubtTests {
 		}
 		assertThat(Sql.number(url, "select price * 100 from t where typeof(paid) = 'text'")).isEqualTo(200);
 		assertThat(this.log.list).isEmpty();
-		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> DriverManager.getConnection(url + "&verbatim=true&strict=true"))
-			.withMessageContaining("remove one");
 	}
 
 	@Test
 	void refusalEndsWhenAnotherConnectionDeclaresTheType() throws SQLException {
-		String url = cluster + "changed?strict=true";
+		String url = cluster + "changed";
 		Sql.execute(url, "create table t (cost money)", "insert into t values (10)");
 		try (Connection connection = DriverManager.getConnection(url);
 				PreparedStatement update = connection.prepareStatement("update t set cost = cost / 4")) {

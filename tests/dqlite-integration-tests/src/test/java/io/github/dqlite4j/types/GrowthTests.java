@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -205,7 +204,7 @@ class GrowthTests {
 	@BeforeAll
 	static void createTables() throws SQLException {
 		try (Connection connection = DriverManager
-			.getConnection("jdbc:dqlite://" + nodes.single().address() + "/growth?strict=true")) {
+			.getConnection("jdbc:dqlite://" + nodes.single().address() + "/growth")) {
 			for (String table : List.of("a", "b", "x", "few")) {
 				Sql.execute(connection, "create table " + table + COLUMNS, "create index on " + table + " (batch)");
 			}
@@ -218,8 +217,8 @@ class GrowthTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true, false", "false, true" })
-	void joinsGrowWithTheirRowsAndLookupsDoNot(boolean strict, boolean analyzed) throws SQLException {
+	@ValueSource(booleans = { false, true })
+	void joinsGrowWithTheirRowsAndLookupsDoNot(boolean analyzed) throws SQLException {
 		AnswerTests.enterZone("@America/Chicago");
 		try (StepCounter small = database(ROWS, analyzed); StepCounter large = database(10 * ROWS, analyzed)) {
 			List<String> faults = new ArrayList<>();
@@ -230,11 +229,11 @@ class GrowthTests {
 				.forEach(joins::add);
 			for (String sql : Stream.concat(joins.stream(), statements(LOOKUPS_OF_EACH_KEY, LOOKUPS).stream())
 				.toList()) {
-				long steps = small.count(sql, strict, Long.MAX_VALUE);
+				long steps = small.count(sql, Long.MAX_VALUE);
 				// with statistics, the plan of a lookup may change with the size of its
 				// tables
 				long limit = steps * (joins.contains(sql) ? 15 : 3);
-				if (large.count(sql, strict, limit) > limit) {
+				if (large.count(sql, limit) > limit) {
 					faults.add(sql + " grows from " + steps + " steps to more than " + limit);
 				}
 			}
@@ -251,8 +250,8 @@ class GrowthTests {
 			long[] steps = new long[2];
 			List<String> tests = List.of("made::date = d::date", period + " = d");
 			for (int i = 0; i < steps.length; i++) {
-				steps[i] = large.count(join + tests.get(i), true, Long.MAX_VALUE)
-						- small.count(join + tests.get(i), true, Long.MAX_VALUE);
+				steps[i] = large.count(join + tests.get(i), Long.MAX_VALUE)
+						- small.count(join + tests.get(i), Long.MAX_VALUE);
 			}
 			assertThat(steps[1]).isLessThan(steps[0] * 6 / 5);
 		}
@@ -265,8 +264,8 @@ class GrowthTests {
 		String sql = "select " + function + "(data, '\\x00ff'::bytea) from t where id = ";
 		try (StepCounter counter = new StepCounter(List.of("create table t (id integer primary key, data bytea)",
 				"insert into t select column1, unhex(replace(hex(zeroblob(column1)), '00', '00ff')) from (values (500), (5000))"))) {
-			long limit = 2 * counter.count(sql + 500, true, Long.MAX_VALUE);
-			assertThat(counter.count(sql + 5000, true, limit)).isLessThan(limit);
+			long limit = 2 * counter.count(sql + 500, Long.MAX_VALUE);
+			assertThat(counter.count(sql + 5000, limit)).isLessThan(limit);
 		}
 	}
 
@@ -279,8 +278,8 @@ class GrowthTests {
 				StepCounter many = new StepCounter(withStatistics(large))) {
 			for (String sql : statements("", SKEWED_LOOKUPS)) {
 				// neither reads its whole table
-				long limit = Math.min(3 * few.count(sql, true, Long.MAX_VALUE), 24_000);
-				assertThat(many.count(sql, true, limit)).as("%s with seed %s", sql, SEED).isLessThanOrEqualTo(limit);
+				long limit = Math.min(3 * few.count(sql, Long.MAX_VALUE), 24_000);
+				assertThat(many.count(sql, limit)).as("%s with seed %s", sql, SEED).isLessThanOrEqualTo(limit);
 			}
 		}
 	}

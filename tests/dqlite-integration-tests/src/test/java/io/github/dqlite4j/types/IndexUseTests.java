@@ -22,12 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the usual queries search their index, and find what they find without it.
- * The rows have the spellings of earlier releases.
+ * The rows have other spellings than the driver writes.
  */
 @RestoresTimeZone
 @Tag("slow")
@@ -160,16 +161,16 @@ class IndexUseTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "indexed, true", "indexed, false", "released, true", "released, false" })
-	void queriesUseTheirIndexAndKeepTheirRows(String database, boolean strict) throws SQLException {
+	@ValueSource(strings = { "indexed", "released" })
+	void queriesUseTheirIndexAndKeepTheirRows(String database) throws SQLException {
 		AnswerTests.enterZone("@Europe/Berlin");
 		List<String> times = IntStream.range(0, 150)
 			.mapToObj((i) -> "?[local " + LocalDateTime.of(2024, 3, 1, 9, 0).plusHours(i) + "]")
 			.toList();
 		String many = "made = " + String.join(" or made = ", times.subList(0, 50)) + "\nmade in ("
 				+ String.join(", ", times) + ")\n";
-		try (Connection bare = DriverManager.getConnection(url + "bare?strict=" + strict);
-				Connection indexed = DriverManager.getConnection(url + database + "?strict=" + strict)) {
+		try (Connection bare = DriverManager.getConnection(url + "bare");
+				Connection indexed = DriverManager.getConnection(url + database)) {
 			List<String> faults = faults(bare, indexed, QUERIES + many);
 			indexed.setAutoCommit(false);
 			if (database.equals("released")) {
@@ -234,7 +235,7 @@ class IndexUseTests {
 	void aCastOfAColumnOfTextsUsesItsIndex() throws SQLException {
 		Sql.execute(url + "codes", "create table u (id int primary key, code text, name text)",
 				"create index probe on u ((code::int))", "create index other on u (cast(name as int))");
-		try (Connection connection = DriverManager.getConnection(url + "codes?strict=true")) {
+		try (Connection connection = DriverManager.getConnection(url + "codes")) {
 			for (String test : List.of("code::int = 7", "name::integer = 7", "cast(code as integer) between 1 and 7")) {
 				assertThat(AnswerTests.run(connection, "explain query plan select * from u where " + test)).as(test)
 					.contains("SEARCH u");
@@ -282,7 +283,7 @@ class IndexUseTests {
 
 	@Test
 	void aPatternWithoutAPrefixLeavesTheIndexAlone() throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + "indexed?strict=true")) {
+		try (Connection connection = DriverManager.getConnection(url + "indexed")) {
 			String query = "explain query plan select doc from t where name like ?[text %s] || '%%'";
 			assertThat(AnswerTests.run(connection, query.formatted("b"))).contains("SEARCH t");
 			assertThat(AnswerTests.run(connection, query.formatted("%b"))).doesNotContain("SEARCH t");
@@ -327,24 +328,24 @@ class IndexUseTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
-			true  | t where code = ?[text AB]
-			true  | t where code between 'A' and 'AB'
-			true  | t where code in (select code from u)
-			true  | t where code = upper('ab') or code = upper('cd')
-			true  | t where (land, n) in (('A', 1), ('B', 2))
-			true  | t where state = 'NEW' and n = 1
-			true  | u left join t on t.code = u.code
-			true  | u left join t on t.land = u.code and t.n = 1
-			true  | t where x >= ?[float 1.7]
-			true  | t where x in (?[float 1.7], 2)
-			true  | t where due = '2024/03/09'
-			true  | t where due between '20240301' and '20240309'
-			true  | t where due < '2024/03/09' order by due
-			false | t where at = ?[text 2026-03-01T09:00:00+02:00]
-			false | t where at > ?[text 2026-03-01T09:00:00+02:00]
+			t where code = ?[text AB]
+			t where code between 'A' and 'AB'
+			t where code in (select code from u)
+			t where code = upper('ab') or code = upper('cd')
+			t where (land, n) in (('A', 1), ('B', 2))
+			t where state = 'NEW' and n = 1
+			u left join t on t.code = u.code
+			u left join t on t.land = u.code and t.n = 1
+			t where x >= ?[float 1.7]
+			t where x in (?[float 1.7], 2)
+			t where due = '2024/03/09'
+			t where due between '20240301' and '20240309'
+			t where due < '2024/03/09' order by due
+			t where at = ?[text 2026-03-01T09:00:00+02:00]
+			t where at > ?[text 2026-03-01T09:00:00+02:00]
 			""")
-	void valuesWithSeveralStoredFormsKeepTheirIndex(boolean strict, String rest) throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + "forms?strict=" + strict);
+	void valuesWithSeveralStoredFormsKeepTheirIndex(String rest) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "forms");
 				Statement statement = connection.createStatement()) {
 			connection.setAutoCommit(false);
 			statement.execute("""

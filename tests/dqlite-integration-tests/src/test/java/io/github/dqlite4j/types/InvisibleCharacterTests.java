@@ -24,11 +24,11 @@ class InvisibleCharacterTests {
 	static final Nodes nodes = new Nodes();
 
 	@ParameterizedTest
-	@CsvSource({ "true, 00A0, NO-BREAK SPACE", "false, 200B, ZERO WIDTH SPACE" })
-	void refusalNamesTheCharacter(boolean strict, String code, String name) throws SQLException {
+	@CsvSource({ "00A0, NO-BREAK SPACE", "200B, ZERO WIDTH SPACE" })
+	void refusalNamesTheCharacter(String code, String name) throws SQLException {
 		String character = Character.toString(Integer.parseInt(code, 16));
 		try (Connection connection = DriverManager
-			.getConnection("jdbc:dqlite://" + nodes.single().address() + "/u" + code + "?strict=" + strict)) {
+			.getConnection("jdbc:dqlite://" + nodes.single().address() + "/u" + code)) {
 			AnswerTests.run(connection, "create table t (a int, b int)");
 			for (String sql : List.of("select~a from t", "select a,~b from t", "select a from t~",
 					"select a from t where~a = 1", "insert into t (a,~b) values (1, 2)", "create~table u (a int)",

@@ -46,6 +46,7 @@ class JoinKeyTests {
 			select b.*, a.id from a, b where({a.made = b.seen})
 			select a.id, o.paid, o.price, o.name, o.day from a join main.b as o on {a.opens = o.opens}
 			select a.id, b.id from a join b on {b.day = a.day + 1}
+			select a.id, b.id from a join b on {a.id + 1 = b.id + 2}
 			select a.id, b.id from a left join b on {b.made::date = a.day}
 			select a.id, b.id from a left join b on {b.wide = a.price}
 			select a.id, b.id from a join b on {lower(a.name) = lower(b.name)}
@@ -158,7 +159,7 @@ class JoinKeyTests {
 	static void createTables() throws SQLException {
 		url = "jdbc:dqlite://" + nodes.single().address() + "/keys";
 		for (String table : List.of("a", "b")) {
-			Sql.execute(url + "?strict=true", "create table " + table + COLUMNS,
+			Sql.execute(url, "create table " + table + COLUMNS,
 					SqlParser.verbatim("insert into " + table + " values " + ROWS));
 		}
 		Sql.execute(url, "create view v (at, mail) as select made, lower(name) from b",
@@ -166,11 +167,10 @@ class JoinKeyTests {
 						"insert into odd values (1709287200000), (2460370.5), ('soon'), (''), ('2024-03-01 10:00'), (null)"));
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void keysChangeNoAnswer(boolean strict) throws SQLException {
+	@Test
+	void keysChangeNoAnswer() throws SQLException {
 		AnswerTests.enterZone("@America/Chicago");
-		try (Connection connection = DriverManager.getConnection(url + "?strict=" + strict)) {
+		try (Connection connection = DriverManager.getConnection(url)) {
 			connection.setAutoCommit(false);
 			List<String> faults = new ArrayList<>();
 			for (String line : (KEYED + "\n" + OTHERS).lines().toList()) {
@@ -186,7 +186,7 @@ class JoinKeyTests {
 
 	@Test
 	void theEngineBuildsAnIndexOnTheKey() throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + "?strict=true")) {
+		try (Connection connection = DriverManager.getConnection(url)) {
 			List<String> faults = new ArrayList<>();
 			for (String line : KEYED.replaceAll("[{}]", "").lines().toList()) {
 				String plan = AnswerTests.run(connection, "explain query plan " + line);
@@ -201,8 +201,7 @@ class JoinKeyTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a left join b on a.made = b.made where a.id = 1",
 			"a join b on a.made = b.made where b.id = 1", "a join b on a.made = b.made and b.id = a.price",
-			"a where id = 1 and exists (select 1 from b where b.made = a.made)", "a join b on a.name = lower(b.name)",
-			"a join b on a.id + 1 = b.id + 2" })
+			"a where id = 1 and exists (select 1 from b where b.made = a.made)", "a join b on a.name = lower(b.name)" })
 	void nothingIsCopiedThatSavesNoWork(String from) throws SQLException {
 		assertThat(Sql.rows(url, "explain query plan select a.id from " + from))
 			.noneMatch((step) -> step.contains("MATERIALIZE") || step.contains("CO-ROUTINE"));

@@ -92,14 +92,14 @@ class LateralTests {
 			"x from (select array_agg(code) a from c) s, unnest(a) x" })
 	void arrayKeepsTheCollationOfItsElements(String query) throws SQLException {
 		try (Connection connection = DriverManager
-			.getConnection(SharedNode.createDatabase() + "?strict=true&unicodeOrder=true")) {
+			.getConnection(SharedNode.createDatabase() + "?unicodeOrder=true")) {
 			Sql.execute(connection, "create table c (code text collate \"C\")", "insert into c values ('a'), ('B')");
 			assertThat(AnswerTests.run(connection, "select " + query + " order by 1")).isEqualTo("B; a");
 		}
 	}
 
 	private static Connection connect() throws SQLException {
-		Connection connection = DriverManager.getConnection(SharedNode.createDatabase() + "?strict=true");
+		Connection connection = DriverManager.getConnection(SharedNode.createDatabase());
 		connection.setAutoCommit(false);
 		Sql.execute(connection, "create table t (id bigint primary key)",
 				"create table u (id serial primary key, t_id bigint, n bigint, f float8, s text, b bytea, p numeric(9,2), at timestamp)",

@@ -40,7 +40,7 @@ class LongChainTests {
 
 	@BeforeAll
 	static void createTable() throws SQLException {
-		url = "jdbc:dqlite://" + nodes.single().address() + "/chains?strict=true";
+		url = "jdbc:dqlite://" + nodes.single().address() + "/chains";
 		Sql.execute(url,
 				"create table v0 (id integer primary key, made timestamp, name varchar(20), n integer, doc jsonb)",
 				"insert into v0 values (1, '2024-01-01 10:00', 'ab', 1, '{}'), (2, '2024-03-01 11:00', 'cde', 2, '{}')");

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The engine stores numeric values as doubles. Numbers that would lose digits are
+ * A narrow column stores numeric values as doubles. Numbers that would lose digits are
  * rejected.
  */
 @Tag("slow")
@@ -42,7 +42,7 @@ class NumericColumnTests {
 	@BeforeEach
 	void createTable() throws SQLException {
 		this.connection = node.connect();
-		execute("CREATE TABLE t (id INTEGER PRIMARY KEY, a DECIMAL(30, 2), b TEXT, c DOUBLE, "
+		execute("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a DECIMAL(30, 2), b TEXT, c DOUBLE, "
 				+ "total AS (a) VIRTUAL, \"d \"\"e\" NUMERIC)");
 		execute("INSERT INTO t (id, a) VALUES (1, 5)");
 	}
@@ -167,7 +167,7 @@ class NumericColumnTests {
 			statement.setBigDecimal(1, LONG);
 			statement.executeUpdate();
 			alteration.execute("ALTER TABLE t DROP COLUMN b");
-			alteration.execute("ALTER TABLE t ADD COLUMN b NUMERIC");
+			alteration.execute("/* verbatim */ ALTER TABLE t ADD COLUMN b NUMERIC");
 			assertThatExceptionOfType(SQLDataException.class).isThrownBy(statement::executeUpdate);
 		}
 	}

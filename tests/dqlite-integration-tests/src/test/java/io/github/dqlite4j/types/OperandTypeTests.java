@@ -194,7 +194,7 @@ class OperandTypeTests {
 					"create unique index r_day on r ((made::date)) where flag = 't'",
 					"create unique index r_due on r (due) nulls not distinct",
 					"alter table r alter column n type bigint", "alter table r add check (n > 0)")) {
-			Sql.execute(url + "rebuilt?strict=true", sql);
+			Sql.execute(url + "rebuilt", sql);
 			assertThat(warnings()).as(sql).isEmpty();
 		}
 	}
@@ -237,14 +237,6 @@ class OperandTypeTests {
 			.isEqualTo("42883");
 	}
 
-	@Test
-	void nothingIsCheckedWithoutStrict() throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + "times")) {
-			assertThat(AnswerTests.run(connection, "select id from t where made > 5 and flag = 1")).isEqualTo("1");
-		}
-		assertThat(warnings()).isEmpty();
-	}
-
 	private List<String> warnings() {
 		return this.log.list.stream()
 			.map(ILoggingEvent::getFormattedMessage)
@@ -253,7 +245,7 @@ class OperandTypeTests {
 	}
 
 	private static String run(String database, String sql) throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + database + "?strict=true")) {
+		try (Connection connection = DriverManager.getConnection(url + database)) {
 			connection.setAutoCommit(false);
 			String answer = AnswerTests.run(connection, sql);
 			connection.rollback();

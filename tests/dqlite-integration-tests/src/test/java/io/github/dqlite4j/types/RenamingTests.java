@@ -18,9 +18,8 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,11 +57,10 @@ class RenamingTests {
 	@RegisterExtension
 	static final Nodes nodes = new Nodes();
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void namesAndWordsChangeNeitherAnswerNorPlan(boolean strict) throws IOException, SQLException {
+	@Test
+	void namesAndWordsChangeNeitherAnswerNorPlan() throws IOException, SQLException {
 		try (Connection connection = DriverManager
-			.getConnection("jdbc:dqlite://" + nodes.single().address() + "/renaming?strict=" + strict)) {
+			.getConnection("jdbc:dqlite://" + nodes.single().address() + "/renaming")) {
 			connection.setAutoCommit(false);
 			for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
 				assertThat(differences(connection, new Random(seed)).values()).as("-Ddqlite.test.seed=" + seed)

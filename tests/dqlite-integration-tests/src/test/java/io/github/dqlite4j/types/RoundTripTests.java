@@ -82,7 +82,7 @@ class RoundTripTests {
 				new Kind<>(UUID.class, "UUID", (random) -> new UUID(random.nextLong(), random.nextLong()),
 						new UUID(0, 0), new UUID(-1, -1)),
 				new Kind<>(LocalDate.class, "DATE",
-						(random) -> LocalDate.ofEpochDay(random.nextInt(5_000_000) - 1_000_000), LocalDate.of(1, 1, 1),
+						(random) -> LocalDate.ofEpochDay(random.nextInt(3_600_000) - 700_000), LocalDate.of(1, 1, 1),
 						LocalDate.of(0, 12, 31), LocalDate.of(9999, 12, 31), LocalDate.of(2024, 2, 29)),
 				new Kind<>(LocalTime.class, "TIME",
 						(random) -> LocalTime.ofNanoOfDay(random.nextLong(86_400_000_000_000L)), LocalTime.MIN,

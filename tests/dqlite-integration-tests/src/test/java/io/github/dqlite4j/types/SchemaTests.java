@@ -98,7 +98,7 @@ class SchemaTests {
 		List<String> schemas = List.of("public", "a", "b");
 		Map<String, Integer> model = new HashMap<>();
 		try (Connection first = DriverManager.getConnection(url + "model");
-				Connection second = DriverManager.getConnection(url + "model?strict=true")) {
+				Connection second = DriverManager.getConnection(url + "model")) {
 			Sql.execute(first, "create schema a", "create schema b");
 			for (int step = Integer.getInteger("dqlite.test.cases", 300); step > 0; step--) {
 				Connection connection = random.nextBoolean() ? first : second;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * With {@code strict}, {@code now()} is the time at which the transaction began.
+ * {@code now()} is the time at which the transaction began.
  */
 class TransactionTimeTests {
 
@@ -26,7 +26,7 @@ class TransactionTimeTests {
 
 	@BeforeAll
 	static void startNode() {
-		url = "jdbc:dqlite://" + nodes.single().address() + "/clock?strict=true";
+		url = "jdbc:dqlite://" + nodes.single().address() + "/clock";
 	}
 
 	@Test

@@ -98,7 +98,7 @@ class VerbatimDecimalTests {
 	void comparesParametersOfAnyClassOnAVerbatimConnection() throws SQLException {
 		try (Connection wide = create("numeric(19,4)", true);
 				Connection verbatim = DriverManager
-					.getConnection(wide.getMetaData().getURL().split("\\?")[0] + "?verbatim=true");
+					.getConnection(wide.getMetaData().getURL() + "?verbatim=true");
 				PreparedStatement query = verbatim
 					.prepareStatement("select group_concat(id) from t where amount = ? or amount > ? and id > ?")) {
 			for (Object twenty : List.of(20, 20.0, "20", "20.00", new BigDecimal("20.0"))) {
@@ -146,14 +146,12 @@ class VerbatimDecimalTests {
 
 	@Test
 	void triggerKeepsItsMeaningWhenItsColumnIsWidened() throws SQLException {
-		try (Connection narrow = create("numeric", false);
-				Connection strict = DriverManager
-					.getConnection(narrow.getMetaData().getURL().split("\\?")[0] + "?strict=true")) {
-			Sql.execute(strict, VERBATIM
+		try (Connection narrow = create("numeric", false)) {
+			Sql.execute(narrow, VERBATIM
 					+ "create trigger big after insert on t when new.amount > 500 begin insert into log values (new.id); end",
 					"drop view v", "alter table t alter amount type numeric",
 					"insert into t values (5, 60), (6, 1000)");
-			assertThat(Sql.rows(strict, "select * from log")).containsExactly("6");
+			assertThat(Sql.rows(narrow, "select * from log")).containsExactly("6");
 		}
 	}
 
@@ -286,11 +284,11 @@ class VerbatimDecimalTests {
 		return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
 	}
 
-	private static Connection create(String type, boolean strict) throws SQLException {
+	private static Connection create(String type, boolean wide) throws SQLException {
 		Connection connection = DriverManager
-			.getConnection("jdbc:dqlite://" + node.address() + "/v" + UUID.randomUUID() + "?strict=" + strict);
-		Sql.execute(connection, "create table t (id int primary key, amount " + type + ")", "create table log (id int)",
-				"create view v as select id, amount as price from t",
+			.getConnection("jdbc:dqlite://" + node.address() + "/v" + UUID.randomUUID());
+		Sql.execute(connection, (wide ? "" : VERBATIM) + "create table t (id int primary key, amount " + type + ")",
+				"create table log (id int)", "create view v as select id, amount as price from t",
 				"insert into t values (1, 9.5), (2, 100), (3, 20), (4, null)");
 		return connection;
 	}

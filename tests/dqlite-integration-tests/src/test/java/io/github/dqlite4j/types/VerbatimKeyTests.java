@@ -248,7 +248,7 @@ class VerbatimKeyTests {
 
 	private static Connection create(String type) throws SQLException {
 		Connection connection = DriverManager
-			.getConnection("jdbc:dqlite://" + node.address() + "/k" + UUID.randomUUID() + "?strict=true");
+			.getConnection("jdbc:dqlite://" + node.address() + "/k" + UUID.randomUUID());
 		Sql.execute(connection, "create table t (id " + type + ", n int)",
 				"insert into t values (#1, 1), (#2, 2), (#3, 3), (9, 0), (-#1, -1), (-#2, -2)".replace("#", DIGITS));
 		return connection;

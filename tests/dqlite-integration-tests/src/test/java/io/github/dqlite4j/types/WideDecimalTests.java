@@ -51,7 +51,7 @@ class WideDecimalTests {
 
 	@BeforeEach
 	void connect() throws SQLException {
-		this.connection = DriverManager.getConnection(this.url + "?strict=true");
+		this.connection = DriverManager.getConnection(this.url);
 		this.connection.setAutoCommit(false);
 	}
 
@@ -143,15 +143,11 @@ class WideDecimalTests {
 	}
 
 	@Test
-	void aLenientConnectionDeclaresNarrowColumnsAndUnderstandsWideOnes() throws SQLException {
+	void aNarrowColumnTakesOnlyTheDigitsThatItCanHold() throws SQLException {
 		run("create table t (a numeric)");
-		this.connection.commit();
-		try (Connection lenient = DriverManager.getConnection(this.url)) {
-			AnswerTests.run(lenient, "create table u (a numeric)");
-			AnswerTests.run(lenient,
-					"create trigger r after insert on t when new.a < 10 begin insert into u values (new.a / 2); end");
-			AnswerTests.run(lenient, "insert into t values (9), (10.00000000000000000001)");
-		}
+		run("old:create table u (a numeric)");
+		run("create trigger r after insert on t when new.a < 10 begin insert into u values (new.a / 2); end");
+		run("insert into t values (9), (10.00000000000000000001)");
 		assertThat(run("select a from u")).isEqualTo("4.5");
 		try (PreparedStatement insert = this.connection.prepareStatement("insert into u values (?)")) {
 			insert.setBigDecimal(1, new BigDecimal("1.3333333333333333"));

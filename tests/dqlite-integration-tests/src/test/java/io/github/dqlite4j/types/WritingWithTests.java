@@ -35,7 +35,7 @@ class WritingWithTests {
 
 	@BeforeAll
 	static void startNode() {
-		url = "jdbc:dqlite://" + nodes.single().address() + "/with?strict=true";
+		url = "jdbc:dqlite://" + nodes.single().address() + "/with";
 	}
 
 	@BeforeEach
@@ -51,7 +51,7 @@ class WritingWithTests {
 
 	@Test
 	void theKeptRowsHaveALimit() throws SQLException {
-		assertChangesNothing(() -> Sql.rows(url + "&maxBufferedResult=70000", DELETE + "select count(*) from d"),
+		assertChangesNothing(() -> Sql.rows(url + "?maxBufferedResult=70000", DELETE + "select count(*) from d"),
 				"54000");
 	}
 

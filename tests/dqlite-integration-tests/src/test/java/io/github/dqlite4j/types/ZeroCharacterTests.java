@@ -137,7 +137,9 @@ class ZeroCharacterTests {
 	}
 
 	@Test
-	void refusedQueryLeavesItsTransaction() throws SQLException {
+	void refusedQueryLeavesATransactionThatGoesOnAfterErrors() throws SQLException {
+		this.connection.close();
+		this.connection = DriverManager.getConnection(this.url + "?abortOnError=false");
 		this.connection.setAutoCommit(false);
 		Sql.execute(this.connection, "INSERT INTO t (v) VALUES ('first')");
 		assertRefused(() -> Sql.rows(this.connection, "SELECT v || char(0) FROM t"), "Column 1 ");
