@@ -51,7 +51,7 @@ class AlterationTests {
 	void postgreSqlAndTheEngineAgree() throws Exception {
 		try (PostgreSql server = new PostgreSql();
 				Database oracle = server.createDatabase();
-				Connection connection = oracle.connect(false)) {
+				Connection connection = oracle.connect()) {
 			connection.setAutoCommit(true);
 			for (int i = 0; i < Integer.getInteger("oracle.alterations", 100); i++) {
 				Sql.execute(connection, "drop schema public cascade", "create schema public");
@@ -62,10 +62,10 @@ class AlterationTests {
 	}
 
 	/**
-	 * The seed also chooses whether the connection is strict and has one transaction.
+	 * The seed also chooses whether there is one transaction, which goes on after errors.
 	 */
 	private static void onOurs(String url, long seed) throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + "?strict=" + (seed % 4 >= 2))) {
+		try (Connection connection = DriverManager.getConnection(url + ((seed % 2 == 0) ? "" : "?abortOnError=false"))) {
 			connection.setAutoCommit(seed % 2 == 0);
 			follow(connection, seed);
 			connection.setAutoCommit(true);

@@ -213,7 +213,7 @@ final class Alterations {
 	}
 
 	/**
-	 * Only a strict connection refuses an insert of a text that is too long.
+	 * A text always fits its column.
 	 */
 	private String value(Field field) {
 		return any(field.type().equals("varchar(1)") ? List.of(NULL, "2", "3", "x") : field.isText()

@@ -55,7 +55,7 @@ class BackfillMergeTests {
 	@Test
 	void mergesAgreeWithTheStepsInARow() throws SQLException {
 		for (int i = 0; i < Integer.getInteger("oracle.backfills", 60); i++) {
-			try (Connection reference = DriverManager.getConnection(SharedNode.createDatabase() + "?strict=true")) {
+			try (Connection reference = DriverManager.getConnection(SharedNode.createDatabase())) {
 				follow(reference, i / 2, i % 2 == 1);
 			}
 		}
@@ -67,7 +67,7 @@ class BackfillMergeTests {
 	void mergesAgreeWithPostgreSql() throws Exception {
 		try (PostgreSql server = new PostgreSql();
 				Database oracle = server.createDatabase();
-				Connection reference = oracle.connect(false)) {
+				Connection reference = oracle.connect()) {
 			for (int i = 0; i < Integer.getInteger("oracle.backfills", 100); i++) {
 				Sql.execute(reference, "drop schema public cascade", "create schema public");
 				follow(reference, i / 2, i % 2 == 1);
@@ -88,7 +88,7 @@ class BackfillMergeTests {
 
 	private void follow(Connection reference, int number, boolean undoes) {
 		long seed = Long.getLong("oracle.seed", 1) + number;
-		String url = SharedNode.createDatabase() + "?versions=true&strict=true";
+		String url = SharedNode.createDatabase() + "?versions=true";
 		this.dice = new Dice(seed * 0x9E3779B97F4A7C15L + 1);
 		this.names = ROWS;
 		this.story.setLength(0);

@@ -25,8 +25,6 @@ final class Cases {
 
 	private final Table other;
 
-	private final boolean strict;
-
 	private final boolean hql;
 
 	private final Function<List<Node>, Expressions> over;
@@ -35,15 +33,14 @@ final class Cases {
 
 	private final List<Node> viewColumns = new ArrayList<>();
 
-	Cases(Dice dice, Values values, Table table, Table other, boolean strict, boolean hql) {
+	Cases(Dice dice, Values values, Table table, Table other, boolean hql) {
 		this.dice = dice;
 		this.values = values;
 		this.table = table;
 		this.other = other;
-		this.strict = strict;
 		this.hql = hql;
-		this.over = (scope) -> hql ? new HqlExpressions(dice, values, strict, scope, other)
-				: new Expressions(dice, values, strict, scope, other);
+		this.over = (scope) -> hql ? new HqlExpressions(dice, values, scope, other)
+				: new Expressions(dice, values, scope, other);
 		this.expressions = this.over.apply(table.scope("a."));
 	}
 
@@ -99,7 +96,7 @@ final class Cases {
 		String direction = this.dice.of("asc", "desc");
 		String nulls = this.dice.of(" nulls first", " nulls last");
 		boolean usual = direction.equals("asc") == nulls.endsWith("last");
-		return (usual && this.strict) ? direction : direction + nulls;
+		return usual ? direction : direction + nulls;
 	}
 
 	private String from() {
@@ -301,9 +298,9 @@ final class Cases {
 							+ " order by a.id",
 					ID);
 			case 4, 5, 6 -> write(changed, "update " + target() + " set " + column.name() + " = § where a.id = 1",
-					this.values.doubtful(column, this.strict));
+					this.values.doubtful(column));
 			default -> write(changed, "insert into " + name + " (id, " + column.name() + ") values (100, §)",
-					this.values.doubtful(column, this.strict));
+					this.values.doubtful(column));
 		};
 	}
 

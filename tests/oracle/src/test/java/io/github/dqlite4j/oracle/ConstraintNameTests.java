@@ -93,7 +93,7 @@ class ConstraintNameTests {
 	void expectationsAreThoseOfPostgreSql() throws Exception {
 		try (PostgreSql server = new PostgreSql();
 				Database oracle = server.createDatabase();
-				Connection connection = oracle.connect(false)) {
+				Connection connection = oracle.connect()) {
 			connection.setAutoCommit(true);
 			Sql.execute(connection, SCHEMA);
 			checkCases(connection);
@@ -113,7 +113,7 @@ class ConstraintNameTests {
 
 	@Test
 	void violationsHaveTheirNames() throws SQLException {
-		for (String options : new String[] { "", "?strict=true&abortOnError=true" }) {
+		for (String options : new String[] { "", "?abortOnError=false" }) {
 			try (Connection connection = connect(options)) {
 				checkCases(connection);
 				checkBatch(connection);
@@ -162,7 +162,7 @@ class ConstraintNameTests {
 
 	@Test
 	void searchLeavesNothingInTheTransaction() throws SQLException {
-		try (Connection connection = connect("")) {
+		try (Connection connection = connect("?abortOnError=false")) {
 			connection.setAutoCommit(false);
 			Sql.execute(connection, "insert into u (id) values (3)");
 			for (int i = 0; i < 3; i++) {
@@ -178,7 +178,7 @@ class ConstraintNameTests {
 
 	@Test
 	void searchDoesNotForgetADeferredViolation() throws SQLException {
-		try (Connection connection = connect("")) {
+		try (Connection connection = connect("?abortOnError=false")) {
 			connection.setAutoCommit(false);
 			Sql.execute(connection, "insert into late values (1, 9)");
 			assertThatThrownBy(() -> Sql.execute(connection, "update u set team = 9"))

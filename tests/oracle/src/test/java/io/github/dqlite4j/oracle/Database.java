@@ -17,27 +17,23 @@ final class Database implements AutoCloseable {
 
 	private final String url;
 
-	private final Map<String, SessionFactory> factories = new HashMap<>();
+	private final Map<ZoneId, SessionFactory> factories = new HashMap<>();
 
 	Database(String url) {
 		this.url = url;
 	}
 
-	private String url(boolean strict) {
-		return this.url + ((strict && !isPostgreSql()) ? (this.url.contains("?") ? "&" : "?") + "strict=true" : "");
-	}
-
 	/**
 	 * Return a Hibernate that was started in the JVM's current zone.
 	 */
-	SessionFactory hibernate(boolean strict) {
-		return this.factories.computeIfAbsent(url(strict) + " " + ZoneId.systemDefault(),
-				(key) -> configuration(strict).addAnnotatedClasses(Item.Written.class, Item.Generated.class)
+	SessionFactory hibernate() {
+		return this.factories.computeIfAbsent(ZoneId.systemDefault(),
+				(key) -> configuration().addAnnotatedClasses(Item.Written.class, Item.Generated.class)
 					.buildSessionFactory());
 	}
 
-	Configuration configuration(boolean strict) {
-		return new Configuration().setProperty("jakarta.persistence.jdbc.url", url(strict))
+	Configuration configuration() {
+		return new Configuration().setProperty("jakarta.persistence.jdbc.url", this.url)
 			.setProperty("hibernate.allow_update_outside_transaction", true)
 			.setProperty("hibernate.query.plan_cache_max_size", 64);
 	}
@@ -49,8 +45,8 @@ final class Database implements AutoCloseable {
 	/**
 	 * Connect in the JVM's current zone.
 	 */
-	Connection connect(boolean strict) throws SQLException {
-		Connection connection = DriverManager.getConnection(url(strict));
+	Connection connect() throws SQLException {
+		Connection connection = DriverManager.getConnection(this.url);
 		connection.setAutoCommit(false);
 		return connection;
 	}

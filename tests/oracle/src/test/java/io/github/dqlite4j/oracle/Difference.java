@@ -8,12 +8,6 @@ package io.github.dqlite4j.oracle;
 enum Difference {
 
 	/**
-	 * Without strict, a result that only literals and integers make a decimal is a
-	 * {@code Double}.
-	 */
-	LITERAL_DECIMALS,
-
-	/**
 	 * Of equal decimals with different scales, {@code DISTINCT}, {@code GROUP BY},
 	 * {@code UNION}, {@code min} and {@code max} may return another one, and
 	 * {@code ORDER BY} may put another one first.
@@ -36,9 +30,8 @@ enum Difference {
 	DOUBLES,
 
 	/**
-	 * JSON is kept as it is written, and without strict compared so. Answers are compared
-	 * without spaces and the order of keys, and {@code =} gets only documents that have
-	 * one spelling.
+	 * JSON is kept as it is written. Answers are compared without spaces and the order of
+	 * keys, and {@code =} gets only documents that have one spelling.
 	 */
 	JSON_TEXT,
 
@@ -53,16 +46,9 @@ enum Difference {
 	NULL_ID,
 
 	/**
-	 * With strict, an exact half is rounded up. PostgreSQL rounds it down before the year
-	 * 2000.
+	 * An exact half is rounded up. PostgreSQL rounds it down before the year 2000.
 	 */
 	HALF_BEFORE_2000,
-
-	/**
-	 * Without strict, NULL sorts first, so every generated order says where it wants
-	 * NULL.
-	 */
-	NULL_ORDER_WITHOUT_STRICT,
 
 	/**
 	 * Texts sort by code point, as they do in the oracle's database.
@@ -70,21 +56,10 @@ enum Difference {
 	TEXT_ORDER,
 
 	/**
-	 * Times keep nanoseconds, and are only rounded to the precision of their column with
-	 * strict. Generated ones have microseconds.
+	 * Times keep nanoseconds, unless their column has a precision. Generated ones have
+	 * microseconds.
 	 */
 	NANOSECONDS,
-
-	/**
-	 * Without strict, {@code LIKE} ignores the case of ASCII letters and has no default
-	 * escape.
-	 */
-	LIKE,
-
-	/**
-	 * Without strict, a text keeps the blanks that exceed the length of its column.
-	 */
-	LONG_TEXTS,
 
 	/**
 	 * A time that is concatenated has its stored form.
@@ -96,11 +71,6 @@ enum Difference {
 	 * PostgreSQL's driver drops.
 	 */
 	TIMESTAMP_BESIDE_DATE,
-
-	/**
-	 * Without strict, {@code ->>} is text only in comparisons and concatenations.
-	 */
-	JSON_MEMBERS,
 
 	/**
 	 * An {@code Instant} or {@code OffsetDateTime} in a column without a zone is kept in

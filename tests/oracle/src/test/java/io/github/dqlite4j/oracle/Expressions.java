@@ -1,7 +1,6 @@
 package io.github.dqlite4j.oracle;
 
 import java.sql.Timestamp;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -30,8 +29,6 @@ class Expressions {
 
 	final Values values;
 
-	final boolean strict;
-
 	private final List<Node> scope;
 
 	private final Table other;
@@ -41,10 +38,9 @@ class Expressions {
 	 * @param scope the columns that expressions use
 	 * @param other the table of subqueries
 	 */
-	Expressions(Dice dice, Values values, boolean strict, List<Node> scope, Table other) {
+	Expressions(Dice dice, Values values, List<Node> scope, Table other) {
 		this.dice = dice;
 		this.values = values;
-		this.strict = strict;
 		this.scope = scope;
 		this.other = other;
 	}
@@ -208,7 +204,7 @@ class Expressions {
 		return switch (this.dice.below(6)) {
 			case 0 -> Node.of(TEXT, "('No. ' || § + §)", typed(INTEGER, 0), number(0));
 			case 1 -> Node.of(TEXT, "(§ || §)", typed(TEXT, 0), printable(depth));
-			case 2 -> this.strict ? member() : Node.of(TEXT, "('' || (§))", member());
+			case 2 -> member();
 			case 3 -> Node.of(TEXT, "cast(§ as varchar)", typed(DECIMAL, depth));
 			default -> Node.of(TEXT, this.dice.of("cast(§ as text)", "cast(§ as varchar(50))"), typed(type(), depth));
 		};
@@ -308,15 +304,8 @@ class Expressions {
 	private Node like(String not) {
 		String pattern = this.dice.of("mü%", "%LL%", "%иван%", "É%", "_zil", "an%", "%a", "a_b", "a\\_b", "%\\%", "%ß%",
 				"%");
-		List<String> forms = new ArrayList<>(List.of("(lower(§) like lower(§))", "(upper(§) like upper(§))",
-				"(upper(§) like upper(§) escape '\\')", "(§ ilike §)"));
-		if (this.strict) {
-			forms.addAll(List.of("(§ like §)", "(lower(§) like §)"));
-		}
-		else if (pattern.contains("\\")) {
-			// Difference.LIKE
-			forms.removeIf((form) -> !form.contains("escape"));
-		}
+		List<String> forms = List.of("(lower(§) like lower(§))", "(upper(§) like upper(§))",
+				"(upper(§) like upper(§) escape '\\')", "(§ ilike §)", "(§ like §)", "(lower(§) like §)");
 		return Node.of(BOOLEAN, this.dice.among(forms).replaceFirst("i?like", not + "$0"), column(TEXT),
 				this.values.spell(TEXT, pattern));
 	}

@@ -17,8 +17,8 @@ import static io.github.dqlite4j.oracle.Type.TIMESTAMP;
  */
 final class HqlExpressions extends Expressions {
 
-	HqlExpressions(Dice dice, Values values, boolean strict, List<Node> scope, Table other) {
-		super(dice, values, strict, scope, other);
+	HqlExpressions(Dice dice, Values values, List<Node> scope, Table other) {
+		super(dice, values, scope, other);
 	}
 
 	@Override

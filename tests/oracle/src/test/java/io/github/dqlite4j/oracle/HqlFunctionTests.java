@@ -57,7 +57,7 @@ class HqlFunctionTests {
 	void theRecordIsThatOfPostgreSql() throws Exception {
 		try (PostgreSql server = new PostgreSql();
 				Database database = server.createDatabase();
-				SessionFactory factory = withCards(database, true);
+				SessionFactory factory = withCards(database);
 				StatelessSession session = factory.openStatelessSession()) {
 			List<String> lines = new ArrayList<>();
 			for (HqlCall call : HqlCall.all()) {
@@ -74,7 +74,7 @@ class HqlFunctionTests {
 	void thereIsAnAnswerForEachFunction() throws Exception {
 		Map<String, Answer> recorded = recorded();
 		try (Database database = new Database(SharedNode.createDatabase());
-				SessionFactory factory = withCards(database, true)) {
+				SessionFactory factory = withCards(database)) {
 			Set<String> functions = new TreeSet<>(factory.unwrap(SessionFactoryImplementor.class)
 				.getQueryEngine()
 				.getSqmFunctionRegistry()
@@ -95,24 +95,15 @@ class HqlFunctionTests {
 	void valuesAreTheRecordedOnes() throws Exception {
 		Map<String, Answer> recorded = recorded();
 		List<String> lines = new ArrayList<>();
-		try (Database first = new Database(SharedNode.createDatabase());
-				Database second = new Database(SharedNode.createDatabase());
-				SessionFactory strictFactory = withCards(first, true);
-				SessionFactory lenientFactory = withCards(second, false);
-				StatelessSession strict = strictFactory.openStatelessSession();
-				StatelessSession lenient = lenientFactory.openStatelessSession()) {
+		try (Database database = new Database(SharedNode.createDatabase());
+				SessionFactory factory = withCards(database);
+				StatelessSession session = factory.openStatelessSession()) {
 			for (HqlCall call : HqlCall.all()) {
 				Answer expected = answer(recorded, call);
-				String ifStrict = deviation(expected, ask(strict, call.hql()));
-				String otherwise = deviation(expected, ask(lenient, call.hql()));
-				if (ifStrict != null || otherwise != null) {
-					lines.addAll(List.of(call.hql(), "  PostgreSQL:     " + expected.format()));
-				}
-				if (ifStrict != null) {
-					lines.add((ifStrict.equals(otherwise) ? "  here:           " : "  with strict:    ") + ifStrict);
-				}
-				if (otherwise != null && !otherwise.equals(ifStrict)) {
-					lines.add("  without strict: " + otherwise);
+				String deviation = deviation(expected, ask(session, call.hql()));
+				if (deviation != null) {
+					lines.addAll(List.of(call.hql(), "  PostgreSQL:     " + expected.format(),
+							"  here:           " + deviation));
 				}
 			}
 		}
@@ -139,8 +130,8 @@ class HqlFunctionTests {
 		return answer;
 	}
 
-	private static SessionFactory withCards(Database database, boolean strict) {
-		SessionFactory factory = database.configuration(strict)
+	private static SessionFactory withCards(Database database) {
+		SessionFactory factory = database.configuration()
 			.addAnnotatedClass(Card.class)
 			.setProperty("hibernate.hbm2ddl.auto", "create-only")
 			.setProperty("hibernate.connection.autocommit", true)

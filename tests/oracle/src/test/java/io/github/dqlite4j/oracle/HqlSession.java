@@ -22,7 +22,7 @@ final class HqlSession extends Session {
 
 	HqlSession(Database database, Scenario scenario) throws SQLException {
 		super(database, scenario);
-		this.factory = database.hibernate(scenario.strict());
+		this.factory = database.hibernate();
 	}
 
 	@Override

@@ -61,11 +61,11 @@ class IndexPropertyTests {
 				Scenario setting = Scenario.enter(seed, number % 6, 0);
 				Dice dice = new Dice(new Random(seed).nextLong() + number * 0x9E3779B97F4A7C15L);
 				Values values = new Values(dice, false);
-				List<Table> tables = List.of(table("t", 16, setting, dice, values),
-						table("u", 4, setting, dice, values));
-				Scenario scenario = new Scenario(setting.name() + ", round " + number / 6, false, setting.strict(),
+				List<Table> tables = List.of(table("t", 16, dice, values),
+						table("u", 4, dice, values));
+				Scenario scenario = new Scenario(setting.name() + ", round " + number / 6, false,
 						tables, setting.view(), List.of());
-				Expressions expressions = new Expressions(dice, values, scenario.strict(), tables.get(0).scope("a."),
+				Expressions expressions = new Expressions(dice, values, tables.get(0).scope("a."),
 						tables.get(1));
 				try (Session ours = open(scenario, dqlite, OLD_SPELLINGS);
 						Session oracle = (postgreSql != null) ? open(scenario, postgreSql, "set enable_seqscan = off")
@@ -81,8 +81,8 @@ class IndexPropertyTests {
 		assertThat(this.counts.get("used")).isGreaterThan(scenarios * cases / 4);
 	}
 
-	private static Table table(String name, int rows, Scenario setting, Dice dice, Values values) {
-		Table table = Table.generate(name, rows, setting.strict(), dice, values);
+	private static Table table(String name, int rows, Dice dice, Values values) {
+		Table table = Table.generate(name, rows, dice, values);
 		return new Table(name, table.columns(), table.defaults(), List.of(), table.rows());
 	}
 
@@ -137,7 +137,7 @@ class IndexPropertyTests {
 			.columns()
 			.stream()
 			.filter((column) -> column.name().equals("total")
-					|| scenario.strict() && WideDecimals.isNarrow(column.declaration()))
+					|| WideDecimals.isNarrow(column.declaration()))
 			.map(Column::name)
 			.toList();
 	}

@@ -75,7 +75,7 @@ final class Interleaving implements AutoCloseable {
 		this.administration = (url != null)
 				? new ClusterAdministration(NodeAddress.parseList(url.split("/")[2]), Awaiting.DEADLINE) : null;
 		this.database = (url != null) ? url.split("/")[3] : null;
-		this.observer = database.connect(true);
+		this.observer = database.connect();
 		this.observer.setAutoCommit(true);
 		for (int i = 0; i < TRANSACTIONS; i++) {
 			this.connections.add(connect(database, false));
@@ -88,7 +88,7 @@ final class Interleaving implements AutoCloseable {
 	static Interleaving onEngine(Subject subject) throws SQLException {
 		String url = SharedNode.createDatabase();
 		return new Interleaving(subject,
-				new Database(url + "?busyTimeout=5m&rowLocks=true&versions=" + subject.hasVersions()), url);
+				new Database(url + "?busyTimeout=5m&versions=" + subject.hasVersions()), url);
 	}
 
 	static Interleaving onPostgreSql(Subject subject, Database database) throws SQLException {
@@ -100,7 +100,7 @@ final class Interleaving implements AutoCloseable {
 	 * changes.
 	 */
 	private static Connection connect(Database database, boolean autoCommit) throws SQLException {
-		Connection connection = database.connect(true);
+		Connection connection = database.connect();
 		connection.setAutoCommit(true);
 		if (database.isPostgreSql()) {
 			Sql.execute(connection, "set deadlock_timeout = '1ms'", "set enable_seqscan = off",

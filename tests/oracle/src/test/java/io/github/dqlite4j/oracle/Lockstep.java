@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Sends each step to PostgreSQL and to the engine with {@code rowLocks}, and compares who
- * waits, the answers, the errors and the committed rows.
+ * Sends each step to PostgreSQL and to the engine, and compares who waits, the answers,
+ * the errors and the committed rows.
  */
 final class Lockstep implements AutoCloseable {
 

@@ -42,7 +42,7 @@ class MergedMigrationTests {
 	@Test
 	void mergesAgreeWithTheStepsInARow() throws SQLException {
 		for (int i = 0; i < Integer.getInteger("oracle.histories", 2); i++) {
-			try (Connection reference = DriverManager.getConnection(SharedNode.createDatabase() + "?strict=true")) {
+			try (Connection reference = DriverManager.getConnection(SharedNode.createDatabase())) {
 				follow(reference, i);
 			}
 		}
@@ -54,7 +54,7 @@ class MergedMigrationTests {
 	void mergesAgreeWithPostgreSql() throws Exception {
 		try (PostgreSql server = new PostgreSql();
 				Database oracle = server.createDatabase();
-				Connection reference = oracle.connect(false)) {
+				Connection reference = oracle.connect()) {
 			for (int i = 0; i < Integer.getInteger("oracle.histories", 10); i++) {
 				Sql.execute(reference, "drop schema public cascade", "create schema public");
 				follow(reference, i);
@@ -71,7 +71,7 @@ class MergedMigrationTests {
 
 	private void follow(Connection reference, int number) {
 		long seed = Long.getLong("oracle.seed", 1) + number;
-		String url = SharedNode.createDatabase() + "?versions=true&strict=" + (seed % 2 == 0);
+		String url = SharedNode.createDatabase() + "?versions=true";
 		Alterations model = Alterations.forBranches(seed);
 		Dice dice = new Dice(seed * 0x9E3779B97F4A7C15L + 1);
 		this.story.setLength(0);

@@ -49,7 +49,7 @@ class NestedTransactionTests {
 
 	private static List<String> outcome(Database database, long seed) throws Exception {
 		ExecutorService executor = Executors.newFixedThreadPool(THREADS);
-		try (Connection connection = database.connect(false)) {
+		try (Connection connection = database.connect()) {
 			createTables(connection);
 			List<Future<Integer>> threads = new ArrayList<>();
 			for (int i = 0; i < THREADS; i++) {
@@ -97,9 +97,9 @@ class NestedTransactionTests {
 			Random own = new Random(this.seed * THREADS + this.index);
 			Random messages = new Random(~this.seed);
 			int duplicates = 0;
-			try (Connection outer = this.database.connect(false);
-					Connection middle = this.database.connect(false);
-					Connection inner = this.database.connect(false)) {
+			try (Connection outer = this.database.connect();
+					Connection middle = this.database.connect();
+					Connection inner = this.database.connect()) {
 				List<Connection> levels = List.of(outer, middle, inner);
 				for (Connection connection : levels) {
 					connection.setAutoCommit(false);

@@ -13,12 +13,12 @@ import io.github.dqlite4j.oracle.Verdict.Outcome;
 enum Recording {
 
 	/**
-	 * Each zone, with and without strict.
+	 * Each zone.
 	 */
 	SQL(0, 1, 2),
 
 	/**
-	 * Each zone, with and without strict, on each kind of table.
+	 * Each zone on each kind of table.
 	 */
 	HQL(6, 13, 20);
 

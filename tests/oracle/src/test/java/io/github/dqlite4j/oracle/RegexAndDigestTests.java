@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class RegexAndDigestTests {
 
 	@RegisterExtension
-	static final ThreeDatabases databases = new ThreeDatabases("?strict=true&readTimeout=10m");
+	static final ThreeDatabases databases = new ThreeDatabases("?readTimeout=10m");
 
 	private final Random random = new Random(Long.getLong("seed", 1));
 

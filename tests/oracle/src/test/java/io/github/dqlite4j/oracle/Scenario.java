@@ -13,7 +13,7 @@ import java.util.TimeZone;
  *
  * @param cases the first ones read the tables
  */
-record Scenario(String name, boolean hql, boolean strict, List<Table> tables, String view, List<Case> cases) {
+record Scenario(String name, boolean hql, List<Table> tables, String view, List<Case> cases) {
 
 	private static final List<String> ZONES = List.of("UTC", "Europe/Berlin", "America/St_Johns");
 
@@ -23,15 +23,13 @@ record Scenario(String name, boolean hql, boolean strict, List<Table> tables, St
 	static Scenario enter(long seed, int number, int size) {
 		String zone = ZONES.get(number % ZONES.size());
 		TimeZone.setDefault(TimeZone.getTimeZone(zone));
-		boolean strict = number % 2 == 0;
 		Dice dice = new Dice(new Random(seed).nextLong() + number * 0x9E3779B97F4A7C15L);
 		boolean hql = isHql(number);
 		Values values = new Values(dice, hql);
 		List<Table> tables = hql ? entityTables(dice, values)
-				: List.of(Table.generate("t", 7, strict, dice, values), Table.generate("u", 4, strict, dice, values));
+				: List.of(Table.generate("t", 7, dice, values), Table.generate("u", 4, dice, values));
 		int main = hql ? number / 14 % 2 : 0;
-		Cases generator = new Cases(dice, hql ? values.inHql() : values, tables.get(main), tables.get(1 - main), strict,
-				hql);
+		Cases generator = new Cases(dice, hql ? values.inHql() : values, tables.get(main), tables.get(1 - main), hql);
 		String view = hql ? null : generator.view();
 		List<Case> cases = new ArrayList<>();
 		for (Table table : tables) {
@@ -40,8 +38,8 @@ record Scenario(String name, boolean hql, boolean strict, List<Table> tables, St
 		while (cases.size() < size) {
 			cases.add(generator.next());
 		}
-		return new Scenario("seed " + seed + ", scenario " + number + ", " + zone
-				+ (strict ? ", strict" : ", not strict") + (hql ? ", HQL" : ""), hql, strict, tables, view, cases);
+		return new Scenario("seed " + seed + ", scenario " + number + ", " + zone + (hql ? ", HQL" : ""), hql,
+				tables, view, cases);
 	}
 
 	/**

@@ -36,7 +36,7 @@ class Session implements AutoCloseable {
 
 	Session(Database database, Scenario scenario) throws SQLException {
 		this.database = database;
-		this.connection = database.connect(scenario.strict());
+		this.connection = database.connect();
 	}
 
 	/**

@@ -92,7 +92,7 @@ class SignatureTests {
 	}
 
 	private static Connection withSample(Database database) throws SQLException {
-		Connection connection = database.connect(true);
+		Connection connection = database.connect();
 		connection.setAutoCommit(true);
 		try (Statement statement = connection.createStatement()) {
 			for (String sql : Sample.script()) {

@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 record Table(String name, List<Column> columns, Map<Column, Node> defaults, List<String> indexes,
 		List<Map<Column, Node>> rows) {
 
-	static Table generate(String name, int rowCount, boolean strict, Dice dice, Values values) {
-		// only strict rounds times
-		String precision = strict ? dice.of("(6)", "(3)", "(0)") : "(6)";
+	static Table generate(String name, int rowCount, Dice dice, Values values) {
+		String precision = dice.of("(6)", "(3)", "(0)");
 		int length = 6 + dice.below(20);
 		List<Column> columns = List.of(decimal("price", 8 + dice.below(8), 2, dice),
 				dice.oneIn(4) ? new Column("rate", Type.DECIMAL, "numeric(19,4)", 15, 4)

@@ -38,7 +38,7 @@ final class ThreeDatabases implements BeforeAllCallback, AfterAllCallback {
 			this.connections.add(keep(DriverManager.getConnection(url + this.options)));
 		}
 		if (Integer.getInteger("oracle.cases") != null) {
-			this.connections.add(keep(keep(new PostgreSql()).createDatabase().connect(false)));
+			this.connections.add(keep(keep(new PostgreSql()).createDatabase().connect()));
 			reference().setAutoCommit(true);
 		}
 	}

@@ -67,7 +67,7 @@ class UnicodeOrderTests {
 			create index on names (name, id)""";
 
 	@RegisterExtension
-	static final ThreeDatabases databases = new ThreeDatabases("?strict=true&unicodeOrder=true");
+	static final ThreeDatabases databases = new ThreeDatabases("?unicodeOrder=true");
 
 	@BeforeAll
 	static void createTables() throws SQLException {
@@ -147,13 +147,8 @@ class UnicodeOrderTests {
 			select 'B' union select 'a' order by 1 collate binary => B a
 			/* verbatim */ select id from p order by name => 4 1 2 5 3
 			""")
-	void valuesOfSqliteAreSortedWithAndWithoutStrict(String query, String expected) throws SQLException {
-		try (Connection lenient = DriverManager.getConnection(SharedNode.createDatabase() + "?unicodeOrder=true")) {
-			Sql.execute(lenient, SCHEMA.formatted(""));
-			for (Connection connection : List.of(lenient, databases.all().get(0))) {
-				assertThat(String.join(" ", column(connection, query))).isEqualTo(expected);
-			}
-		}
+	void valuesOfSqliteAreSorted(String query, String expected) throws SQLException {
+		assertThat(String.join(" ", column(databases.all().get(0), query))).isEqualTo(expected);
 	}
 
 	@Test
@@ -228,7 +223,7 @@ class UnicodeOrderTests {
 		List<List<String>> schemas = new ArrayList<>();
 		for (boolean option : List.of(false, true)) {
 			try (Connection connection = DriverManager
-				.getConnection(SharedNode.createDatabase() + "?strict=true&versions=true&unicodeOrder=" + option)) {
+				.getConnection(SharedNode.createDatabase() + "?versions=true&unicodeOrder=" + option)) {
 				Sql.execute(connection, SCHEMA.formatted(""), "alter table p add check (name >= 'Adam')",
 						"create unique index on p (code) where name > 'a'", "call dolt_commit('-Am', 'first')",
 						"insert into p (id, name, code) values (6, 'x', 'eve') on conflict (code) where name > 'a' do nothing",

@@ -28,7 +28,7 @@ record Verdict(Outcome outcome, String detail) {
 	private static final Pattern ROUNDING_COLUMN = Pattern.compile("timestamp(?:tz)?\\(([0-5])\\)");
 
 	static Verdict of(Scenario scenario, Case question, Answer expected, Answer actual) {
-		Verdict verdict = of(question, scenario.strict(), expected, actual);
+		Verdict verdict = of(question, expected, actual);
 		if (verdict.outcome() != Outcome.DIFFERENT) {
 			return verdict;
 		}
@@ -76,9 +76,9 @@ record Verdict(Outcome outcome, String detail) {
 		return false;
 	}
 
-	private static Verdict of(Case question, boolean strict, Answer expected, Answer actual) {
+	private static Verdict of(Case question, Answer expected, Answer actual) {
 		if (expected.isRefusal()) {
-			return ofRefusal(question, strict, expected, actual);
+			return ofRefusal(question, expected, actual);
 		}
 		if (actual.isRefusal()) {
 			return new Verdict(Outcome.REFUSED, actual.state() + " " + general(actual.message()));
@@ -92,7 +92,7 @@ record Verdict(Outcome outcome, String detail) {
 		Verdict worst = new Verdict(Outcome.SAME, "");
 		for (int row = 0; row < expected.rows().size(); row++) {
 			for (int column = 0; column < expected.rows().get(row).size(); column++) {
-				Verdict verdict = ofCell(question, strict, column, expected.rows().get(row).get(column),
+				Verdict verdict = ofCell(question, column, expected.rows().get(row).get(column),
 						actual.rows().get(row).get(column));
 				worst = (verdict.outcome().compareTo(worst.outcome()) > 0) ? verdict : worst;
 			}
@@ -100,15 +100,12 @@ record Verdict(Outcome outcome, String detail) {
 		return worst;
 	}
 
-	private static Verdict ofRefusal(Case question, boolean strict, Answer expected, Answer actual) {
+	private static Verdict ofRefusal(Case question, Answer expected, Answer actual) {
 		String state = expected.state();
 		// Hibernate writes two signs as "--", and the parameters behind become a comment
 		boolean notSent = expected.message().contains("column index is out of range");
 		if (notSent || !state.matches("2[123]...|42703")) {
 			return new Verdict(Outcome.INVALID, state + " " + general(expected.message()));
-		}
-		if (!strict) {
-			return new Verdict(Outcome.NOT_COMPARED, "");
 		}
 		if (actual.isRefusal()) {
 			boolean same = state.equals(actual.state());
@@ -130,7 +127,7 @@ record Verdict(Outcome outcome, String detail) {
 		return new Verdict(Outcome.DIFFERENT, "not refused: " + state + " " + general(expected.message()));
 	}
 
-	private static Verdict ofCell(Case question, boolean strict, int column, String expected, String actual) {
+	private static Verdict ofCell(Case question, int column, String expected, String actual) {
 		if (expected.equals(actual)) {
 			return new Verdict(Outcome.SAME, "");
 		}
@@ -141,10 +138,6 @@ record Verdict(Outcome outcome, String detail) {
 		BigDecimal error = right.subtract(Answer.number(actual)).abs();
 		boolean close = error.compareTo(right.abs().movePointLeft(15)) <= 0;
 		Node result = question.results().get(column);
-		if (!strict && question.write() == null && result.type() == Type.DECIMAL && !result.isDeclaredDecimal()
-				&& close) {
-			return meant(Difference.LITERAL_DECIMALS);
-		}
 		if (actual.startsWith(Answer.APPROXIMATE) != expected.startsWith(Answer.APPROXIMATE)) {
 			return new Verdict(Outcome.DIFFERENT, "Double");
 		}
@@ -176,7 +169,6 @@ record Verdict(Outcome outcome, String detail) {
 
 		SAME("PostgreSQL's answer"), BOTH_REFUSE("refused by both"), MEANT("a documented difference"),
 		REFUSED("refused only here"), DIFFERENT("SILENT DIFFERENCE"),
-		NOT_COMPARED("not counted: PostgreSQL refuses it, and strict is off"),
 		INVALID("not counted: not a valid statement for PostgreSQL");
 
 		final String description;
@@ -186,7 +178,7 @@ record Verdict(Outcome outcome, String detail) {
 		}
 
 		boolean counts() {
-			return this != NOT_COMPARED && this != INVALID;
+			return this != INVALID;
 		}
 
 	}
