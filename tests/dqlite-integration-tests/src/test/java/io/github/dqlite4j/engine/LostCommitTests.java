@@ -150,22 +150,25 @@ class LostCommitTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void updateOnTopOfACommitThatATransferRefusesIsNotCommitted(boolean rowLocks) throws Exception {
-		startWithClosedGate();
+		useSharedCluster();
+		Sql.execute(this.node.url(), "CREATE TABLE counter (id bigint PRIMARY KEY, n int)",
+				"INSERT INTO counter VALUES (1, 0)");
+		gate.close();
 		try (Connection writer = DriverManager.getConnection(url(this.node, "writer") + (rowLocks ? "" : "&rowLocks=false"));
 				RawClient transfer = new RawClient(this.leader.address())) {
 			// the driver reads the schema now, and not behind a pending commit
-			Sql.execute(writer, "UPDATE t SET v = v + 1 WHERE id = 9");
+			Sql.execute(writer, "UPDATE counter SET n = n + 1 WHERE id = 9");
 			FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
-			FutureTask<String> gathered = transaction("gathered", "UPDATE t SET v = 10 WHERE id = 1");
+			FutureTask<String> gathered = transaction("gathered", "UPDATE counter SET n = 10 WHERE id = 1");
 			writer.setAutoCommit(false);
-			Sql.execute(writer, "UPDATE t SET v = v + 1 WHERE id = 1");
+			Sql.execute(writer, "UPDATE counter SET n = n + 1 WHERE id = 1");
 			beginTransferThatFails(transfer);
 			assertThat(sent.get()).isEqualTo("00000");
 			assertThat(gathered.get()).isEqualTo("40001");
 			assertThat(transfer.receive()).isEqualTo("failure 1 leadership transfer failed");
 			assertRestart(writer::commit);
 		}
-		assertThat(this.node.number("SELECT v FROM t WHERE id = 1")).isZero();
+		assertThat(this.node.number("SELECT n FROM counter")).isZero();
 	}
 
 	@Test
