@@ -142,8 +142,8 @@ class SharedCommitTests {
 			"INSERT INTO t VALUES (1, 9) ON CONFLICT DO UPDATE SET v = v + 1", "INSERT OR REPLACE INTO t VALUES (1, 9)",
 			"INSERT OR IGNORE INTO t VALUES (1, 9), (7, 9)",
 			"INSERT INTO t SELECT 7, 9 WHERE EXISTS (SELECT 1 FROM t WHERE v = 2)" })
-	void holderOfTheLockFindsEarlierCommitsOnAnotherConnection(String lock) throws Exception {
-		try (Connection holder = DriverManager.getConnection(this.node.url() + "?applicationName=holder");
+	void holderOfTheWholeLockFindsEarlierCommitsOnAnotherConnection(String lock) throws Exception {
+		try (Connection holder = DriverManager.getConnection(this.node.url() + "?applicationName=holder&rowLocks=false");
 				Connection other = DriverManager.getConnection(this.node.url() + "?applicationName=reader")) {
 			Sql.number(other, "SELECT count(*) FROM t");
 			committing("UPDATE t SET v = 1");
