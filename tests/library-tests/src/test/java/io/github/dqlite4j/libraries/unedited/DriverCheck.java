@@ -16,10 +16,12 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.UneditedCluster;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -255,6 +258,59 @@ class DriverCheck {
 			assertThat(rows("select id from flag where not " + cast)).as(cast).containsExactly("2");
 		}
 		assertFails("22P02", () -> rows("select (word || 'x')::boolean from flag"));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			22012 | select 7 / qty from item
+			22012 | select 7 % qty from item
+			21000 | select (select name from item)
+			22008 | select to_date(name, 'YYYY-MM-DD') from item
+			22008 | select name::date from item
+			22008 | select make_date(2024, 2, 30 + qty) from item
+			0A500 | select reverse(count(*)::text) from item
+			""")
+	void answerThatWouldBeWrongIsRefused(String state, String query) throws SQLException {
+		execute("insert into item (name, qty) values ('2024-02-29', 0), ('2024-02-30', 0)");
+		assertFails(state, () -> rows(query));
+		assertThat(rows("select name::date, 7 / (qty + 2), (select max(qty) from item) from item where id = 1"))
+			.containsExactly("2024-02-29|3|0");
+	}
+
+	@Test
+	@RestoresTimeZone
+	void conversionBetweenLocalTimesAndInstantsIsRefusedOutsideUtc() throws SQLException {
+		TimeZone.setDefault(TimeZone.getTimeZone("America/Chicago"));
+		execute("create table task (made timestamp, seen timestamptz)", "insert into task values (now(), now())");
+		assertFails("0A500", () -> rows("select 1 from task where made > now() - interval '1 hour'"));
+		assertFails("0A500", () -> rows("select extract(hour from seen) from task"));
+		assertThat(rows("select 1 from task where made <= now() and seen > now() - interval '1 hour'"))
+			.containsExactly("1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "UTC", "America/Chicago" })
+	@RestoresTimeZone
+	void timeThatGoHasStoredFindsItsRowAgain(String zone) throws SQLException {
+		TimeZone.setDefault(TimeZone.getTimeZone(zone));
+		execute("create table event (id integer, at datetime)", SqlParser.VERBATIM + """
+				insert into event values (1, '2024-03-01 12:00:00+00:00'), (2, '2024-03-01 13:30:00.5+02:00'),
+				(3, '2024-03-01 07:00:00.25-06:00')""");
+		assertThat(rows("select id from event order by at")).containsExactly("2", "1", "3");
+		try (Statement statement = this.connection.createStatement();
+				PreparedStatement query = this.connection.prepareStatement(
+						"select min(id) filter (where at = ?), count(*) filter (where at < ?) from event")) {
+			List<String> found = new ArrayList<>();
+			ResultSet times = statement.executeQuery("select at from event order by id");
+			while (times.next()) {
+				query.setObject(1, times.getObject(1, OffsetDateTime.class));
+				query.setObject(2, times.getTimestamp(1));
+				ResultSet row = query.executeQuery();
+				row.next();
+				found.add(row.getInt(1) + " after " + row.getInt(2));
+			}
+			assertThat(found).containsExactly("1 after 1", "2 after 0", "3 after 2");
+		}
 	}
 
 	@Test

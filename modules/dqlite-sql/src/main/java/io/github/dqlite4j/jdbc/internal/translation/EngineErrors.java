@@ -61,13 +61,14 @@ public final class EngineErrors {
 					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
 					no such function: row\\b => write (a, b) in a comparison, and json_object('a', a) for a value
 					no such function: (covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
-					no such function: pg_try_advisory_xact => without rowLocks, all keys share the write lock, so none can be tested: set it, wait with pg_advisory_xact_lock, or use @LeaderOnly
-					no such function: pg_try_advisory => a lock ends with its transaction: run SELECT pg_try_advisory_xact_lock(key) in one with rowLocks, or use @LeaderOnly
+					no such function: pg_try_advisory_xact => this connection has one lock for all keys, as on another engine, the development node or with rowLocks=false, so none can be tested: wait with pg_advisory_xact_lock, or use @LeaderOnly
+					no such function: pg_try_advisory => a lock ends with its transaction: run SELECT pg_try_advisory_xact_lock(key) in one, or use @LeaderOnly
 					no such function: pg_advisory => a lock ends with its transaction: run SELECT pg_advisory_xact_lock(key) in one, or use @LeaderOnly
 					no such function: pg_notify => events take the place of notifications: see docs/events.md
 					no such function: set_config => select it alone, with literals or parameters, or write SET
 					no such function: (int[248]|float[48]|text|bool|numeric|timestamptz|interval|to_number)\\b => write a cast: value::type
-					no such function: dqlite_(regexp_|md5|sha256) => the leader runs an earlier release, which lacks this function: upgrade all nodes
+					no such function: (unhex|concat|concat_ws|string_agg)\\b|parser stack overflow => the leader's SQLite is too old: the driver needs 3.46 or later
+					no such function: dqlite_(regexp_|md5|sha256) => the leader is another engine, which lacks this function: calculate it in the application
 					no such (function|table: regexp_) => use one of docs/functions.md, or calculate in the application
 					wrong number of arguments => the function has other forms than in PostgreSQL: see docs/functions.md
 					no such table: (pg_|information_schema\\.) => ask DatabaseMetaData, sqlite_schema or pragma_table_info('name') about the schema
@@ -85,7 +86,7 @@ public final class EngineErrors {
 					argument of ntile|second argument to nth_value => give a number above zero, which is not NULL
 					bad JSON path => a key can't be empty or begin with $: write a path such as '$."key"'
 					json_object\\(\\) labels => cast the keys to text
-					no such collation sequence: dqlite_unicode => unicodeOrder needs the bundled engine of this release on the leader: upgrade all nodes, or remove that option
+					no such collation sequence: dqlite_unicode => unicodeOrder needs the bundled engine on the leader: remove that option
 					no such collation sequence => texts are sorted by code point, or alphabetically with unicodeOrder=true: remove COLLATE
 					(table|index|view) \\W?(vc|dolt)_\\S+ already exists => versions and events use names that begin with vc_ or dolt_: choose another one
 					(table|index|view) \\S+ already exists|duplicate column name => names are equal in any case, also in double quotes: choose another one, or drop the old one first

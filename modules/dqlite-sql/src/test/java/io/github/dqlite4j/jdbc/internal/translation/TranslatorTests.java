@@ -103,7 +103,15 @@ class TranslatorTests {
 			.sql()).contains("COLLATE dqlite_unicode");
 		SQLException failure = new SQLSyntaxErrorException("no such collation sequence: dqlite_unicode (257)", "42000",
 				257);
-		assertThat(EngineErrors.explain(failure, statement).getMessage()).contains("unicodeOrder", "upgrade all nodes");
+		assertThat(EngineErrors.explain(failure, statement).getMessage()).contains("unicodeOrder", "bundled engine");
+	}
+
+	@Test
+	void sqliteThatIsTooOldIsNamed() throws SQLException {
+		for (String message : List.of("no such function: unhex", "no such function: concat", "parser stack overflow")) {
+			SQLException failure = new SQLSyntaxErrorException(message + " (1)", "42000", 1);
+			assertThat(EngineErrors.explain(failure, SqlParser.parse("select 1").get(0))).hasMessageContaining("3.46");
+		}
 	}
 
 	@Test

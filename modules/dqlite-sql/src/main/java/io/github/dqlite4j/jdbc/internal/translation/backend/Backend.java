@@ -19,11 +19,12 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	static Backend of(Target target, Slots slots) {
 		return switch (target.use()) {
 			case STATEMENT, INSERTED_DEFAULT -> new BundledEngine(slots, target.isQueryOrWrite());
-			case OTHER_ENGINE, SQLITE_TABLE, LITERAL_DEFAULT -> new PlainSqlite(slots, null);
-			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')");
+			case OTHER_ENGINE -> new PlainSqlite(slots, null, true);
+			case SQLITE_TABLE, LITERAL_DEFAULT -> new PlainSqlite(slots, null, false);
+			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')", false);
 			// SQLite allows no other clock here. The end of its second is not before any
 			// time that was just taken
-			case TABLE, INDEX -> new PlainSqlite(slots, "(CURRENT_TIMESTAMP || '.999999999Z')");
+			case TABLE, INDEX -> new PlainSqlite(slots, "(CURRENT_TIMESTAMP || '.999999999Z')", false);
 		};
 	}
 
@@ -116,13 +117,14 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	String localNow();
 
 	/**
-	 * Return the local time of an instant, as far as zones are known.
+	 * Return the local time of an instant. Stored SQL knows no zone, and a statement on
+	 * another engine fails where it would need one.
 	 * @param isClock whether the instant is that of {@link #now}
 	 */
 	String toLocal(String instant, boolean isClock);
 
 	/**
-	 * Return a local time in UTC, as far as zones are known.
+	 * Return a local time in UTC, with the limits of {@link #toLocal}.
 	 */
 	String toUtc(String local);
 
@@ -130,6 +132,12 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	 * Return a time in one spelling. Any other value stays as it is.
 	 */
 	String time(String sql, TimeForm form);
+
+	/**
+	 * Like {@link #time}, for a column of a statement. A row that was stored with an
+	 * offset is read as an instant, and so counts in UTC.
+	 */
+	String timeOfRow(String column);
 
 	/**
 	 * Like {@link #time}, for a calculation, which fails for any other value if values

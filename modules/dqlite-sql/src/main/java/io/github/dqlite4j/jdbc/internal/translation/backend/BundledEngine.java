@@ -111,6 +111,11 @@ record BundledEngine(Slots slots, boolean keepsTime) implements Backend {
 	}
 
 	@Override
+	public String timeOfRow(String column) {
+		return time(column, TimeForm.UTC);
+	}
+
+	@Override
 	public String checkedTime(String sql, TimeForm form) {
 		return convert(sql, form.conversion(), -1, "the calculation with times");
 	}

@@ -13,10 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param slots the parameters of the statement
  * @param storedClock the current instant in a part of the schema, which has no zone and
  * no parameters; otherwise {@code null}
+ * @param isStatement whether it is a statement, whose SQL need not keep its bytes
  */
-public record PlainSqlite(Slots slots, @Nullable String storedClock) implements Backend {
+public record PlainSqlite(Slots slots, @Nullable String storedClock, boolean isStatement) implements Backend {
 
 	private static final String MILLISECONDS = "strftime('%Y-%m-%d %H:%M:%f', 'now'";
+
+	private static final String NO_ZONES = "The engine of this cluster cannot convert between local times and instants. "
+			+ "Run the JVM in UTC, or calculate the time in the application and bind it";
+
+	private static final String WITH_OFFSET = "'????-??-?????:??:??*[+-]??:??'";
 
 	/**
 	 * Return the SQL that fails in any SQLite. That reports the message as a bad path,
@@ -110,12 +116,30 @@ public record PlainSqlite(Slots slots, @Nullable String storedClock) implements 
 
 	@Override
 	public String toLocal(String instant, boolean isClock) {
-		return (isClock && this.storedClock == null) ? localNow() : instant;
+		return (isClock && this.storedClock == null) ? localNow() : unshifted(instant, "(" + instant + ") ISNULL");
 	}
 
 	@Override
 	public String toUtc(String local) {
-		return local;
+		return unshifted(local, "ifnull(" + hasZone(local) + ", 1)");
+	}
+
+	/**
+	 * Return a time that is not converted. Outside UTC, a statement fails unless a
+	 * condition says that there was nothing to convert.
+	 */
+	private String unshifted(String time, String isRight) {
+		if (!this.isStatement || this.slots.isInUtc()) {
+			return time;
+		}
+		return "iif(" + isRight + ", " + time + ", " + failure(SqlState.NOT_SUPPORTED, NO_ZONES) + ")";
+	}
+
+	/**
+	 * Return the test for a time that is stored with a Z or an offset.
+	 */
+	public static String hasZone(String time) {
+		return "substr(" + time + ", 17) GLOB '*[Z+-]*'";
 	}
 
 	@Override
@@ -124,6 +148,13 @@ public record PlainSqlite(Slots slots, @Nullable String storedClock) implements 
 				: "substr(replace(" + sql + ", 'T', ' ') || substr('0000-01-01 00:00:00.000000000', length(" + sql
 						+ ") + 1), 1, " + TimeValue.TIMESTAMP_LENGTH + ")";
 		return "CASE typeof(" + sql + ") WHEN 'text' THEN " + text + " ELSE " + sql + " END";
+	}
+
+	@Override
+	public String timeOfRow(String column) {
+		return ("iif(%1$s GLOB %2$s, datetime(substr(%1$s, 1, 19) || substr(%1$s, -6)) || '.' || "
+				+ "substr(substr(%1$s, 21, max(length(%1$s) - 26, 0)) || '000000000', 1, 9), %3$s)")
+			.formatted(column, WITH_OFFSET, time(column, TimeForm.UTC));
 	}
 
 	@Override

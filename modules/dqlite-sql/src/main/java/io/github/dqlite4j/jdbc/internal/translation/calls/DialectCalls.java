@@ -44,6 +44,7 @@ import io.github.dqlite4j.jdbc.internal.translation.json.JsonPaths;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
 import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.model.SequenceUses;
 import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
@@ -180,11 +181,11 @@ public final class DialectCalls {
 						: call.text(0) + ", " + call.text(1)) + ")"));
 		add("PG_SUBSTRING", DialectCalls::substring);
 		add("TRANSLATE", (call) -> call.result(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
-		add("INITCAP", (call) -> call.result(Texts.initcap(call.context, call.text(0))));
+		add("INITCAP", (call) -> call.result(Texts.initcap(call.context, call.textOfOneRow())));
 		// these replace the SQL of the table, which is slow for long texts
 		add("LPAD RPAD", (call) -> call.result(Texts.pad(call.context, call.name().equals("lpad"), call.text(0),
 				call.sql(1), call.has(2) ? call.arguments.get(2) : null)));
-		add("REVERSE", (call) -> call.result(Texts.reverse(call.context, call.text(0))));
+		add("REVERSE", (call) -> call.result(Texts.reverse(call.context, call.textOfOneRow())));
 		add("TO_HEX", (call) -> call.result("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
 			.formatted(call.sql(0), call.arguments.get(0).isInt() ? "0xffffffff" : "-1")));
 		add("MD5", DialectCalls::md5);
@@ -497,6 +498,18 @@ public final class DialectCalls {
 			throw SqlErrors.data("The text '" + SqlErrors.shorten(text) + "' is not " + literal(1) + ". Correct it",
 					SqlState.INVALID_PARAMETER_VALUE);
 		}
+	}
+
+	/**
+	 * Return the argument of a function that is a subquery on another engine, where
+	 * {@code count(*)} would count other rows.
+	 */
+	private String textOfOneRow() throws SQLException {
+		if (this.context.isForOtherEngine() && Origin.isBoundToRows(this.call)) {
+			throw Unsupported.of(name() + " of a count, window or volatile value on this engine",
+					"Calculate the value in a subquery of FROM, and use that column");
+		}
+		return text(0);
 	}
 
 	private Value date() throws SQLException {

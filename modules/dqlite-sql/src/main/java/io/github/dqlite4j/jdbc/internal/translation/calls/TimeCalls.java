@@ -33,6 +33,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import org.jspecify.annotations.Nullable;
 
@@ -273,7 +274,7 @@ public final class TimeCalls {
 		}
 		Value text = (value.known() != null) ? Value
 			.of(this.context.derive(value, (given) -> parts.read(TypedText.plain(given).toString())), Kind.TEXT)
-				: value;
+				: parts.hasDay() ? TimeSql.withValidDay(this.context, value) : value;
 		String wall = (parts.hasDay() || value.known() != null) ? CalendarTimes.wall(this.context, text)
 				: firstOfMonth(text);
 		boolean date = this.name.equals("to_date")

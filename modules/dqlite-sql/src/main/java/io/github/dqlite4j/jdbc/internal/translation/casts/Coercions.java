@@ -204,7 +204,8 @@ public final class Coercions {
 					(context.hasPostgresRules() && !type.copied()) ? name : null);
 	}
 
-	static String time(Context context, Value value, SqlType type, String name, boolean casts) throws SQLException {
+	static String time(Context context, Value given, SqlType type, String name, boolean casts) throws SQLException {
+		Value value = (casts && type.kind() != Kind.TIME) ? TimeSql.withValidDay(context, given) : given;
 		int digits = StoredValues.digits(type, context.hasPostgresRules());
 		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
 				|| context.isTrigger() && !value.is(Kind.INSTANT) && value.origin()

@@ -208,6 +208,9 @@ public final class Comparisons {
 					: DecimalSql.number(context, value);
 		}
 
+		if (TimeSql.isRowOfStatement(context, value)) {
+			return context.backend().timeOfRow(value.sql());
+		}
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
 				&& !value.is(Form.NOW) && context.backend().convertsTimes();
 		return spellings ? TimeSql.byValue(context, value.kind(), value.sql())

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.translation.backend.PlainSqlite;
 import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * those.
  * <p>
  * In Berlin, a {@code Timestamp} beside the local time {@code made} becomes
- * {@code CASE WHEN substr(made, -1) = 'Z' THEN ?2 ELSE ?1 END}, with its time in UTC as
- * the second parameter.
+ * {@code CASE WHEN substr(made, 17) GLOB '*[Z+-]*' THEN ?2 ELSE ?1 END}, with its time in
+ * UTC as the second parameter.
  */
 public final class TimeOperands {
 
@@ -51,13 +52,25 @@ public final class TimeOperands {
 		boolean joins = operands.stream().allMatch((value) -> value.column() != null);
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
-			String main = (joins && this.times.form() == TimeForm.DATE) ? value.sql() : this.times.operand(value);
+			String main = (joins && this.times.form() == TimeForm.DATE) ? value.sql()
+					: countsOffset(value, operands) ? this.context.backend().timeOfRow(value.sql())
+							: this.times.operand(value);
 			String other = other(value, UnaryOperator.identity());
 			forms.add(
 					(other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
 		}
 		return (this.subject == null || this.context.isDefinition()) ? forms
 				: besideNumbers(this.subject, operands, forms);
+	}
+
+	/**
+	 * Return whether a row with an offset is the instant that it is read as. Beside a
+	 * text, a local column drops the offsets of both, so that the text finds its row.
+	 */
+	private boolean countsOffset(Value value, List<Value> operands) {
+		return TimeSql.isRowOfStatement(this.context, value) && (value.is(Kind.INSTANT)
+				? this.times.form() == TimeForm.UTC
+				: this.times.form() == TimeForm.LOCAL && operands.stream().noneMatch((other) -> other.is(Kind.TEXT)));
 	}
 
 	/**
@@ -116,7 +129,8 @@ public final class TimeOperands {
 
 	private String isOtherRow() {
 		Value rows = Objects.requireNonNull(this.subject);
-		return rows.is(Kind.INSTANT) ? TimeSql.isLocalInstant(rows.sql()) : "substr(" + rows.sql() + ", -1) = 'Z'";
+		return rows.is(Kind.INSTANT) ? TimeSql.isLocalInstant(rows.sql()) : this.context.isDefinition()
+				? "substr(" + rows.sql() + ", -1) = 'Z'" : PlainSqlite.hasZone(rows.sql());
 	}
 
 	/**

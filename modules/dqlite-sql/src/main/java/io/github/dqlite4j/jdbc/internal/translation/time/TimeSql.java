@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.translation.time;
 
 import java.util.Locale;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -73,6 +74,27 @@ public final class TimeSql {
 	public static String byValue(Context context, Kind kind, String sql) {
 		return context.backend()
 			.time(sql, (kind == Kind.TIME) ? TimeForm.TIME : (kind == Kind.INSTANT) ? TimeForm.UTC : TimeForm.LOCAL);
+	}
+
+	/**
+	 * Return whether a value is a column of timestamps in a query or write.
+	 */
+	public static boolean isRowOfStatement(Context context, Value value) {
+		return !context.isDefinition() && value.column() != null
+				&& (value.is(Kind.TIMESTAMP) || value.is(Kind.INSTANT));
+	}
+
+	/**
+	 * Return a calculated text that fails on another engine unless it begins with a day
+	 * that exists. Any other value stays as it is.
+	 */
+	public static Value withValidDay(Context context, Value text) {
+		if (!context.isForOtherEngine() || !text.is(Kind.TEXT) || text.known() != null) {
+			return text;
+		}
+		return text.withSql("iif(date(substr(%1$s, 1, 10), '+0 days') IS substr(%1$s, 1, 10), %1$s, %2$s)"
+			.formatted(text.sql(), context.backend()
+				.failure(SqlState.DATETIME_FIELD_OVERFLOW, "A text is no valid date. Write it like 2026-11-21")));
 	}
 
 	/**
