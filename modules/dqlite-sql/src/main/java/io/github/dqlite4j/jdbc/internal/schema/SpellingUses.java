@@ -48,6 +48,10 @@ public final class SpellingUses {
 
 	private final Set<String> inKeys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
+	private final Set<String> comparedByChecks = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private final Set<String> spelledByChecks = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
 	private final Map<String, Set<String>> warnings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	/**
@@ -95,8 +99,17 @@ public final class SpellingUses {
 				used.add(column);
 			}
 		}
-		if (used.size() != 1 || !isAboutSpelling(tokens, used.get(0).type().kind())) {
-			noteTexts(tokens);
+		if (used.size() == 1 && isAboutSpelling(tokens, used.get(0).type().kind())) {
+			this.spelledByChecks.add(used.get(0).name());
+			return;
+		}
+		noteTexts(tokens);
+		for (Table.Column column : used) {
+			Kind kind = column.type().kind();
+			if (kind.isTemporal() && kind != Kind.DATE
+					&& used.stream().filter((other) -> other.type().kind() == kind).count() > 1) {
+				this.comparedByChecks.add(column.name());
+			}
 		}
 	}
 
@@ -185,6 +198,14 @@ public final class SpellingUses {
 	 */
 	public boolean isInKey(String column) {
 		return this.inKeys.contains(column);
+	}
+
+	/**
+	 * Return whether a key or a CHECK tells two spellings of one value of a column apart,
+	 * and no CHECK asks for a certain one.
+	 */
+	public boolean needsOneSpelling(String column) {
+		return (isInKey(column) || this.comparedByChecks.contains(column)) && !this.spelledByChecks.contains(column);
 	}
 
 	/**

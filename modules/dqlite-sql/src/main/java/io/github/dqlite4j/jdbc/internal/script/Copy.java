@@ -149,8 +149,11 @@ public final class Copy {
 	 * line. The caller rolls back what that leaves.
 	 */
 	private void insert(Statement statement, List<String> values, int firstLine) throws SQLException {
+		// without it, a failure would abort the transaction before the line is found
+		statement.execute("SAVEPOINT dqlite_copy");
 		try {
 			statement.execute("INSERT INTO " + this.target + " VALUES " + String.join(", ", values));
+			statement.execute("RELEASE dqlite_copy");
 		}
 		catch (SQLException ex) {
 			String state = String.valueOf(ex.getSQLState());
@@ -161,6 +164,7 @@ public final class Copy {
 				throw new SQLException("The row in line " + firstLine + " is refused: " + ex.getMessage(), state,
 						ex.getErrorCode(), ex);
 			}
+			statement.execute("ROLLBACK TO dqlite_copy");
 			int half = values.size() / 2;
 			insert(statement, values.subList(0, half), firstLine);
 			insert(statement, values.subList(half, values.size()), firstLine + half);
