@@ -51,9 +51,9 @@ public final class StepCounter implements AutoCloseable {
 	 * Run a statement, undo it, and return its steps. It is ended once they exceed a
 	 * limit.
 	 */
-	public long count(String sql, boolean strict, long limit) throws SQLException {
+	public long count(String sql, long limit) throws SQLException {
 		Translation translation = new Translator((schema, name) -> this.tables.get(name),
-				Target.ofStatements(true, Target.Strictness.of(strict)))
+				Target.ofStatements(true))
 			.translate(SqlParser.parse(sql).get(0), new Object[0], null);
 		try (PreparedStatement statement = this.sqlite.prepareStatement(translation.statement().sql())) {
 			@Nullable Object[] values = translation.bind(new Object[0], (ofStatement) -> null);
