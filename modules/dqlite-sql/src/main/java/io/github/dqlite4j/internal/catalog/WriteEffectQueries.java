@@ -79,12 +79,6 @@ public final class WriteEffectQueries {
 			+ "ON f.\"table\" = ?1 COLLATE NOCASE WHERE s.type = 'table' AND s.sql LIKE '%REFERENCES%' "
 			+ "AND instr(lower(s.sql), lower(?1)) > 0))";
 
-	/**
-	 * Selects the definitions that may say ROLLBACK, FAIL or DEFERRED.
-	 */
-	public static final String CONFLICT_AND_TIMING_CLAUSES = "SELECT sql FROM sqlite_master WHERE sql LIKE '%rollback%' "
-			+ "OR sql LIKE '%fail%' OR sql LIKE '%deferred%'";
-
 	private WriteEffectQueries() {
 	}
 

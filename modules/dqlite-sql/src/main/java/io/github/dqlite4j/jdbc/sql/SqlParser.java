@@ -325,7 +325,6 @@ public final class SqlParser {
 				}
 				case "RETURNING" -> this.returning = true;
 				case "ROLLBACK" -> addTrait(SqlStatement.Trait.MAY_ROLL_BACK, this.words.size() > 1);
-				case "FAIL" -> addTrait(SqlStatement.Trait.MAY_FAIL_PARTLY, this.words.size() > 1);
 				default -> {
 				}
 			}

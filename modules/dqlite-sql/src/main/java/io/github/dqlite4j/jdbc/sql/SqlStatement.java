@@ -75,11 +75,6 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		MAY_ROLL_BACK,
 
 		/**
-		 * Has a clause that keeps partial changes on failure.
-		 */
-		MAY_FAIL_PARTLY,
-
-		/**
 		 * Has a {@code *} for result columns, whose names depend on the schema.
 		 */
 		STAR,
