@@ -8,9 +8,11 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
@@ -131,15 +133,15 @@ class LibraryTablesTests {
 	void jobRunsBesideAWriter(Class<?> application) throws Exception {
 		runScript(BATCH_SCRIPT.formatted("sqlite"));
 		try (ConfigurableApplicationContext context = start(application, "batch"); Connection writer = openWriter()) {
-			assertJobEnds(context, "DONE");
+			// on the writer's thread, the job would count as its inner transaction
+			FutureTask<Boolean> job = new FutureTask<>(() -> {
+				assertJobEnds(context, "DONE");
+				return true;
+			});
+			new Thread(job).start();
+			assertThat(job).succeedsWithin(Awaiting.DEADLINE);
 			writer.commit();
 		}
-	}
-
-	@Test
-	void secondStartWithTheSequencesOfBatchRunsNoScript() throws SQLException {
-		assertStartsAgainBesideAWriter("batch", "spring.batch.jdbc.initialize-schema=always",
-				"spring.batch.jdbc.platform=postgresql", "spring.batch.jdbc.continue-on-error=false");
 	}
 
 	@Test

@@ -2,20 +2,17 @@ package io.github.dqlite4j.spring.internal.libraries;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
 import javax.sql.DataSource;
 
-import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.core.RowMapper;
 
 /**
  * Finds the scripts of libraries that have nothing left to create. Boot runs them at each
@@ -28,33 +25,25 @@ public final class AppliedScripts {
 	private static final List<String> LIBRARIES = List.of(CLASS_PATH + "org/springframework/",
 			CLASS_PATH + "org/quartz/");
 
-	private static final Set<String> BEFORE_NAME = Set.of("create", "unique", "table", "index", "sequence", "if", "not",
-			"exists");
+	private static final Set<String> BEFORE_NAME = Set.of("create", "unique", "table", "index", "if", "not", "exists");
 
 	private AppliedScripts() {
 	}
 
 	/**
-	 * Return whether a script is a library's, and only creates tables, indexes and
-	 * sequences that a dqlite database already has.
+	 * Return whether a script is a library's, and only creates tables and indexes that a
+	 * dqlite database already has.
 	 */
 	public static boolean isApplied(String script, DataSource dataSource) {
 		if (LIBRARIES.stream().noneMatch(script::startsWith)) {
 			return false;
 		}
 		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
-		ConnectionOptions options = LibraryDatabase.optionsOf(jdbc);
-		if (options == null) {
+		if (LibraryDatabase.optionsOf(jdbc) == null) {
 			return false;
 		}
-		RowMapper<String> name = (row, number) -> row.getString(1).toLowerCase(Locale.ROOT);
-		List<String> names = new ArrayList<>(
-				jdbc.query("SELECT name FROM sqlite_schema WHERE type IN ('table', 'index')", name));
-		if (!options.verbatim()) {
-			names.addAll(jdbc.query(
-					"SELECT sequence_name FROM information_schema.sequences WHERE sequence_schema = current_schema()",
-					name));
-		}
+		List<String> names = jdbc.query("SELECT name FROM sqlite_schema WHERE type IN ('table', 'index')",
+				(row, number) -> row.getString(1).toLowerCase(Locale.ROOT));
 		try {
 			String text = new ClassPathResource(script.substring(CLASS_PATH.length()))
 				.getContentAsString(StandardCharsets.UTF_8);
