@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -64,7 +65,9 @@ class HookTests {
 			shop.run("CALL dolt_checkout('-b', 'g', 'f')");
 			statement.executeUpdate();
 		}
+		Savepoint updated = main.setSavepoint();
 		shop.assertRefused("CALL dolt_checkout('-b', 'h')", "in an open transaction");
+		main.rollback(updated);
 		main.commit();
 		assertThat(shop.query("SELECT a FROM t")).containsExactly("10", "10");
 		assertThat(main.getNetworkTimeout()).isEqualTo(54_321);

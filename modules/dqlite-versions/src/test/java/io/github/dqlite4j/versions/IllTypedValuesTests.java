@@ -40,6 +40,8 @@ class IllTypedValuesTests {
 		Path data = Fixtures.unpack(Fixtures.SEVENTH_RELEASE, "defaults", directory).resolve("node");
 		this.node = DqliteNode.builder(data).diskReserve(0).start();
 		this.main = connect("versions=true");
+		// a commit refuses a key that is NULL
+		run(this.main, "UPDATE loose SET code = 'none' WHERE code IS NULL");
 	}
 
 	@AfterEach

@@ -37,12 +37,18 @@ class NestedTransactionTests {
 		this.outer.setAutoCommit(false);
 	}
 
-	@Test
-	void versionThatTheInnerCommitsLacksTheChangesOfTheOuter() throws SQLException {
-		// with row locks, the inner one can't commit a row that the outer has locked
+	/**
+	 * With row locks, an inner transaction that needs a row of its outer one fails.
+	 */
+	private void useTheWholeLock() throws SQLException {
+		this.inner = node.connect("?versions=true&rowLocks=false");
 		this.outer = node.connect("?versions=true&rowLocks=false");
 		this.outer.setAutoCommit(false);
-		this.inner = node.connect("?versions=true&rowLocks=false");
+	}
+
+	@Test
+	void versionThatTheInnerCommitsLacksTheChangesOfTheOuter() throws SQLException {
+		useTheWholeLock();
 		run(this.inner, "UPDATE person SET name = 'Ann' WHERE id = 1");
 		run(this.outer, "UPDATE person SET name = 'Amy' WHERE id = 1", "INSERT INTO person (name) VALUES ('Dan')");
 		run(this.inner, "INSERT INTO person (name) VALUES ('Eve')", "CALL dolt_commit('-am', 'inner')");
@@ -64,6 +70,7 @@ class NestedTransactionTests {
 
 	@Test
 	void versionsThatBothCommitFailTheOuter() throws SQLException {
+		useTheWholeLock();
 		run(this.outer, "UPDATE person SET name = 'Amy' WHERE id = 1", "CALL dolt_commit('-am', 'outer')");
 		run(this.inner, "UPDATE person SET name = 'Ben' WHERE id = 2", "CALL dolt_commit('-am', 'inner')");
 		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(this.outer::commit);
