@@ -74,9 +74,12 @@ class MetadataProductTests extends AbstractMetadataTests {
 		for (String type : types) {
 			String name = type.substring(0, type.indexOf('|'));
 			execute("create table t(c " + name + ")");
-			// as in PostgreSQL, these are names of one type
-			String expected = List.of("NUMERIC", "DECIMAL", "DEC", "NUMBER").contains(name) ? "numeric|" + Types.NUMERIC
-					: type.substring(0, type.lastIndexOf('|'));
+			// as in PostgreSQL, these names stand for another one
+			String expected = switch (name) {
+				case "DECIMAL", "DEC", "NUMBER" -> "numeric|" + Types.NUMERIC;
+				case "BOOLEAN" -> "bool|" + Types.BOOLEAN;
+				default -> type.substring(0, type.lastIndexOf('|'));
+			};
 			assertThat(rows(this.metadata.getColumns(null, null, "t", "c"), "TYPE_NAME", "DATA_TYPE")).singleElement()
 				.asString()
 				.isEqualToIgnoringCase(expected);
