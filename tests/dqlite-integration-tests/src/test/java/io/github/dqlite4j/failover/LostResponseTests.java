@@ -82,8 +82,9 @@ class LostResponseTests {
 		this.connection = DriverManager.getConnection(url);
 		this.other = DriverManager.getConnection(url);
 		execute(this.connection, "CREATE TABLE t (a)");
-		// the driver reads the definition now, so that the next request is the statement
-		execute(this.connection, "SELECT a FROM t");
+		// the driver reads the definition and asks for row locks now, so that the next
+		// request is the statement
+		execute(this.connection, "SELECT a FROM t", "DELETE FROM t WHERE a = 0");
 	}
 
 	@AfterEach

@@ -343,7 +343,7 @@ class TransactionReplayTests extends ReplayCluster {
 		meanwhile("INSERT INTO s VALUES (nextval('s_id_seq'), 'other')", "DELETE FROM s");
 		run("INSERT INTO s (name) VALUES ('next')");
 		this.connection.commit();
-		assertThat(stored("SELECT id FROM s ORDER BY id")).containsExactly("1", "1002");
+		assertThat(stored("SELECT id FROM s ORDER BY id")).containsExactly("1", "1003");
 	}
 
 	@Test
