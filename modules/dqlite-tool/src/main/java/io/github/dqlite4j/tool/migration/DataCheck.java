@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.queries.UnmarkedViews;
@@ -56,10 +57,14 @@ final class DataCheck {
 	List<Finding> run(Progress progress) throws SQLException {
 		List<Finding> findings = new ArrayList<>();
 		for (Map.Entry<String, String> table : definitions("table").entrySet()) {
-			TableCheck check = new TableCheck(table.getKey(), table.getValue(), indexes(table.getKey()), this.examples);
+			List<String> attached = indexesAndTriggers(table.getKey());
+			TableCheck check = new TableCheck(table.getKey(), table.getValue(), attached, this.examples);
 			this.rows += check.run(this.connection, progress);
 			this.tables++;
 			findings.addAll(check.findings());
+			for (String notice : new Table(table.getValue(), attached).spellingUses().comparedTexts()) {
+				findings.add(Finding.dialect(table.getKey(), notice));
+			}
 		}
 		Catalog catalog = new StoredCatalog(this.connection);
 		for (Map.Entry<String, String> view : definitions("view").entrySet()) {
@@ -103,10 +108,10 @@ final class DataCheck {
 		return definitions;
 	}
 
-	private List<String> indexes(String table) throws SQLException {
+	private List<String> indexesAndTriggers(String table) throws SQLException {
 		List<String> indexes = new ArrayList<>();
 		try (PreparedStatement query = this.connection.prepareStatement(
-				"SELECT sql FROM sqlite_schema WHERE type = 'index' AND tbl_name = ? AND sql IS NOT NULL")) {
+				"SELECT sql FROM sqlite_schema WHERE type IN ('index', 'trigger') AND tbl_name = ? AND sql IS NOT NULL")) {
 			query.setString(1, table);
 			try (ResultSet rows = query.executeQuery()) {
 				while (rows.next()) {

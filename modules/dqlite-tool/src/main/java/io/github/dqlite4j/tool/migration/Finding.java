@@ -64,13 +64,14 @@ final class Finding {
 	}
 
 	/**
-	 * Return the problem of a view that may have been written for the rules of SQLite.
+	 * Return the problem of a view, or of a table's stored SQL, that may have been written
+	 * for the rules of SQLite.
 	 * @param notice the reason and the remedy
 	 */
-	static Finding dialect(String view, String notice) {
-		Finding finding = new Finding(Kind.DIALECT, view, null, null, null);
+	static Finding dialect(String name, String notice) {
+		Finding finding = new Finding(Kind.DIALECT, name, null, null, null);
 		finding.count = 1;
-		finding.add(Map.of(), view, notice);
+		finding.add(Map.of(), name, notice);
 		return finding;
 	}
 
@@ -126,7 +127,7 @@ final class Finding {
 			case SPELLING -> "queries may miss " + counted("row");
 			case NARROW -> "keeps only 15 digits, and refuses longer values such as an average";
 			case VIEW -> "the view has " + counted("string") + " in double quotes";
-			case DIALECT -> "the answer of the view depends on the dialect";
+			case DIALECT -> "a definition depends on the dialect";
 		});
 		this.examples.forEach((example) -> lines.add("    " + example.line()));
 		if (!this.examples.isEmpty() && this.count > this.examples.size()) {

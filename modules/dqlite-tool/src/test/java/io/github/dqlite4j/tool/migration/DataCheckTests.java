@@ -188,6 +188,19 @@ class DataCheckTests {
 	}
 
 	@Test
+	void namesStoredSqlThatMissesTheStoredFormOfAValue() throws SQLException {
+		write("""
+				create table a (closed boolean, why text, check (closed = 'N' or why is not null));
+				create table b (active boolean);
+				create trigger greet after insert on b when new.active = 'Y' begin select 1; end;
+				create table fine (active boolean check (active in (0, 1)));
+				""");
+		assertThat(tables(findings(), "dialect")).containsExactly("a", "b");
+		assertThat(Tool.run("check", this.url).out()).contains("The trigger greet compares b.active with 'Y'",
+				"active IN (1, 'Y')");
+	}
+
+	@Test
 	void knowsTheEnumsOfAView() throws SQLException {
 		Sql.execute(this.url, "create type mood as enum ('ok', 'glad'); create table t (a text)");
 		write("create view v as select cast(a as mood) as m from t");

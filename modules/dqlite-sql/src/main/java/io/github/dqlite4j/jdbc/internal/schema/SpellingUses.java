@@ -187,6 +187,13 @@ public final class SpellingUses {
 	}
 
 	/**
+	 * Return what {@link #warnOfComparedText} says of all columns.
+	 */
+	public List<String> comparedTexts() {
+		return this.warnings.values().stream().flatMap(Set::stream).toList();
+	}
+
+	/**
 	 * Return the unique keys, with those of partial indexes.
 	 */
 	public List<Key> keys() {
