@@ -88,7 +88,8 @@ class SavedFilesTests {
 			.withMessageContaining("bad");
 		assertThat(pool.connections()).isNotEmpty();
 		for (Connection connection : pool.connections()) {
-			assertThat(Sql.rows(connection, "/* verbatim */ select foreign_keys from pragma_foreign_keys where 'a' like 'A'"))
+			assertThat(Sql.rows(connection,
+					"/* verbatim */ select foreign_keys from pragma_foreign_keys where 'a' like 'A'"))
 				.containsExactly("1");
 		}
 		pool.close();

@@ -115,9 +115,7 @@ class ColumnUpdateTests {
 		database.execute(
 				"create table rate (id integer primary key, zip text, note text, share real, price numeric(10,2), total text, code varchar(5), hits int, due timestamp)");
 		List<String> remedies = Logged
-			.by("io.github.dqlite4j.hibernate",
-					() -> database.build("validate", Map.of(),
-							Wide.class))
+			.by("io.github.dqlite4j.hibernate", () -> database.build("validate", Map.of(), Wide.class))
 			.stream()
 			.map((line) -> line.replaceFirst(".*run: ", ""))
 			.toList();

@@ -169,8 +169,7 @@ class DecimalTests {
 	void aScriptForPostgreSqlIsValidAndKeepsAllDigits(TestDatabase database) {
 		database.execute(
 				"create table account (id bigint primary key, price numeric(38,2), amount numeric(38,2), copy numeric, serial numeric(38))");
-		SessionFactory factory = database.build("validate", Map.of(),
-				Account.class);
+		SessionFactory factory = database.build("validate", Map.of(), Account.class);
 		String value = "12345678901234567890.10";
 		factory.inTransaction((session) -> {
 			session.persist(new Account(1, value));

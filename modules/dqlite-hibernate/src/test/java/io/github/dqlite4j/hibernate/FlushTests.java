@@ -115,8 +115,7 @@ class FlushTests {
 					.start();
 				TestDatabase database = new TestDatabase("jdbc:dqlite://" + leader.address() + "," + next.address()
 						+ "/app?busyTimeout=4m&leaderTimeout=4m")) {
-			SessionFactory factory = FlushModel.create(database,
-					Map.of());
+			SessionFactory factory = FlushModel.create(database, Map.of());
 			// the stop waits for the holder, so the writers are told once that it is busy
 			leader.holdBackWritersOf("app");
 			Connection holder = lock(database);

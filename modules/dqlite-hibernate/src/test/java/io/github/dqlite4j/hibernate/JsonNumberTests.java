@@ -38,7 +38,8 @@ class JsonNumberTests {
 
 	@Test
 	void updateLeavesNumericColumnsAsTheyAre(TestDatabase database) {
-		database.execute("/* verbatim */ create table Setting (id integer not null primary key, factor json, price jsonb)");
+		database
+			.execute("/* verbatim */ create table Setting (id integer not null primary key, factor json, price jsonb)");
 		start(database, "update");
 		start(database, "validate");
 		assertThat(database.query("select type from pragma_table_info('Setting') where name <> 'id'"))

@@ -142,7 +142,8 @@ class PostgreSqlMappingTests {
 
 	@Test
 	void aNativeQueryCanPreferTheTimesOfJdbc(TestDatabase database) {
-		SessionFactory factory = database.build("create", Map.of("hibernate.query.native.prefer_jdbc_datetime_types", "true"), Item.class);
+		SessionFactory factory = database.build("create",
+				Map.of("hibernate.query.native.prefer_jdbc_datetime_types", "true"), Item.class);
 		database.execute(
 				"insert into Item (id, due, opens, created) values (1, '2026-03-01', '09:00', '2026-03-01 09:00')");
 		factory.inSession((session) -> assertThat(
@@ -250,7 +251,8 @@ class PostgreSqlMappingTests {
 	@ParameterizedTest
 	@ValueSource(classes = { LocalTemporaryTableInsertStrategy.class, PersistentTableInsertStrategy.class })
 	void insertsAJoinedSubclassWithAnIdentity(Class<?> strategy, TestDatabase database) {
-		SessionFactory factory = database.build("create", Map.of("hibernate.query.insert_strategy", strategy.getName()), Vehicle.class, Bus.class);
+		SessionFactory factory = database.build("create", Map.of("hibernate.query.insert_strategy", strategy.getName()),
+				Vehicle.class, Bus.class);
 		factory.inTransaction((session) -> {
 			session.createMutationQuery("insert into Bus (name, seats) values ('a', 10), ('b', 20)").executeUpdate();
 			session.createMutationQuery("insert into Bus (name, seats) select upper(name), seats + 1 from Bus")

@@ -105,7 +105,8 @@ class ReleasedTableTests {
 	@Tag("slow")
 	@Test
 	void usesTheIndexesOfAGeneratedTable(TestDatabase database) {
-		Map<String, Object> settings = Map.of("hibernate.session_factory.statement_inspector", (StatementInspector) this::note);
+		Map<String, Object> settings = Map.of("hibernate.session_factory.statement_inspector",
+				(StatementInspector) this::note);
 		SessionFactory factory = database.build("update", settings, Offer.class);
 		database.execute("create index by_upper on Offer (upper(name))");
 		database.execute("insert into Offer (id, name, price) values (1, 'a_i', 100), (2, 'abi', 9.1)");

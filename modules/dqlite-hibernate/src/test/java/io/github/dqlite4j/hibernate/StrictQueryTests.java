@@ -36,9 +36,7 @@ class StrictQueryTests {
 	@Test
 	void aDialectWithoutMetadataKeepsThePlaceOfNull(TestDatabase database) {
 		ItemTable.WRITTEN.create(database);
-		checkOrder(database, database.build("none",
-				Map.of("hibernate.dialect", new DqliteDialect()),
-				Item.class));
+		checkOrder(database, database.build("none", Map.of("hibernate.dialect", new DqliteDialect()), Item.class));
 	}
 
 	@ParameterizedTest

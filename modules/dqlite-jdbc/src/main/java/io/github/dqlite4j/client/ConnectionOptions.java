@@ -447,13 +447,11 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.LEADER_TIMEOUT), get(OptionKey.READ_TIMEOUT), get(OptionKey.BUSY_TIMEOUT),
 					get(OptionKey.TRANSACTION_MODE), get(OptionKey.STATEMENT_CACHE_SIZE),
 					get(OptionKey.MAX_MESSAGE_SIZE), get(OptionKey.MAX_BUFFERED_RESULT),
-					get(OptionKey.REWRITE_BATCHED_INSERTS),
-					get(OptionKey.ALLOWED_NODES),
+					get(OptionKey.REWRITE_BATCHED_INSERTS), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
-					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
-					verbatim, get(OptionKey.SLOW_QUERY_THRESHOLD),
-					get(OptionKey.ABORT_ON_ERROR),
-					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
+					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME), verbatim,
+					get(OptionKey.SLOW_QUERY_THRESHOLD), get(OptionKey.ABORT_ON_ERROR), get(OptionKey.REPLAY),
+					get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
 					this.values.containsKey(OptionKey.READ_TIMEOUT), get(OptionKey.ROW_LOCKS));
 		}
 

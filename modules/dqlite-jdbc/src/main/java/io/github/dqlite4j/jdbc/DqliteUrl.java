@@ -57,11 +57,11 @@ public final class DqliteUrl {
 	 * A key that looks like a password, even if misspelled, and everything up to the next
 	 * known key, because a password may contain an unencoded ampersand.
 	 */
-	private static final Pattern SECRET = Pattern
-		.compile("([?&]\\s*[a-z0-9]*(?:passw|pwd|secret)[a-z]*)[^a-z&].*?(?=&\\s*(?:"
-				+ OptionKey.all().replace(", ", "|") + "|"
-				+ RemovedSetting.OF_URLS.stream().map(RemovedSetting::key).collect(Collectors.joining("|"))
-				+ ")\\s*=|$)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+	private static final Pattern SECRET = Pattern.compile(
+			"([?&]\\s*[a-z0-9]*(?:passw|pwd|secret)[a-z]*)[^a-z&].*?(?=&\\s*(?:" + OptionKey.all().replace(", ", "|")
+					+ "|" + RemovedSetting.OF_URLS.stream().map(RemovedSetting::key).collect(Collectors.joining("|"))
+					+ ")\\s*=|$)",
+			Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
 	private DqliteUrl() {
 	}

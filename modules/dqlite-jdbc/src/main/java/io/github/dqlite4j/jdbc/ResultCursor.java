@@ -147,7 +147,8 @@ abstract class ResultCursor {
 			for (int i = shown.size(); i > 0; i--) {
 				columns.put(shown.get(i - 1).toLowerCase(Locale.ROOT), i);
 			}
-			// a column is also found by SQLite's label, which is the text of its expression
+			// a column is also found by SQLite's label, which is the text of its
+			// expression
 			for (int i = 0; shown != this.columnNames && i < shown.size(); i++) {
 				columns.putIfAbsent(this.columnNames.get(i).toLowerCase(Locale.ROOT), i + 1);
 			}

@@ -226,8 +226,8 @@ class DeadlineMatrixTests extends ScriptedTests {
 	}
 
 	private Connection connect(ScriptedServer server, Transport transport, String options) throws SQLException {
-		return DriverManager.getConnection("jdbc:dqlite://" + server.address() + "/app?"
-				+ options + ((transport == Transport.TLS) ? "&" + keys.clientOption() : ""));
+		return DriverManager.getConnection("jdbc:dqlite://" + server.address() + "/app?" + options
+				+ ((transport == Transport.TLS) ? "&" + keys.clientOption() : ""));
 	}
 
 	/**

@@ -76,8 +76,7 @@ class LeakTests extends ScriptedTests {
 	}
 
 	private static String url(ScriptedServer server, boolean secure) {
-		return "jdbc:dqlite://" + server.address()
-				+ "/app?connectTimeout=300ms&leaderTimeout=600ms"
+		return "jdbc:dqlite://" + server.address() + "/app?connectTimeout=300ms&leaderTimeout=600ms"
 				+ (secure ? "&" + keys.clientOption() : "");
 	}
 

@@ -63,8 +63,8 @@ abstract class ScriptedTests {
 	 * @param options further options
 	 */
 	final DqliteConnection connect(ScriptedServer server, String options) throws SQLException {
-		Connection connection = DriverManager.getConnection("jdbc:dqlite://" + server.address()
-				+ "/app?connectTimeout=20s&leaderTimeout=20s" + options);
+		Connection connection = DriverManager
+			.getConnection("jdbc:dqlite://" + server.address() + "/app?connectTimeout=20s&leaderTimeout=20s" + options);
 		this.resources.add(connection);
 		return connection.unwrap(DqliteConnection.class);
 	}

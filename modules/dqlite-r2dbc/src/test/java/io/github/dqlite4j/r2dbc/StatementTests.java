@@ -148,9 +148,9 @@ class StatementTests {
 			.add("insert into item (id) values (1); insert into item (id) values (2)")
 			.add("insert into item (id) values (3); insert into item (id) values (1)")
 			.execute(), R2dbcDataIntegrityViolationException.class, "23505");
-		assertThat(all(values(going.createBatch()
-			.add("insert into item (id) values (4) returning id; select 7::bigint")
-			.execute()))).containsExactly(4L, 7L);
+		assertThat(all(values(
+				going.createBatch().add("insert into item (id) values (4) returning id; select 7::bigint").execute())))
+			.containsExactly(4L, 7L);
 		await(going.commitTransaction());
 		assertThat(this.database.ids()).containsExactly(1L, 2L, 4L);
 	}
@@ -221,8 +221,8 @@ class StatementTests {
 		UUID ref = UUID.randomUUID();
 		for (Object value : List.of(LocalTime.parse("09:00:00.123456"), ref, true)) {
 			String type = (value instanceof UUID) ? "uuid" : (value instanceof Boolean) ? "boolean" : "time";
-			assertThat(all(query(this.connection, "select v from (select null as v union all select '" + value + "'::" + type
-					+ ") as t order by v limit 1")))
+			assertThat(all(query(this.connection, "select v from (select null as v union all select '" + value + "'::"
+					+ type + ") as t order by v limit 1")))
 				.containsExactly(value);
 		}
 	}

@@ -153,7 +153,8 @@ class CallTests {
 		Shop shop = Shop.create(node, "CREATE TABLE release (id INTEGER PRIMARY KEY, hash TEXT)");
 		shop.run("UPDATE t SET a = 7");
 		try (PreparedStatement insert = shop.main()
-			.prepareStatement("INSERT OR IGNORE INTO release VALUES ((SELECT ? FROM t LIMIT 1), dolt_commit('-Am', ?))")) {
+			.prepareStatement(
+					"INSERT OR IGNORE INTO release VALUES ((SELECT ? FROM t LIMIT 1), dolt_commit('-Am', ?))")) {
 			insert.setInt(1, 5);
 			insert.setString(2, "r");
 			assertThat(insert.executeUpdate()).isOne();

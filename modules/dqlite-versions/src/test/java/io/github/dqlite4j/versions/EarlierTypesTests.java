@@ -106,8 +106,7 @@ class EarlierTypesTests {
 		assertThat(query(main, "SELECT price, n FROM t AS OF 'v1' WHERE m > 'calm'")).containsExactly("1.50 2");
 		assertThat(query(main, "SELECT from_cents, to_cents FROM dolt_diff('v1', 'HEAD', 't') WHERE from_m < to_m"))
 			.containsExactly("10.00 1000");
-		assertThat(query(node.connect("?at=v1"), "SELECT cents FROM t ORDER BY m")).containsExactly("10.00",
-				"1.50");
+		assertThat(query(node.connect("?at=v1"), "SELECT cents FROM t ORDER BY m")).containsExactly("10.00", "1.50");
 		assertThat(query(main, "SELECT cents * 2, w, w * 2 FROM dolt_history_t WHERE id = 1 ORDER BY m"))
 			.containsExactly("300 5.7 11.4", "3.0 5.678 11.356");
 		run(main, "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'", "CALL dolt_commit('-Am', 'three')");

@@ -80,7 +80,8 @@ class IllTypedValuesTests {
 				"CALL dolt_commit('-am', 'ours')");
 		assertThatExceptionOfType(MergeConflictException.class)
 			.isThrownBy(() -> run(this.main, "CALL dolt_merge('f')"));
-		assertThat(query(this.main, "SELECT base_an_int, our_an_int, their_an_int, our_a_date FROM dolt_conflicts_loose"))
+		assertThat(
+				query(this.main, "SELECT base_an_int, our_an_int, their_an_int, our_a_date FROM dolt_conflicts_loose"))
 			.containsExactly("12 apples 14 13 pears 2023-02-30");
 		run(this.main, "CALL dolt_conflicts_resolve('--theirs', 'loose')");
 		assertThat(query(this.main, STORED)).containsExactlyInAnyOrderElementsOf(theirs);

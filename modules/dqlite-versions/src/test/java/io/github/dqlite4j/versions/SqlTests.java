@@ -562,7 +562,8 @@ class SqlTests {
 				try {
 					for (int j = 0; j < 5; j++) {
 						writer.setAutoCommit(false);
-						run(writer, "LOCK TABLE person", "INSERT INTO person VALUES (" + (100 + number * 10 + j) + ", 'x')",
+						run(writer, "LOCK TABLE person",
+								"INSERT INTO person VALUES (" + (100 + number * 10 + j) + ", 'x')",
 								"CALL dolt_commit('-am', 'one of many')");
 						writer.commit();
 					}

@@ -95,10 +95,10 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 	}
 
 	private static Setup setup(Map<String, String> values) {
-		return new Setup(flag("--secret", values) ? Setup.RECOMMENDED.secret() : null,
-				flag("--archive", values), atLeast(0, "--memory", values), flag("--small-pools", values),
-				atLeast(1, "--pause-millis", values), atLeast(1, "--patience", values),
-				writePath(values.get("--write-path")), atLeast(0, "--data", values), flag("--row-locks", values));
+		return new Setup(flag("--secret", values) ? Setup.RECOMMENDED.secret() : null, flag("--archive", values),
+				atLeast(0, "--memory", values), flag("--small-pools", values), atLeast(1, "--pause-millis", values),
+				atLeast(1, "--patience", values), writePath(values.get("--write-path")), atLeast(0, "--data", values),
+				flag("--row-locks", values));
 	}
 
 	private static WritePath writePath(String value) {

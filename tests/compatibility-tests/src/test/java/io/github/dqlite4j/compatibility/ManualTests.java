@@ -96,8 +96,8 @@ class ManualTests {
 						read(file);
 					}
 				}
-				else if (name.endsWith(".md")
-						&& (file.startsWith(ROOT.resolve("docs")) || name.matches("(README|CONTRIBUTING|CHANGELOG)\\.md"))) {
+				else if (name.endsWith(".md") && (file.startsWith(ROOT.resolve("docs"))
+						|| name.matches("(README|CONTRIBUTING|CHANGELOG)\\.md"))) {
 					pages.put(file, Files.readString(file).replaceAll("(?ms)^ *```.*?^ *```", ""));
 				}
 				else if (SOURCE.matcher(name).matches()) {

@@ -52,8 +52,7 @@ public final class StepCounter implements AutoCloseable {
 	 * limit.
 	 */
 	public long count(String sql, long limit) throws SQLException {
-		Translation translation = new Translator((schema, name) -> this.tables.get(name),
-				Target.ofStatements(true))
+		Translation translation = new Translator((schema, name) -> this.tables.get(name), Target.ofStatements(true))
 			.translate(SqlParser.parse(sql).get(0), new Object[0], null);
 		try (PreparedStatement statement = this.sqlite.prepareStatement(translation.statement().sql())) {
 			@Nullable Object[] values = translation.bind(new Object[0], (ofStatement) -> null);

@@ -154,7 +154,8 @@ class LostCommitTests {
 		Sql.execute(this.node.url(), "CREATE TABLE counter (id bigint PRIMARY KEY, n int)",
 				"INSERT INTO counter VALUES (1, 0)");
 		gate.close();
-		try (Connection writer = DriverManager.getConnection(url(this.node, "writer") + (rowLocks ? "" : "&rowLocks=false"));
+		try (Connection writer = DriverManager
+			.getConnection(url(this.node, "writer") + (rowLocks ? "" : "&rowLocks=false"));
 				RawClient transfer = new RawClient(this.leader.address())) {
 			// the driver reads the schema now, and not behind a pending commit
 			Sql.execute(writer, "UPDATE counter SET n = n + 1 WHERE id = 9");

@@ -143,7 +143,8 @@ class SharedCommitTests {
 			"INSERT OR IGNORE INTO t VALUES (1, 9), (7, 9)",
 			"INSERT INTO t SELECT 7, 9 WHERE EXISTS (SELECT 1 FROM t WHERE v = 2)" })
 	void holderOfTheWholeLockFindsEarlierCommitsOnAnotherConnection(String lock) throws Exception {
-		try (Connection holder = DriverManager.getConnection(this.node.url() + "?applicationName=holder&rowLocks=false");
+		try (Connection holder = DriverManager
+			.getConnection(this.node.url() + "?applicationName=holder&rowLocks=false");
 				Connection other = DriverManager.getConnection(this.node.url() + "?applicationName=reader")) {
 			Sql.number(other, "SELECT count(*) FROM t");
 			committing("UPDATE t SET v = 1");

@@ -115,7 +115,8 @@ class SlowStatementTests {
 	void costlyFunction() throws Exception {
 		Sql.execute(this.node.url(), "INSERT INTO t VALUES (2, replace(hex(zeroblob(30000)), '0', 'a'))");
 		try (Connection connection = DriverManager.getConnection(this.node.url());
-				PreparedStatement like = connection.prepareStatement("/* verbatim */ SELECT v LIKE ? FROM t WHERE id = ?")) {
+				PreparedStatement like = connection
+					.prepareStatement("/* verbatim */ SELECT v LIKE ? FROM t WHERE id = ?")) {
 			like.setString(1, "%" + "a".repeat(2000) + "b%");
 			like.setInt(2, 1);
 			repeat(like);

@@ -196,8 +196,7 @@ class SmallContainerTests {
 
 	private Connection connect() throws SQLException {
 		return DriverManager.getConnection(
-				"jdbc:dqlite://" + this.addresses + "/app?readTimeout=120s&leaderTimeout=120s", "",
-				this.secret.text());
+				"jdbc:dqlite://" + this.addresses + "/app?readTimeout=120s&leaderTimeout=120s", "", this.secret.text());
 	}
 
 	private Cluster cluster() {

@@ -121,7 +121,8 @@ class TransactionSizeTests {
 	@ValueSource(booleans = { true, false })
 	void commitsWhatRemainsAfterALargePartWasUndone(boolean bySavepoint) throws Exception {
 		String rows = ROWS.formatted(5001) + "INSERT INTO t SELECT iif(i <= %d, zeroblob(1000), NULL) FROM n";
-		try (Connection connection = DriverManager.getConnection(this.url + (bySavepoint ? "" : "?abortOnError=false"))) {
+		try (Connection connection = DriverManager
+			.getConnection(this.url + (bySavepoint ? "" : "?abortOnError=false"))) {
 			connection.setAutoCommit(false);
 			Sql.execute(connection, "INSERT INTO t VALUES ('kept')");
 			if (bySavepoint) {

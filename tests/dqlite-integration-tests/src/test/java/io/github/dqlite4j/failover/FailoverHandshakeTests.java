@@ -100,10 +100,9 @@ class FailoverHandshakeTests {
 
 	private int write(int number) throws Exception {
 		String addresses = this.relays.stream().map(Relay::address).collect(Collectors.joining(","));
-		try (Connection connection = DriverManager.getConnection(
-				"jdbc:dqlite://" + addresses + "/app" + number % DATABASES
-						+ "?allowedNodes=&leaderTimeout=4m&busyTimeout=4m&connectTimeout=1m",
-				null, this.secret)) {
+		try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + addresses + "/app"
+				+ number % DATABASES + "?allowedNodes=&leaderTimeout=4m&busyTimeout=4m&connectTimeout=1m", null,
+				this.secret)) {
 			Sql.execute(connection, "CREATE TABLE IF NOT EXISTS t (writer int)");
 			while (!this.over.get()) {
 				Sql.execute(connection, "INSERT INTO t VALUES (" + number + ")");

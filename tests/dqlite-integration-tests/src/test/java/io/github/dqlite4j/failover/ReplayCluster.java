@@ -117,8 +117,7 @@ abstract class ReplayCluster {
 	}
 
 	private String url(String option) {
-		return this.proxied.cluster().url("db" + this.database) + "?leaderTimeout=1m&busyTimeout=20s&"
-				+ option;
+		return this.proxied.cluster().url("db" + this.database) + "?leaderTimeout=1m&busyTimeout=20s&" + option;
 	}
 
 	/**

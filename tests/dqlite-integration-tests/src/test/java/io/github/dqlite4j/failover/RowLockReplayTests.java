@@ -189,8 +189,7 @@ class RowLockReplayTests extends ReplayCluster {
 		run("INSERT INTO item (name) VALUES ('Émile')");
 		changeLeader();
 		run("UPDATE counter SET n = 1");
-		assertThatException()
-			.isThrownBy(() -> Sql.execute(inner(), "INSERT INTO item (name) VALUES ('émile')"))
+		assertThatException().isThrownBy(() -> Sql.execute(inner(), "INSERT INTO item (name) VALUES ('émile')"))
 			.withMessageContaining("REQUIRES_NEW");
 		this.connection.commit();
 		assertThat(stored("SELECT name FROM item")).containsExactly("Émile");

@@ -50,7 +50,8 @@ class DeclaredTypeTests {
 				statement.executeUpdate("CREATE TEMP TABLE u (a " + type + ", b)");
 				statement.executeUpdate("CREATE VIEW v (x, y) AS SELECT a, b FROM (SELECT * FROM t)");
 			}
-			try (PreparedStatement insert = connection.prepareStatement("/* verbatim */ INSERT INTO t (a, b) VALUES (?, ?)")) {
+			try (PreparedStatement insert = connection
+				.prepareStatement("/* verbatim */ INSERT INTO t (a, b) VALUES (?, ?)")) {
 				insert.setObject(1, value);
 				insert.setObject(2, value);
 				insert.executeUpdate();
@@ -118,7 +119,8 @@ class DeclaredTypeTests {
 			for (String type : List.of("BOOLEAN", "DATE", "DATETIME", "TIMESTAMP")) {
 				try (Statement statement = connection.createStatement()) {
 					statement.executeUpdate("CREATE TABLE t (a " + type + ")");
-					statement.executeUpdate("/* verbatim */ INSERT INTO t VALUES ('2024'), ('1.50'), (1), ('2024-01-01')");
+					statement
+						.executeUpdate("/* verbatim */ INSERT INTO t VALUES ('2024'), ('1.50'), (1), ('2024-01-01')");
 					try (ResultSet rows = statement.executeQuery("SELECT group_concat(typeof(a)) FROM t")) {
 						assertThat(rows.next()).isTrue();
 						assertThat(rows.getString(1)).isEqualTo("integer,real,integer,text");

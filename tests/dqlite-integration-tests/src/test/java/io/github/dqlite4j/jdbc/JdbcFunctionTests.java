@@ -46,16 +46,17 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 
 	private static Stream<Call> numeric() {
 		return Stream.of(call("abs(-5)", 5), call("acos(1)", 0.0), call("asin(1)", Math.PI / 2),
-				call("atan(1)", Math.PI / 4), call("atan2(1, -1)", 3 * Math.PI / 4), call("ceiling(1.2)", new BigDecimal("2")),
-				call("ceiling(-1.2)", new BigDecimal("-1")), call("cos(0)", 1.0), call("cot(1)", 1 / Math.tan(1)),
-				call("degrees({fn pi()})", 180.0), call("exp(1)", Math.E), call("floor(-1.2)", new BigDecimal("-2")),
-				call("log(exp(2))", 2.0), call("log10(1000)", 3.0), call("mod(7, 2)", 1), call("mod(-7, 2)", -1),
-				call("mod(5 + 2, 1 + 1)", 1), call("mod(7.5, 2)", new BigDecimal("1.5")), call("mod(9007199254740993, 2)", 1L),
+				call("atan(1)", Math.PI / 4), call("atan2(1, -1)", 3 * Math.PI / 4),
+				call("ceiling(1.2)", new BigDecimal("2")), call("ceiling(-1.2)", new BigDecimal("-1")),
+				call("cos(0)", 1.0), call("cot(1)", 1 / Math.tan(1)), call("degrees({fn pi()})", 180.0),
+				call("exp(1)", Math.E), call("floor(-1.2)", new BigDecimal("-2")), call("log(exp(2))", 2.0),
+				call("log10(1000)", 3.0), call("mod(7, 2)", 1), call("mod(-7, 2)", -1), call("mod(5 + 2, 1 + 1)", 1),
+				call("mod(7.5, 2)", new BigDecimal("1.5")), call("mod(9007199254740993, 2)", 1L),
 				call("mod(null, 2)", null), call("pi()", Math.PI), call("power(2, 10)", 1024.0),
 				call("radians(180)", Math.PI), call("round(2.345, 2)", 2.35), call("round(1250, -2)", 1300.0),
-				call("round(1249.0, 1 - 3)", 1200.0), call("round(1.5)", new BigDecimal("2")), call("round(null, 1)", null),
-				call("sign(-3)", -1L), call("sin(0)", 0.0), call("sqrt(2)", Math.sqrt(2)), call("tan(0)", 0.0),
-				call("ifnull(null, 'b')", "b"), call("user()", ""));
+				call("round(1249.0, 1 - 3)", 1200.0), call("round(1.5)", new BigDecimal("2")),
+				call("round(null, 1)", null), call("sign(-3)", -1L), call("sin(0)", 0.0), call("sqrt(2)", Math.sqrt(2)),
+				call("tan(0)", 0.0), call("ifnull(null, 'b')", "b"), call("user()", ""));
 	}
 
 	private static Stream<Call> strings() {
@@ -66,31 +67,31 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 				call("insert('abc', 4, 5, 'X')", "abcX"), call("lcase('AbC')", "abc"), call("left('abc', 2)", "ab"),
 				call("left('abc', 0)", ""), call("left('abc', 9)", "abc"), call("left('abc', -1)", ""),
 				call("left(null, 1)", null), call("length('ab  ')", 2), call("length(x'c3b10020')", 4),
-				call("length('añ ', characters)", 2), call("length('añ ', octets)", 3),
-				call("locate('b', 'abcb')", 2), call("locate('x', 'abc')", 0), call("locate('b', 'abcb', 3)", 4),
-				call("locate('a', 'abcb', 2)", 0), call("locate('b', 'abcb', 0)", 2),
-				call("locate(null, 'abcb', 2)", null), call("ltrim('  a ')", "a "), call("octet_length('añ')", 3),
-				call("position('c' in 'abc')", 3), call("position('ñ' in 'añ', characters)", 2),
-				call("position('b' in 'ñb', octets)", 3), call("position(('b') in {fn lcase('AB')})", 2),
-				call("repeat('ab', 3)", "ababab"), call("repeat('ab', 0)", ""), call("repeat('ab', null)", null),
-				call("repeat(null, 2)", null), call("replace('aba', 'a', 'x')", "xbx"), call("right('abc', 2)", "bc"),
-				call("right('abc', 0)", ""), call("right('abc', 9)", "abc"), call("right('añb', 2)", "ñb"),
-				call("right('abc', -1)", ""), call("right('abc', null)", null), call("rtrim(' a  ')", " a"),
-				call("soundex('Robert')", "R163"), call("space(3)", "   "), call("space(0)", ""),
-				call("space(null)", null), call("substring('abcd', 2, 2)", "bc"), call("substring('abcd', 3)", "cd"),
+				call("length('añ ', characters)", 2), call("length('añ ', octets)", 3), call("locate('b', 'abcb')", 2),
+				call("locate('x', 'abc')", 0), call("locate('b', 'abcb', 3)", 4), call("locate('a', 'abcb', 2)", 0),
+				call("locate('b', 'abcb', 0)", 2), call("locate(null, 'abcb', 2)", null), call("ltrim('  a ')", "a "),
+				call("octet_length('añ')", 3), call("position('c' in 'abc')", 3),
+				call("position('ñ' in 'añ', characters)", 2), call("position('b' in 'ñb', octets)", 3),
+				call("position(('b') in {fn lcase('AB')})", 2), call("repeat('ab', 3)", "ababab"),
+				call("repeat('ab', 0)", ""), call("repeat('ab', null)", null), call("repeat(null, 2)", null),
+				call("replace('aba', 'a', 'x')", "xbx"), call("right('abc', 2)", "bc"), call("right('abc', 0)", ""),
+				call("right('abc', 9)", "abc"), call("right('añb', 2)", "ñb"), call("right('abc', -1)", ""),
+				call("right('abc', null)", null), call("rtrim(' a  ')", " a"), call("soundex('Robert')", "R163"),
+				call("space(3)", "   "), call("space(0)", ""), call("space(null)", null),
+				call("substring('abcd', 2, 2)", "bc"), call("substring('abcd', 3)", "cd"),
 				call("substring('abcd', 2, 2, characters)", "bc"), call("ucase('aBc')", "ABC"));
 	}
 
 	private static Stream<Call> times() {
 		String time = "{ts '2026-11-21 14:30:07.999999999'}";
 		return Stream.of(call("dayname({d '2026-11-21'})", "Saturday"), call("dayname(null)", null),
-				call("dayname({ts '2026-11-21 23:59:59.999999999'})", "Saturday"),
-				call("dayofmonth(" + time + ")", 21), call("dayofweek({d '2026-11-22'})", 1),
-				call("dayofweek({ts '2026-11-21 23:59:59.999999999'})", 7), call("dayofyear(" + time + ")", 325),
-				call("extract(year from " + time + ")", 2026), call("extract(month from " + time + ")", 11),
-				call("extract(day from " + time + ")", 21), call("extract(hour from " + time + ")", 14),
-				call("extract(minute from " + time + ")", 30), call("extract(second from " + time + ")", 7),
-				call("hour({t '14:30:07'})", 14), call("minute(" + time + ")", 30), call("month(" + time + ")", 11),
+				call("dayname({ts '2026-11-21 23:59:59.999999999'})", "Saturday"), call("dayofmonth(" + time + ")", 21),
+				call("dayofweek({d '2026-11-22'})", 1), call("dayofweek({ts '2026-11-21 23:59:59.999999999'})", 7),
+				call("dayofyear(" + time + ")", 325), call("extract(year from " + time + ")", 2026),
+				call("extract(month from " + time + ")", 11), call("extract(day from " + time + ")", 21),
+				call("extract(hour from " + time + ")", 14), call("extract(minute from " + time + ")", 30),
+				call("extract(second from " + time + ")", 7), call("hour({t '14:30:07'})", 14),
+				call("minute(" + time + ")", 30), call("month(" + time + ")", 11),
 				call("monthname({d '2026-01-31'})", "January"), call("monthname({d '2026-12-01'})", "December"),
 				call("quarter({d '2026-09-30'})", 3L), call("quarter({d '2026-10-01'})", 4L),
 				call("second(" + time + ")", 7), call("year(" + time + ")", 2026), call("year(null)", null));

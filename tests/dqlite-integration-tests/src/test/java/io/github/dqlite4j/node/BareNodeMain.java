@@ -27,8 +27,9 @@ public final class BareNodeMain {
 	 */
 	public static final NodeProcess.Program PROGRAM = NodeProcess.Program.of(BareNodeMain.class.getName());
 
-	private static final Map<String, NodeKey> OPTIONS = Map.of("--snapshot-threshold", NodeKey.SNAPSHOT_THRESHOLD, "--snapshot-trailing", NodeKey.SNAPSHOT_TRAILING,
-			"--log-size", NodeKey.LOG_SIZE, "--memory", NodeKey.MEMORY);
+	private static final Map<String, NodeKey> OPTIONS = Map.of("--snapshot-threshold", NodeKey.SNAPSHOT_THRESHOLD,
+			"--snapshot-trailing", NodeKey.SNAPSHOT_TRAILING, "--log-size", NodeKey.LOG_SIZE, "--memory",
+			NodeKey.MEMORY);
 
 	private BareNodeMain() {
 	}

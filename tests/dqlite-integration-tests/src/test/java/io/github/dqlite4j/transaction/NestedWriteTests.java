@@ -123,8 +123,7 @@ class NestedWriteTests extends NestedConnections {
 	void timestampStaysWhenTheNextSecondHasBegun() throws SQLException {
 		execute(this.inner, "CREATE TABLE event (id INTEGER PRIMARY KEY AUTOINCREMENT, at DEFAULT CURRENT_TIMESTAMP)");
 		List<String> first = rows(this.outer, "INSERT INTO event DEFAULT VALUES RETURNING at");
-		Awaiting.until("the next second has begun",
-				() -> !rows(this.stranger, "SELECT datetime('now')").equals(first));
+		Awaiting.until("the next second has begun", () -> !rows(this.stranger, "SELECT datetime('now')").equals(first));
 		execute(this.inner, "INSERT INTO event DEFAULT VALUES");
 		this.outer.commit();
 		assertThat(rows(this.stranger, "SELECT at FROM event WHERE id = 1")).isEqualTo(first);
@@ -366,8 +365,8 @@ class NestedWriteTests extends NestedConnections {
 				"CREATE TRIGGER indexed AFTER INSERT ON audit BEGIN INSERT INTO search (rowid, text) VALUES (NEW.id, NEW.text); END");
 		execute(this.outer, "INSERT INTO audit (text) VALUES ('outer')", "CREATE TEMP TABLE ids (id)",
 				"CREATE TABLE made (id INTEGER PRIMARY KEY AUTOINCREMENT); CREATE INDEX a ON t (a)",
-				"INSERT INTO made DEFAULT VALUES", "INSERT INTO ids VALUES (1)", "DELETE FROM t WHERE id IN (SELECT id FROM ids)",
-				"UPDATE t SET id = 5 WHERE id = 2");
+				"INSERT INTO made DEFAULT VALUES", "INSERT INTO ids VALUES (1)",
+				"DELETE FROM t WHERE id IN (SELECT id FROM ids)", "UPDATE t SET id = 5 WHERE id = 2");
 		audit();
 		assertThat(number(this.stranger, "SELECT count(*) FROM search('outer')")).isZero();
 		this.outer.commit();

@@ -32,10 +32,10 @@ import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares random nested transactions under the whole lock with a model. In the model, a transaction sees the
- * committed rows with its own changes on top. It must fail if another one has changed a
- * row that it changes, and may fail only then, if it is serializable, or if a savepoint
- * could bring back a random value that it has removed.
+ * Compares random nested transactions under the whole lock with a model. In the model, a
+ * transaction sees the committed rows with its own changes on top. It must fail if
+ * another one has changed a row that it changes, and may fail only then, if it is
+ * serializable, or if a savepoint could bring back a random value that it has removed.
  */
 @Timeout(300)
 @Tag("slow")

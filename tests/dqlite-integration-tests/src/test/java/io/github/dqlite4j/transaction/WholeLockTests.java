@@ -106,7 +106,8 @@ class WholeLockTests {
 		this.client.runs("set constraints all deferred", "insert into note values (2, 4)");
 		this.other.runs("insert into note values (3)", "commit");
 		assertThat(this.client.runs("savepoint s").answerTo("set constraints all immediate")).startsWith("23503");
-		assertThat(this.client.runs("rollback to s", "insert into note values (5, 6)").answerTo("commit")).startsWith("23503");
+		assertThat(this.client.runs("rollback to s", "insert into note values (5, 6)").answerTo("commit"))
+			.startsWith("23503");
 	}
 
 	@ParameterizedTest

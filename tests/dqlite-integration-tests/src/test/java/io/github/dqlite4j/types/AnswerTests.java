@@ -62,7 +62,8 @@ class AnswerTests {
 			ref uuid, doc jsonb)""";
 
 	/**
-	 * A case is one transaction, in which the steps after a refusal show what it has left.
+	 * A case is one transaction, in which the steps after a refusal show what it has
+	 * left.
 	 */
 	static final String GO_ON = "abortOnError=false";
 

@@ -91,8 +91,7 @@ class LateralTests {
 	@ValueSource(strings = { "(array_agg(code))[1] from c group by code",
 			"x from (select array_agg(code) a from c) s, unnest(a) x" })
 	void arrayKeepsTheCollationOfItsElements(String query) throws SQLException {
-		try (Connection connection = DriverManager
-			.getConnection(SharedNode.createDatabase() + "?unicodeOrder=true")) {
+		try (Connection connection = DriverManager.getConnection(SharedNode.createDatabase() + "?unicodeOrder=true")) {
 			Sql.execute(connection, "create table c (code text collate \"C\")", "insert into c values ('a'), ('B')");
 			assertThat(AnswerTests.run(connection, "select " + query + " order by 1")).isEqualTo("B; a");
 		}

@@ -97,8 +97,7 @@ class VerbatimDecimalTests {
 	@Test
 	void comparesParametersOfAnyClassOnAVerbatimConnection() throws SQLException {
 		try (Connection wide = create("numeric(19,4)", true);
-				Connection verbatim = DriverManager
-					.getConnection(wide.getMetaData().getURL() + "?verbatim=true");
+				Connection verbatim = DriverManager.getConnection(wide.getMetaData().getURL() + "?verbatim=true");
 				PreparedStatement query = verbatim
 					.prepareStatement("select group_concat(id) from t where amount = ? or amount > ? and id > ?")) {
 			for (Object twenty : List.of(20, 20.0, "20", "20.00", new BigDecimal("20.0"))) {

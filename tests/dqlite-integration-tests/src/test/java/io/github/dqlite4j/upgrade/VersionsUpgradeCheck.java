@@ -145,9 +145,8 @@ class VersionsUpgradeCheck {
 				assertThat(Sql.rows(previous, "SELECT * FROM dolt_status")).isEmpty();
 				Sql.execute(previous, "CALL dolt_merge('draft')", "CALL dolt_reset('--hard', 'HEAD~1')");
 				// the merge and the reset are announced
-				assertThat(Sql.rows(previous, "SELECT rowid, type FROM vc_dqlite_event"))
-					.containsExactly("1|type", "2|type", "3|" + EventTable.DATA_REWRITTEN,
-							"4|" + EventTable.DATA_REWRITTEN);
+				assertThat(Sql.rows(previous, "SELECT rowid, type FROM vc_dqlite_event")).containsExactly("1|type",
+						"2|type", "3|" + EventTable.DATA_REWRITTEN, "4|" + EventTable.DATA_REWRITTEN);
 			}
 		}
 	}

@@ -102,8 +102,9 @@ public final class ReleasedData {
 			expect(connection,
 					"/* verbatim */ SELECT id FROM reading INDEXED BY reading_text WHERE cast(v AS text) = cast(1e0 / 3 AS text)",
 					"2");
-			expect(connection, "/* verbatim */ SELECT id FROM long_reading INDEXED BY \"long \"\"ones\"\"\" WHERE length(v) > 17", "2",
-					"3");
+			expect(connection,
+					"/* verbatim */ SELECT id FROM long_reading INDEXED BY \"long \"\"ones\"\"\" WHERE length(v) > 17",
+					"2", "3");
 			expect(connection, "SELECT id FROM label WHERE shown = '0.30000000000000004 m'", "3");
 			expect(connection, "SELECT address FROM mail WHERE lower(address) = 'a@example.com'", "A@example.com");
 		}
@@ -181,8 +182,8 @@ public final class ReleasedData {
 
 	/**
 	 * Verify the rows of the tables and views in the database {@code store} of the
-	 * fixture {@code defaults}. The values are those that its release has read without any
-	 * setting.
+	 * fixture {@code defaults}. The values are those that its release has read without
+	 * any setting.
 	 * @param url the URL of the database
 	 * @throws SQLException if a statement fails
 	 */

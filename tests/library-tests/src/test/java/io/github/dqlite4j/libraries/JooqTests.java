@@ -111,7 +111,8 @@ class JooqTests {
 		this.dsl.insertInto(table("event"), AT, DAY, OPEN, PRICE, KEY)
 			.values(at, at.toLocalDate(), true, new BigDecimal("1.25"), key)
 			.execute();
-		assertThat(this.jdbc.sql("SELECT count(*) FROM event WHERE at = ? AND day = ? AND open = ? AND price = ? AND key = ?")
+		assertThat(this.jdbc
+			.sql("SELECT count(*) FROM event WHERE at = ? AND day = ? AND open = ? AND price = ? AND key = ?")
 			.params(at, at.toLocalDate(), true, new BigDecimal("1.25"), key)
 			.query(Integer.class)
 			.single()).isOne();

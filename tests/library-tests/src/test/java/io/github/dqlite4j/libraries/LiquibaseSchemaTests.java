@@ -11,8 +11,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @LibraryTest({ "libraries=liquibase", "spring.liquibase.default-schema=sales",
-		"spring.liquibase.change-log=db/changelog/schemas.yaml",
-		"spring.datasource.dqlite.versions.enabled=true", "spring.liquibase.parameters.dqlite.dbms=postgresql" })
+		"spring.liquibase.change-log=db/changelog/schemas.yaml", "spring.datasource.dqlite.versions.enabled=true",
+		"spring.liquibase.parameters.dqlite.dbms=postgresql" })
 @Tag("slow")
 class LiquibaseSchemaTests {
 

@@ -17,8 +17,8 @@ import org.springframework.test.context.DynamicPropertySource;
  * Spring Session as an application from PostgreSQL has it: with the library's script as a
  * migration, and its upsert of attributes.
  */
-@LibraryTest({ "libraries=session,flyway",
-		"spring.session.jdbc.platform=postgresql", "spring.session.jdbc.initialize-schema=never" })
+@LibraryTest({ "libraries=session,flyway", "spring.session.jdbc.platform=postgresql",
+		"spring.session.jdbc.initialize-schema=never" })
 @Import(PostgreSqlJdbcIndexedSessionRepositoryCustomizer.class)
 @Tag("slow")
 class MigratedSessionTests extends SessionTests {

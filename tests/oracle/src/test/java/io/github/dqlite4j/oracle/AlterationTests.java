@@ -65,7 +65,8 @@ class AlterationTests {
 	 * The seed also chooses whether there is one transaction, which goes on after errors.
 	 */
 	private static void onOurs(String url, long seed) throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + ((seed % 2 == 0) ? "" : "?abortOnError=false"))) {
+		try (Connection connection = DriverManager
+			.getConnection(url + ((seed % 2 == 0) ? "" : "?abortOnError=false"))) {
 			connection.setAutoCommit(seed % 2 == 0);
 			follow(connection, seed);
 			connection.setAutoCommit(true);

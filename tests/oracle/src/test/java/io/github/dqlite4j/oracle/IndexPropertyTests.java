@@ -61,12 +61,10 @@ class IndexPropertyTests {
 				Scenario setting = Scenario.enter(seed, number % 6, 0);
 				Dice dice = new Dice(new Random(seed).nextLong() + number * 0x9E3779B97F4A7C15L);
 				Values values = new Values(dice, false);
-				List<Table> tables = List.of(table("t", 16, dice, values),
-						table("u", 4, dice, values));
-				Scenario scenario = new Scenario(setting.name() + ", round " + number / 6, false,
-						tables, setting.view(), List.of());
-				Expressions expressions = new Expressions(dice, values, tables.get(0).scope("a."),
-						tables.get(1));
+				List<Table> tables = List.of(table("t", 16, dice, values), table("u", 4, dice, values));
+				Scenario scenario = new Scenario(setting.name() + ", round " + number / 6, false, tables,
+						setting.view(), List.of());
+				Expressions expressions = new Expressions(dice, values, tables.get(0).scope("a."), tables.get(1));
 				try (Session ours = open(scenario, dqlite, OLD_SPELLINGS);
 						Session oracle = (postgreSql != null) ? open(scenario, postgreSql, "set enable_seqscan = off")
 								: null) {
@@ -136,8 +134,7 @@ class IndexPropertyTests {
 			.get(0)
 			.columns()
 			.stream()
-			.filter((column) -> column.name().equals("total")
-					|| WideDecimals.isNarrow(column.declaration()))
+			.filter((column) -> column.name().equals("total") || WideDecimals.isNarrow(column.declaration()))
 			.map(Column::name)
 			.toList();
 	}

@@ -87,8 +87,7 @@ final class Interleaving implements AutoCloseable {
 
 	static Interleaving onEngine(Subject subject) throws SQLException {
 		String url = SharedNode.createDatabase();
-		return new Interleaving(subject,
-				new Database(url + "?busyTimeout=5m&versions=" + subject.hasVersions()), url);
+		return new Interleaving(subject, new Database(url + "?busyTimeout=5m&versions=" + subject.hasVersions()), url);
 	}
 
 	static Interleaving onPostgreSql(Subject subject, Database database) throws SQLException {

@@ -38,8 +38,8 @@ record Scenario(String name, boolean hql, List<Table> tables, String view, List<
 		while (cases.size() < size) {
 			cases.add(generator.next());
 		}
-		return new Scenario("seed " + seed + ", scenario " + number + ", " + zone + (hql ? ", HQL" : ""), hql,
-				tables, view, cases);
+		return new Scenario("seed " + seed + ", scenario " + number + ", " + zone + (hql ? ", HQL" : ""), hql, tables,
+				view, cases);
 	}
 
 	/**

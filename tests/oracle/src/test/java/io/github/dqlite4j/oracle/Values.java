@@ -138,8 +138,7 @@ final class Values {
 			case INTEGER -> this.dice.oneIn(3) ? quoted(type, "1.5", "x", "", "12", "2147483648")
 					: spell(Type.DECIMAL, new BigDecimal(this.dice.of("2147483647", "2147483648", "-2147483648",
 							"-2147483649", "9223372036854775807", "9223372036854775808", "1.5", "2.5", "-0.5")));
-			case TEXT -> spell(type,
-					this.dice.of("x", "ü", "😀").repeat(column.size()) + this.dice.of("", "y", "  "));
+			case TEXT -> spell(type, this.dice.of("x", "ü", "😀").repeat(column.size()) + this.dice.of("", "y", "  "));
 			case BOOLEAN -> quoted(type, "maybe", "2", "", " true ", "tr");
 			case DATE -> quoted(type, "2024-02-30", "2023-02-29", "2024-13-01", "soon", "", "2024-3-1", "20240301",
 					"2024-03-01 10:00:00");

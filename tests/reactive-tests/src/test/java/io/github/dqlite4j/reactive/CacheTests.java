@@ -420,8 +420,8 @@ class CacheTests {
 			this.context = new SpringApplicationBuilder(Application.class, ConcurrentMapCacheManager.class,
 					ReactivePrices.class)
 				.web(WebApplicationType.NONE)
-				.properties("spring.datasource.url=" + url,
-						"spring.datasource.dqlite.busy-timeout=10m", "spring.datasource.dqlite.cache.enabled=true",
+				.properties("spring.datasource.url=" + url, "spring.datasource.dqlite.busy-timeout=10m",
+						"spring.datasource.dqlite.cache.enabled=true",
 						"spring.datasource.dqlite.versions.enabled=" + versions)
 				.run();
 			bean(EventLog.class).subscribe(this);

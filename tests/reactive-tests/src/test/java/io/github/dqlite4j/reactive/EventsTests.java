@@ -63,7 +63,8 @@ class EventsTests {
 				DqliteEventsAutoConfiguration.class, R2dbcAutoConfiguration.class, DataSourceAutoConfiguration.class,
 				R2dbcTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class))
 		.withUserConfiguration(Notes.class)
-		.withPropertyValues("spring.datasource.url=" + SharedNode.createDatabase(), "spring.datasource.dqlite.versions.enabled=true");
+		.withPropertyValues("spring.datasource.url=" + SharedNode.createDatabase(),
+				"spring.datasource.dqlite.versions.enabled=true");
 
 	private ApplicationContext context;
 

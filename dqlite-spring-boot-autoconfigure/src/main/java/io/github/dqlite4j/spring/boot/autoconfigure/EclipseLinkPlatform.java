@@ -40,12 +40,14 @@ final class EclipseLinkPlatform implements BeanPostProcessor {
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof LocalContainerEntityManagerFactoryBean factory && isEclipseLinkOnDqlite(factory)
-				&& System.getProperty(PLATFORM) == null && new DirectFieldAccessor(factory)
-					.getPropertyValue("internalPersistenceUnitManager") instanceof DefaultPersistenceUnitManager units) {
+				&& System.getProperty(PLATFORM) == null && new DirectFieldAccessor(factory).getPropertyValue(
+						"internalPersistenceUnitManager") instanceof DefaultPersistenceUnitManager units) {
 			PersistenceUnitPostProcessor platform = (unit) -> unit.getProperties().putIfAbsent(PLATFORM, "PostgreSQL");
 			factory.setPersistenceUnitPostProcessors(
-					Stream.concat(Stream.ofNullable(units.getPersistenceUnitPostProcessors()).flatMap(Stream::of),
-							Stream.of(platform)).toArray(PersistenceUnitPostProcessor[]::new));
+					Stream
+						.concat(Stream.ofNullable(units.getPersistenceUnitPostProcessors()).flatMap(Stream::of),
+								Stream.of(platform))
+						.toArray(PersistenceUnitPostProcessor[]::new));
 		}
 		return bean;
 	}

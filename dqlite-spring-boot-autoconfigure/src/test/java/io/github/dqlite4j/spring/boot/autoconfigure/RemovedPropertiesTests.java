@@ -54,13 +54,15 @@ class RemovedPropertiesTests {
 
 	@Test
 	void variableIsCheckedAndIsNoStray() {
-		this.runner.withInitializer((context) -> context.getEnvironment()
-			.getPropertySources()
-			.addFirst(variable("SPRING_DATASOURCE_DQLITE_NODE_SHARED_COMMIT", "false")))
+		this.runner
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(variable("SPRING_DATASOURCE_DQLITE_NODE_SHARED_COMMIT", "false")))
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("no longer possible"));
 		StandardEnvironment environment = new StandardEnvironment();
 		environment.getPropertySources().addFirst(variable("SPRING_DATASOURCE_DQLITE_STRICT", "true"));
-		assertThat(StrayProperty.findAll(environment, PropertyNames.of(DqliteProperties.PREFIX, DqliteProperties.class)))
+		assertThat(
+				StrayProperty.findAll(environment, PropertyNames.of(DqliteProperties.PREFIX, DqliteProperties.class)))
 			.isEmpty();
 	}
 

@@ -144,7 +144,8 @@ public final class DqliteFunctions {
 					.register();
 			}
 			else if (DriverFunction.canType(name, function)) {
-				this.registry.register(key, new DriverFunction(key, function, new SignatureTypeResolver(name, function)));
+				this.registry.register(key,
+						new DriverFunction(key, function, new SignatureTypeResolver(name, function)));
 			}
 		});
 	}

@@ -96,9 +96,11 @@ final class Dump {
 			SqlCommand.runQuietly(file, encoding, mysql, connection, progress);
 		}
 		catch (CommandFailure ex) {
-			throw new CommandFailure(ex.status(), "Nothing was restored: " + ex.getMessage()
-					+ "\nCorrect that in the other database and make the dump again, or edit the file."
-					+ " A script that was written for SQLite needs -o verbatim=true.", ex.getCause());
+			throw new CommandFailure(ex.status(),
+					"Nothing was restored: " + ex.getMessage()
+							+ "\nCorrect that in the other database and make the dump again, or edit the file."
+							+ " A script that was written for SQLite needs -o verbatim=true.",
+					ex.getCause());
 		}
 		try (Statement statement = connection.createStatement()) {
 			if (!statement.executeQuery("SELECT 1 FROM sqlite_schema").next()) {

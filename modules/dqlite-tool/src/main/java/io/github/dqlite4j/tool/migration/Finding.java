@@ -64,8 +64,8 @@ final class Finding {
 	}
 
 	/**
-	 * Return the problem of a view, or of a table's stored SQL, that may have been written
-	 * for the rules of SQLite.
+	 * Return the problem of a view, or of a table's stored SQL, that may have been
+	 * written for the rules of SQLite.
 	 * @param notice the reason and the remedy
 	 */
 	static Finding dialect(String name, String notice) {

@@ -127,12 +127,14 @@ class SavedFilesTests {
 
 	@Test
 	void spreadsheetKeepsTextAsText() {
-		Tool run = run("sheet", "-c", """
-				create table t ("=a" text, n numeric(10, 2), d date, i bigint);
-				/* verbatim */ insert into t values ('=1+1', -1.5, '2026-01-02', -7), ('007', null, '@' || 'x', 1234567890123456789),
-					('SEPT2', 2, null, 0), ('ä;"b"', 0, null, 0);
-				.mode spreadsheet
-				select * from t""").ok();
+		Tool run = run("sheet", "-c",
+				"""
+						create table t ("=a" text, n numeric(10, 2), d date, i bigint);
+						/* verbatim */ insert into t values ('=1+1', -1.5, '2026-01-02', -7), ('007', null, '@' || 'x', 1234567890123456789),
+							('SEPT2', 2, null, 0), ('ä;"b"', 0, null, 0);
+						.mode spreadsheet
+						select * from t""")
+			.ok();
 		assertThat(run.out().lines()).containsExactly("\uFEFF\"'=a\",\"n\",\"d\",\"i\"", "\"'=1+1\",-1.5,2026-01-02,-7",
 				"\"'007\",,\"'@x\",\"'1234567890123456789\"", "\"'SEPT2\",2,,0", "\"ä;\"\"b\"\"\",0,,0");
 	}

@@ -45,24 +45,24 @@ public record Setup(@Nullable ClusterSecret secret, boolean archive, int megabyt
 	 * Return this setup with nodes that write in another way.
 	 */
 	public Setup with(WritePath path) {
-		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
-				this.patience, path, this.dataMegabytes, this.rowLocks);
+		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis, this.patience,
+				path, this.dataMegabytes, this.rowLocks);
 	}
 
 	/**
 	 * Return this setup with or without row locks.
 	 */
 	public Setup withRowLocks(boolean locksRows) {
-		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
-				this.patience, this.writePath, this.dataMegabytes, locksRows);
+		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis, this.patience,
+				this.writePath, this.dataMegabytes, locksRows);
 	}
 
 	/**
 	 * Return this setup for a machine that has other work too.
 	 */
 	public Setup onBusyMachine() {
-		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, 200, 3,
-				this.writePath, this.dataMegabytes, this.rowLocks);
+		return new Setup(this.secret, this.archive, this.megabytes, this.smallPools, 200, 3, this.writePath,
+				this.dataMegabytes, this.rowLocks);
 	}
 
 	/**
@@ -98,9 +98,8 @@ public record Setup(@Nullable ClusterSecret secret, boolean archive, int megabyt
 
 	@Override
 	public String toString() {
-		return "--secret %s --archive %s --memory %s --small-pools %s --pause-millis %s --patience %s"
-			.formatted(this.secret != null, this.archive, this.megabytes, this.smallPools,
-					this.pauseMillis, this.patience)
+		return "--secret %s --archive %s --memory %s --small-pools %s --pause-millis %s --patience %s".formatted(
+				this.secret != null, this.archive, this.megabytes, this.smallPools, this.pauseMillis, this.patience)
 				+ " --write-path " + this.writePath + " --data " + this.dataMegabytes + " --row-locks " + this.rowLocks;
 	}
 

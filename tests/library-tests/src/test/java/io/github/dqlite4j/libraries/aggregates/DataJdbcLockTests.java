@@ -20,8 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Spring Data JDBC's {@code @Lock} with row locks.
  */
-@LibraryTest({ "libraries=data.jdbc",
-		"spring.datasource.dqlite.busy-timeout=4m" })
+@LibraryTest({ "libraries=data.jdbc", "spring.datasource.dqlite.busy-timeout=4m" })
 @Tag("slow")
 class DataJdbcLockTests {
 

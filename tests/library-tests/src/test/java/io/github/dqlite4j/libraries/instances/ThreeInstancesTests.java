@@ -126,8 +126,8 @@ class ThreeInstancesTests {
 	private JavaProcess start(String node, String join) throws IOException {
 		String dqlite = "--spring.datasource.dqlite.";
 		return JavaProcess.start(ShopApplication.class, "--libraries=tomcat,servlet,webmvc,http,security,session",
-				"--server.address=127.0.0.1", "--server.port=0",
-				dqlite + "secret=" + this.secret, dqlite + "node.address=" + node, dqlite + "node.join=" + join,
+				"--server.address=127.0.0.1", "--server.port=0", dqlite + "secret=" + this.secret,
+				dqlite + "node.address=" + node, dqlite + "node.join=" + join,
 				dqlite + "node.data-dir=" + this.directory.resolve("node" + this.instances.size()),
 				dqlite + "node.archive=file:" + Files.createDirectories(this.directory.resolve("archive")),
 				"--spring.session.jdbc.initialize-schema=always", "--spring.sql.init.mode=always",

@@ -50,10 +50,10 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * in three threads at once, beside a writer that pauses until they have ended.
  */
 @Tag("slow")
-@LibraryTest({ "libraries=hibernate,jpa,cache,session,jackson",
-		"spring.datasource.dqlite.busy-timeout=30s", "spring.datasource.dqlite.versions.enabled=true",
-		"spring.datasource.dqlite.cache.enabled=true", "spring.cache.type=caffeine",
-		"spring.jpa.hibernate.ddl-auto=create", "spring.session.jdbc.initialize-schema=always" })
+@LibraryTest({ "libraries=hibernate,jpa,cache,session,jackson", "spring.datasource.dqlite.busy-timeout=30s",
+		"spring.datasource.dqlite.versions.enabled=true", "spring.datasource.dqlite.cache.enabled=true",
+		"spring.cache.type=caffeine", "spring.jpa.hibernate.ddl-auto=create",
+		"spring.session.jdbc.initialize-schema=always" })
 class WorkBesideWriterTests {
 
 	private static final int THREADS = 3;

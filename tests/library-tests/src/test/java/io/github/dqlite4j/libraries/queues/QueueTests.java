@@ -54,8 +54,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Queues with four workers and row locks, set up as the manual says. The busy timeout is
  * as long as the patience of the tests, so it can't resolve a wait.
  */
-@LibraryTest({ "libraries=quartz,integration,org.jobrunr,com.github.kagkarlsson", "spring.datasource.dqlite.busy-timeout=4m",
-		"spring.sql.init.mode=always",
+@LibraryTest({ "libraries=quartz,integration,org.jobrunr,com.github.kagkarlsson",
+		"spring.datasource.dqlite.busy-timeout=4m", "spring.sql.init.mode=always",
 		"spring.sql.init.schema-locations=classpath:db/scheduled_tasks.sql,classpath:db/outbox.sql",
 		"spring.integration.jdbc.initialize-schema=always", "db-scheduler.threads=4",
 		"db-scheduler.polling-interval=100ms", "db-scheduler.polling-strategy=lock-and-fetch",

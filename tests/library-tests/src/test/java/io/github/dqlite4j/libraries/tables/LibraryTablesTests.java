@@ -114,8 +114,9 @@ class LibraryTablesTests {
 			assertThat(context.getBean(CompletedEventPublications.class).findAll()).singleElement()
 				.satisfies((publication) -> assertThat(publication.getEvent()).isEqualTo(event));
 		}
-		assertThat(Sql.rows(this.url, "select data_type from information_schema.columns"
-				+ " where lower(table_name) = 'event_publication' and lower(column_name) = 'id'"))
+		assertThat(Sql.rows(this.url,
+				"select data_type from information_schema.columns"
+						+ " where lower(table_name) = 'event_publication' and lower(column_name) = 'id'"))
 			.containsExactly(hasTableForMySql ? "character varying" : "uuid");
 	}
 
@@ -180,9 +181,10 @@ class LibraryTablesTests {
 		JobExecution execution = context.getBean(JobOperator.class)
 			.start(new JobBuilder("job", repository).start(step).build(), new JobParameters());
 		assertThat(execution.getAllFailureExceptions()).isEmpty();
-		assertThat(context.getBean(JdbcTemplate.class)
-			.queryForList("select exit_code from batch_job_execution union all"
-					+ " select exit_code from batch_step_execution", String.class))
+		assertThat(
+				context.getBean(JdbcTemplate.class)
+					.queryForList("select exit_code from batch_job_execution union all"
+							+ " select exit_code from batch_step_execution", String.class))
 			.containsExactly(exitCode, exitCode);
 	}
 

@@ -31,7 +31,8 @@ public final class DqliteJooqAutoConfiguration {
 			ObjectProvider<DqliteConnectionDetails> databases) {
 		return (configuration) -> {
 			if (configuration.dialect() == SQLDialect.DEFAULT) {
-				boolean verbatim = databases.stream().anyMatch((database) -> database.getConnectionOptions().verbatim());
+				boolean verbatim = databases.stream()
+					.anyMatch((database) -> database.getConnectionOptions().verbatim());
 				configuration.set(verbatim ? SQLDialect.SQLITE : SQLDialect.POSTGRES);
 				if (!verbatim) {
 					// for PostgreSQL, jOOQ would ask for parts of its catalog that the

@@ -44,8 +44,7 @@ class BusyPoolApplicationTests {
 	private final AtomicBoolean first = new AtomicBoolean(true);
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dqlite.row-locks=false",
-			"dqlite.versions.enabled=true dqlite.secret=${generated}",
+	@ValueSource(strings = { "dqlite.row-locks=false", "dqlite.versions.enabled=true dqlite.secret=${generated}",
 			"type=org.apache.tomcat.jdbc.pool.DataSource tomcat.max-active=10",
 			"type=org.apache.commons.dbcp2.BasicDataSource" })
 	void holderOfTheLockDoesNotWaitForThePool(String properties, @TempDir Path directory) throws Exception {

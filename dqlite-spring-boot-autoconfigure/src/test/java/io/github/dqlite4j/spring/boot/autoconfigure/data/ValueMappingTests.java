@@ -72,9 +72,7 @@ class ValueMappingTests {
 
 	@Test
 	void aTimeKeepsItsDigits(@Autowired JdbcConverter converter) {
-		Object time = this.jdbc.sql("select time '09:00:00.123456'")
-			.query()
-			.singleValue();
+		Object time = this.jdbc.sql("select time '09:00:00.123456'").query().singleValue();
 		assertThat(time).isInstanceOf(Time.class);
 		assertThat(converter.readValue(time, TypeInformation.of(LocalTime.class)))
 			.isEqualTo(LocalTime.parse("09:00:00.123456"));
@@ -139,8 +137,7 @@ class ValueMappingTests {
 	@Test
 	@Transactional(propagation = Propagation.NOT_SUPPORTED)
 	void readsColumnsWithRecognizedTypes(@Autowired JdbcConnectionDetails details) {
-		JdbcClient other = JdbcClient
-			.create(new DriverManagerDataSource(details.getJdbcUrl() + "?verbatim=true"));
+		JdbcClient other = JdbcClient.create(new DriverManagerDataSource(details.getJdbcUrl() + "?verbatim=true"));
 		other
 			.sql("CREATE TABLE declared (day DATE, local TIMESTAMP, moment DATETIME, shifted TIMESTAMP, "
 					+ "zoned TIMESTAMP, valid BOOLEAN, exact DECIMAL(10, 2))")

@@ -153,8 +153,7 @@ class LeftoverTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void saysWhichDatabaseIsInUse(boolean verbatim) {
-		start(node(), "spring.datasource.dqlite.database=shop",
-				"spring.datasource.dqlite.verbatim=" + verbatim)
+		start(node(), "spring.datasource.dqlite.database=shop", "spring.datasource.dqlite.verbatim=" + verbatim)
 			.close();
 		assertThat(this.output).containsOnlyOnce("Using the dqlite database shop with an embedded node")
 			.containsPattern("embedded node, at \\[.*]" + (verbatim ? ", verbatim" : "") + "\\R");

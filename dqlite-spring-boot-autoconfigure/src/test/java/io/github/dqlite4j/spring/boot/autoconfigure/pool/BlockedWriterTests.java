@@ -287,10 +287,9 @@ class BlockedWriterTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class))
-			.withPropertyValues("spring.datasource.url=" + this.url,
-					"spring.datasource.dqlite.busy-timeout=9m", "spring.datasource.hikari.connection-timeout=540000",
-					"spring.datasource.tomcat.max-active=10", "spring.datasource.tomcat.max-wait=540000",
-					"spring.datasource.dbcp2.max-total=10");
+			.withPropertyValues("spring.datasource.url=" + this.url, "spring.datasource.dqlite.busy-timeout=9m",
+					"spring.datasource.hikari.connection-timeout=540000", "spring.datasource.tomcat.max-active=10",
+					"spring.datasource.tomcat.max-wait=540000", "spring.datasource.dbcp2.max-total=10");
 	}
 
 	@FunctionalInterface

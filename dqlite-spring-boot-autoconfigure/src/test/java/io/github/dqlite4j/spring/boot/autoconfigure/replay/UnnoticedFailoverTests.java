@@ -68,8 +68,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Kills the leader under an application without retries, in the recommended
- * configuration: a secret, an archive and Boot's pool. A kill
- * takes seconds, so each transaction covers several features.
+ * configuration: a secret, an archive and Boot's pool. A kill takes seconds, so each
+ * transaction covers several features.
  */
 @Tag("slow")
 @Timeout(600)
@@ -329,8 +329,7 @@ class UnnoticedFailoverTests {
 			for (String database : List.of("app", "versioned/main", "versioned/draft")) {
 				try (Connection live = cluster.connect(database);
 						Connection restored = DriverManager.getConnection(
-								"jdbc:dqlite://" + node.address() + "/" + database + "", null,
-								SECRET.text())) {
+								"jdbc:dqlite://" + node.address() + "/" + database + "", null, SECRET.text())) {
 					for (String table : List.of("invoice", "line", "payment")) {
 						String query = "select * from " + table + " order by id";
 						assertThat(Sql.rows(restored, query)).as("%s of %s", table, database)

@@ -40,8 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for how many round trips the common calls of Spring Data JPA keep other writers
- * waiting. One is the least for a write, because COMMIT is never
- * sent ahead.
+ * waiting. One is the least for a write, because COMMIT is never sent ahead.
  */
 @Tag("slow")
 @Tag("boot-4.0")
@@ -60,8 +59,8 @@ class RepositoryRoundTripTests {
 		node = DqliteNode.builder(directory).address(FreePort.address()).start();
 		proxy = new WriteLockProxy(node.address());
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("spring.datasource.url=" + proxy.url(),
-					"spring.flyway.enabled=false", "spring.jpa.hibernate.ddl-auto=create")
+			.properties("spring.datasource.url=" + proxy.url(), "spring.flyway.enabled=false",
+					"spring.jpa.hibernate.ddl-auto=create")
 			.run();
 	}
 

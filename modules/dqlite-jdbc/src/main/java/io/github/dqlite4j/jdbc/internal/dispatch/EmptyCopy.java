@@ -97,8 +97,7 @@ final class EmptyCopy implements AutoCloseable {
 				sent.add(step.sql());
 			}
 		});
-		this.runner.dispatch(statement,
-				Call.ofStep(Deadline.NEVER).with(new Object[statement.parameterCount()]));
+		this.runner.dispatch(statement, Call.ofStep(Deadline.NEVER).with(new Object[statement.parameterCount()]));
 		return sent;
 	}
 

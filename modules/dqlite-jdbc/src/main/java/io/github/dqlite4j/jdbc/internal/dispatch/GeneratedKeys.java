@@ -384,9 +384,10 @@ public final class GeneratedKeys {
 	}
 
 	/**
-	 * Warn if the application lists the label of a key that the driver has chosen. Spring's
-	 * {@code KeyHolder} copies them into a map, where the driver can't see a look-up of another one. Nor can that map have all columns, because {@code getKey()} accepts only
-	 * one entry.
+	 * Warn if the application lists the label of a key that the driver has chosen.
+	 * Spring's {@code KeyHolder} copies them into a map, where the driver can't see a
+	 * look-up of another one. Nor can that map have all columns, because {@code getKey()}
+	 * accepts only one entry.
 	 */
 	public void labelsRead() {
 		if (this.chosenOf != null && !this.names.contains(ROWID_LABEL)) {

@@ -29,7 +29,8 @@ record IdleDefinitions(StatementExecutor executor, Deadline deadline) {
 	 */
 	boolean include(Statement tree) throws SQLException {
 		if (tree instanceof Statement.Index index) {
-			return index.written().conditional() && finds(ObjectQueries.PART_OF_TABLE, "index", index.name(), index.table());
+			return index.written().conditional()
+					&& finds(ObjectQueries.PART_OF_TABLE, "index", index.name(), index.table());
 		}
 		if (tree instanceof Definition.Trigger trigger) {
 			return trigger.head().conditional() && finds(ObjectQueries.PART_OF_TABLE, "trigger",

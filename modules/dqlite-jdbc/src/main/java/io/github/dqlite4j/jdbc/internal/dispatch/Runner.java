@@ -388,10 +388,9 @@ public final class Runner {
 	}
 
 	Result translateAndSend(SqlStatement statement, Call call) throws SQLException {
-		return this.translations.run(statement, call.arguments(), call.deadline(),
-				(translated) -> (translated.translation().copy() != null
-						&& statement.kind() == StatementKind.DEFINITION) ? TableCopies.run(this, statement, call)
-								: bindAndSend(translated, call));
+		return this.translations.run(statement, call.arguments(), call.deadline(), (
+				translated) -> (translated.translation().copy() != null && statement.kind() == StatementKind.DEFINITION)
+						? TableCopies.run(this, statement, call) : bindAndSend(translated, call));
 	}
 
 	/**

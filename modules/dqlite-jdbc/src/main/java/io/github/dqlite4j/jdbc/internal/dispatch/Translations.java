@@ -113,10 +113,9 @@ final class Translations {
 	 * Translate a statement and run it. If the schema has changed in between, nothing was
 	 * executed, and both are repeated.
 	 */
-	<T> T run(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline,
-			Execution<T> execution) throws SQLException {
-		return run(statement, () -> of(statement, arguments, deadline),
-				execution);
+	<T> T run(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline, Execution<T> execution)
+			throws SQLException {
+		return run(statement, () -> of(statement, arguments, deadline), execution);
 	}
 
 	/**
@@ -356,8 +355,8 @@ final class Translations {
 	}
 
 	/**
-	 * Refuse a translation with a doubt. A definition only
-	 * gets a warning: a release has accepted it, and an applied script can't be edited.
+	 * Refuse a translation with a doubt. A definition only gets a warning: a release has
+	 * accepted it, and an applied script can't be edited.
 	 */
 	private Translated accept(Translation translation, SqlStatement original, int schemaVersion) throws SQLException {
 		Doubt doubt = translation.doubt();

@@ -55,8 +55,7 @@ final class WholeLock {
 	 * Return whether one of some statements may change a definition of the main database.
 	 * This may read the schema, but begins no transaction.
 	 */
-	static boolean isNeededBy(List<SqlStatement> text, StatementExecutor executor, Call call)
-			throws SQLException {
+	static boolean isNeededBy(List<SqlStatement> text, StatementExecutor executor, Call call) throws SQLException {
 		return text.stream().anyMatch(RowLocks::mayDefine) && (executor.transaction().rowLocks().isWholeAnyway()
 				|| !executor.transaction().isUsable() || new WholeLock(executor, call).isNeededBy(text));
 	}

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the values of {@code last_insert_rowid()} and {@code changes()} for a
- * connection. The engine counts per session, so its values are wrong after a session
- * was lost, and after a transaction has stepped aside. The driver then replaces the calls
- * in the SQL text with the correct values.
+ * connection. The engine counts per session, so its values are wrong after a session was
+ * lost, and after a transaction has stepped aside. The driver then replaces the calls in
+ * the SQL text with the correct values.
  */
 public final class RowCounters {
 

@@ -158,9 +158,8 @@ public final class NativeNode implements AutoCloseable {
 	 * @throws NativeException if the engine reports an error
 	 */
 	public void setSnapshotParameters(int threshold, int trailing) throws NativeException {
-		check("set the snapshot threshold to " + threshold + " and the trailing entries to " + trailing,
-				this.library.dqlite_node_set_snapshot_params_v2(this.node, threshold, trailing,
-						EngineLibrary.DYNAMIC_TRAILING));
+		check("set the snapshot threshold to " + threshold + " and the trailing entries to " + trailing, this.library
+			.dqlite_node_set_snapshot_params_v2(this.node, threshold, trailing, EngineLibrary.DYNAMIC_TRAILING));
 	}
 
 	/**

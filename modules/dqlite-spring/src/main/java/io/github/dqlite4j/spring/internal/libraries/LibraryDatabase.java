@@ -27,9 +27,9 @@ public final class LibraryDatabase {
 	 * @return the options, or {@code null} if the database is not dqlite
 	 */
 	public static @Nullable ConnectionOptions optionsOf(JdbcOperations jdbc) {
-		ConnectionCallback<Optional<ConnectionOptions>> options = (connection) -> connection
-			.isWrapperFor(DqliteConnection.class) ? Optional.of(connection.unwrap(DqliteConnection.class).options())
-					: Optional.empty();
+		ConnectionCallback<Optional<ConnectionOptions>> options = (
+				connection) -> connection.isWrapperFor(DqliteConnection.class)
+						? Optional.of(connection.unwrap(DqliteConnection.class).options()) : Optional.empty();
 		return jdbc.execute(options).orElse(null);
 	}
 

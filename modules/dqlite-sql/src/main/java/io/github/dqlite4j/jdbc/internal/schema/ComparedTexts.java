@@ -9,8 +9,9 @@ import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 
 /**
- * Searches a whole database for the indexes that {@linkplain SpellingUses#warnOfComparedText
- * compare a column with a text}, as in {@code WHERE deleted = 'false'}.
+ * Searches a whole database for the indexes that
+ * {@linkplain SpellingUses#warnOfComparedText compare a column with a text}, as in
+ * {@code WHERE deleted = 'false'}.
  */
 public final class ComparedTexts {
 

@@ -130,8 +130,8 @@ public final class EngineErrors {
 		Matcher narrow = NARROW.matcher(message);
 		if (data && narrow.lookingAt()) {
 			return new SQLDataException(
-					narrow.group(1) + ", or widen the column: ALTER TABLE "
-							+ Quoting.name(narrow.group(2)) + " ALTER COLUMN " + Quoting.name(narrow.group(3))
+					narrow.group(1) + ", or widen the column: ALTER TABLE " + Quoting.name(narrow.group(2))
+							+ " ALTER COLUMN " + Quoting.name(narrow.group(3))
 							+ " TYPE NUMERIC, adding its precision and scale if it has any",
 					failure.getSQLState(), failure.getErrorCode(), failure.getCause());
 		}

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A difference from PostgreSQL that ordinary statements meet, so that the driver does
- * not refuse them. Each is a warning once in a JVM.
+ * A difference from PostgreSQL that ordinary statements meet, so that the driver does not
+ * refuse them. Each is a warning once in a JVM.
  */
 public enum Difference {
 

@@ -39,8 +39,8 @@ class TranslatorTests {
 
 	@Test
 	void changedColumnKeepsItsName() throws SQLException {
-		assertThat(translate("select price/qty from item").statement().sql())
-			.isEqualTo("select dqlite_divide(price, 2, dqlite_divisor(iif((price) IS NULL, NULL, qty)), 0) AS `price/qty` from item");
+		assertThat(translate("select price/qty from item").statement().sql()).isEqualTo(
+				"select dqlite_divide(price, 2, dqlite_divisor(iif((price) IS NULL, NULL, qty)), 0) AS `price/qty` from item");
 	}
 
 	@Test
@@ -110,7 +110,7 @@ class TranslatorTests {
 	void sqliteThatIsTooOldIsNamed() throws SQLException {
 		for (String message : List.of("no such function: unhex", "no such function: concat", "parser stack overflow")) {
 			SQLException failure = new SQLSyntaxErrorException(message + " (1)", "42000", 1);
-			assertThat(EngineErrors.explain(failure, SqlParser.parse("select 1").get(0))).hasMessageContaining("3.46");
+			assertThat(EngineErrors.explain(failure, SqlParser.parse("select 1").get(0)).getMessage()).contains("3.46");
 		}
 	}
 

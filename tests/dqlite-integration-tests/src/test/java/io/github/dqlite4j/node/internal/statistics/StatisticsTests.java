@@ -323,8 +323,7 @@ class StatisticsTests {
 	@Test
 	void writeNeverQueuesBehindALongHolderOfRows() throws Exception {
 		insert(1, 10_000);
-		try (Connection holder = DriverManager.getConnection(url());
-				NodeSession leader = leaderSession()) {
+		try (Connection holder = DriverManager.getConnection(url()); NodeSession leader = leaderSession()) {
 			holder.setAutoCommit(false);
 			Sql.execute(holder, "update shop set n = 1 where id = 0");
 			Awaiting.until("the transaction is a long one",

@@ -49,8 +49,10 @@ final class DbSchedulerDefaults implements BeanPostProcessor {
 		// the stored times keep the meaning that they have with the other strategy
 		boolean utc = this.settings.bind("db-scheduler.always-persist-timestamp-in-utc", Boolean.class)
 			.orElseGet(() -> false);
-		Object sql = BeanUtils.instantiateClass(Objects.requireNonNull(ClassUtils.getConstructorIfAvailable(
-				ClassUtils.resolveClassName(POSTGRESQL, this.loader), boolean.class, boolean.class)), false, utc);
+		Object sql = BeanUtils.instantiateClass(
+				Objects.requireNonNull(ClassUtils.getConstructorIfAvailable(
+						ClassUtils.resolveClassName(POSTGRESQL, this.loader), boolean.class, boolean.class)),
+				false, utc);
 		MethodInterceptor choice = (call) -> call.getMethod().getName().equals(SQL) ? Optional.of(sql) : call.proceed();
 		ProxyFactory proxy = new ProxyFactory(bean);
 		proxy.addAdvice(choice);

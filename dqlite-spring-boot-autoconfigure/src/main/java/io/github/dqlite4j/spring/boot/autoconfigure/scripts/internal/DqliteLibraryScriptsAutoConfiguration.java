@@ -20,8 +20,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * Creates the tables of Spring Session and Spring AI from their scripts for PostgreSQL.
  * Boot would choose those for SQLite, which declare times as {@code INTEGER}. That type
- * holds neither milliseconds nor a timestamp, so no row could be saved.
- * A library's script is left out once it has been {@link AppliedScripts applied}.
+ * holds neither milliseconds nor a timestamp, so no row could be saved. A library's
+ * script is left out once it has been {@link AppliedScripts applied}.
  */
 @AutoConfiguration
 public final class DqliteLibraryScriptsAutoConfiguration {

@@ -410,7 +410,7 @@ final class ColumnActions {
 
 	static void dropNotNull(TableAlteration alteration, String name) throws SQLException {
 		ColumnDraft column = alteration.column(name);
-		if ( ObjectName.isAmong(name, alteration.draft().primaryColumns())) {
+		if (ObjectName.isAmong(name, alteration.draft().primaryColumns())) {
 			throw SqlErrors.syntax("The column " + name + " must stay NOT NULL, because it is in the primary key of "
 					+ alteration.name(), SqlState.INVALID_TABLE_DEFINITION);
 		}

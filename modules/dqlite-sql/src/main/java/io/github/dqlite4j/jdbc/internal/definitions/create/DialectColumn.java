@@ -149,16 +149,14 @@ final class DialectColumn {
 
 	/**
 	 * SQLite accepts {@code text array} as the name of a type, and stores any value. That
-	 * stays so for elements that an array can't have, and for a
-	 * default that is no array.
+	 * stays so for elements that an array can't have, and for a default that is no array.
 	 */
 	private boolean isArray() throws SQLException {
 		if (!isWrittenWithWord()) {
 			return this.type.array();
 		}
 		String words = this.type.name();
-		if (ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) == null
-						&& elementLabels().isEmpty()) {
+		if (ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) == null && elementLabels().isEmpty()) {
 			return false;
 		}
 		if (this.column.defaultValue() instanceof Expression.Literal literal

@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * {@code CREATE OR REPLACE VIEW v AS …} becomes {@code DROP VIEW IF EXISTS "v"} and
  * {@code CREATE VIEW v AS …}, with its {@linkplain WrittenView#marked mark}. Then
- * {@code SELECT * FROM `v` LIMIT 0} checks its names,
- * which SQLite would only do on first use.
+ * {@code SELECT * FROM `v` LIMIT 0} checks its names, which SQLite would only do on first
+ * use.
  */
 public final class Views {
 
@@ -91,7 +91,7 @@ public final class Views {
 			boolean comesLater = (reason.startsWith("no such table") || reason.startsWith("no such column"))
 					&& !DialectAdvice.isIn(reason) && !CatalogViews.mayBeAsked(reason);
 			SchemaObject view = new StoredSchema(session).named(new ObjectName("", name));
-			if (!comesLater && !( view != null && new StoredSchema(session).isReadable(view))) {
+			if (!comesLater && !(view != null && new StoredSchema(session).isReadable(view))) {
 				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);
 			}
 			logger.warn("{}. It is created all the same", message);

@@ -41,9 +41,8 @@ public final class Refusals {
 	}
 
 	/**
-	 * Warn of a construct that has another effect than in PostgreSQL. It is not
-	 * refused, because a release has accepted it, and an applied script
-	 * can't be edited.
+	 * Warn of a construct that has another effect than in PostgreSQL. It is not refused,
+	 * because a release has accepted it, and an applied script can't be edited.
 	 */
 	public static void warn(String construct, String remedy) {
 		logger.warn("{} has another effect than in PostgreSQL. {}", construct, DialectAdvice.sentence(remedy));

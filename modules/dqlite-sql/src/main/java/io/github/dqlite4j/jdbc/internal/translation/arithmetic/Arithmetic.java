@@ -138,8 +138,8 @@ public final class Arithmetic {
 						List.of(left, right)), plain.with(left.sql(), right.sql())), Kind.DATE);
 		}
 		if (operator.equals("+") && left.is(Kind.DATE) && right.is(Kind.TIME)) {
-			return Value.of("(substr(" + CalendarTimes.wall(context, left)
-						+ ", 1, 11) || substr(" + CalendarTimes.wall(context, right) + ", 12))", Kind.TIMESTAMP);
+			return Value.of("(substr(" + CalendarTimes.wall(context, left) + ", 1, 11) || substr("
+					+ CalendarTimes.wall(context, right) + ", 12))", Kind.TIMESTAMP);
 		}
 		if (subtracts && (isTimeLiteral(left) || isTimeLiteral(right))) {
 			return Intervals.between(context, typedLike(context, right, left), typedLike(context, left, right), null);

@@ -18,8 +18,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
  * the engine holds the value, such as the scale of a decimal.
  * <p>
  * The analysis knows PostgreSQL's types. A value that stays under the rules of SQLite can
- * have another one, as {@code doc ->> 'n'} can be a number in an index. Then
- * the {@link Signatures} are asked again with what the engine holds.
+ * have another one, as {@code doc ->> 'n'} can be a number in an index. Then the
+ * {@link Signatures} are asked again with what the engine holds.
  */
 public final class ResultTypes {
 

@@ -13,8 +13,8 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * The rules for a column that is declared like {@code TEXT ARRAY}, without brackets.
- * Stored without its named CHECK, it holds any text. So statements that
- * were written for a text still run on such an array, where others are refused.
+ * Stored without its named CHECK, it holds any text. So statements that were written for
+ * a text still run on such an array, where others are refused.
  */
 public final class TextualArrays {
 

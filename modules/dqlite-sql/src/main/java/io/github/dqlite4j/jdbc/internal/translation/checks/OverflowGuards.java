@@ -13,9 +13,9 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 
 /**
- * Refuses a calculation with integers that exceeds 64 bits, where
- * SQLite would go on with a double. {@code id + 1} becomes {@code dqlite_bigint(id + 1)},
- * if the sizes of the operands allow an overflow.
+ * Refuses a calculation with integers that exceeds 64 bits, where SQLite would go on with
+ * a double. {@code id + 1} becomes {@code dqlite_bigint(id + 1)}, if the sizes of the
+ * operands allow an overflow.
  * <p>
  * The engine finds an index on an expression, and a partial one, by their text. So a
  * calculation that occurs in an index is not checked.
@@ -72,8 +72,7 @@ public final class OverflowGuards {
 	 * Return a value with its guard, if it needs one. Its operands must have come before.
 	 */
 	public Value apply(Expression expression, Value value) {
-		if (!this.context.isQueryOrWrite() || !this.context.backend().checksValues()
-				|| !isInteger(expression, value)) {
+		if (!this.context.isQueryOrWrite() || !this.context.backend().checksValues() || !isInteger(expression, value)) {
 			return value;
 		}
 		boolean calculated = expression.isArithmetic() && value.known() == null

@@ -181,8 +181,8 @@ public record SemanticDifferences(Context context) {
 
 	public void inOperation(Expression.Binary binary, Value left, Value right) {
 		Target target = this.context.target();
-		if (!target.keepsSqliteRules()
-				&& (target.runsOnWrites() || target.use() == Target.Use.INDEX) && dropsFraction(binary, left, right)) {
+		if (!target.keepsSqliteRules() && (target.runsOnWrites() || target.use() == Target.Use.INDEX)
+				&& dropsFraction(binary, left, right)) {
 			Difference.STORED_DIVISION.appliesTo("A division with floor, ceil, trunc, sign or nullif");
 		}
 		if (binary.isArithmetic()) {

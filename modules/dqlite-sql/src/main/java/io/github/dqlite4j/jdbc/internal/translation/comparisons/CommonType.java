@@ -50,11 +50,10 @@ public final class CommonType {
 		}
 		List<Value> typed = typed(values);
 		boolean soft = hasSoftDouble(typed);
-		if (!context.isDefinition()
-				&& typed.stream()
-					.map(Value::kind)
-					.collect(Collectors.toSet())
-					.equals(Set.of(Kind.INTEGER, Kind.DOUBLE))) {
+		if (!context.isDefinition() && typed.stream()
+			.map(Value::kind)
+			.collect(Collectors.toSet())
+			.equals(Set.of(Kind.INTEGER, Kind.DOUBLE))) {
 			return values.stream()
 				.map((value) -> Value
 					.of((value.is(Kind.INTEGER) && !soft) ? "((" + value.sql() + ") + 0.0)" : value.sql(), Kind.DOUBLE)
@@ -71,8 +70,7 @@ public final class CommonType {
 		boolean converts = times || StoredValues.hasSpellings(widest.kind());
 		boolean alike = typed.stream()
 			.allMatch((value) -> value.kind() == widest.kind() || times && value.kind().isTemporal()
-					|| widest.is(Kind.JSON) && context.isQueryOrWrite() && value.is(Kind.TEXT)
-							&& value.known() != null
+					|| widest.is(Kind.JSON) && context.isQueryOrWrite() && value.is(Kind.TEXT) && value.known() != null
 					|| converts && value.known() != null
 							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)
 									|| widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));

@@ -36,8 +36,8 @@ public final class PrefixRanges {
 	/**
 	 * Return the condition for an index, or {@code null}.
 	 */
-	public static @Nullable String ofPattern(Context context, Expression.Like like, Value rows,
-			Value pattern, @Nullable Value escape) throws SQLException {
+	public static @Nullable String ofPattern(Context context, Expression.Like like, Value rows, Value pattern,
+			@Nullable Value escape) throws SQLException {
 		boolean glob = like.operator().equals("GLOB");
 		boolean byEngine = rows.column() != null && pattern.known() != null
 				&& (escape == null || escape.text() != null);
@@ -60,8 +60,8 @@ public final class PrefixRanges {
 	 */
 	public static @Nullable String ofStart(Context context, Value rows, Expression written, Value start)
 			throws SQLException {
-		return (start.is(Kind.TEXT) && applies(context, rows, written))
-				? ranges(context, rows, "(" + start.sql() + ")") : null;
+		return (start.is(Kind.TEXT) && applies(context, rows, written)) ? ranges(context, rows, "(" + start.sql() + ")")
+				: null;
 	}
 
 	/**
@@ -96,8 +96,7 @@ public final class PrefixRanges {
 		SpellingLookup lookup = SpellingLookup.of(context, rows);
 		if (key != null && key.isFolded()) {
 			String folded = key.function() + "(" + prefix + ")";
-			return (lookup != null)
-					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')")
+			return (lookup != null) ? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')")
 					: Ranges.between(term, extreme("min", "first", folded, key),
 							extreme("max", "last", folded, key) + SpellingLookup.END);
 		}

@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Documents that are only a number, in a definition that does not compare JSON by value.
- * In a column with
- * numeric affinity, the engine finds that 10 is above 9, and that 1.0 is 1. That
- * also holds for a {@linkplain JsonColumns column that keeps its text}.
+ * In a column with numeric affinity, the engine finds that 10 is above 9, and that 1.0 is
+ * 1. That also holds for a {@linkplain JsonColumns column that keeps its text}.
  * <p>
  * {@code ORDER BY doc} becomes
  * {@code ORDER BY iif(doc = CAST(doc AS NUMERIC), CAST(doc AS NUMERIC), doc)}.

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calculates with values whose type is not known, as in a table that SQLite's
  * {@code CREATE TABLE … AS} has made. Numbers give the same answer as integers, decimals
- * or doubles, but for the last digits and for {@code 10 / 4}. So the driver
- * warns of the first, and lets the node refuse the second and all other values.
+ * or doubles, but for the last digits and for {@code 10 / 4}. So the driver warns of the
+ * first, and lets the node refuse the second and all other values.
  * <p>
  * In {@code x / 4}, the operand becomes
  * {@code iif(typeof(x) IN ('integer', 'real', 'null'), x, dqlite_fail(…))}.

@@ -299,8 +299,8 @@ public final class Expressions {
 		if (given.is(Kind.ARRAY) || ArrayType.isWritten(type)) {
 			return ArrayValues.cast(this.context, given, type);
 		}
-		Value value = Casts.exactCast(this.context,
-					Calls.fraction(this.context, operand, given).from(given.origin()), type);
+		Value value = Casts.exactCast(this.context, Calls.fraction(this.context, operand, given).from(given.origin()),
+				type);
 		return (value.known() != null && given.origin().beginsWithMinus()) ? value.withSql("(" + value.sql() + ")")
 				: value;
 	}
@@ -383,9 +383,7 @@ public final class Expressions {
 		if (value == null || !free) {
 			return null;
 		}
-		return value.isClock()
-				? ClockSql.read(this.context, value)
-				: Value.of(SystemValue.USER_NAME, Kind.TEXT);
+		return value.isClock() ? ClockSql.read(this.context, value) : Value.of(SystemValue.USER_NAME, Kind.TEXT);
 	}
 
 	private Value group(Expression.Group group) throws SQLException {

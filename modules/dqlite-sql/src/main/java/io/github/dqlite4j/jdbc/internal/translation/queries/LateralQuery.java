@@ -95,8 +95,8 @@ final class LateralQuery {
 		for (RowType.Field field : this.context.analysis().of(source).row().fields()) {
 			Relation.Output inner = this.rows.relation().columns().get(columns.size());
 			Value value = unpacked(inner.value(), field.facts().collation(), row, columns.size());
-			columns.add(new Relation.Output(field.name(), value,
-					1, field.name().equals(inner.name()) ? inner.label() : null));
+			columns.add(new Relation.Output(field.name(), value, 1,
+					field.name().equals(inner.name()) ? inner.label() : null));
 		}
 		return new Relation(columns, true);
 	}

@@ -130,7 +130,8 @@ final class OtherAnswers {
 	}
 
 	private static boolean isPositive(Expression expression) {
-		return expression.bare() instanceof Expression.Literal literal && literal.value().matches("[0.]*+[1-9][\\d.]*+");
+		return expression.bare() instanceof Expression.Literal literal
+				&& literal.value().matches("[0.]*+[1-9][\\d.]*+");
 	}
 
 	private Kind kind(Expression expression) {

@@ -283,8 +283,8 @@ public final class Predicates {
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
 		String test = like(like, value, pattern, escape);
 		IndexConditions searches = this.expressions.searches(like);
-		return (searches != null) ? searches.and(value,
-				PrefixRanges.ofPattern(this.context, like, value, pattern, escape), test) : test;
+		return (searches != null)
+				? searches.and(value, PrefixRanges.ofPattern(this.context, like, value, pattern, escape), test) : test;
 	}
 
 	private String like(Expression.Like like, Value value, Value pattern, @Nullable Value escape) throws SQLException {

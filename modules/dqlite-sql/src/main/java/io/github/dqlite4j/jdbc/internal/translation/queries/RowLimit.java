@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates the number of LIMIT or OFFSET. SQLite ignores a negative one, so
  * {@code LIMIT (SELECT count(*) - 100 FROM log)} would give all rows of a short log. Here
- * it fails. The driver checks a parameter, so {@code LIMIT ?} keeps its
- * text and its plan.
+ * it fails. The driver checks a parameter, so {@code LIMIT ?} keeps its text and its
+ * plan.
  *
  * @param context the statement
  * @param term the number as it is written

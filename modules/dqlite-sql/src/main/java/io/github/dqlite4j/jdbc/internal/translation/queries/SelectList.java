@@ -115,7 +115,8 @@ public final class SelectList {
 			Query.Item item = this.items.get(i);
 			Relation original = this.written.get(i);
 			List<String> columns = new ArrayList<>();
-			boolean listed = item.expression() == null && this.scope.mustList(item.name(), this.context.hasPostgresRules());
+			boolean listed = item.expression() == null
+					&& this.scope.mustList(item.name(), this.context.hasPostgresRules());
 			boolean changed = listed;
 			for (Relation.Output column : original.columns()) {
 				String sql = delivery.sql(complete ? index : -1, this.values.get(index++));

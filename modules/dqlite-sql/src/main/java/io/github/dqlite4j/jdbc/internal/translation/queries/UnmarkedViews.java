@@ -141,10 +141,11 @@ public final class UnmarkedViews implements Catalog {
 			return new Verdict(table, null);
 		}
 		Set<String> reasons = OtherAnswers.in(context);
-		return new Verdict(table, reasons.isEmpty() ? null
-				: "The view " + name + " may have been written for the rules of SQLite, but follows those of "
-						+ "PostgreSQL, where " + String.join("; ", reasons)
-						+ ". Check its rows, and create it again with CREATE OR REPLACE VIEW");
+		return new Verdict(table,
+				reasons.isEmpty() ? null
+						: "The view " + name + " may have been written for the rules of SQLite, but follows those of "
+								+ "PostgreSQL, where " + String.join("; ", reasons)
+								+ ". Check its rows, and create it again with CREATE OR REPLACE VIEW");
 	}
 
 	/**

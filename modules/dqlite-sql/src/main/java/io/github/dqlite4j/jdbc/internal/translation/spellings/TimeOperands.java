@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the operands of each {@link TimeComparison}, so that it also finds the rows that
- * are not of their column's kind: epochs, and instants among
- * local times or the reverse. Earlier releases, Hibernate and programs for SQLite store
- * those.
+ * are not of their column's kind: epochs, and instants among local times or the reverse.
+ * Earlier releases, Hibernate and programs for SQLite store those.
  * <p>
  * In Berlin, a {@code Timestamp} beside the local time {@code made} becomes
  * {@code CASE WHEN substr(made, 17) GLOB '*[Z+-]*' THEN ?2 ELSE ?1 END}, with its time in
@@ -52,9 +51,8 @@ public final class TimeOperands {
 		boolean joins = operands.stream().allMatch((value) -> value.column() != null);
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
-			String main = (joins && this.times.form() == TimeForm.DATE) ? value.sql()
-					: countsOffset(value, operands) ? this.context.backend().timeOfRow(value.sql())
-							: this.times.operand(value);
+			String main = (joins && this.times.form() == TimeForm.DATE) ? value.sql() : countsOffset(value, operands)
+					? this.context.backend().timeOfRow(value.sql()) : this.times.operand(value);
 			String other = other(value, UnaryOperator.identity());
 			forms.add(
 					(other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
@@ -82,8 +80,7 @@ public final class TimeOperands {
 		for (int i = 0; rows.column() != null && i < operands.size(); i++) {
 			Value value = operands.get(i);
 			String literal = value.text();
-			if (value.is(Kind.TEXT) && ((literal != null) ? TimeValue.parse(literal) == null
-					: value.known() == null)) {
+			if (value.is(Kind.TEXT) && ((literal != null) ? TimeValue.parse(literal) == null : value.known() == null)) {
 				forms.set(i,
 						"iif(typeof(%1$s) <> 'text' AND CAST(%2$s AS NUMERIC) = (%2$s), CAST(%2$s AS NUMERIC), %3$s)"
 							.formatted(rows.sql(), value.sql(), forms.get(i)));

@@ -161,11 +161,12 @@ public final class StatementTranslator {
 		List<ResultColumn> types = new ArrayList<>();
 		for (Value value : relation.complete() ? values : List.<Value>of()) {
 			// a plus before a column asks for its stored value
-			boolean exact = !(value.origin().node() instanceof Expression.Unary sign
-					&& sign.operator().equals("+") && sign.operand() instanceof Expression.Name);
+			boolean exact = !(value.origin().node() instanceof Expression.Unary sign && sign.operator().equals("+")
+					&& sign.operand() instanceof Expression.Name);
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
 			boolean calculated = exact && (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			boolean typed = value.is(Kind.DECIMAL) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
+			boolean typed = value.is(Kind.DECIMAL) || time || calculated
+					|| exact && (value.is(Kind.UUID) || value.isInt())
 					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value)
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;

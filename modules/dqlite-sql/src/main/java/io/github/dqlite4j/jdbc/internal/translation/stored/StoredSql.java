@@ -225,8 +225,8 @@ public final class StoredSql {
 		String meant = DialectRewriter.expression(sql);
 		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
 		if (array != null) {
-			Context context = StatementEnvironment.newStoredContext(
-					new ElementLabels(ArrayValues.type(Value.of(column)).labels()), Use.DEFAULT);
+			Context context = StatementEnvironment
+				.newStoredContext(new ElementLabels(ArrayValues.type(Value.of(column)).labels()), Use.DEFAULT);
 			Value given = new Expressions(context, new Scope()).orArray(array);
 			return "(" + ArrayValues.stored(context, given, column.type(), column.fullName()) + ")";
 		}

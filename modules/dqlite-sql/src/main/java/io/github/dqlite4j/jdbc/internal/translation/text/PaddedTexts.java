@@ -24,9 +24,9 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ignores the blanks at the end of a {@code CHAR(n)} in tests for equality. Values are stored as they are given, so {@code code = 'AB'} becomes
- * {@code code IN ('AB', 'AB ')} for a {@code CHAR(3)}. A value that fills its column
- * keeps the plain SQL.
+ * Ignores the blanks at the end of a {@code CHAR(n)} in tests for equality. Values are
+ * stored as they are given, so {@code code = 'AB'} becomes {@code code IN ('AB', 'AB ')}
+ * for a {@code CHAR(3)}. A value that fills its column keeps the plain SQL.
  */
 public final class PaddedTexts {
 
@@ -75,8 +75,8 @@ public final class PaddedTexts {
 	 * Return the n of a {@code CHAR(n)} whose blanks are ignored, and otherwise 0.
 	 */
 	private static int width(Context context, Value value) {
-		return (value.column() != null && !context.isDefinition()
-				&& isPadded(value.column()) && value.type().size() <= WIDEST) ? Math.max(value.type().size(), 0) : 0;
+		return (value.column() != null && !context.isDefinition() && isPadded(value.column())
+				&& value.type().size() <= WIDEST) ? Math.max(value.type().size(), 0) : 0;
 	}
 
 	/**

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates LIKE and ILIKE.
  * <p>
- * SQLite's LIKE ignores case. So {@code name LIKE 'a%'} becomes
- * {@code (name) GLOB 'a*'}.
+ * SQLite's LIKE ignores case. So {@code name LIKE 'a%'} becomes {@code (name) GLOB 'a*'}.
  */
 public final class Patterns {
 

@@ -94,8 +94,8 @@ public final class Texts {
 			if (context.isQueryOrWrite() && !value.origin().has(Trait.VOLATILE)) {
 				Difference.DOUBLE_AS_TEXT.appliesTo((value.column() != null) ? value.column().fullName() : "A double");
 			}
-			return "rtrim(replace((" + (context.isDefinition() ? value.sql()
-					: SHORTEST.formatted(value.sql())) + ") || 'e', '.0e', 'e'), 'e')";
+			return "rtrim(replace((" + (context.isDefinition() ? value.sql() : SHORTEST.formatted(value.sql()))
+					+ ") || 'e', '.0e', 'e'), 'e')";
 		}
 		if (value.is(Kind.BOOLEAN)) {
 			String other = (value.column() != null || value.type().copied()) ? " ELSE " + value.sql() : "";

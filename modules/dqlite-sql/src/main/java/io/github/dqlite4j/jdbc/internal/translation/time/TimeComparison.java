@@ -94,8 +94,8 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 	 */
 	public String operand(Value value, UnaryOperator<Object> edge) throws SQLException {
 		if (value.known() != null) {
-			return this.context.derive(TimeLiterals.standard(value), (given) -> edge
-				.apply(spelled(given, this.form == TimeForm.UTC)));
+			return this.context.derive(TimeLiterals.standard(value),
+					(given) -> edge.apply(spelled(given, this.form == TimeForm.UTC)));
 		}
 		if (this.form == TimeForm.DATE) {
 			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN "
