@@ -97,7 +97,7 @@ class IllTypedValuesTests {
 				assertThat(answer(past, view)).as(view).isEqualTo(answer(this.main, view));
 			}
 			// it becomes a part of the query, so it can't run by other rules than that
-			assertThat(answer(past, "mixed_sets")).isEqualTo("0A000");
+			assertThat(answer(past, "mixed_sets")).isEqualTo("42000");
 		}
 		run(this.main, "CALL dolt_checkout('-b', 'then', 'HEAD')");
 		assertThat(answer(this.main, "mixed_sets")).isEqualTo("[1, 3]");
