@@ -198,13 +198,14 @@ write_with_and_without_settings() {
 	# the sample has Flyway
 	mkdir with-flyway
 	(cd with-flyway && jar -xf "$sample" BOOT-INF/lib)
-	for fixture in defaults production; do
+	# later releases refuse the values of the fixture defaults
+	for fixture in $([ "$release" != 80178aee ] || echo defaults) production; do
 		mkdir -p fixtures/$fixture/migrations
 		cp "$scripts"/both/* "$scripts"/$fixture/* fixtures/$fixture/migrations
 		java -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp 'with-flyway/BOOT-INF/lib/*' \
 			-Dlogback.configurationFile=logback.xml "$writers/SettingsWriter.java" fixtures/$fixture
 	done
-	write log defaults/node backup-store
+	[ "$release" != 80178aee ] || write log defaults/node backup-store
 	write snapshots production/node use-production-settings $app ticks versions
 }
 case $release in

@@ -182,12 +182,9 @@ class ConnectionOptionsFactoryTests {
 		this.properties.setReadTimeout(Duration.ZERO);
 		this.properties.setBusyTimeout(Duration.ofSeconds(4));
 		this.properties.setStatementCacheSize(7);
-		this.properties.setDeclaredTypeGuard(false);
-		this.properties.setStrict(true);
 		this.properties.setUnicodeOrder(true);
 		this.properties.setAllowedNodes(List.of("10.0.0.2", "db1"));
 		this.properties.setRewriteBatchedInserts(false);
-		this.properties.setGroupCommit(false);
 		this.properties.setMaxMessageSize(DataSize.ofMegabytes(1));
 		this.properties.setMaxBufferedResult(DataSize.ofMegabytes(2));
 	}
@@ -201,12 +198,9 @@ class ConnectionOptionsFactoryTests {
 			.set(OptionKey.READ_TIMEOUT, "0")
 			.set(OptionKey.BUSY_TIMEOUT, "4s")
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "7")
-			.set(OptionKey.DECLARED_TYPE_GUARD, "false")
-			.set(OptionKey.STRICT, "true")
 			.set(OptionKey.UNICODE_ORDER, "true")
 			.set(OptionKey.ALLOWED_NODES, "10.0.0.2,db1")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
-			.set(OptionKey.GROUP_COMMIT, "false")
 			.set(OptionKey.MAX_MESSAGE_SIZE, "1048576")
 			.set(OptionKey.MAX_BUFFERED_RESULT, "2097152")
 			.build();

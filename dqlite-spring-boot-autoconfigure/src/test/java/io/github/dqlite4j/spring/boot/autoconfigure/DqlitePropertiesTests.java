@@ -139,18 +139,13 @@ class DqlitePropertiesTests {
 			.containsEntry("read-timeout", options.readTimeout().toSeconds() + "s")
 			.containsEntry("busy-timeout", options.busyTimeout().toSeconds() + "s")
 			.containsEntry("statement-cache-size", options.statementCacheSize())
-			.containsEntry("declared-type-guard", options.declaredTypeGuard())
-			.containsEntry("strict", options.strict())
 			.containsEntry("abort-on-error", options.abortOnError())
-			.containsEntry("legacy-key-label", options.legacyKeyLabel())
-			.containsEntry("typed-keys", options.typedKeys())
 			.containsEntry("unicode-order", options.unicodeOrder())
 			.containsEntry("replay", options.replay())
 			.containsEntry("replay-locked", options.replayLocked())
 			.containsEntry("row-locks", options.rowLocks())
 			.containsEntry("verbatim", options.verbatim())
 			.containsEntry("rewrite-batched-inserts", options.rewriteBatchedInserts())
-			.containsEntry("group-commit", options.groupCommit())
 			.containsEntry("max-message-size", options.maxMessageSize() / 1024 / 1024 + "MB")
 			.containsEntry("max-buffered-result", options.maxBufferedResult() / 1024 / 1024 + "MB");
 	}

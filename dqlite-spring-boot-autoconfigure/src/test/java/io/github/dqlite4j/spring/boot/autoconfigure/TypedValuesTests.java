@@ -13,7 +13,6 @@ import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
-import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoConfiguration;
 import org.junit.jupiter.api.Test;
@@ -107,12 +106,6 @@ class TypedValuesTests {
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
 			.run((context) -> assertThat(context.getBeanNamesForType(DqliteVersionsAutoConfiguration.class))
 				.hasSize(enabled ? 1 : 0));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "immediate, IMMEDIATE", "DEFERRED, DEFERRED", "'Exclusive ', EXCLUSIVE" })
-	void transactionModeReachesTheDriver(String value, TransactionMode mode) {
-		assertThat(options(Map.of("nodes", "a:1", "transaction-mode", value)).transactionMode()).isEqualTo(mode);
 	}
 
 	/**
