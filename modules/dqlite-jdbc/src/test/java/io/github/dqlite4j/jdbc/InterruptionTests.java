@@ -23,10 +23,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class InterruptionTests extends ScriptedTests {
 
 	/**
-	 * A URL with long timeouts.
+	 * A URL with long timeouts, for a server that knows no SQL.
 	 */
 	private static final String PATIENT = "jdbc:dqlite://%s/app?connectTimeout=10m&leaderTimeout=10m&readTimeout=10m"
-			+ "&busyTimeout=10m";
+			+ "&busyTimeout=10m&verbatim=true";
 
 	private ScriptedServer server;
 

@@ -74,7 +74,7 @@ class CaughtErrorTests {
 		assertThat(balances()).containsExactly("10", "110");
 		assertThat(warnings()).singleElement()
 			.asString()
-			.contains("23514", "abortOnError=true", "spring.datasource.dqlite.abort-on-error")
+			.contains("23514", "abortOnError=false", "spring.datasource.dqlite.abort-on-error")
 			.doesNotContain("4711");
 	}
 

@@ -471,12 +471,14 @@ public final class Runner {
 
 	/**
 	 * A sequence is a row, for which the node would not ask for the whole lock by itself.
-	 * So an idle definition is not run at all.
+	 * So an idle definition is not run at all. ALTER is never idle, because it may name
+	 * the counter of an identity, which is no object.
 	 */
 	private void defineSequence(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
 		this.executor.requireWritable(statement);
-		if (!this.executor.transaction().rowLocks().sparesDefinitions()
-				|| !new IdleDefinitions(this.executor, deadline).include(SequenceCommand.parse(statement.sql()))) {
+		SequenceCommand command = SequenceCommand.parse(statement.sql());
+		if (command.verb() == SequenceCommand.Verb.ALTER || !this.executor.transaction().rowLocks().sparesDefinitions()
+				|| !new IdleDefinitions(this.executor, deadline).include(command)) {
 			this.sequences.define(statement, parameters, deadline);
 		}
 	}
