@@ -89,7 +89,7 @@ class DataQuotaTests {
 				}
 				assertThat(usage(node).problem(APP)).isNull();
 			}
-			for (String deletion : List.of("DELETE FROM orders", "DROP TABLE orders")) {
+			for (String deletion : List.of("TRUNCATE orders", "DROP TABLE orders")) {
 				assertThat(Orders.fill(connection)).isPositive();
 				Sql.execute(connection, deletion);
 				assertThat(usage(node).room(APP)).isGreaterThan(QUOTA * 9 / 10);
