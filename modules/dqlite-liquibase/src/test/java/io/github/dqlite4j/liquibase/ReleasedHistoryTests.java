@@ -86,6 +86,24 @@ class ReleasedHistoryTests {
 		assertThat(this.database.query(LATER_TYPE)).containsExactly("uuid");
 	}
 
+	/**
+	 * Without the mark, such a change set looks like one that was skipped.
+	 */
+	@Test
+	void markedHistoryRunsANewChangeSetForPostgreSql() throws Exception {
+		restore("types.sql");
+		restore("../mark-1.sql");
+		update("types.yaml", """
+				- changeSet:
+				    id: more
+				    author: ada
+				    dbms: postgresql
+				    changes:
+				    - sql: insert into item (total) values (1.5)
+				""");
+		assertThat(this.database.query("select total from item order by id")).containsExactly("19.90", "1.50");
+	}
+
 	private void restore(String dump) throws Exception {
 		Sql.execute(this.database.url() + "?verbatim=true", Files.readString(FIXTURES.resolve(dump)));
 	}

@@ -232,6 +232,7 @@ class SqlTests {
 	void historyIsLostIfAnotherClientDropsTheTable() throws SQLException {
 		Connection plain = node.connect("");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(plain, "DROP TABLE person"))
+			.withMessageContaining("versions=true")
 			.returns("2BP01", SQLException::getSQLState);
 		run(plain, "/* verbatim */ DROP TABLE person");
 		assertThat(query(this.connection, "SELECT table_name, status FROM dolt_status"))

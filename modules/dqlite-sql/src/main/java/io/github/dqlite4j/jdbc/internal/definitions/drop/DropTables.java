@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 
 /**
@@ -97,6 +98,10 @@ public record DropTables(List<ObjectName> names, boolean ifExists, boolean casca
 	private void dropViews(StoredSchema catalog, StoredTable table) throws SQLException {
 		if (this.cascade || ForeignKeyChecks.of(catalog.session()).enforced()) {
 			Set<SchemaObject> views = catalog.viewsOf(table.name());
+			if (!this.cascade && views.stream().anyMatch((view) -> SystemTables.isDefinedBy(view.sql()))) {
+				throw SqlErrors.state("The table " + table.name() + " has versions, whose history would be lost. "
+						+ "Drop it on a connection with versions=true", SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
+			}
 			if (!this.cascade && !views.isEmpty()) {
 				throw SqlErrors.state(
 						"The table " + table.name() + " can't be dropped, because the view "
