@@ -51,8 +51,8 @@ class OperandTypeTests {
 			}
 			if (!database.equals("empty")) {
 				Sql.execute(url + database,
-						"insert into t values (1, "
-								+ (database.equals("epochs") ? "1772359200, '2'" : "'2026-03-01 10:00', 'abc'")
+						(database.equals("epochs") ? "/* verbatim */ insert into t values (1, 1772359200, '2'"
+								: "insert into t values (1, '2026-03-01 10:00', 'abc'")
 								+ ", '7', 7, true, '{}')");
 			}
 		}

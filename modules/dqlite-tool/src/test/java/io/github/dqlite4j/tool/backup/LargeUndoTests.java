@@ -61,7 +61,7 @@ class LargeUndoTests {
 	void survivesAKilledToolAndAKilledLeader() throws Exception {
 		String archive = "file:" + Files.createDirectory(this.directory.resolve("archive"));
 		start(archive);
-		try (Connection connection = DriverManager.getConnection(this.nodes.url("app") + "&leaderTimeout=2m", "",
+		try (Connection connection = DriverManager.getConnection(this.nodes.url("app") + "?leaderTimeout=2m", "",
 				this.secret)) {
 			Sql.execute(connection, "CREATE TABLE kind (id BIGSERIAL PRIMARY KEY)", "INSERT INTO kind VALUES (1)",
 					"CREATE TABLE item (id BIGSERIAL PRIMARY KEY, kind BIGINT REFERENCES kind, name TEXT, price NUMERIC(8,2))");

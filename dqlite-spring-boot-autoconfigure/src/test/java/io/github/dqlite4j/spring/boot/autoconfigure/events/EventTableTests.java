@@ -10,6 +10,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsTemplate;
 import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.github.dqlite4j.testing.SharedNode;
@@ -23,7 +24,6 @@ import liquibase.structure.core.Table;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
 import org.springframework.boot.persistence.autoconfigure.EntityScan;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.io.ClassPathResource;
@@ -142,7 +142,7 @@ class EventTableTests {
 		try (Instance instance = new Instance(this.url).ready()) {
 			assertThat(instance.jdbc().queryForList("select sql || ';' from sqlite_schema", String.class))
 				.containsExactly(fixture.get(0));
-			Sql.execute(this.url, fixture.get(1), fixture.get(2));
+			Sql.execute(this.url, SqlParser.verbatim(fixture.get(1)), SqlParser.verbatim(fixture.get(2)));
 			instance.publish("stored");
 			assertThat(instance.drain()).containsExactly("stored", "stored");
 			assertThat(instance.jdbc()
