@@ -220,7 +220,7 @@ class OperandTypeTests {
 
 	@Test
 	void internalSqlIsNotChecked() throws SQLException {
-		Sql.execute(url + "times", "CREATE VIEW vc_live AS SELECT * FROM t vc_virtual WHERE qty");
+		Sql.execute(url + "times", "/* verbatim */ CREATE VIEW vc_live AS SELECT * FROM t vc_virtual WHERE qty");
 		assertThat(run("times", "select count(*) from sqlite_schema where instr(sql, 'vc_live')")).isEqualTo("1");
 		assertThat(run("times", "select id from vc_live where flag = 1")).isEqualTo("1");
 		assertThat(warnings()).singleElement().asString().contains("t.flag");
