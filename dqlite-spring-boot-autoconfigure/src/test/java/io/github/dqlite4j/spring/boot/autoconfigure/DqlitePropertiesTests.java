@@ -181,7 +181,8 @@ class DqlitePropertiesTests {
 		List<String> keys = Arrays
 			.stream(new DqliteDriver().getPropertyInfo("jdbc:dqlite://10.0.0.1/app", new Properties()))
 			.map((info) -> info.name)
-			.filter((key) -> !key.startsWith("ssl") && !List.of("versions", "branch", "at", "transactionMode").contains(key))
+			.filter((key) -> !key.startsWith("ssl")
+					&& !List.of("versions", "branch", "at", "transactionMode").contains(key))
 			.map((key) -> key.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))
 			.toList();
 		assertThat(keys).hasSizeGreaterThan(9);

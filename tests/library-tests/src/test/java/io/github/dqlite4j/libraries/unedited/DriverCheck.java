@@ -284,7 +284,7 @@ class DriverCheck {
 		execute("create table task (made timestamp, seen timestamptz)", "insert into task values (now(), now())");
 		assertFails("0A500", () -> rows("select 1 from task where made > now() - interval '1 hour'"));
 		assertFails("0A500", () -> rows("select extract(hour from seen) from task"));
-		assertThat(rows("select 1 from task where made <= now() and seen > now() - interval '1 hour'"))
+		assertThat(rows("select 1 from task where made <= current_timestamp and seen > now() - interval '1 hour'"))
 			.containsExactly("1");
 	}
 

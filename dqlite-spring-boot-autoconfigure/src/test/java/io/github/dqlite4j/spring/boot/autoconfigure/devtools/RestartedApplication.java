@@ -31,7 +31,7 @@ public class RestartedApplication {
 	@Bean
 	ApplicationRunner count(JdbcClient jdbc, LocalNode node) {
 		return (ignored) -> {
-			jdbc.sql("CREATE TABLE IF NOT EXISTS start (id INTEGER PRIMARY KEY)").update();
+			jdbc.sql("CREATE TABLE IF NOT EXISTS start (id SERIAL PRIMARY KEY)").update();
 			jdbc.sql("INSERT INTO start DEFAULT VALUES").update();
 			List<Integer> starts = jdbc.sql("SELECT id FROM start ORDER BY id").query(Integer.class).list();
 			OUTPUT.println(STARTED + starts + " on " + node.address() + " by "
