@@ -201,6 +201,16 @@ class DataCheckTests {
 	}
 
 	@Test
+	void viewThatGuardsItsDivisorIsNotNamed() throws SQLException {
+		write("""
+				create table t (a int, b int);
+				create view bare as select a / b as c from t;
+				create view guarded as select a / nullif(b, 0) as c from t;
+				""");
+		assertThat(tables(findings(), "dialect")).containsExactly("bare");
+	}
+
+	@Test
 	void knowsTheEnumsOfAView() throws SQLException {
 		Sql.execute(this.url, "create type mood as enum ('ok', 'glad'); create table t (a text)");
 		write("create view v as select cast(a as mood) as m from t");

@@ -86,7 +86,7 @@ final class OtherAnswers {
 		}
 		else if (expression instanceof Expression.Binary binary) {
 			boolean divides = binary.operator().matches("[/%]");
-			note(divides && !isPositive(binary.right()), "a division by zero fails");
+			note(divides && !isPositive(binary.right()) && !isNullForZero(binary.right()), "a division by zero fails");
 			note(divides && kind(binary) == Kind.DECIMAL && binary.walk().stream().anyMatch(this::isSumOfIntegers),
 					"the quotient of a sum of BIGINT has a fraction");
 			note(binary.operator().equals("->>"), "->> always gives a text");
@@ -132,6 +132,12 @@ final class OtherAnswers {
 	private static boolean isPositive(Expression expression) {
 		return expression.bare() instanceof Expression.Literal literal
 				&& literal.value().matches("[0.]*+[1-9][\\d.]*+");
+	}
+
+	private static boolean isNullForZero(Expression expression) {
+		return expression.bare() instanceof Expression.Call call && call.name().equals("NULLIF")
+				&& call.arguments().size() == 2 && call.arguments().get(1) instanceof Expression.Literal zero
+				&& zero.value().equals("0");
 	}
 
 	private Kind kind(Expression expression) {
