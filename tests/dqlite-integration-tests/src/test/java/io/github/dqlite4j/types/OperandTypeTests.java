@@ -52,8 +52,7 @@ class OperandTypeTests {
 			if (!database.equals("empty")) {
 				Sql.execute(url + database,
 						(database.equals("epochs") ? "/* verbatim */ insert into t values (1, 1772359200, '2'"
-								: "insert into t values (1, '2026-03-01 10:00', 'abc'")
-								+ ", '7', 7, true, '{}')");
+								: "insert into t values (1, '2026-03-01 10:00', 'abc'") + ", '7', 7, true, '{}')");
 			}
 		}
 	}

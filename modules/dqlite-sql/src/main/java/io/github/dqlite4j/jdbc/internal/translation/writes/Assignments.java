@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -16,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -135,6 +137,9 @@ public final class Assignments {
 		if (numbersNull(column)) {
 			return new NumberedKey(stored);
 		}
+		if (column.type().kind() == Kind.BOOLEAN) {
+			return (value) -> withoutCode(column, value, stored.apply(value));
+		}
 		if (IpAddresses.isType(column.declaredType())) {
 			return (value) -> {
 				if (value instanceof byte[]) {
@@ -147,6 +152,22 @@ public final class Assignments {
 			notePadding(column, value);
 			return stored.apply(value);
 		};
+	}
+
+	/**
+	 * Refuse a code such as {@code Y} for a boolean. A converter that binds it would read
+	 * 1, take that for false, and store false with its next update.
+	 */
+	private static @Nullable Object withoutCode(Table.Column column, Object value, @Nullable Object stored)
+			throws SQLException {
+		if (TypedText.plain(value) instanceof String text && stored instanceof Long
+				&& !text.strip().matches("[tf01]|(?i)true|false")) {
+			throw SqlErrors.syntax(
+					"The String '" + text + "' for the boolean " + column.fullName() + " would be read back as "
+							+ stored + ". Bind a boolean, and remove a converter if there is one",
+					SqlState.DATATYPE_MISMATCH);
+		}
+		return stored;
 	}
 
 	private static void notePadding(Table.Column column, @Nullable Object value) {
