@@ -50,7 +50,7 @@ class RandomForeignKeyTests {
 	}
 
 	private void compare(Random random) throws SQLException {
-		Connection main = node.connect();
+		Connection main = node.connect("?versions=true&abortOnError=false");
 		run(main, "PRAGMA foreign_keys = OFF", "CALL dolt_commit('--allow-empty', '-m', 'Begin')",
 				"INSERT INTO dolt_ignore VALUES ('ignored', 1)");
 		create(main, random);

@@ -347,6 +347,7 @@ class SqlTests {
 
 	@Test
 	void checkoutIsRejectedInATransaction() throws SQLException {
+		this.connection = node.connect("?versions=true&abortOnError=false");
 		run(this.connection, "CALL dolt_branch('other')");
 		this.connection.setAutoCommit(false);
 		run(this.connection, "INSERT INTO person VALUES (2, 'Bob')");

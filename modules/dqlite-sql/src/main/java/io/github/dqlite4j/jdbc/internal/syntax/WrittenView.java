@@ -45,6 +45,9 @@ public final class WrittenView {
 		return definition.substring(0, end) + MARK + definition.substring(end);
 	}
 
+	/**
+	 * Return whether a stored view has the comment of {@link #marked}.
+	 */
 	public static boolean isMarked(Statement.Derived view) {
 		Place name = view.written().head().name().place();
 		return name.sql().startsWith(MARK, name.end());
