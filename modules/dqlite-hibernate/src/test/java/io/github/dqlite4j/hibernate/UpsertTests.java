@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * An upsert meets an existing row without an error, which would abort its transaction.
@@ -64,6 +65,8 @@ class UpsertTests {
 
 	@Test
 	void columnsAreOnlyWrittenAsTheyAreMapped(TestDatabase database) {
+		// that version hands no dialect a column that is only insertable
+		assumeThat(org.hibernate.Version.getVersionString()).doesNotStartWith("7.2.");
 		String row = "select concat_ws(' ', text, \"first\", later) from Note";
 		this.factory.inStatelessTransaction((session) -> session.upsert(note(1, "a")));
 		assertThat(database.query(row)).containsExactly("a a");
