@@ -24,7 +24,7 @@ class CloseTests extends ScriptedTests {
 	 * The closing thread does not wait for the timeouts of the statement.
 	 */
 	@ParameterizedTest
-	@ValueSource(strings = { "SELECT 8", "INSERT 1" })
+	@ValueSource(strings = { "SELECT 8", "INSERT INTO t VALUES (1)" })
 	void closeAbortsTheStatementOfAnotherThread(String sql) throws Exception {
 		ScriptedServer server = server();
 		DqliteConnection connection = connect(server, "&readTimeout=10m");

@@ -19,6 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class ReadOnlyTransactionTests extends ScriptedTests {
 
+	private static final String GO_ON = "&abortOnError=false";
+
 	private static DqliteConnection readOnly(DqliteConnection connection) throws Exception {
 		connection.setAutoCommit(false);
 		connection.setReadOnly(true);
@@ -43,7 +45,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 	@Test
 	void writeIsRejectedWithoutARequest() throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = readOnly(connect(server));
+		DqliteConnection connection = readOnly(connect(server, GO_ON));
 		assertOutcome("25006 SQLNonTransientException", () -> execute(connection, "INSERT INTO t VALUES (1)"));
 		assertOutcome("25006 SQLNonTransientException", () -> read(connection, "INSERT INTO t VALUES (1) RETURNING a"));
 		assertThat(read(connection, "SELECT a")).containsExactly(1L);
@@ -79,7 +81,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 	@Test
 	void failedFirstReadKeepsTheTransactionOpen() throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = readOnly(connect(server));
+		DqliteConnection connection = readOnly(connect(server, GO_ON));
 		server.on("SELECT a", Fault.NO_TABLE.answer());
 		assertOutcome("42000 SQLSyntaxErrorException", () -> read(connection, "SELECT a"));
 		assertThat(read(connection, "SELECT b")).containsExactly(1L);
@@ -91,7 +93,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 	@Test
 	void invalidValueDoesNotBeginATransaction() throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = readOnly(connect(server));
+		DqliteConnection connection = readOnly(connect(server, GO_ON));
 		try (var statement = connection.prepareStatement("SELECT ?")) {
 			statement.setString(1, "a\0b");
 			assertOutcome("22021 SQLDataException", statement::executeQuery);
@@ -131,6 +133,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 		connection.commit();
 		if (fault == Fault.SILENCE) {
 			assertOutcome("57014 SQLTimeoutException", () -> read(connection, "SELECT b"));
+			connection.rollback();
 		}
 		assertThat(read(connection, "SELECT b")).containsExactly(1L);
 		connection.commit();

@@ -80,7 +80,8 @@ class CancellationTests {
 	@Test
 	void waitForTheWriteLockEndsAndWritesNothing() throws SQLException {
 		Connection holder = this.database.connect();
-		await(Flux.concat(holder.beginTransaction(), update(holder, "insert into item (id) values (7)")));
+		await(Flux.concat(holder.beginTransaction(), update(holder, "lock table item"),
+				update(holder, "insert into item (id) values (7)")));
 		Thread thread = await(query(this.connection, "select 1").map((value) -> Thread.currentThread()));
 		Disposable write = update(this.connection, INSERT).subscribe();
 		Awaiting.until("the write waits", () -> Arrays.toString(thread.getStackTrace()).contains("AutoCommitWrites"));

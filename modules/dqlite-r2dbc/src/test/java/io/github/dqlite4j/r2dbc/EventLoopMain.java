@@ -55,7 +55,8 @@ final class EventLoopMain {
 					.bind(1, Clob.from(Mono.just("item " + id)))
 					.returnGeneratedValues("id")
 					.execute()),
-				() -> connection.createSavepoint("s"), () -> update(connection, "selec").onErrorComplete(),
+				() -> connection.createSavepoint("s"),
+				() -> update(connection, "select * from nowhere").onErrorComplete(),
 				() -> connection.rollbackTransactionToSavepoint("s"), connection::commitTransaction,
 				() -> onLoop(query(connection, Database.ENDLESS_ROWS)).take(1000),
 				() -> query(connection, Database.ENDLESS_QUERY).take(Duration.ofMillis(5)),

@@ -121,7 +121,7 @@ class StatementTests {
 		assertThat(all(values(insert.bind(0, "a").add().bind(0, "b").execute()))).containsExactly(1L, 2L, 3L, 4L);
 		assertThat(all(counts(insert("c").returnGeneratedValues().execute()))).containsExactly(1L);
 		assertFails(insert("d").returnGeneratedValues("\"nothing\"").execute(), R2dbcBadGrammarException.class,
-				"42000");
+				"42703");
 		assertThatIllegalStateException().isThrownBy(() -> statement("select 1").returnGeneratedValues());
 	}
 
