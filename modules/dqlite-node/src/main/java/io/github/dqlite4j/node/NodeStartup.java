@@ -53,9 +53,7 @@ import io.github.dqlite4j.node.internal.statistics.StatisticsKeeper;
 import io.github.dqlite4j.node.internal.transport.EngineAddress;
 import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
-import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.node.internal.transport.PortReservation;
-import io.github.dqlite4j.node.internal.transport.TlsTransport;
 import io.github.dqlite4j.node.internal.transport.Transport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,7 +73,7 @@ final class NodeStartup {
 
 	private final NodeOptions settings;
 
-	private final @Nullable TlsOptions tls;
+	private final Admission admission;
 
 	private final @Nullable ArchiveStore store;
 
@@ -95,10 +93,10 @@ final class NodeStartup {
 
 	private boolean hasDiverged;
 
-	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
+	private NodeStartup(NodeOptions settings, Admission admission, @Nullable ArchiveStore store,
 			@Nullable SuccessorCheck successors, Engine engine, DataDirectory directory) {
 		this.settings = settings;
-		this.tls = tls;
+		this.admission = admission;
 		this.store = store;
 		this.successors = successors;
 		this.engine = engine;
@@ -116,8 +114,9 @@ final class NodeStartup {
 	 */
 	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
 			DiskSpace.Finder disks) throws NodeStartException {
+		Admission admission = Admission.of(settings, tls);
 		try {
-			return openAndStart(settings, tls, store, disks);
+			return openAndStart(settings, admission, store, disks);
 		}
 		catch (NodeStartException ex) {
 			if (ex.reason() != Reason.ADDRESS_IN_USE || configuredAddress(settings) != null) {
@@ -125,11 +124,11 @@ final class NodeStartup {
 			}
 			// Two processes can reserve the same port, and the first to listen gets it.
 			// This start finds it in use from the beginning, and so chooses another.
-			return openAndStart(settings, tls, store, disks);
+			return openAndStart(settings, admission, store, disks);
 		}
 	}
 
-	private static DqliteNode openAndStart(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
+	private static DqliteNode openAndStart(NodeOptions settings, Admission admission, @Nullable ArchiveStore store,
 			DiskSpace.Finder disks) throws NodeStartException {
 		Engine engine = EngineLoader.shared().load(settings.file(NodeKey.LIBRARY), settings.dataDirectory());
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
@@ -143,7 +142,7 @@ final class NodeStartup {
 			Rejoin rejoin = check.repair();
 			SuccessorCheck successors = (store != null && !settings.flag(NodeKey.ARCHIVE_READ_ONLY))
 					? SuccessorCheck.begin(store, directory.path()) : null;
-			DqliteNode node = new NodeStartup(settings, tls, store, successors, engine, directory).startFirst(rejoin,
+			DqliteNode node = new NodeStartup(settings, admission, store, successors, engine, directory).startFirst(rejoin,
 					reserve);
 			if (successors != null) {
 				successors.whenOutdated(node::stopAsOutdated);
@@ -178,7 +177,7 @@ final class NodeStartup {
 	}
 
 	private NodeStartup again(NodeIdentity identity) {
-		NodeStartup again = new NodeStartup(this.settings.with(NodeKey.ADDRESS, identity.address()), this.tls,
+		NodeStartup again = new NodeStartup(this.settings.with(NodeKey.ADDRESS, identity.address()), this.admission,
 				this.store, this.successors, this.engine, this.directory);
 		again.rejoin = this.rejoin;
 		return again;
@@ -213,7 +212,7 @@ final class NodeStartup {
 	}
 
 	private NodeService startChecked() throws NodeStartException {
-		Transport transport = (this.tls != null) ? new TlsTransport(this.tls) : new PlainTransport();
+		Transport transport = this.admission.newTransport();
 		boolean started = false;
 		try {
 			NodeService service = start(transport);

@@ -17,6 +17,14 @@ public final class PlainTransport implements Transport {
 	/** The manual gives this name. */
 	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.node.transport.PlainTransport");
 
+	/**
+	 * Create the transport of a node that was told {@code plain}.
+	 * @return a transport that admits whoever reaches the port
+	 */
+	public static PlainTransport forEverybody() {
+		return new PlainTransport();
+	}
+
 	@Override
 	public NodeEndpoint endpointOf(NodeAddress node) throws IOException {
 		return TcpAddress.of(node);
