@@ -7,6 +7,7 @@ import io.github.dqlite4j.spring.internal.health.DqliteHealthIndicator;
 import io.github.dqlite4j.spring.internal.node.LocalNode;
 import io.github.dqlite4j.spring.internal.node.NodeStatus;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -41,8 +42,8 @@ public final class DqliteHealthContributorAutoConfiguration {
 	static class OverallStatusConfiguration {
 
 		@Bean
-		OverallStatusPostProcessor dqliteOverallStatusPostProcessor() {
-			return new OverallStatusPostProcessor();
+		OverallStatusPostProcessor dqliteOverallStatusPostProcessor(BeanFactory beans) {
+			return new OverallStatusPostProcessor(beans);
 		}
 
 	}

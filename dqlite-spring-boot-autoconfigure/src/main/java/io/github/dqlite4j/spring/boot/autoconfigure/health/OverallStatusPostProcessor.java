@@ -1,11 +1,15 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.spring.internal.health.CommitCheck;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
@@ -22,16 +26,28 @@ import org.springframework.boot.health.contributor.Status;
  * Makes the overall status of the application {@link CommitCheck#BLOCKED} instead of UP.
  * Boot ignores a status that its order does not list. An order that lists it would be
  * inherited by the groups, and so by the probes, which must stay UP during a migration.
+ * Also adds the {@link AlarmsGroup}, unless the application has a group or an indicator
+ * of that name.
  */
 final class OverallStatusPostProcessor implements HealthEndpointGroupsPostProcessor {
 
-	@Override
-	public HealthEndpointGroups postProcessHealthEndpointGroups(HealthEndpointGroups groups) {
-		return new Groups(groups, new Overall(groups.getPrimary()));
+	private final BeanFactory beans;
+
+	OverallStatusPostProcessor(BeanFactory beans) {
+		this.beans = beans;
 	}
 
-	private record Groups(HealthEndpointGroups original,
-			HealthEndpointGroup overall) implements HealthEndpointGroups, AdditionalPathsMapper {
+	@Override
+	public HealthEndpointGroups postProcessHealthEndpointGroups(HealthEndpointGroups groups) {
+		boolean isTaken = groups.getNames().contains(AlarmsGroup.NAME)
+				|| Stream.of("HealthIndicator", "HealthContributor")
+					.anyMatch((suffix) -> this.beans.containsBean(AlarmsGroup.NAME + suffix));
+		return new Groups(groups, new Overall(groups.getPrimary()),
+				isTaken ? Map.of() : Map.of(AlarmsGroup.NAME, new AlarmsGroup(groups.getPrimary())));
+	}
+
+	private record Groups(HealthEndpointGroups original, HealthEndpointGroup overall,
+			Map<String, HealthEndpointGroup> added) implements HealthEndpointGroups, AdditionalPathsMapper {
 
 		@Override
 		public HealthEndpointGroup getPrimary() {
@@ -40,12 +56,14 @@ final class OverallStatusPostProcessor implements HealthEndpointGroupsPostProces
 
 		@Override
 		public Set<String> getNames() {
-			return this.original.getNames();
+			Set<String> names = new LinkedHashSet<>(this.original.getNames());
+			names.addAll(this.added.keySet());
+			return names;
 		}
 
 		@Override
 		public @Nullable HealthEndpointGroup get(String name) {
-			return this.original.get(name);
+			return this.added.getOrDefault(name, this.original.get(name));
 		}
 
 		@Override

@@ -80,8 +80,6 @@ class WriterAlarmTests {
 			.withConfiguration(AutoConfigurations.of(HealthContributorRegistryAutoConfiguration.class,
 					HealthContributorAutoConfiguration.class, HealthEndpointAutoConfiguration.class))
 			.withPropertyValues("management.endpoint.health.group.readiness.include=ping,dqlite",
-					"management.endpoint.health.group.alarms.include=ping,dqlite",
-					"management.endpoint.health.group.alarms.status.order=down,out-of-service,blocked,warning,up",
 					"management.endpoints.web.exposure.include=health")
 			.run((application) -> {
 				blocked.awaitSilence(application);

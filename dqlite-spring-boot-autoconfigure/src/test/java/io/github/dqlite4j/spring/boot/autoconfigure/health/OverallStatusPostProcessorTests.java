@@ -1,5 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
+import java.util.List;
+
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.internal.health.DqliteHealthIndicator;
@@ -7,10 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
 import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.actuate.endpoint.SystemHealthDescriptor;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
@@ -54,13 +58,39 @@ class OverallStatusPostProcessorTests {
 			HealthEndpoint endpoint = context.getBean(HealthEndpoint.class);
 			SystemHealthDescriptor overall = (SystemHealthDescriptor) endpoint.health();
 			assertThat(overall.getStatus().getCode()).isEqualTo(expected);
-			assertThat(overall.getGroups()).containsExactly("readiness");
+			assertThat(overall.getGroups()).containsExactlyInAnyOrder("readiness", "alarms");
 			assertThat(context.getBean(HealthEndpointGroups.class)
 				.getPrimary()
 				.getHttpCodeStatusMapper()
 				.getStatusCode(overall.getStatus())).isEqualTo(httpStatus);
 			assertThat(endpoint.healthForPath("readiness").getStatus()).isEqualTo(Status.UP);
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "UP, UP, UP, 200", "WARNING, UP, WARNING, 503", "UP, WARNING, WARNING, 503",
+			"BLOCKED, WARNING, BLOCKED, 503", "DOWN, WARNING, DOWN, 503", "UP, UNKNOWN, UP, 200" })
+	void alarmsHaveTheWorstStatusOfDqlite(String dqlite, String archive, String expected, int httpStatus) {
+		application(dqlite, "DOWN")
+			.withBean("dqliteArchiveHealthIndicator", HealthIndicator.class, () -> () -> Health.status(archive).build())
+			.run((context) -> {
+				Status status = context.getBean(HealthEndpoint.class).healthForPath("alarms").getStatus();
+				HealthEndpointGroup alarms = context.getBean(HealthEndpointGroups.class).get("alarms");
+				assertThat(status.getCode()).isEqualTo(expected);
+				assertThat(alarms.getHttpCodeStatusMapper().getStatusCode(status)).isEqualTo(httpStatus);
+				assertThat(alarms.showDetails(SecurityContext.NONE)).isFalse();
+			});
+	}
+
+	@Test
+	void alarmsOfTheApplicationKeepTheirName() {
+		ApplicationContextRunner application = application("WARNING", "DOWN");
+		for (ApplicationContextRunner own : List
+			.of(application.withPropertyValues("management.endpoint.health.group.alarms.include=other"), application
+				.withBean("alarmsHealthIndicator", HealthIndicator.class, () -> () -> Health.down().build()))) {
+			own.run((context) -> assertThat(context.getBean(HealthEndpoint.class).healthForPath("alarms").getStatus())
+				.isEqualTo(Status.DOWN));
+		}
 	}
 
 	@Test
