@@ -70,7 +70,7 @@ class RestoreAtStartTests {
 	void loseACluster() throws Exception {
 		Files.createDirectory(this.directory.resolve("archive"));
 		Files.createDirectory(this.directory.resolve("empty"));
-		try (DqliteNode node = builder("lost", "latest").start()) {
+		try (DqliteNode node = builder("lost", "").start()) {
 			Ledger.create(node.address());
 			Ledger.pay(node.address(), 3);
 			this.afterThree = Instant.now();
@@ -171,6 +171,7 @@ class RestoreAtStartTests {
 		assertRefused(builder("new", "latest").setting(NodeKey.ARCHIVE, ""), "has no archive");
 		assertRefused(builder("new", this.afterThree.toString()).setting(NodeKey.ARCHIVE, archive("empty")),
 				"Check the URL");
+		assertRefused(builder("new", "latest").setting(NodeKey.ARCHIVE, archive("empty")), "remove restore");
 		for (String restore : List.of("", "latest")) {
 			assertRefused(builder("new", restore).setting(NodeKey.ARCHIVE, archive("unmounted")), "can't be read");
 		}

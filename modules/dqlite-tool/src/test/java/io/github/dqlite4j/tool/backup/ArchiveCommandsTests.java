@@ -153,7 +153,8 @@ class ArchiveCommandsTests {
 		for (int life = 1; life <= 2; life++) {
 			String address = FreePort.address();
 			try (JavaProcess server = withS3("server", "--data-dir", directory.resolve("life" + life).toString(),
-					"--address", address, "--archive", url, "--restore", "latest")) {
+					"--address", address, "--archive", url,
+					(life == 1) ? "--archive-read-only=false" : "--restore=latest")) {
 				server.awaitLine("ready");
 				Sql.execute(url(address, "app"), "CREATE TABLE IF NOT EXISTS life (n INT)",
 						"INSERT INTO life VALUES (1)");

@@ -133,10 +133,11 @@ class ArchiveApplicationTests {
 	@EnumSource
 	@Tag("s3")
 	void comesBackFromS3(NodeIsolation isolation, CapturedOutput output) {
-		String[] settings = { "archive=" + S3Server.newArchive(), "restore=latest", "isolation=" + isolation,
+		String[] settings = { "archive=" + S3Server.newArchive(), "restore=", "isolation=" + isolation,
 				"s3.endpoint=" + S3Server.endpoint(), "s3.access-key=" + S3Server.ACCESS_KEY,
 				"s3.secret-key=" + S3Server.SECRET_KEY };
 		live(settings);
+		settings[1] = "restore=latest";
 		live(settings);
 		assertThat(output).doesNotContain(S3Server.ACCESS_KEY, S3Server.SECRET_KEY);
 	}

@@ -211,11 +211,10 @@ public final class FirstData {
 					"Set join to the addresses of all members. If the others are gone for good, set address, and join to that address alone.");
 		}
 		if (histories.isEmpty() && this.source.isSet() && !this.source.isFixed()) {
-			logger.warn(
-					"There is nothing to restore in the archive {}, so the dqlite cluster begins without data. Unless this is"
-							+ " its first start, stop it, empty its data directories and correct the URL.",
-					archive);
-			return true;
+			throw new NodeStartException(Reason.NOT_RESTORED,
+					"The setting restore is " + this.source + ", but the archive " + archive
+							+ " is empty. No cluster was founded.",
+					"Check the URL, and that its volume is mounted. To begin without data, remove restore for this start.");
 		}
 		return !this.source.isSet();
 	}

@@ -202,7 +202,8 @@ class SuccessorTests {
 	}
 
 	private DqliteNode.Builder node(String name) {
-		return this.test.node(name).setting(NodeKey.RESTORE, "latest");
+		boolean isFirstStart = !Files.exists(this.test.root.resolve("histories"));
+		return isFirstStart ? this.test.node(name) : this.test.node(name).setting(NodeKey.RESTORE, "latest");
 	}
 
 }
