@@ -36,9 +36,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Logs which database the application uses, and warns of settings for another one. The
- * warnings come before any bean is created, because these settings often make one fail.
- * Once the migrations have run, it also names the indexes that miss their rows.
+ * Logs which database the application uses, and refuses settings that would mix it up
+ * with another one, before any bean is created. Once the migrations have run, it also
+ * names the indexes that miss their rows.
  */
 final class DatabaseReport implements BeanFactoryPostProcessor, BeanPostProcessor, EnvironmentAware,
 		ApplicationListener<ApplicationReadyEvent> {
@@ -57,18 +57,21 @@ final class DatabaseReport implements BeanFactoryPostProcessor, BeanPostProcesso
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		if (beans.getBeanNamesForType(DqliteConnectionDetails.class, true, false).length > 0) {
-			Leftover.ofMigrations(this.environment)
-				.forEach(
-						(setting) -> logger.warn(
-								"The application uses dqlite, but its migrations are set up for"
-										+ " another database by {}. Remove it to migrate dqlite.",
-								setting.description()));
-			Leftover.ofDialects(this.environment, beans)
-				.forEach((setting) -> logger.warn("The application uses dqlite, but {} selects the SQL of another"
-						+ " database. Remove it: the dialect is detected.", setting.description()));
+			refuse(Leftover.ofMigrations(this.environment), "its migrations would change another database",
+					"To migrate a second database, declare a Flyway or SpringLiquibase bean for it.");
+			refuse(Leftover.ofDialects(this.environment, beans), "with the dialect of another database",
+					"The dialect is detected.");
 		}
 		else if (beans.getBeanNamesForType(UnusedNodeWarning.class, true, false).length == 0) {
 			reportBackingOff(beans);
+		}
+	}
+
+	private static void refuse(List<Leftover> settings, String problem, String advice) {
+		if (!settings.isEmpty()) {
+			throw new DqliteConfigurationException(
+					Leftover.describe("The application uses dqlite, but " + problem, settings),
+					Leftover.remedy(settings) + " " + advice);
 		}
 	}
 

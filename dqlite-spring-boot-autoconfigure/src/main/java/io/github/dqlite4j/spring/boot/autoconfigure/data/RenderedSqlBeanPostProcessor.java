@@ -1,9 +1,8 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.InjectedBeans;
 import io.github.dqlite4j.spring.internal.data.RenderedSqlJdbcTemplate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -27,8 +26,6 @@ final class RenderedSqlBeanPostProcessor implements BeanPostProcessor {
 	 */
 	private static final String SINGLE_QUERY = DefaultDataAccessStrategy.class.getPackageName()
 			+ ".SingleQueryFallbackDataAccessStrategy";
-
-	private static final Logger logger = LoggerFactory.getLogger(RenderedSqlBeanPostProcessor.class);
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -55,10 +52,10 @@ final class RenderedSqlBeanPostProcessor implements BeanPostProcessor {
 	private DataAccessStrategy correct(DataAccessStrategy strategy, String name, DqliteJdbcDialect dialect) {
 		JdbcConverter converter = InjectedBeans.find(this.beans, name, JdbcConverter.class);
 		if (converter == null) {
-			logger.warn("The statements of the DataAccessStrategy {} are not corrected for dqlite, because its "
-					+ "JdbcConverter is not known. Derived queries with LIKE can find the wrong rows. "
-					+ "Make the converter a bean, and a parameter of the strategy's @Bean method.", name);
-			return strategy;
+			throw new DqliteConfigurationException(
+					"The JdbcConverter of the DataAccessStrategy " + name
+							+ " is not known. Without it, derived queries with LIKE would find the wrong rows.",
+					"Make the converter a bean, and a parameter of the strategy's @Bean method.");
 		}
 		return JdbcConfiguration.createDataAccessStrategy(
 				new RenderedSqlJdbcTemplate(strategy.getJdbcOperations().getJdbcOperations()), converter,

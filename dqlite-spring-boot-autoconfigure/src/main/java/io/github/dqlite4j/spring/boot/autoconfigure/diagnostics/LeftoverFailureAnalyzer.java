@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
@@ -43,13 +42,6 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 	 */
 	private static final Pattern NO_CONNECTION = Pattern.compile("08...|28...|3D000");
 
-	/**
-	 * The packages in which Hibernate fails on SQL, on the schema, or on the name of a
-	 * dialect.
-	 */
-	private static final Pattern WRONG_DIALECT = Pattern
-		.compile("org\\.hibernate\\.(exception\\.(SQLGrammar|GenericJDBC)|tool\\.schema|boot\\.registry\\.selector).*");
-
 	private static final Pattern UNKNOWN_KEY = Pattern.compile("the key (\\S+) is unknown");
 
 	private static final int MOST_CAUSES = 100;
@@ -71,9 +63,7 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 		List<String> ours = List.of(beans.getBeanNamesForType(DqliteConnectionDetails.class, true, false));
 		List<Leftover> connections = new ArrayList<>(Leftover.ofDataSource(this.environment, beans, ours));
 		connections.addAll(Leftover.ofMigrations(this.environment));
-		List<Leftover> dialects = Leftover.ofDialects(this.environment, beans);
 		Throwable unreachable = null;
-		Throwable misspoken = null;
 		for (Throwable cause : Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
 			.limit(MOST_CAUSES)
 			.toList()) {
@@ -85,16 +75,11 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 						"");
 			}
 			unreachable = isOfOtherDatabase(cause) ? cause : unreachable;
-			misspoken = WRONG_DIALECT.matcher(cause.getClass().getName()).matches() ? cause : misspoken;
 		}
 		if (unreachable != null && !connections.isEmpty()) {
-			connections.addAll(dialects);
+			connections.addAll(Leftover.ofDialects(this.environment, beans));
 			return analysis("The application has the dqlite starter, but is set up for another database", connections,
 					unreachable, " If you do want the other database, add its driver and see that it runs.");
-		}
-		if (misspoken != null && !ours.isEmpty() && !dialects.isEmpty()) {
-			return analysis("The application uses dqlite, but with the dialect of another database", dialects,
-					misspoken, " The dialect is detected.");
 		}
 		return null;
 	}
@@ -110,11 +95,9 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 	}
 
 	private static FailureAnalysis analysis(String problem, List<Leftover> settings, Throwable cause, String advice) {
-		String lines = settings.stream().map(Leftover::description).collect(Collectors.joining("\n"));
-		String names = settings.stream().map(Leftover::name).collect(Collectors.joining(", "));
 		return new FailureAnalysis(
-				String.format("%s:%n%n%s%nThe failure: %s", problem, lines.indent(4), cause.getMessage()),
-				"To use dqlite, remove " + names + "." + advice, cause);
+				String.format("%s%nThe failure: %s", Leftover.describe(problem, settings), cause.getMessage()),
+				Leftover.remedy(settings) + advice, cause);
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import org.flywaydb.core.api.Location;
@@ -48,7 +49,8 @@ final class VendorScripts {
 
 	/**
 	 * Return the value of the placeholder.
-	 * @throws DqliteConfigurationException if all scripts are for other databases
+	 * @throws DqliteConfigurationException if all scripts are for other databases, or the
+	 * database was migrated without those of the fallback
 	 */
 	String vendor(String fallback) {
 		if (!files(DQLITE).isEmpty() || files("*").isEmpty()) {
@@ -56,21 +58,27 @@ final class VendorScripts {
 		}
 		Set<String> scripts = files(fallback);
 		Set<String> applied = applied();
-		// a database that was migrated without them must not get old scripts now
-		if (!scripts.isEmpty() && (applied.isEmpty() || applied.stream().anyMatch(scripts::contains))) {
-			logger.info("Flyway runs the scripts for {} in {}, because there are none for dqlite", fallback,
-					this.locations);
-			return fallback;
-		}
 		String remedy = "Replace " + PLACEHOLDER + " in spring.flyway.locations by the directory whose scripts"
-				+ " should run, or add a directory named dqlite.";
-		if (applied.isEmpty() && this.locations.size() == this.configuration.getLocations().length) {
-			throw new DqliteConfigurationException(
-					"There are scripts in " + this.locations + ", but none for dqlite or " + fallback + ".", remedy);
+				+ " should run, or add a directory named dqlite with a script.";
+		if (scripts.isEmpty()) {
+			if (applied.isEmpty() && this.locations.size() == this.configuration.getLocations().length) {
+				throw new DqliteConfigurationException(
+						"There are scripts in " + this.locations + ", but none for dqlite or " + fallback + ".",
+						remedy);
+			}
+			logger.info("Flyway leaves out the scripts in {}: there are none for dqlite or {}", this.locations,
+					fallback);
+			return DQLITE;
 		}
-		logger.warn("Flyway leaves out the scripts in {}: there are none for dqlite, and this database has run none"
-				+ " for {}. {}", this.locations, fallback, remedy);
-		return DQLITE;
+		// only the user knows whether they are new, or were replaced by other scripts
+		if (!applied.isEmpty() && applied.stream().noneMatch(scripts::contains)) {
+			throw new DqliteConfigurationException("The scripts in " + this.locations + " are for " + fallback
+					+ ", and this database has run none of them: " + new TreeSet<>(scripts) + ". Nothing was migrated.",
+					remedy);
+		}
+		logger.info("Flyway runs the scripts for {} in {}, because there are none for dqlite", fallback,
+				this.locations);
+		return fallback;
 	}
 
 	private Set<String> files(String vendor) {

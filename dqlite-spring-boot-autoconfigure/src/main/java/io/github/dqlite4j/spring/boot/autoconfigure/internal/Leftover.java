@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.jdbc.DqliteUrl;
@@ -45,8 +46,11 @@ public record Leftover(String name, String description) {
 	private static final List<String> DIALECTS = List.of("spring.jpa.properties.hibernate.dialect",
 			"spring.data.jdbc.dialect");
 
+	/**
+	 * The name of another database, but not in that of a package.
+	 */
 	private static final Pattern OTHER_DIALECT = Pattern
-		.compile("(?i)postgres|mysql|maria|h2|hsql|oracle|sql_?server|db2");
+		.compile("(?i)(postgres|mysql|maria|h2|hsql|oracle|sql_?server|db2)[^.]*$");
 
 	/**
 	 * What follows the kind of database in a URL. It can hold a password.
@@ -114,6 +118,21 @@ public record Leftover(String name, String description) {
 		String name = "spring.datasource.hikari.data-source-properties." + key;
 		String origin = origin(environment, name);
 		return origin.isEmpty() ? List.of() : List.of(new Leftover(name, name + origin));
+	}
+
+	/**
+	 * Return a problem, with a line for each setting that causes it.
+	 */
+	public static String describe(String problem, List<Leftover> settings) {
+		String lines = settings.stream().map(Leftover::description).collect(Collectors.joining("\n"));
+		return String.format("%s:%n%n%s", problem, lines.indent(4));
+	}
+
+	/**
+	 * Return the advice to remove settings.
+	 */
+	public static String remedy(List<Leftover> settings) {
+		return "To use dqlite, remove " + settings.stream().map(Leftover::name).collect(Collectors.joining(", ")) + ".";
 	}
 
 	private static boolean isForeign(String value) {

@@ -14,7 +14,6 @@ import io.github.dqlite4j.testing.SharedNode;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,8 +25,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.jpa.autoconfigure.JpaProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.jdbc.core.convert.DataAccessStrategy;
 import org.springframework.data.jdbc.core.convert.JdbcConverter;
@@ -44,7 +41,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An application starts with several beans of a type, if it does so without the starter.
  */
-@ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 @Tag("boot-4.0")
 class SeveralBeansTests {
@@ -112,12 +108,12 @@ class SeveralBeansTests {
 	}
 
 	@Test
-	void aStrategyWithAnUnknownConverterGetsAWarning(CapturedOutput output) {
+	void aStrategyWithAnUnknownConverterIsRefused() {
 		this.jdbc
 			.withBean("own", DataAccessStrategy.class,
 					() -> new AuditStrategy().strategy(template(), converter("audit")))
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("DataAccessStrategy own are not corrected");
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("The JdbcConverter of the DataAccessStrategy own is not known"));
 	}
 
 	private NamedParameterJdbcTemplate template() {

@@ -104,7 +104,13 @@ class LeftoverTests {
 	@Test
 	void acceptsPostgreSqlAsTheDialectOfJooq() {
 		start(node(), "spring.jooq.sql-dialect=postgres").close();
-		assertThat(this.output).doesNotContain("selects the SQL of another database");
+		assertThat(this.output).contains("Using the dqlite database");
+	}
+
+	@Test
+	void acceptsADialectWhosePackageSoundsLikeAnotherDatabase() {
+		start(node(), "spring.jpa.properties.hibernate.dialect=com.example.oauth2.OwnDialect").close();
+		assertThat(this.output).contains("Using the dqlite database");
 	}
 
 	@Test
@@ -125,9 +131,8 @@ class LeftoverTests {
 			"spring.jpa.properties.hibernate.dialect=org.hibernate.dialect.PostgreSQL95Dialect" })
 	void namesADialect(String setting) {
 		this.application.addPrimarySources(List.of(WithHibernate.class));
-		assertThat(report(node(), setting, "spring.jpa.hibernate.ddl-auto=validate"))
-			.contains("To use dqlite, remove " + setting.split("=")[0] + ".");
-		assertThat(this.output).contains("selects the SQL of another database");
+		assertThat(report(node(), setting)).contains("To use dqlite, remove " + setting.split("=")[0] + ".");
+		assertThat(this.directory).isEmptyDirectory();
 	}
 
 	@Test
@@ -145,9 +150,10 @@ class LeftoverTests {
 	}
 
 	@Test
-	void warnsIfFlywayMigratesAnotherDatabase() {
-		start(node(), "spring.flyway.url=jdbc:h2:mem:migrated").close();
-		assertThat(this.output).containsPattern("WARN.*another database by spring.flyway.url");
+	void refusesToMigrateAnotherDatabaseThatAnswers() {
+		assertThat(report(node(), "spring.flyway.url=jdbc:h2:mem:migrated"))
+			.contains("To use dqlite, remove spring.flyway.url.");
+		assertThat(this.directory).isEmptyDirectory();
 	}
 
 	@ParameterizedTest
@@ -176,12 +182,20 @@ class LeftoverTests {
 	}
 
 	@Test
-	void keepsADatabaseThatWasMigratedWithoutTheScriptsForPostgreSql() throws Exception {
+	void refusesADatabaseThatWasMigratedWithoutTheScriptsForPostgreSql() throws Exception {
 		script("postgresql/V1__a.sql", "skipped");
 		script("common/V2__b.sql", "common");
 		migrate("common");
+		assertThat(report(node(), locations("common", "{vendor}"))).contains("has run none of them", "V1__a.sql",
+				"Replace {vendor} in spring.flyway.locations");
+		assertThat(migrate("common")).containsExactly("common");
+	}
+
+	@Test
+	void leavesOutTheScriptsThatPostgreSqlWouldNotRunEither() throws Exception {
+		script("mysql/V1__a.sql", "theirs");
+		script("common/V2__b.sql", "common");
 		assertThat(migrate("common", "{vendor}")).containsExactly("common");
-		assertThat(this.output).contains("Flyway leaves out the scripts");
 	}
 
 	@Test

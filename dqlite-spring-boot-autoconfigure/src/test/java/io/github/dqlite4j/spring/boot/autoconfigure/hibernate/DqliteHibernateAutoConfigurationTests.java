@@ -56,7 +56,7 @@ class DqliteHibernateAutoConfigurationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "spring.jpa.database-platform=mine", "spring.jpa.database=H2" })
+	@ValueSource(strings = { "spring.jpa.database-platform=mine", "spring.jpa.database=SYBASE" })
 	void keepsAUserDefinedPlatform(String property) {
 		this.contextRunner.withPropertyValues(URL, property)
 			.run((context) -> assertThat(customize(context)).doesNotContainKey("hibernate.dialect"));
