@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,7 @@ import static io.github.dqlite4j.testing.Sql.execute;
 import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
  * Tests that a statement that changes nothing neither takes the whole lock, nor counts as
@@ -58,6 +60,7 @@ class WritesWithoutEffectTests {
 	@ParameterizedTest
 	@FieldSource("REPEATABLE")
 	void definitionWithoutEffectWaitsForNoWriter(String sql) throws SQLException {
+		assumeFalse(InProcessNode.isDevelopment(), "the development node has one lock");
 		try (Connection writer = openWriter(); Connection starting = impatient()) {
 			List<String> before = rows(starting, "PRAGMA schema_version");
 			execute(starting, sql);
