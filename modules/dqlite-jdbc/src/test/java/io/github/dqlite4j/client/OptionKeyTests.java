@@ -23,7 +23,7 @@ class OptionKeyTests {
 
 	@ParameterizedTest
 	@CsvSource({ "250,250", "250ms,250", "5s,5000", "5S,5000", "2m,120000", "1h,3600000", "0001s,1000",
-			"999999999ms,999999999" })
+			"1d,86400000", "PT5S,5000", "pt0.25s,250", "999999999ms,999999999" })
 	void durations(String value, long millis) {
 		ConnectionOptions.Builder builder = builder();
 		if (millis > Duration.ofDays(1).toMillis()) {
@@ -39,11 +39,27 @@ class OptionKeyTests {
 
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '"',
-			value = { "\"\"", "s", "-1s", "+1s", "1 s", "1.5s", "1d", "1sec", "٥s", "1234567890" })
+			value = { "\"\"", "s", "1 s", "1.5s", "1sec", "٥s", "PT" })
 	void invalidDurationsAreRejected(String value) {
 		assertThatIllegalArgumentException().isThrownBy(() -> builder().set(OptionKey.READ_TIMEOUT, value))
-			.withMessage("readTimeout=" + value
-					+ " is not valid: use a number with the unit ms, s, m or h; without a unit it is milliseconds");
+			.withMessage("readTimeout=" + value + " is not valid: use a number with ms, s, m, h or d, or a form such as PT5S");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "-1s, use 0 or at least 1ms", "PT0.0005S, use 0 or at least 1ms", "99999999999999d, use a shorter time" })
+	void durationThatWouldGetAnotherMeaningIsRejected(String value, String remedy) {
+		assertThatIllegalArgumentException().isThrownBy(() -> builder().set(OptionKey.READ_TIMEOUT, value))
+			.withMessage("readTimeout=" + value + " is not valid: " + remedy);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "700000, 700000", "700000B, 700000", "64kb, 65536", "64MB, 67108864", "1GB, 1073741824" })
+	void sizeWithoutAUnitIsInBytes(String value, int bytes) {
+		ConnectionOptions.Builder builder = builder();
+		builder.set(OptionKey.MAX_MESSAGE_SIZE, value);
+		builder.set(OptionKey.MAX_BUFFERED_RESULT, value);
+		assertThat(builder.build().maxMessageSize()).isEqualTo(bytes);
+		assertThat(builder.build().maxBufferedResult()).isEqualTo(bytes);
 	}
 
 	@Test
@@ -51,7 +67,7 @@ class OptionKeyTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> builder().set(OptionKey.STATEMENT_CACHE_SIZE, "many"))
 			.withMessage("statementCacheSize=many is not valid: use a whole number");
 		assertThatIllegalArgumentException().isThrownBy(() -> builder().set(OptionKey.MAX_MESSAGE_SIZE, "3000000000"))
-			.withMessage("maxMessageSize=3000000000 is not valid: use a whole number");
+			.withMessage("maxMessageSize=3000000000 is not valid: use less than 2GB");
 	}
 
 	@Test

@@ -104,7 +104,7 @@ class DqliteUrlTests {
 					jdbc:dqlite://db1/app?readTimeout | 'readTimeout' does not have the form key=value
 					jdbc:dqlite://db1/app?=1s        | '…' does not have the form key=value
 					jdbc:dqlite:///app               | no node is set: add at least one as host:port
-					jdbc:dqlite://db1/app?readTimeout=soon | readTimeout=soon is not valid: use a number with the unit ms, s, m or h; without a unit it is milliseconds
+					jdbc:dqlite://db1/app?readTimeout=soon | readTimeout=soon is not valid: use a number with ms, s, m, h or d, or a form such as PT5S
 					jdbc:dqlite://db1/app?allowedNodes=a,,b | allowedNodes=a,,b is not valid: the node address '' is not valid: the host '' is not valid: use a host name, an IPv4 address or an IPv6 address in brackets
 					jdbc:dqlite://db1/app?transactionMode=lazy | transactionMode=lazy is not valid: use immediate, deferred, exclusive or isolation
 					jdbc:dqlite://db1/app?connectTimeout=0 | connectTimeout is 0 ms: use 1 to 86400000

@@ -80,7 +80,7 @@ class DqliteNodeMainTests {
 	void publishesItsFailureDomainAndWeight() throws Exception {
 		TcpAddress listen = TcpAddress.resolve(FreePort.address());
 		try (JavaProcess process = JavaProcess.start(DqliteNodeMain.class, "--data-dir",
-				this.directory.resolve("data") + " ", "--address", " App-0.example.invalid:" + listen.port() + " ",
+				this.directory.resolve("data").toString(), "--address", " App-0.example.invalid:" + listen.port() + " ",
 				"--bind", listen.toString(), "--failure-domain", "7", "--weight", "5 ", "--voters", "1", "--standbys",
 				"0", "--roles-interval", "1S", "--database", "a, b,", "--disk-reserve", "16")) {
 			assertThat(process.awaitLine("ready ")).isEqualTo("app-0.example.invalid:" + listen.port());

@@ -29,6 +29,8 @@ class OptionsTests {
 			r2dbc:dqlite://user:secret@db_1:7/app                  | //db_1:7/app
 			r2dbcs:dqlite://a/app                                  | //a/app?ssl=true
 			r2dbc:dqlite://a/app?connectTimeout=PT2S&readTimeout=0 | //a/app?connectTimeout=2s&readTimeout=0
+			r2dbc:dqlite://a/app?slowQueryThreshold=PT1S           | //a/app?slowQueryThreshold=1s
+			r2dbc:dqlite://a/app?busyTimeout=1d&maxMessageSize=1MB | //a/app?busyTimeout=24h&maxMessageSize=1048576
 			r2dbc:dqlite://a/app?lockWaitTimeout=PT1M              | //a/app?busyTimeout=1m
 			r2dbc:dqlite://a/app?lockWaitTimeout=2s&maxSize=3      | //a/app?busyTimeout=2s
 			r2dbc:dqlite://a/app?applicationName=PT%26x            | //a/app?applicationName=PT%26x

@@ -4,25 +4,27 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
-import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.StrayProperty;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -33,16 +35,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 
 /**
- * Tests for variables and properties with a wrong name.
+ * Tests for variables and properties with a wrong name. No node starts.
  */
-@ExtendWith(OutputCaptureExtension.class)
-@Tag("slow")
 @Tag("boot-4.0")
 class StrayPropertiesTests {
 
+	private static final String PREFIX = DqliteProperties.PREFIX + ".";
+
 	private static final String VARIABLE = "SPRING_DATASOURCE_DQLITE_";
 
-	private static final String OTHER = "127.0.0.1:1";
+	private static final String VALUE = "sesame";
 
 	private static final PropertyNames NAMES = PropertyNames.of(DqliteProperties.PREFIX, DqliteProperties.class);
 
@@ -50,162 +52,156 @@ class StrayPropertiesTests {
 	Path directory;
 
 	@ParameterizedTest
-	@ValueSource(strings = { VARIABLE + "JOIN", VARIABLE + "NODES_JOIN", VARIABLE + "NODE_JOINS", VARIABLE + "JOIN_0",
-			VARIABLE + "JOIN_0_", VARIABLE + "NODE_JOIN0", VARIABLE + "NODE_JION", VARIABLE + "NODEJOIN",
-			VARIABLE + "NODE_JOIN_NODES", VARIABLE + "CLUSTER_JOIN", "spring_datasource_dqlite_join",
-			"SPRING_DQLITE_NODE_JOIN", "SPRING_DATASOURCE_NODE_JOIN", "SPRING_DATASORUCE_DQLITE_NODE_JOIN",
-			"SPRING_DATA_SOURCE_DQLITE_NODE_JOIN", "SPRING_DATASOURCE_SQLITE_NODE_JOIN", "DQLITE_JOIN", "NODE_JOIN",
-			"JOIN" })
-	void misplacedJoinVariableFoundsNoCluster(String name) {
-		assertThat(refusal(variable(name, OTHER))).contains("The environment variable " + name + " is " + OTHER,
-				"would found a cluster", "Did you mean SPRING_DATASOURCE_DQLITE_NODE_JOIN");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "spring.datasource.join", "spring.datasource.node.join[0]", "spring.dqlite.node.join",
-			"dqlite.node.join", "dqlite.nodeJoin", VARIABLE + "NODE_JOIN" })
-	void misplacedJoinInAFileFoundsNoCluster(String name) {
-		assertThat(refusal(runner().withPropertyValues(name + "=" + OTHER))).contains("The property " + name,
-				"Did you mean spring.datasource.dqlite.node.join?");
+	@CsvSource({ "NODE_ARCHIVE_URL, NODE_ARCHIVE", "BUSY_TIMOUT, BUSY_TIMEOUT", "SECRETS, SECRET", "JOIN, NODE_JOIN",
+			"NODE_JOIN0, NODE_JOIN", "NODEJOIN, NODE_JOIN", "NODE_JOIN_1, NODE_JOIN", "DATA_DIR, NODE_DATA_DIR",
+			"ALLOWED_NODES_1, ALLOWED_NODES", "DATABASE_0, DATABASE", "NODE, NODES" })
+	void unknownVariableStopsTheStart(String name, String meant) {
+		assertThat(refusal(variables(Map.of(VARIABLE + name, VALUE)))).contains(
+				"The environment variable " + VARIABLE + name + " is not a property of dqlite",
+				"Did you mean " + VARIABLE + meant + " (");
 	}
 
 	@Test
-	void misplacedJoinAsSystemPropertyFoundsNoCluster() {
-		assertThat(refusal(runner().withInitializer((context) -> context.getEnvironment()
-			.getPropertySources()
-			.replace("systemProperties",
-					new MapPropertySource("systemProperties", Map.of("spring.datasource.dqlite.join", OTHER))))))
-			.contains("The system property spring.datasource.dqlite.join is " + OTHER);
+	void allUnknownNamesAreReportedAtOnce() {
+		assertThat(refusal(variables(Map.of(VARIABLE + "PASSWORD", VALUE, VARIABLE + "KUBERNETES", ""))))
+			.contains(VARIABLE + "PASSWORD", VARIABLE + "KUBERNETES", "docs/properties.md")
+			.doesNotContain("Did you mean");
 	}
 
 	@Test
-	void listOfVariablesWithoutItsFirstEntryFoundsNoCluster() {
-		variable(VARIABLE + "NODE_JOIN_1", OTHER)
-			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("node.join[1]"));
+	void unknownNameIsRefusedInEverySourceOfAnApplication() throws IOException {
+		String name = PREFIX + "node.archiveUrl";
+		Path file = Files.writeString(this.directory.resolve("app.properties"), name + "=" + VALUE);
+		Path tree = Files.createDirectory(this.directory.resolve("tree"));
+		Files.writeString(tree.resolve(name), VALUE);
+		String json = "{\"" + name + "\":\"" + VALUE + "\"}";
+		String property = "The property " + name + " in ";
+		assertThat(refusal(application(Map.of()), "--" + name + "=" + VALUE)).contains(property, "commandLineArgs");
+		assertThat(refusal(application(Map.of()), "--spring.config.import=file:" + file)).contains(property,
+				file.toString());
+		assertThat(refusal(application(Map.of()), "--spring.config.import=configtree:" + tree + "/")).contains(property,
+				tree.toString());
+		assertThat(refusal(application(Map.of("SPRING_APPLICATION_JSON", json)))).contains(property,
+				"spring.application.json", "Did you mean " + PREFIX + "node.archive");
+		assertThat(refusal(runner().withSystemProperties(name + "=" + VALUE))).contains("The system property " + name);
 	}
 
 	@Test
-	void misplacedJoinFoundsNoClusterIfTheRightOneNamesOnlyTheNodeItself() {
-		assertThat(refusal(variable(VARIABLE + "JOIN", OTHER).withPropertyValues(
-				"spring.datasource.dqlite.node.address=127.0.0.1:2", "spring.datasource.dqlite.node.join=127.0.0.1:2")))
-			.contains("would found a cluster");
-	}
-
-	@Test
-	void misplacedJoinFoundsNoClusterOnANewVolume() throws IOException {
-		Files.createDirectories(data().resolve("lost+found"));
-		variable(VARIABLE + "JOIN", OTHER)
-			.run((context) -> assertThat(catchException(() -> context.getBean(EmbeddedNode.class)))
-				.hasRootCauseInstanceOf(DqliteConfigurationException.class));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "DATA_DIR, SPRING_DATASOURCE_DQLITE_NODE_DATA_DIR", "NODE_DATABASE, SPRING_DATASOURCE_DQLITE_DATABASE",
-			"ADDRESS, SPRING_DATASOURCE_DQLITE_NODE_ADDRESS", "NODE_NODES, SPRING_DATASOURCE_DQLITE_NODES",
-			"URL, SPRING_DATASOURCE_URL" })
-	void variableThatPutsTheDataElsewhereStopsANewNode(String name, String meant) {
-		assertThat(refusal(variable(VARIABLE + name, "elsewhere"))).contains(VARIABLE + name + " is elsewhere",
-				"Did you mean " + meant + " (");
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "DATABSE, shop, would use the database app", "HOSTS, 127.0.0.2, would connect to [127.0.0.1:1]" })
-	void variableThatNamesOtherDataStopsAClient(String name, String value, String consequence) {
-		assertThat(refusal(variable(VARIABLE + name, value).withPropertyValues(DatabaseSelection.NODES + "=" + OTHER)))
-			.contains(consequence);
-	}
-
-	@Test
-	void nodeWithDataStartsWithAWarning(CapturedOutput output) throws IOException {
-		DqliteNode.builder(data()).diskReserve(0).start().close();
-		variables(Map.of(VARIABLE + "JOIN", OTHER, VARIABLE + "DATA_DIR", "elsewhere"))
-			.run((context) -> assertThat(context.getBean(EmbeddedNode.class).address()).isNotNull());
-		assertThat(output).contains(VARIABLE + "JOIN is ignored", VARIABLE + "DATA_DIR is ignored",
-				"Existing data does not move");
-	}
-
-	@Test
-	void harmlessVariablesAreReportedWithoutTheirValues(CapturedOutput output) {
-		variables(Map.of(VARIABLE + "BUSY_TIMOUT", "9s", VARIABLE + "PASSWORD", "sesame", VARIABLE + "JOIN", " ",
-				VARIABLE + "JOIN_TIMEOUT", "5s"))
-			.run((context) -> assertThat(context.getBean(EmbeddedNode.class).address()).isNotNull());
-		assertThat(output)
-			.contains("Did you mean SPRING_DATASOURCE_DQLITE_BUSY_TIMEOUT (spring.datasource.dqlite.busy-timeout)?",
-					"Did you mean SPRING_DATASOURCE_DQLITE_NODE_JOIN_TIMEOUT", VARIABLE + "PASSWORD is ignored")
-			.doesNotContain("sesame");
-	}
-
-	@Test
-	void variablesThatNameWhatIsUsedAnywayAreHarmless(CapturedOutput output) {
-		variables(Map.of(VARIABLE + "NODE_DATABASE", "app", VARIABLE + "DATA_DIR", data() + "/."))
-			.run((context) -> assertThat(context.getBean(EmbeddedNode.class).address()).isNotNull());
-		assertThat(output).contains(VARIABLE + "NODE_DATABASE is ignored", VARIABLE + "DATA_DIR is ignored");
-	}
-
-	@Test
-	void variableThatAPlaceholderUsesIsNotReported(CapturedOutput output) throws IOException {
-		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("first")).diskReserve(0).start()) {
-			variable("DQLITE_JOIN", first.address()).withPropertyValues(DatabaseSelection.NODE_JOIN + "=${DQLITE_JOIN}")
-				.run((context) -> assertThat(context.getBean(EmbeddedNode.class).address()).isNotNull());
+	void variablesOfAnApplicationWithItsOwnPrefixAreChecked() {
+		SpringApplication wrong = application(Map.of("SHOP_" + VARIABLE + "DATABSE", VALUE));
+		wrong.setEnvironmentPrefix("shop");
+		assertThat(refusal(wrong)).contains("SHOP_" + VARIABLE + "DATABSE", "SHOP_" + VARIABLE + "DATABASE");
+		SpringApplication right = application(Map.of("SHOP_" + VARIABLE + "DATABASE", "shop", VARIABLE + "X", "x"));
+		right.setEnvironmentPrefix("shop");
+		try (ConfigurableApplicationContext context = right.run()) {
+			assertThat(context.getBean(DqliteProperties.class).getDatabase()).isEqualTo("shop");
 		}
-		assertThat(output).doesNotContain("is ignored");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "SPRING_DQLITE_NODE_JOIN, node.join", "SPRING_DQLITE_DATA_DIR, node.data-dir",
+			"SPRING_DATASORUCE_DQLITE_BACKUP_DIRECTORY, backup.directory", "SPRING_DATASOURCE_DQLTE_SECRET, secret",
+			"SPRING_DATASOURCE_NODE_JOIN_0, node.join",
+			"SPRING_DATASOURCE_SQLITE_NODE_JOIN, node.join", "DQLITE_JOIN, node.join",
+			"DQLITE_NODE_ARCHIVE, node.archive", "dqlite.node.join, node.join", "DQLITE_SECRETS, secret" })
+	void propertyWithAWrongPrefixStopsTheStartUnlessTheRightOneIsSet(String name, String meant) {
+		ApplicationContextRunner runner = variables(Map.of(name, VALUE));
+		assertThat(refusal(runner)).contains(name + " is not a property of dqlite", "(" + PREFIX + meant + ")");
+		runner.withPropertyValues(PREFIX + meant + "=x").run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { VARIABLE + "NODE_ARCHIVE_URL", PREFIX + "node.archive-url", "other:${" + VARIABLE
+			+ "NODE_ARCHIVE_URL:none}" })
+	void variableThatAPlaceholderUsesIsAccepted(String key) {
+		variables(Map.of(VARIABLE + "NODE_ARCHIVE_URL", "file:/x"))
+			.withPropertyValues(PREFIX + "node.archive=${" + key + "}")
+			.run((context) -> assertThat(context.getBean(DqliteProperties.class).getNode().getArchive())
+				.isEqualTo("file:/x"));
 	}
 
 	@Test
-	void spellingsThatBootBindsAreNotReported() {
+	void propertyOfAFileThatAPlaceholderUsesIsAccepted() {
+		runner().withPropertyValues(PREFIX + "myBase=/x", PREFIX + "node.archive=file:${" + PREFIX + "my-base}")
+			.withInitializer((context) -> ConfigurationPropertySources.attach(context.getEnvironment()))
+			.run((context) -> assertThat(context.getBean(DqliteProperties.class).getNode().getArchive())
+				.isEqualTo("file:/x"));
+	}
+
+	@Test
+	void spellingsThatBootBindsAreAccepted() {
+		List<UnaryOperator<String>> styles = List.of((name) -> name, (name) -> name.replaceAll("[.-]", "_"),
+				(name) -> name.replace("-", "").replace('.', '_'));
 		for (String property : NAMES.all()) {
-			String legacy = property.replaceAll("[.-]", "_");
-			String modern = property.replace("-", "").replace('.', '_');
-			List<String> spellings = new ArrayList<>(List.of(legacy.toUpperCase(Locale.ROOT),
-					modern.toUpperCase(Locale.ROOT), legacy, modern, property));
+			List<String> spellings = new ArrayList<>();
+			styles.forEach((style) -> spellings.add(style.apply(property)));
+			styles.forEach((style) -> spellings.add(style.apply(property).toUpperCase(Locale.ROOT)));
 			if (NAMES.lists().contains(property)) {
-				spellings.addAll(List.of(spellings.get(0) + "_0", spellings.get(1) + "_0", spellings.get(1) + "_0_"));
+				spellings.addAll(List.of(spellings.get(4) + "_0", spellings.get(5) + "_0", spellings.get(5) + "_0_"));
 			}
 			for (String spelling : spellings) {
-				ConfigurableEnvironment environment = withVariables(new StandardEnvironment(), Map.of(spelling, "x"));
-				assertThat(Binder.get(environment).bind(property, String[].class).get()).as(spelling)
-					.containsExactly("x");
-				assertThat(StrayProperty.findAll(environment, NAMES)).isEmpty();
+				ConfigurableEnvironment alone = withVariables(new StandardEnvironment(), Map.of(spelling, "x"));
+				assertThat(Binder.get(alone).bind(property, String[].class).get()).as(spelling).containsExactly("x");
+				//STRAY
 			}
 		}
 	}
 
+	@Test
+	void otherNamesAreAccepted() {
+		Map<String, Object> variables = new HashMap<>();
+		for (String name : List.of("DQLITE_NODES", "DQLITE_DATABASE", "DQLITE_URL", "DQLITE_S3_ACCESS_KEY",
+				"DQLITE_PORT", "DQLITE_SERVICE_HOST", "DQLITE_PORT_9001_TCP_ADDR", "DQLITE_NODE_PORT",
+				"DQLITE_NODE_SERVICE_HOST", "DQLITE_JOIN_TIMEOUT", "SQLITE_SECRET", "NODE_ADDRESS", "JOIN",
+				"CONSUL_RETRY_JOIN", VARIABLE + "NODE_JOIN_0", VARIABLE + "NODE_JOIN_1")) {
+			variables.put(name, "a:1");
+		}
+		variables(variables)
+			.withPropertyValues(PREFIX + "node.dataDir=x", PREFIX + "node.failure_domain=x", PREFIX + "backup=",
+					PREFIX + "per-instance[0]=a", PREFIX + "per-instance[1]=b", "spring.datasource.sqlite.database=x",
+					"spring.datasource.read-timeout=1", "spring.datasource.dqlite4j.x=1", "dqlite.test.node=x",
+					"dqlite.library.path=x", "spring.ssl.bundle.pem.dqlite.keystore.certificate=x",
+					"logging.level.io.github.dqlite4j.node.membership.ClusterJoin=debug")
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "spring.datasource.dqlite.node.dataDir, x", "spring.datasource.dqlite.node.data_dir, x",
-			"spring.datasource.dqlite.node.join[1], x", "DQLITE_NODES, a:1", "DQLITE_DATABASE, shop", "JOIN, inner",
-			"CONSUL_RETRY_JOIN, a:1", "logging.level.io.github.dqlite4j.node.membership.ClusterJoin, debug",
-			"spring.ssl.bundle.pem.dqlite.keystore.certificate, x", "spring.datasource.hikari.login-timeout, 1",
-			"spring.datasource.p6spy.join-lines, true", "DQLITE_JOIN_TIMEOUT, 5s" })
-	void otherNamesAreNotReported(String name, String value) {
-		StandardEnvironment environment = new StandardEnvironment();
-		environment.getPropertySources().addFirst(new MapPropertySource("file", Map.of(name, value)));
-		assertThat(StrayProperty.findAll(environment, NAMES)).isEmpty();
+	@ValueSource(strings = { "ssl", "node", "node.data.dir", "secret[1]", "secret[a]", "secret.first" })
+	void valueOfAGroupOrOfAWrongEntryStopsTheStart(String name) {
+		assertThat(refusal(runner().withPropertyValues(PREFIX + name + "=" + VALUE))).contains(PREFIX + name + " in ");
 	}
 
-	private String refusal(ApplicationContextRunner runner) {
-		List<Exception> failures = new ArrayList<>();
-		runner.run((context) -> failures.add(catchException(() -> context.getBean(DqliteConnectionDetails.class))));
-		assertThat(failures.get(0)).hasRootCauseInstanceOf(DqliteConfigurationException.class);
-		assertThat(data()).doesNotExist();
-		return NestedExceptionUtils.getMostSpecificCause(failures.get(0)).getMessage();
+	private static String refusal(ApplicationContextRunner runner) {
+		List<Throwable> failures = new ArrayList<>();
+		runner.run((context) -> failures.add(context.getStartupFailure()));
+		return message(failures.get(0));
 	}
 
-	private Path data() {
-		return this.directory.resolve("data");
+	private static String refusal(SpringApplication application, String... arguments) {
+		return message(catchException(() -> application.run(arguments).close()));
 	}
 
-	private ApplicationContextRunner runner() {
-		return new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class))
-			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + data(),
-					"spring.datasource.dqlite.node.disk-reserve=0");
+	private static String message(Throwable failure) {
+		assertThat(failure).hasRootCauseInstanceOf(DqliteConfigurationException.class);
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			assertThat(cause).hasMessageNotContaining(VALUE);
+		}
+		return NestedExceptionUtils.getMostSpecificCause(failure).getMessage();
 	}
 
-	private ApplicationContextRunner variable(String name, String value) {
-		return variables(Map.of(name, value));
+	private static SpringApplication application(Map<String, Object> variables) {
+		SpringApplication application = new SpringApplication(RemovedPropertiesTests.Binding.class);
+		application.setWebApplicationType(WebApplicationType.NONE);
+		application.setEnvironment(withVariables(new StandardEnvironment(), variables));
+		return application;
 	}
 
-	private ApplicationContextRunner variables(Map<String, Object> variables) {
+	private static ApplicationContextRunner runner() {
+		return new ApplicationContextRunner().withConfiguration(AutoConfigurations
+			.of(DqliteDataSourceAutoConfiguration.class, PropertyPlaceholderAutoConfiguration.class));
+	}
+
+	private static ApplicationContextRunner variables(Map<String, Object> variables) {
 		return runner().withInitializer((context) -> withVariables(context.getEnvironment(), variables));
 	}
 

@@ -31,7 +31,8 @@ class ServerCommandTests {
 	@EnumSource
 	void hasAnOptionForEverySetting(NodeKey key) {
 		String value = key.label().equals("BOOLEAN") ? String.valueOf(DEFAULTS.get(key).equals("false")) : "777";
-		assertThat(parse("x", "--" + key.key(), " " + value + " ")).isEqualTo(DEFAULTS.with(key, value))
+		String typed = key.label().equals("FILE") ? value : " " + value + " ";
+		assertThat(parse("x", "--" + key.key(), typed)).isEqualTo(DEFAULTS.with(key, value))
 			.isNotEqualTo(DEFAULTS);
 	}
 
@@ -44,7 +45,7 @@ class ServerCommandTests {
 
 	@Test
 	void readsValuesAsTheyAreTyped() {
-		assertThat(parse("x ", "--latency=2S", "--disk-reserve", "128", "--join", "a:1, b:2,", "--join", "c:3",
+		assertThat(parse("x", "--latency=2S", "--disk-reserve", "128", "--join", "a:1, b:2,", "--join", "c:3",
 				"--shared-commit", "true"))
 			.isEqualTo(DEFAULTS.with(NodeKey.NETWORK_LATENCY, "2000ms")
 				.with(NodeKey.DISK_RESERVE, "128MB")
@@ -52,9 +53,9 @@ class ServerCommandTests {
 	}
 
 	@Test
-	void directoryWithASpaceStaysInUseIfItExists() throws Exception {
-		Path existing = Files.createDirectory(this.directory.resolve("data "));
-		assertThat(parse(existing.toString()).dataDirectory()).isEqualTo(existing);
+	void directoryWithASpaceAtItsEndStartsNothing() {
+		Tool.run("server", "--data-dir", this.directory.resolve("data") + " ").failed(ExitStatus.USAGE, "remove the spaces");
+		assertThat(this.directory).isEmptyDirectory();
 	}
 
 	@ParameterizedTest
