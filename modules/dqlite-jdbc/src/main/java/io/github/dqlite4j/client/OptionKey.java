@@ -6,8 +6,6 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.SettingText;
@@ -42,13 +40,13 @@ public enum OptionKey {
 	STATEMENT_CACHE_SIZE("statementCacheSize", "The number of prepared statements per connection; 0 disables them",
 			OptionKey::number, 64, ConnectionOptions::statementCacheSize),
 
-	MAX_MESSAGE_SIZE("maxMessageSize", "The largest message to send or accept, in bytes", OptionKey::number,
-			64 * 1024 * 1024, ConnectionOptions::maxMessageSize),
+	MAX_MESSAGE_SIZE("maxMessageSize", "The largest message to send or accept, such as 64MB, or in bytes",
+			OptionKey::size, 64 * 1024 * 1024, ConnectionOptions::maxMessageSize),
 
 	MAX_BUFFERED_RESULT("maxBufferedResult",
-			"How many bytes of a result are kept in memory, if it is scrollable or another statement needs its "
-					+ "connection",
-			OptionKey::number, 256 * 1024 * 1024, ConnectionOptions::maxBufferedResult),
+			"How much of a result is kept in memory, if it is scrollable or another statement needs its "
+					+ "connection: a size such as 256MB, or in bytes",
+			OptionKey::size, 256 * 1024 * 1024, ConnectionOptions::maxBufferedResult),
 
 	REWRITE_BATCHED_INSERTS("rewriteBatchedInserts",
 			"Whether batches are inserted with multi-row statements where the result is the same: true or false",
@@ -134,8 +132,6 @@ public enum OptionKey {
 			"Whether the certificate of a node must contain the host name used to connect; if not, every holder of a "
 					+ "trusted certificate can impersonate a node: true or false",
 			SettingText::flag, true, (options) -> options.tls() == null || options.tls().verifyHostName());
-
-	private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m|h)?");
 
 	private final String key;
 
@@ -243,19 +239,27 @@ public enum OptionKey {
 		return (value != null) ? value.toString() : null;
 	}
 
+	/**
+	 * Read a time in whole milliseconds. Less than one would become 0, which means no
+	 * limit.
+	 */
 	private static Duration duration(String value) {
-		Matcher matcher = DURATION.matcher(value.toLowerCase(Locale.ROOT));
-		if (!matcher.matches()) {
-			throw new IllegalArgumentException(
-					"use a number with the unit ms, s, m or h; without a unit it is milliseconds");
+		Duration time = SettingText.time(value);
+		if (!time.isZero() && time.compareTo(Duration.ofMillis(1)) < 0) {
+			throw new IllegalArgumentException("use 0 or at least 1ms");
 		}
-		long amount = Long.parseLong(matcher.group(1));
-		return switch (Optional.ofNullable(matcher.group(2)).orElse("ms")) {
-			case "s" -> Duration.ofSeconds(amount);
-			case "m" -> Duration.ofMinutes(amount);
-			case "h" -> Duration.ofHours(amount);
-			default -> Duration.ofMillis(amount);
-		};
+		if (time.compareTo(Duration.ofMillis(Long.MAX_VALUE)) > 0) {
+			throw new IllegalArgumentException("use a shorter time");
+		}
+		return Duration.ofMillis(time.toMillis());
+	}
+
+	private static int size(String value) {
+		long bytes = SettingText.bytes(value);
+		if (bytes != (int) bytes) {
+			throw new IllegalArgumentException("use less than 2GB");
+		}
+		return (int) bytes;
 	}
 
 	private static TransactionMode mode(String value) {

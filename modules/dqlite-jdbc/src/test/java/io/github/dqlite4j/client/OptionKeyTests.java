@@ -22,8 +22,8 @@ class OptionKeyTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "250,250", "250ms,250", "5s,5000", "5S,5000", "2m,120000", "1h,3600000", "0001s,1000",
-			"1d,86400000", "PT5S,5000", "pt0.25s,250", "999999999ms,999999999" })
+	@CsvSource({ "250,250", "250ms,250", "5s,5000", "5S,5000", "2m,120000", "1h,3600000", "0001s,1000", "1d,86400000",
+			"PT5S,5000", "pt0.25s,250", "999999999ms,999999999" })
 	void durations(String value, long millis) {
 		ConnectionOptions.Builder builder = builder();
 		if (millis > Duration.ofDays(1).toMillis()) {
@@ -38,15 +38,16 @@ class OptionKeyTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(quoteCharacter = '"',
-			value = { "\"\"", "s", "1 s", "1.5s", "1sec", "٥s", "PT" })
+	@CsvSource(quoteCharacter = '"', value = { "\"\"", "s", "1 s", "1.5s", "1sec", "٥s", "PT" })
 	void invalidDurationsAreRejected(String value) {
 		assertThatIllegalArgumentException().isThrownBy(() -> builder().set(OptionKey.READ_TIMEOUT, value))
-			.withMessage("readTimeout=" + value + " is not valid: use a number with ms, s, m, h or d, or a form such as PT5S");
+			.withMessage("readTimeout=" + value
+					+ " is not valid: use a number with ms, s, m, h or d, or a form such as PT5S");
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "-1s, use 0 or at least 1ms", "PT0.0005S, use 0 or at least 1ms", "99999999999999d, use a shorter time" })
+	@CsvSource({ "-1s, use 0 or at least 1ms", "PT0.0005S, use 0 or at least 1ms",
+			"99999999999999d, use a shorter time" })
 	void durationThatWouldGetAnotherMeaningIsRejected(String value, String remedy) {
 		assertThatIllegalArgumentException().isThrownBy(() -> builder().set(OptionKey.READ_TIMEOUT, value))
 			.withMessage("readTimeout=" + value + " is not valid: " + remedy);

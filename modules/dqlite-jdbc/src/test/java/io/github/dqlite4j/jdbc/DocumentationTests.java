@@ -67,9 +67,7 @@ class DocumentationTests {
 				if (key == OptionKey.SSL_VERIFY_HOST_NAME) {
 					builder.set(OptionKey.SSL, "true");
 				}
-				// a URL takes sizes in bytes
-				builder.set(key,
-						value.endsWith("MB") ? Long.toString(Long.parseLong(value.replace("MB", "")) << 20) : value);
+				builder.set(key, value);
 				assertThat(key.get(defaults)).as(key.key()).isEqualTo(key.get(builder.build()));
 			}
 		}

@@ -60,7 +60,8 @@ public class NodeOptionsTests {
 	@ParameterizedTest
 	@CsvSource({ "VOTERS, three, use a whole number", "VOTERS, 4294967299, at most 2147483647",
 			"ROLES_INTERVAL, 1 0s, 'with ms, s, m, h or d'", "ROLES_INTERVAL, '', 'with ms, s, m, h or d'",
-			"LIBRARY, 'a.so ', remove the spaces", "DISK_RESERVE, 1.5GB, 'with KB, MB or GB'", "DISK_RESERVE, 17592186044480, use a smaller size" })
+			"LIBRARY, 'a.so ', remove the spaces", "DISK_RESERVE, 1.5GB, 'with KB, MB or GB'",
+			"DISK_RESERVE, 17592186044480, use a smaller size" })
 	void namesTheSettingAndTheValueThatIsNotValid(NodeKey key, String value, String remedy) {
 		assertThatIllegalArgumentException().isThrownBy(() -> DEFAULTS.with(key, value))
 			.withMessageContainingAll("'" + value + "' of " + key.key(), remedy);

@@ -1,11 +1,9 @@
 package io.github.dqlite4j.r2dbc;
 
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
@@ -62,7 +60,7 @@ record FactoryOptions(ConnectionOptions connection, Duration statementTimeout) {
 			}
 			else if (!LOCATION.contains(key) && !OF_WRAPPERS.contains(key)
 					&& !option.equals(DqliteConnectionFactoryProvider.SSL_CONTEXT)) {
-				properties.setProperty(key, text(key, value));
+				properties.setProperty(key, value.toString());
 			}
 		}
 		String url = url(options);
@@ -119,26 +117,12 @@ record FactoryOptions(ConnectionOptions connection, Duration statementTimeout) {
 		return DqliteUrl.PREFIX + "//" + location;
 	}
 
-	private static String text(String key, Object value) {
-		boolean isTime = value instanceof Duration
-				|| key.toLowerCase(Locale.ROOT).endsWith("timeout") && isIso(value.toString());
-		return isTime ? duration(key, value).toMillis() + "ms" : value.toString();
-	}
-
-	private static boolean isIso(String time) {
-		return time.startsWith("P") || time.startsWith("p");
-	}
-
-	/**
-	 * Read a time in the notation of R2DBC or in that of the JDBC driver.
-	 */
 	private static Duration duration(String key, Object value) {
 		String text = value.toString().strip();
 		try {
-			Duration time = isIso(text) ? Duration.parse(text) : SettingText.time(text);
-			return Errors.timeout(time);
+			return Errors.timeout(SettingText.time(text));
 		}
-		catch (DateTimeParseException | IllegalArgumentException ex) {
+		catch (IllegalArgumentException ex) {
 			throw invalid("the value '" + text + "' of " + key + " is not a time: use a form such as 5s or PT5S");
 		}
 	}

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.client.internal;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -10,20 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 /**
- * Reads the values of properties and flags as people type them: spaces around a value,
- * extra commas in a list and the letter case of a unit make no difference.
+ * Reads the values of URL keys, options and flags as people type them: spaces around a
+ * number, extra commas in a list and the letter case of a unit make no difference.
  */
 public final class SettingText {
-
-	private static final Logger logger = LoggerFactory.getLogger(SettingText.class);
 
 	private static final Pattern TIME = Pattern.compile("([+-]?[0-9]{1,14})(ms|s|m|h|d|)");
 
 	private static final Pattern SIZE = Pattern.compile("([+-]?[0-9]{1,19})(b|kb|mb|gb|tb|)");
+
+	private static final long MEGABYTE = 1L << 20;
 
 	private SettingText() {
 	}
@@ -42,22 +37,18 @@ public final class SettingText {
 	}
 
 	/**
-	 * Read a path. The spaces around it are kept if a file of exactly this name exists,
-	 * because it may hold data.
+	 * Check a path. Spaces around it are refused: they are rarely meant, and both with
+	 * and without them it may name an empty directory beside the one with the data.
 	 * @param text the path
-	 * @return the path to use
+	 * @return the same text
+	 * @throws IllegalArgumentException if it has spaces around it
 	 */
 	public static String path(String text) {
-		String stripped = text.strip();
-		if (stripped.isEmpty() || stripped.equals(text)) {
-			return text;
+		if (!text.equals(text.strip())) {
+			throw new IllegalArgumentException("remove the spaces around the path '" + text
+					+ "', and rename the file or directory if its name has them too");
 		}
-		if (exists(text)) {
-			logger.warn("The path '{}' is used with the spaces around it, because it exists."
-					+ " To do without them, rename it to '{}'.", text, stripped);
-			return text;
-		}
-		return stripped;
+		return text;
 	}
 
 	/**
@@ -72,16 +63,6 @@ public final class SettingText {
 			case "false" -> false;
 			default -> throw new IllegalArgumentException("use true or false");
 		};
-	}
-
-	private static boolean exists(String path) {
-		try {
-			return Files.exists(Path.of(path));
-		}
-		catch (IllegalArgumentException ex) {
-			// Windows allows no space at the end of a name
-			return false;
-		}
 	}
 
 	/**
@@ -106,7 +87,7 @@ public final class SettingText {
 			return Duration.parse(text.strip());
 		}
 		catch (DateTimeParseException ex) {
-			throw new IllegalArgumentException("use a number with ms, s, m or h", ex);
+			throw new IllegalArgumentException("use a number with ms, s, m, h or d, or a form such as PT5S", ex);
 		}
 	}
 
@@ -117,6 +98,20 @@ public final class SettingText {
 	 * @throws IllegalArgumentException if it is not valid; the message says what to write
 	 */
 	public static long size(String text) {
+		return size(text, MEGABYTE);
+	}
+
+	/**
+	 * Read a size as a URL has it.
+	 * @param text a number with B, KB, MB, GB or TB, or a number of bytes
+	 * @return the number of bytes
+	 * @throws IllegalArgumentException if it is not valid; the message says what to write
+	 */
+	public static long bytes(String text) {
+		return size(text, 1);
+	}
+
+	private static long size(String text, long defaultUnit) {
 		Matcher matcher = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
 		if (!matcher.matches()) {
 			throw new IllegalArgumentException("use a number with KB, MB or GB");
@@ -124,9 +119,10 @@ public final class SettingText {
 		long unit = switch (matcher.group(2)) {
 			case "b" -> 1;
 			case "kb" -> 1L << 10;
+			case "mb" -> MEGABYTE;
 			case "gb" -> 1L << 30;
 			case "tb" -> 1L << 40;
-			default -> 1L << 20;
+			default -> defaultUnit;
 		};
 		try {
 			return Math.multiplyExact(Long.parseLong(matcher.group(1)), unit);

@@ -7,8 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses a time like the JDBC URL: a number with {@code ms}, {@code s}, {@code m} or
- * {@code h}. The default unit is milliseconds.
+ * Parses a time like the JDBC URL, and refuses one of less than a millisecond.
  */
 public final class TimeSpanConverter implements ITypeConverter<Duration> {
 

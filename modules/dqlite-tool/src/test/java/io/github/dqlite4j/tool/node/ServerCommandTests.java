@@ -32,8 +32,7 @@ class ServerCommandTests {
 	void hasAnOptionForEverySetting(NodeKey key) {
 		String value = key.label().equals("BOOLEAN") ? String.valueOf(DEFAULTS.get(key).equals("false")) : "777";
 		String typed = key.label().equals("FILE") ? value : " " + value + " ";
-		assertThat(parse("x", "--" + key.key(), typed)).isEqualTo(DEFAULTS.with(key, value))
-			.isNotEqualTo(DEFAULTS);
+		assertThat(parse("x", "--" + key.key(), typed)).isEqualTo(DEFAULTS.with(key, value)).isNotEqualTo(DEFAULTS);
 	}
 
 	@Test
@@ -54,7 +53,8 @@ class ServerCommandTests {
 
 	@Test
 	void directoryWithASpaceAtItsEndStartsNothing() {
-		Tool.run("server", "--data-dir", this.directory.resolve("data") + " ").failed(ExitStatus.USAGE, "remove the spaces");
+		Tool.run("server", "--data-dir", this.directory.resolve("data") + " ")
+			.failed(ExitStatus.USAGE, "remove the spaces");
 		assertThat(this.directory).isEmptyDirectory();
 	}
 
