@@ -211,19 +211,19 @@ final class ConnectionOptionsFactory {
 			.whenHasText()
 			.to((value) -> settings.setProperty("applicationName", value));
 		map.from(this.properties::getConnectTimeout)
-			.as(ConnectionOptionsFactory::millis)
+			.as(Duration::toString)
 			.to((value) -> settings.setProperty("connectTimeout", value));
 		map.from(this.properties::getLeaderTimeout)
-			.as(ConnectionOptionsFactory::millis)
+			.as(Duration::toString)
 			.to((value) -> settings.setProperty("leaderTimeout", value));
 		map.from(this.properties::getReadTimeout)
-			.as(ConnectionOptionsFactory::millis)
+			.as(Duration::toString)
 			.to((value) -> settings.setProperty("readTimeout", value));
 		map.from(this.properties::getBusyTimeout)
-			.as(ConnectionOptionsFactory::millis)
+			.as(Duration::toString)
 			.to((value) -> settings.setProperty("busyTimeout", value));
 		map.from(this.properties::getSlowQueryThreshold)
-			.as(ConnectionOptionsFactory::millis)
+			.as(Duration::toString)
 			.to((value) -> settings.setProperty("slowQueryThreshold", value));
 		map.from(this.properties::getStatementCacheSize)
 			.as(String::valueOf)
@@ -267,10 +267,6 @@ final class ConnectionOptionsFactory {
 			settings.setProperty("branch", "main");
 		}
 		return settings;
-	}
-
-	private static String millis(Duration duration) {
-		return duration.toMillis() + "ms";
 	}
 
 	private static String sentence(Throwable ex) {

@@ -3,8 +3,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.Leftover;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -33,6 +35,11 @@ record DatabaseSelection(Kind kind, String reason) {
 	static final String NODE_SSL_BUNDLE = NODE + ".ssl.bundle";
 
 	static final String SSL_BUNDLE = DqliteProperties.PREFIX + ".ssl.bundle";
+
+	/**
+	 * A wrong name is left to {@link StrayPropertiesCheck}, which knows the right one.
+	 */
+	private static final BindHandler LENIENT = new IgnoreErrorsBindHandler();
 
 	static DatabaseSelection of(Environment environment) {
 		Binder binder = Binder.get(environment);
@@ -63,13 +70,13 @@ record DatabaseSelection(Kind kind, String reason) {
 	}
 
 	private static boolean isListed(Binder binder, String name) {
-		return binder.bind(name, Bindable.listOf(String.class))
+		return binder.bind(name, Bindable.listOf(String.class), LENIENT)
 			.map((values) -> StringUtils.hasText(String.join(",", values)))
 			.orElse(false);
 	}
 
 	private static boolean isBound(Binder binder, String name) {
-		return binder.bind(name, Bindable.mapOf(String.class, Object.class)).isBound();
+		return binder.bind(name, Bindable.mapOf(String.class, Object.class), LENIENT).isBound();
 	}
 
 	private static String text(Environment environment, String name) {

@@ -56,7 +56,6 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -80,16 +79,8 @@ public final class DqliteDataSourceAutoConfiguration {
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static ConfigurationPropertiesBindHandlerAdvisor dqliteTypedValuesAdvisor() {
-		return (handler) -> new RemovedPropertiesBindHandler(
-				new TypedValuesBindHandler(handler, DqliteProperties.PREFIX));
-	}
-
-	/**
-	 * Follows the binding of the properties, which reports unknown keys in files.
-	 */
-	@Bean
-	StrayPropertiesCheck dqliteStrayPropertiesCheck(DqliteProperties properties, ConfigurableEnvironment environment) {
-		return new StrayPropertiesCheck(environment);
+		return (handler) -> new StrayPropertiesCheck(
+				new RemovedPropertiesBindHandler(new TypedValuesBindHandler(handler, DqliteProperties.PREFIX)));
 	}
 
 	@Bean
@@ -190,7 +181,7 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Primary
 		DqliteConnectionDetails dqliteConnectionDetails(DqliteProperties properties,
 				ObjectProvider<DataSourceProperties> dataSourceProperties, ObjectProvider<SslBundles> sslBundles,
-				Environment environment, StrayPropertiesCheck strays) {
+				Environment environment) {
 			CompiledSelection.require(environment, Kind.CLUSTER);
 			BundleTls tls = BundleTls.of(Use.CONNECTIONS, properties.getSsl(), sslBundles);
 			DataSourceProperties dataSource = uniqueOrBound(dataSourceProperties, environment);
@@ -198,7 +189,6 @@ public final class DqliteDataSourceAutoConfiguration {
 			ConnectionOptions options = new ConnectionOptionsFactory(properties).forCluster(url, tls);
 			StoreAccess.requireNone(properties.getNode());
 			options = options.withSecret(SecretSetting.read(properties, environment, options.tls()));
-			strays.beforeConnecting(options);
 			return PropertiesDqliteConnectionDetails.of(options, dataSource);
 		}
 
@@ -218,8 +208,8 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Bean
 		@Lazy
 		EmbeddedNode dqliteEmbeddedNode(DqliteProperties properties, ObjectProvider<SslBundles> sslBundles,
-				Environment environment, StrayPropertiesCheck strays, ObjectProvider<NewNodeCheck> checks,
-				ConfigurableListableBeanFactory beans, QuorumWait quorum) throws NodeStartException {
+				Environment environment, ObjectProvider<NewNodeCheck> checks, ConfigurableListableBeanFactory beans,
+				QuorumWait quorum) throws NodeStartException {
 			CompiledSelection.require(environment, Kind.CONFIGURED_NODE, Kind.DEFAULT_NODE);
 			ConnectionOptionsFactory options = new ConnectionOptionsFactory(properties);
 			options.validateForEmbeddedNode();
@@ -229,7 +219,6 @@ public final class DqliteDataSourceAutoConfiguration {
 				.withSecret(SecretSetting.readForNode(properties, environment, (tls != null) ? tls.options() : null));
 			Path directory = settings.node().dataDirectory();
 			if (!DataDirectory.holdsNode(directory)) {
-				strays.beforeNewNode(directory, options.database());
 				// a node that has begun to join may be a member already, and must finish
 				if (!Files.exists(directory.resolve(IdentityFile.NAME))
 						&& settings.node().get(NodeKey.RESTORE).isEmpty()) {

@@ -15,7 +15,7 @@ import org.springframework.util.unit.DataSize;
  * defaults of the driver and the node, or the value in the JDBC URL. Unknown keys are
  * rejected.
  */
-@ConfigurationProperties(prefix = DqliteProperties.PREFIX, ignoreUnknownFields = false)
+@ConfigurationProperties(prefix = DqliteProperties.PREFIX)
 public class DqliteProperties {
 
 	/**

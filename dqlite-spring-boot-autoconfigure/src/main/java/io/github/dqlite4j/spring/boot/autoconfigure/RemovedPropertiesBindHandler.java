@@ -38,13 +38,12 @@ final class RemovedPropertiesBindHandler extends AbstractBindHandler {
 	}
 
 	/**
-	 * Check the value of a property, and keep Boot from reporting its name as unknown.
+	 * Check the value of a property.
 	 * @return whether it has a value
 	 */
 	private boolean bind(RemovedSetting setting, BindContext context) {
 		ConfigurationPropertyName name = PREFIX.append(setting.property());
 		String value = context.getBinder().bind(name, Bindable.of(String.class)).orElseGet(() -> "");
-		super.onSuccess(name, Bindable.of(String.class), context, value);
 		if (value.isBlank()) {
 			return false;
 		}

@@ -3,8 +3,6 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 import java.util.Map;
 
 import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
-import io.github.dqlite4j.spring.boot.autoconfigure.internal.StrayProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,11 +57,11 @@ class RemovedPropertiesTests {
 				.getPropertySources()
 				.addFirst(variable("SPRING_DATASOURCE_DQLITE_NODE_SHARED_COMMIT", "false")))
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("no longer possible"));
-		StandardEnvironment environment = new StandardEnvironment();
-		environment.getPropertySources().addFirst(variable("SPRING_DATASOURCE_DQLITE_STRICT", "true"));
-		assertThat(
-				StrayProperty.findAll(environment, PropertyNames.of(DqliteProperties.PREFIX, DqliteProperties.class)))
-			.isEmpty();
+		this.runner
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(variable("SPRING_DATASOURCE_DQLITE_STRICT", "true")))
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test

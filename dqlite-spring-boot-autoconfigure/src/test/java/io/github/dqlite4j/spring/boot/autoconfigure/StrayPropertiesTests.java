@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.StrayProperty;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +76,7 @@ class StrayPropertiesTests {
 		Path tree = Files.createDirectory(this.directory.resolve("tree"));
 		Files.writeString(tree.resolve(name), VALUE);
 		String json = "{\"" + name + "\":\"" + VALUE + "\"}";
-		String property = "The property " + name + " in ";
+		String property = "The name " + name + " in ";
 		assertThat(refusal(application(Map.of()), "--" + name + "=" + VALUE)).contains(property, "commandLineArgs");
 		assertThat(refusal(application(Map.of()), "--spring.config.import=file:" + file)).contains(property,
 				file.toString());
@@ -101,9 +102,9 @@ class StrayPropertiesTests {
 	@ParameterizedTest
 	@CsvSource({ "SPRING_DQLITE_NODE_JOIN, node.join", "SPRING_DQLITE_DATA_DIR, node.data-dir",
 			"SPRING_DATASORUCE_DQLITE_BACKUP_DIRECTORY, backup.directory", "SPRING_DATASOURCE_DQLTE_SECRET, secret",
-			"SPRING_DATASOURCE_NODE_JOIN_0, node.join",
-			"SPRING_DATASOURCE_SQLITE_NODE_JOIN, node.join", "DQLITE_JOIN, node.join",
-			"DQLITE_NODE_ARCHIVE, node.archive", "dqlite.node.join, node.join", "DQLITE_SECRETS, secret" })
+			"SPRING_DATASOURCE_NODE_JOIN_0, node.join", "SPRING_DATASOURCE_SQLITE_NODE_JOIN, node.join",
+			"DQLITE_JOIN, node.join", "DQLITE_NODE_ARCHIVE, node.archive", "dqlite.node.join, node.join",
+			"DQLITE_SECRETS, secret" })
 	void propertyWithAWrongPrefixStopsTheStartUnlessTheRightOneIsSet(String name, String meant) {
 		ApplicationContextRunner runner = variables(Map.of(name, VALUE));
 		assertThat(refusal(runner)).contains(name + " is not a property of dqlite", "(" + PREFIX + meant + ")");
@@ -111,8 +112,8 @@ class StrayPropertiesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { VARIABLE + "NODE_ARCHIVE_URL", PREFIX + "node.archive-url", "other:${" + VARIABLE
-			+ "NODE_ARCHIVE_URL:none}" })
+	@ValueSource(strings = { VARIABLE + "NODE_ARCHIVE_URL", PREFIX + "node.archive-url",
+			"other:${" + VARIABLE + "NODE_ARCHIVE_URL:none}" })
 	void variableThatAPlaceholderUsesIsAccepted(String key) {
 		variables(Map.of(VARIABLE + "NODE_ARCHIVE_URL", "file:/x"))
 			.withPropertyValues(PREFIX + "node.archive=${" + key + "}")
@@ -142,7 +143,7 @@ class StrayPropertiesTests {
 			for (String spelling : spellings) {
 				ConfigurableEnvironment alone = withVariables(new StandardEnvironment(), Map.of(spelling, "x"));
 				assertThat(Binder.get(alone).bind(property, String[].class).get()).as(spelling).containsExactly("x");
-				//STRAY
+				assertThat(StrayProperty.findAll(ConfigurationPropertySources.get(alone), NAMES)).isEmpty();
 			}
 		}
 	}
@@ -156,12 +157,12 @@ class StrayPropertiesTests {
 				"CONSUL_RETRY_JOIN", VARIABLE + "NODE_JOIN_0", VARIABLE + "NODE_JOIN_1")) {
 			variables.put(name, "a:1");
 		}
-		variables(variables)
-			.withPropertyValues(PREFIX + "node.dataDir=x", PREFIX + "node.failure_domain=x", PREFIX + "backup=",
-					PREFIX + "per-instance[0]=a", PREFIX + "per-instance[1]=b", "spring.datasource.sqlite.database=x",
-					"spring.datasource.read-timeout=1", "spring.datasource.dqlite4j.x=1", "dqlite.test.node=x",
-					"dqlite.library.path=x", "spring.ssl.bundle.pem.dqlite.keystore.certificate=x",
-					"logging.level.io.github.dqlite4j.node.membership.ClusterJoin=debug")
+		variables(variables).withPropertyValues(PREFIX + "node.dataDir=x", PREFIX + "node.failure_domain=x",
+				DqliteProperties.PREFIX + "=", PREFIX + "per-instance[0]=a", PREFIX + "per-instance[1]=b",
+				"spring.datasource.sqlite.database=x", "spring.datasource.read-timeout=1",
+				"spring.datasource.dqlite2.database=x", "spring.datasource.dqlite-audit.nodes=x", "dqlite.test.node=x",
+				"dqlite.library.path=x", "spring.ssl.bundle.pem.dqlite.keystore.certificate=x",
+				"logging.level.io.github.dqlite4j.node.membership.ClusterJoin=debug")
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 

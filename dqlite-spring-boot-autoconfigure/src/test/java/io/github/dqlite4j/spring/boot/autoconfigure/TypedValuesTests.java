@@ -1,8 +1,5 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +13,6 @@ import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoConfiguration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,15 +34,20 @@ class TypedValuesTests {
 
 	private static final String PREFIX = DqliteProperties.PREFIX + ".";
 
+	private static final List<String> PATHS = List.of("node.data-dir", "node.library", "backup.directory");
+
 	@Test
-	void spacesAroundAnyValueMakeNoDifference() {
-		assertThat(bind(everyProperty((value) -> " " + value + " \t"))).usingRecursiveComparison()
-			.isEqualTo(bind(everyProperty((value) -> value)));
+	void spacesAroundATextListNumberOrChoiceMakeNoDifference() {
+		Map<String, String> plain = everyProperty((value) -> value);
+		Map<String, String> typed = new HashMap<>(plain);
+		typed.replaceAll((name, value) -> (PATHS.contains(name) || value.equals("77s")) ? value : " " + value + " \t");
+		assertThat(bind(typed)).usingRecursiveComparison().isEqualTo(bind(plain));
 	}
 
 	@Test
-	void letterCaseMakesNoDifferenceExceptInNames() {
-		assertThat(bind(everyProperty((value) -> value.toLowerCase(Locale.ROOT)))).usingRecursiveComparison()
+	void letterCaseMakesNoDifferenceExceptInNamesAndSizes() {
+		assertThat(bind(everyProperty((value) -> value.equals("77MB") ? value : value.toLowerCase(Locale.ROOT))))
+			.usingRecursiveComparison()
 			.ignoringFieldsOfTypes(String.class)
 			.isEqualTo(bind(everyProperty((value) -> value.toUpperCase(Locale.ROOT))));
 		assertThat(bind(Map.of("database", "Shop")).getDatabase()).isEqualTo("Shop");
@@ -78,22 +79,14 @@ class TypedValuesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "busy-timeout, soon", "max-message-size, 1 bit" })
-	void valueThatIsWrongIsStillRefused(String name, String value) {
+	@CsvSource({ "busy-timeout, soon, 5s", "busy-timeout, '5s ', without spaces", "max-message-size, 1 bit, 64MB",
+			"max-message-size, 64mb, in capitals", "node.data-dir, 'data ', remove the spaces",
+			"backup.directory, ' backups', remove the spaces", "node.library, 'a.so ', remove the spaces" })
+	void wrongValueIsRefusedWithItsRemedy(String name, String value, String remedy) {
 		runner(Map.of(name, value)).run((context) -> assertThat(context).getFailure()
 			.hasStackTraceContaining("Failed to bind properties under '" + PREFIX + name + "'")
-			.hasStackTraceContaining("'" + value + "'"));
-	}
-
-	@Test
-	void directoryWithASpaceStaysInUseIfItExists(@TempDir Path parent) throws IOException {
-		String typed = parent.resolve("data") + " ";
-		Map<String, String> values = Map.of("node.data-dir", typed, "backup.directory", typed);
-		assertThat(bind(values).getNode().getDataDir()).isEqualTo(typed.strip());
-		Files.createDirectory(Path.of(typed));
-		assertThat(bind(values).getBackup().getDirectory()).isEqualTo(typed);
-		assertThat(EmbeddedNodeSettings.of(bind(values).getNode(), null).node().dataDirectory())
-			.isEqualTo(Path.of(typed).toRealPath());
+			.rootCause()
+			.hasMessageContainingAll("'" + value + "'", remedy));
 	}
 
 	@ParameterizedTest

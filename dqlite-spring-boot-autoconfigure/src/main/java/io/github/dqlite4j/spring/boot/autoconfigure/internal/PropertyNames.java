@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.internal.SettingNames;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 
@@ -26,7 +28,16 @@ public record PropertyNames(String prefix, SortedSet<String> all, SortedSet<Stri
 	 */
 	public static final String URL = "spring.datasource.url";
 
-	private static final String JOIN = "node.join";
+	private static final String NODE = "node.";
+
+	private static final String JOIN = NODE + "join";
+
+	private static final Pattern NO_LETTERS = Pattern.compile("[^a-z]+");
+
+	private static final List<String> SHORTENED_PREFIXES = List.of("springdqlite", "springdatadqlite",
+			"datasourcedqlite");
+
+	private static final List<String> SHARED_PREFIXES = List.of("dqlite", "springdatasource", "springdatasourcesqlite");
 
 	/**
 	 * Other words for the properties that decide where the data is.
@@ -87,13 +98,49 @@ public record PropertyNames(String prefix, SortedSet<String> all, SortedSet<Stri
 		return this.all.stream()
 			.filter((candidate) -> mistakes(whole, word, candidate) <= tolerance)
 			.min(Comparator.<String>comparingInt((candidate) -> mistakes(whole, word, candidate))
-				.thenComparingInt((candidate) -> editDistance(whole, tail(candidate))));
+				.thenComparingInt((candidate) -> SettingNames.editDistance(whole, tail(candidate))));
+	}
+
+	/**
+	 * Find the property that a name spells correctly, but after a wrong prefix. After a
+	 * misspelt one, such as {@code spring.dqlite}, every property counts. After one that
+	 * others use too, such as {@code dqlite} or {@code spring.datasource}, only
+	 * {@code node.*} and {@code join} do.
+	 * @param name a whole name that is not below the prefix
+	 * @return the name of the property, or empty if the name may well be the
+	 * application's own
+	 */
+	Optional<String> misplaced(String name) {
+		String whole = letters(name);
+		return this.all.stream().filter((property) -> {
+			String key = property.substring(this.prefix.length() + 1);
+			String full = before(whole, key);
+			String brief = before(whole, key.startsWith(NODE) ? key.substring(NODE.length()) : key);
+			return isMisspeltPrefix(full) || isMisspeltPrefix(brief)
+					|| (key.startsWith(NODE) && SHARED_PREFIXES.contains(full))
+					|| (key.equals(JOIN) && SHARED_PREFIXES.contains(brief));
+		}).min(Comparator.comparingInt(String::length));
+	}
+
+	private static String before(String whole, String key) {
+		String end = letters(key);
+		return whole.endsWith(end) ? whole.substring(0, whole.length() - end.length()) : "";
+	}
+
+	/**
+	 * A second data source may well be called "dqlite2" or "sqlite".
+	 */
+	private boolean isMisspeltPrefix(String start) {
+		String right = letters(this.prefix);
+		return !start.isEmpty() && !start.startsWith(right) && !SHARED_PREFIXES.contains(start)
+				&& (SHORTENED_PREFIXES.contains(start) || SettingNames.editDistance(start, right) <= 2);
 	}
 
 	private int mistakes(String whole, String word, String candidate) {
 		String tail = tail(candidate);
 		String last = letters(candidate.substring(candidate.lastIndexOf('.')));
-		return Math.min(editDistance(whole, tail), Math.min(editDistance(word, tail), editDistance(word, last)));
+		return Math.min(SettingNames.editDistance(whole, tail),
+				Math.min(SettingNames.editDistance(word, tail), SettingNames.editDistance(word, last)));
 	}
 
 	private String tail(String candidate) {
@@ -104,14 +151,14 @@ public record PropertyNames(String prefix, SortedSet<String> all, SortedSet<Stri
 	 * Return whether a name has the word "join", perhaps with one mistake, and is not
 	 * about the time that joining may take.
 	 */
-	static boolean isJoin(String name) {
+	private static boolean isJoin(String name) {
 		List<String> words = words(name);
 		for (int i = words.size() - 1; i >= 0; i--) {
 			String word = words.get(i);
-			if (word.contains("join") || editDistance(word, "join") <= 1) {
+			if (word.contains("join") || SettingNames.editDistance(word, "join") <= 1) {
 				String rest = word.replaceFirst(word.contains("join") ? ".*join" : ".*", "")
 						+ String.join("", words.subList(i + 1, words.size()));
-				return !rest.contains("time") && editDistance(rest, "timeout") > 2;
+				return !rest.contains("time") && SettingNames.editDistance(rest, "timeout") > 2;
 			}
 		}
 		return false;
@@ -120,37 +167,15 @@ public record PropertyNames(String prefix, SortedSet<String> all, SortedSet<Stri
 	/**
 	 * Split a name at everything but letters.
 	 */
-	static List<String> words(String name) {
-		return List.of(name.toLowerCase(Locale.ROOT).split("[^a-z]+"));
+	private static List<String> words(String name) {
+		return List.of(NO_LETTERS.split(name.toLowerCase(Locale.ROOT)));
 	}
 
 	/**
 	 * Return the letters of a name in lower case, which all its spellings have in common.
 	 */
-	static String letters(String name) {
+	private static String letters(String name) {
 		return String.join("", words(name));
-	}
-
-	/**
-	 * Count the letters that are missing, superfluous, wrong or swapped.
-	 */
-	static int editDistance(String from, String to) {
-		int[][] distance = new int[from.length() + 1][to.length() + 1];
-		for (int i = 0; i <= from.length(); i++) {
-			for (int j = 0; j <= to.length(); j++) {
-				if (i == 0 || j == 0) {
-					distance[i][j] = i + j;
-					continue;
-				}
-				int replaced = distance[i - 1][j - 1] + ((from.charAt(i - 1) != to.charAt(j - 1)) ? 1 : 0);
-				distance[i][j] = Math.min(replaced, 1 + Math.min(distance[i - 1][j], distance[i][j - 1]));
-				if (i > 1 && j > 1 && from.charAt(i - 1) == to.charAt(j - 2)
-						&& from.charAt(i - 2) == to.charAt(j - 1)) {
-					distance[i][j] = Math.min(distance[i][j], 1 + distance[i - 2][j - 2]);
-				}
-			}
-		}
-		return distance[from.length()][to.length()];
 	}
 
 }

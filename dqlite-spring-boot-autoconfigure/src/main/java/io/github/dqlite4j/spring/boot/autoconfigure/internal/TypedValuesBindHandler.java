@@ -3,7 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 
 import io.github.dqlite4j.client.internal.SettingText;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +12,13 @@ import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.convert.ApplicationConversionService;
-import org.springframework.core.convert.ConversionException;
+import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Binds the values below a prefix as people type them: spaces around a value, extra
- * commas in a list and the letter case of a unit make no difference. Boot does this for
- * numbers, flags and enums; this handler adds texts, lists, times and sizes.
+ * Removes spaces around the texts below a prefix, and extra commas from lists. All other
+ * values are Boot's to read: if it refuses a time or a size, this handler says what to
+ * write.
  */
 public final class TypedValuesBindHandler extends AbstractBindHandler {
 
@@ -27,6 +26,10 @@ public final class TypedValuesBindHandler extends AbstractBindHandler {
 	 * The last elements of the properties that are paths.
 	 */
 	private static final List<String> PATHS = List.of("datadir", "directory", "library");
+
+	private static final Map<Class<?>, String> REMEDIES = Map.of(Duration.class,
+			"is not a time. Write it without spaces, such as 500ms, 5s, 2m, 1h, 7d or PT5S.", DataSize.class,
+			"is not a size. Write a whole number with B, KB, MB, GB or TB in capitals, such as 64MB.");
 
 	private final ConfigurationPropertyName prefix;
 
@@ -62,31 +65,15 @@ public final class TypedValuesBindHandler extends AbstractBindHandler {
 		return value;
 	}
 
-	/**
-	 * Read a time or a size again that Boot has refused, without spaces and in upper
-	 * case.
-	 */
 	@Override
 	public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 			Exception error) throws Exception {
-		Class<?> type = target.getType().toClass();
-		if (!this.prefix.isAncestorOf(name) || (type != Duration.class && type != DataSize.class)) {
-			return super.onFailure(name, target, context, error);
+		String remedy = REMEDIES.get(target.getType().toClass());
+		if (remedy != null && this.prefix.isAncestorOf(name) && error instanceof ConversionFailedException failed) {
+			// without the cause, which Boot would report in place of this message
+			throw new IllegalArgumentException("'" + failed.getValue() + "' " + remedy);
 		}
-		String text = context.getBinder()
-			.bind(name, Bindable.of(String.class))
-			.orElseGet(() -> "")
-			.strip()
-			.toUpperCase(Locale.ROOT);
-		Object value;
-		try {
-			value = ApplicationConversionService.getSharedInstance().convert(text, type);
-		}
-		catch (ConversionException ex) {
-			// the first error has the value as it was typed
-			return super.onFailure(name, target, context, error);
-		}
-		return (value != null) ? super.onSuccess(name, target, context, value) : null;
+		return super.onFailure(name, target, context, error);
 	}
 
 }

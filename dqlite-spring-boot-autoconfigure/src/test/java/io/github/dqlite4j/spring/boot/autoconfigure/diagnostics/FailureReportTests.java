@@ -45,23 +45,33 @@ class FailureReportTests {
 
 	@Test
 	void misspelledPropertySuggestsTheSimilarOne() {
-		assertThat(report("databse=orders")).contains("There is no property spring.datasource.dqlite.databse")
-			.contains("\"orders\"")
-			.contains("Did you mean spring.datasource.dqlite.database instead of spring.datasource.dqlite.databse?")
-			.contains("    spring.datasource.dqlite.node.network-latency");
+		assertThat(report("databse=orders"))
+			.contains("The name spring.datasource.dqlite.databse in commandLineArgs is not a property of dqlite.")
+			.contains("Did you mean spring.datasource.dqlite.database?")
+			.doesNotContain("orders", "Failed to bind");
 	}
 
 	@Test
 	void propertyAtTheWrongLevelSuggestsTheRightOne() {
-		assertThat(report("data-dir=/var/lib/app"))
-			.contains("Did you mean spring.datasource.dqlite.node.data-dir instead of");
+		assertThat(report("data-dir=/var/lib/app")).contains("Did you mean spring.datasource.dqlite.node.data-dir?");
 	}
 
 	@Test
-	void unknownPropertyListsAllProperties() {
-		assertThat(report("kubernetes=true")).doesNotContain("Did you mean")
-			.contains("Available properties:")
-			.contains("    spring.datasource.dqlite.nodes");
+	void unknownPropertyTouchesNoFile() {
+		assertThat(report("kubernetes=true", "node.data-dir=" + this.directory)).doesNotContain("Did you mean")
+			.contains("docs/properties.md");
+		assertThat(this.directory).isEmptyDirectory();
+	}
+
+	@Test
+	void sizeThatBootRefuses() {
+		assertThat(report("max-message-size=64mb")).contains("spring.datasource.dqlite.max-message-size",
+				"'64mb' is not a size", "such as 64MB");
+	}
+
+	@Test
+	void timeThatWouldBecomeNoLimit() {
+		assertThat(report("nodes=127.0.0.1:1", "read-timeout=500us")).contains("readTimeout", "use 0 or at least 1ms");
 	}
 
 	@Test

@@ -1,7 +1,9 @@
 package io.github.dqlite4j.tool.cli.internal;
 
 import java.util.Map;
+import java.util.Objects;
 
+import io.github.dqlite4j.client.internal.SettingNames;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -47,7 +49,8 @@ public final class StoreOptions {
 	}
 
 	private static String value(@Nullable String option, String variable) {
-		return (option != null) ? option : System.getenv().getOrDefault("DQLITE_S3_" + variable, "");
+		return (option != null) ? option
+				: Objects.requireNonNullElse(SettingNames.variable("DQLITE_S3_" + variable), "");
 	}
 
 }
