@@ -21,7 +21,7 @@ final class Passwords {
 	}
 
 	static ConnectionOptions apply(ConnectionOptions options, @Nullable String password) {
-		if (password == null || password.isEmpty()) {
+		if (password == null || password.isEmpty() || password.equals("plain")) {
 			return options;
 		}
 		if (ClusterSecret.isIn(password)) {

@@ -2,6 +2,7 @@ package io.github.dqlite4j.node;
 
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.address.Exposure;
 import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.node.internal.transport.TlsTransport;
 import io.github.dqlite4j.node.internal.transport.Transport;
@@ -20,13 +21,21 @@ final class Admission {
 
 	/**
 	 * Decide, before any file is touched.
+	 * @throws NodeStartException if the network would reach a node that nothing protects
 	 */
 	static Admission of(NodeOptions settings, @Nullable TlsOptions tls) throws NodeStartException {
+		if (tls == null) {
+			Exposure.requireLoopback(settings.dataDirectory(), settings.get(NodeKey.ADDRESS),
+					settings.get(NodeKey.BIND));
+		}
 		return new Admission(tls);
 	}
 
 	Transport newTransport() throws NodeStartException {
-		return (this.tls != null) ? new TlsTransport(this.tls) : new PlainTransport();
+		if (this.tls == null) {
+			return new PlainTransport();
+		}
+		return TlsTransport.isNeededFor(this.tls) ? new TlsTransport(this.tls) : PlainTransport.forEverybody();
 	}
 
 }

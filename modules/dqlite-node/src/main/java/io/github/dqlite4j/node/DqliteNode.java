@@ -516,7 +516,8 @@ public final class DqliteNode implements RunningNode {
 		 * must use TLS, or none.
 		 * @param options the trusted authorities and the certificate of this node, which
 		 * must name the host of its address; files are read again when they change.
-		 * {@code null} for plain text
+		 * {@code ClusterSecret.forNode} gives the options for a secret, also for
+		 * {@code plain}. With {@code null}, the node can only listen on loopback
 		 * @return this builder
 		 */
 		public Builder tls(@Nullable TlsOptions options) {

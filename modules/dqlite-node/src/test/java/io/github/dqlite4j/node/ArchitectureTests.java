@@ -46,7 +46,7 @@ class ArchitectureTests {
 					"node.failure node.archive store libraries engine disk directory raft databases "
 							+ "transport memory membership readiness statistics indexes archive restore "
 							+ "salvage repair address"),
-			layer("supervisor", "node.failure node.archive store libraries memory node"),
+			layer("supervisor", "node.failure node.archive store libraries memory address node"),
 			layer("node.supervisor", "supervisor"));
 
 	private static final JavaClasses production = new ClassFileImporter()

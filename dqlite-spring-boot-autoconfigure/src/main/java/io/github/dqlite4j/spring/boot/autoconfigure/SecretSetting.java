@@ -13,11 +13,17 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Finds the secret of the cluster: in its own property, or else in a password.
+ * Finds the secret of the cluster: in its own property, or else in a password, or else in
+ * {@code DQLITE_SECRET}. The variable comes last, because a shell may have it for the
+ * tool while the application names a reader's token or another cluster's secret.
  */
 final class SecretSetting {
 
 	static final String PROPERTY = DqliteProperties.PREFIX + ".secret";
+
+	static final String VARIABLE = "DQLITE_SECRET";
+
+	private static final List<String> PASSWORDS = List.of("spring.datasource.password", "spring.r2dbc.password");
 
 	private static final Logger logger = LoggerFactory.getLogger(SecretSetting.class);
 
@@ -26,6 +32,16 @@ final class SecretSetting {
 
 	static @Nullable ClusterSecret read(DqliteProperties properties, Environment environment,
 			@Nullable TlsOptions certificates) {
+		return read(properties, environment, certificates, environment.getProperty(VARIABLE));
+	}
+
+	/**
+	 * Find the secret.
+	 * @param variable the value of the variable, or {@code null} if it is not set or does
+	 * not apply
+	 */
+	static @Nullable ClusterSecret read(DqliteProperties properties, Environment environment,
+			@Nullable TlsOptions certificates, @Nullable String variable) {
 		List<String> entries = properties.getSecret();
 		if (entries != null) {
 			return parse(PROPERTY, String.join(",", entries), certificates);
@@ -34,29 +50,26 @@ final class SecretSetting {
 		if (ClusterSecret.isIn(inUrl)) {
 			return parse(R2dbcUrl.PROPERTY, inUrl, certificates);
 		}
-		for (String property : List.of("spring.datasource.password", "spring.r2dbc.password")) {
-			String password = Binder.get(environment).bind(property, String.class).orElseGet(() -> "");
+		for (String property : PASSWORDS) {
+			String password = password(environment, property);
 			if (ClusterSecret.isIn(password)) {
 				return parse(property, password, certificates);
 			}
-			if (!password.isEmpty()) {
-				logger
-					.warn("{} protects nothing in dqlite, which has no users. To close the cluster, set {} to a secret"
-							+ " from 'dqlite secret'", property, PROPERTY);
+		}
+		if (variable != null) {
+			return parse(VARIABLE, variable, certificates);
+		}
+		for (String property : PASSWORDS) {
+			if (!password(environment, property).isEmpty()) {
+				logger.warn("{} protects nothing in dqlite, which has no users. For a secret from 'dqlite secret',"
+						+ " set {} or {}", property, VARIABLE, PROPERTY);
 			}
 		}
 		return null;
 	}
 
-	static @Nullable ClusterSecret readForNode(DqliteProperties properties, Environment environment,
-			@Nullable TlsOptions certificates) {
-		ClusterSecret secret = read(properties, environment, certificates);
-		if (secret != null && secret.isToken()) {
-			throw new DqliteConfigurationException("An application with a reader's token can't run a dqlite node.",
-					"Set " + DqliteProperties.PREFIX
-							+ ".nodes to the nodes of the cluster and remove the settings of the node, or use the secret.");
-		}
-		return secret;
+	private static String password(Environment environment, String property) {
+		return Binder.get(environment).bind(property, String.class).orElseGet(() -> "");
 	}
 
 	private static ClusterSecret parse(String property, String text, @Nullable TlsOptions certificates) {

@@ -4,6 +4,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,9 @@ final class SharedNode {
 				requested.tls().knownBy(NodeAddress.parse(node.node().address()).host());
 				requested.tls().alsoRenew(tls);
 			}
-			return new EmbeddedNode(node, tls, this.settings.secret(), this::release);
+			ClusterSecret secret = this.settings.secret();
+			// plain alone is nothing that a client needs, and no unfinished change to a secret
+			return new EmbeddedNode(node, tls, (secret != null && !secret.isPlain()) ? secret : null, this::release);
 		}
 		finally {
 			this.lock.unlock();

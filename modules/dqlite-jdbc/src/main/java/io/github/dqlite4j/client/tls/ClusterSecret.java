@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The secret that closes a cluster with mutual TLS. While a cluster changes, it is a list
  * of secrets and one of the words {@code plain} and {@code certificates}: the first entry
- * is used to connect, and a node accepts all. A client can have a reader's token in its
- * place. Immutable.
+ * is used to connect, and a node accepts all. The word {@code plain} alone leaves a node
+ * open to everybody. A client can have a reader's token in its place. Immutable.
  */
 public final class ClusterSecret {
 
@@ -43,7 +43,7 @@ public final class ClusterSecret {
 		if (entries.size() > 1 && isToken()) {
 			throw new IllegalArgumentException("a reader's token can't be part of a list: give it alone");
 		}
-		if (this.secrets.isEmpty() || entries.size() > this.secrets.size() + 1) {
+		if (this.secrets.isEmpty() && !isPlain() || entries.size() > this.secrets.size() + 1) {
 			throw new IllegalArgumentException("the list of secrets needs a secret from 'dqlite secret', and can have"
 					+ " only one of the words plain and certificates");
 		}
@@ -58,7 +58,7 @@ public final class ClusterSecret {
 	}
 
 	/**
-	 * Read a secret, a list with commas, or a reader's token.
+	 * Read a secret, a list with commas, the word {@code plain}, or a reader's token.
 	 * @param text the text
 	 * @return the secret
 	 * @throws IllegalArgumentException with the reason, and without the text
@@ -116,6 +116,14 @@ public final class ClusterSecret {
 	 */
 	public boolean acceptsPlainText() {
 		return this.entries.contains(PLAIN);
+	}
+
+	/**
+	 * Return whether nothing is encrypted, and a node admits everybody.
+	 * @return whether this is the word {@code plain} alone
+	 */
+	public boolean isPlain() {
+		return this.entries.equals(List.of(PLAIN));
 	}
 
 	/**

@@ -118,6 +118,9 @@ public final class NodeStartException extends IOException {
 		 */
 		TLS_NOT_USABLE,
 
+		/** The node would listen beyond loopback without a secret or certificates. */
+		NO_SECRET,
+
 		/** The engine failed to start. */
 		ENGINE_FAILED,
 

@@ -37,7 +37,9 @@ import picocli.CommandLine.Spec;
  * {@code server}: runs a node.
  */
 @Command(name = "server",
-		description = { "Run a node until SIGTERM or SIGINT.", "The secret of the cluster is read from DQLITE_SECRET.",
+		description = { "Run a node until SIGTERM or SIGINT.", 
+				"The secret of the cluster is read from DQLITE_SECRET. Beyond loopback, a node needs it or certificates."
+						+ " The word plain in its place admits everybody.",
 				"Prints 'ready' and the address of the node when it has started, and has the data that its role needs.",
 				"Transfers leadership before it stops." })
 public final class ServerCommand implements Callable<Integer> {

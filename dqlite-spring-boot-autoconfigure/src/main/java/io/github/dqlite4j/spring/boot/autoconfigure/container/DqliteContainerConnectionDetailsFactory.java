@@ -34,7 +34,7 @@ final class DqliteContainerConnectionDetailsFactory
 		@Override
 		public ConnectionOptions getConnectionOptions() {
 			return ContainerNode.connectionOptions(getContainer().getHost(),
-					getContainer().getMappedPort(ContainerNode.PORT));
+					getContainer().getMappedPort(ContainerNode.PORT), getContainer().getEnvMap());
 		}
 
 	}

@@ -30,7 +30,7 @@ final class DqliteDockerComposeConnectionDetailsFactory
 		DqliteDockerComposeConnectionDetails(RunningService service) {
 			super(service);
 			this.connectionOptions = ContainerNode.connectionOptions(service.host(),
-					service.ports().get(ContainerNode.PORT));
+					service.ports().get(ContainerNode.PORT), service.env());
 		}
 
 		@Override

@@ -44,7 +44,7 @@ class NodeStartFailureAnalyzer extends AbstractFailureAnalyzer<NodeStartExceptio
 			case JOIN_FAILED -> "join";
 			case ENGINE_NOT_AVAILABLE -> "library";
 			case TLS_NOT_USABLE -> "ssl.bundle";
-			case UNSUPPORTED_PLATFORM, ENGINE_FAILED -> null;
+			case UNSUPPORTED_PLATFORM, ENGINE_FAILED, NO_SECRET -> null;
 		};
 	}
 

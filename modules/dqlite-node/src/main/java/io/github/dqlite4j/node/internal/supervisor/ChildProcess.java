@@ -105,7 +105,7 @@ final class ChildProcess {
 		List<String> command = new ArrayList<>(List.of(java.toString(), "-Xmx128m", "-XX:+UseSerialGC",
 				"-Djava.io.tmpdir=" + temporary, "-XX:ErrorFile=" + temporary + "/dqlite-node-crash-%p.log",
 				"-Dslf4j.provider=" + ForwardingServiceProvider.class.getName(), "-Dslf4j.internal.verbosity=WARN"));
-		if (settings.tls() == null && settings.secret() == null) {
+		if (settings.tls() == null && (settings.secret() == null || settings.secret().isPlain())) {
 			// only the full compiler uses the processor's instructions for AES
 			command.add("-XX:TieredStopAtLevel=1");
 		}

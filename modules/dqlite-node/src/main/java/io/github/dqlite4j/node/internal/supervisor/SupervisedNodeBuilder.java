@@ -11,6 +11,7 @@ import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.address.Exposure;
 import io.github.dqlite4j.node.internal.memory.Hosting;
 import io.github.dqlite4j.node.internal.store.NodeStore;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,11 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	 * @throws NodeStartException if it cannot be started; nothing is left behind
 	 */
 	public SupervisedNode start() throws NodeStartException {
+		if (this.tls == null && this.secret == null) {
+			// the node would refuse too, but its libraries may be copied to its directory first
+			Exposure.requireLoopback(options().dataDirectory(), options().get(NodeKey.ADDRESS),
+					options().get(NodeKey.BIND));
+		}
 		NodeStore archive = NodeStore.of(archiveStore(), options().get(NodeKey.ARCHIVE));
 		try {
 			return start(new ChildSettings(withMemory(options()), this.tls, archive, this.secret));

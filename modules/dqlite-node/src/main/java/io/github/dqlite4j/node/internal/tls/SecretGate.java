@@ -47,8 +47,9 @@ final class SecretGate {
 			return hello.answer(this.node.get(), this.node, false);
 		}
 		catch (IOException ex) {
-			throw new TlsException((hello.isTls() ? "has another secret, or none" : "does not use TLS")
-					+ ": give it the secret of this cluster", ex);
+			throw new TlsException(hello.isTls() ? "has another secret, or none: give it the secret of this cluster"
+					: "does not use TLS: give it the secret of this cluster. If the other nodes still run without a"
+							+ " secret, put 'plain,' in front of this node's", ex);
 		}
 	}
 

@@ -59,8 +59,17 @@ public final class TlsTransport implements Transport {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new NodeStartException(Reason.TLS_NOT_USABLE, ex.getMessage() + ".",
-					"Or disable TLS if all networks between the nodes and the clients are trusted.", ex);
+					"Or use a secret from 'dqlite secret' in place of certificates.", ex);
 		}
+	}
+
+	/**
+	 * Return whether the options of a node ask for this transport.
+	 * @param options the options
+	 * @return {@code false} if they are those of the secret {@code plain}
+	 */
+	public static boolean isNeededFor(TlsOptions options) {
+		return !(options.sslContext() instanceof TlsContext.OfNode node && node.secret().isPlain());
 	}
 
 	@Override
