@@ -25,11 +25,20 @@ import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Certificates, a private key, or both in the PEM format.
+ * Certificates, a private key, or both in the PEM format. Certificates can also be in
+ * DER.
  */
 public final class Pem {
 
+	private static final String NO_CERTIFICATE = "a file with certificates in PEM or DER is needed";
+
 	private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
+
+	/**
+	 * The JDK takes every block for a certificate, also a key in the same file.
+	 */
+	private static final Pattern OTHER_BLOCK = Pattern
+		.compile("(?s)-----BEGIN (?!CERTIFICATE-)([A-Z0-9 ]+)-----.*?-----END \\1-----");
 
 	private final String source;
 
@@ -72,18 +81,21 @@ public final class Pem {
 	 * @throws TlsException if there is none or one can't be decoded
 	 */
 	public List<X509Certificate> certificates() throws TlsException {
-		List<X509Certificate> certificates = new ArrayList<>();
+		// it skips a block that does not begin its line, as after a byte order mark
+		String content = OTHER_BLOCK.matcher(this.text).replaceAll("").replace("-----BEGIN", "\n-----BEGIN");
+		List<X509Certificate> certificates;
 		try {
-			for (byte[] block : blocks("CERTIFICATE")) {
-				certificates.add((X509Certificate) CertificateFactory.getInstance("X.509")
-					.generateCertificate(new ByteArrayInputStream(block)));
-			}
+			certificates = CertificateFactory.getInstance("X.509")
+				.generateCertificates(new ByteArrayInputStream(content.getBytes(StandardCharsets.ISO_8859_1)))
+				.stream()
+				.map(X509Certificate.class::cast)
+				.toList();
 		}
-		catch (GeneralSecurityException | IllegalArgumentException ex) {
-			throw unusable(ex.toString(), ex);
+		catch (GeneralSecurityException ex) {
+			throw unusable(ex + ": " + NO_CERTIFICATE, ex);
 		}
 		if (certificates.isEmpty()) {
-			throw unusable("it has no CERTIFICATE block: use a PEM file with a certificate", null);
+			throw unusable(NO_CERTIFICATE, null);
 		}
 		return certificates;
 	}

@@ -152,7 +152,7 @@ class TlsFilesTests {
 	@Test
 	void rejectsAKeyInsteadOfACertificate() {
 		Path key = this.certificates.key("client");
-		assertRejected("sslRootCert=" + key, "sslRootCert=" + key, "it has no CERTIFICATE block");
+		assertRejected("sslRootCert=" + key, "sslRootCert=" + key, "certificates in PEM or DER");
 	}
 
 	@Test
@@ -164,7 +164,7 @@ class TlsFilesTests {
 	@Test
 	void rejectsAFileWithoutPem() throws Exception {
 		Path file = Files.writeString(this.files.resolve("root.pem"), "to be done");
-		assertRejected("sslRootCert=" + file, "sslRootCert=" + file, "it has no CERTIFICATE block");
+		assertRejected("sslRootCert=" + file, "sslRootCert=" + file, "certificates in PEM or DER");
 	}
 
 	@Test
