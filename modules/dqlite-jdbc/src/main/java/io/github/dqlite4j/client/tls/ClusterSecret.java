@@ -3,6 +3,7 @@ package io.github.dqlite4j.client.tls;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,9 @@ public final class ClusterSecret {
 		.compile("(?i)" + SecretText.PREFIX + "\\w*|" + ReaderToken.PREFIX + "[\\w.-]*");
 
 	/**
-	 * What editors and files of variables leave around a value: spaces, quotes, and a
-	 * byte order mark, also one that was decoded as Latin-1 or ASCII.
+	 * A character that no secret, token or word of a list has.
 	 */
-	private static final Pattern WRAPPING = Pattern
-		.compile("^[\\p{javaWhitespace}\"'\\uFEFF\\u00EF\\u00BB\\u00BF\\uFFFD]+|[\\p{javaWhitespace}\"']+$");
+	private static final Pattern FOREIGN = Pattern.compile("[^\\w.,-]");
 
 	private final List<String> entries;
 
@@ -64,8 +63,15 @@ public final class ClusterSecret {
 	 * @throws IllegalArgumentException with the reason, and without the text
 	 */
 	public static ClusterSecret parse(String text) {
-		return new ClusterSecret(
-				Arrays.stream(text.split(",", -1)).map((entry) -> WRAPPING.matcher(entry).replaceAll("")).toList());
+		List<String> entries = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
+		Matcher foreign = FOREIGN.matcher(String.join(",", entries));
+		if ((isIn(text) || text.contains(PLAIN)) && foreign.find()) {
+			throw new IllegalArgumentException(String.format(Locale.ROOT,
+					"the secret has the character U+%04X, which is no part of it: give it without quotes, and save"
+							+ " its file without a byte order mark",
+					foreign.group().codePointAt(0)));
+		}
+		return new ClusterSecret(entries);
 	}
 
 	/**

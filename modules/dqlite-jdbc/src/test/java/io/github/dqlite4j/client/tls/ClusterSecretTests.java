@@ -44,8 +44,8 @@ class ClusterSecretTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(
-			strings = { "", "plain", "${UNSET}", "my own", SECRET + "0", SECRET + ",", "plain,certificates," + SECRET })
+	@ValueSource(strings = { "", "certificates", "plain,plain", "plain,", "plain,certificates", "${UNSET}", "my own",
+			SECRET + "0", SECRET + ",", "plain,certificates," + SECRET })
 	void refusesWhatIsNoSecret(String text) {
 		assertThatThrownBy(() -> ClusterSecret.parse(text)).isInstanceOf(IllegalArgumentException.class);
 	}
@@ -53,10 +53,23 @@ class ClusterSecretTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "\uFEFF%s\r\n", "\"%s\"", "'%s'", "\uFEFF \"%s\"\n", "\u00EF\u00BB\u00BF%s",
 			"\uFFFD\uFFFD\uFFFD%s" })
-	void ignoresAByteOrderMarkAndQuotes(String saved) {
-		for (String text : List.of(SECRET, TOKEN, "plain," + SECRET)) {
-			assertThat(ClusterSecret.parse(saved.formatted(text)).text()).isEqualTo(text);
+	void namesAByteOrderMarkAndQuotesWithoutShowingTheSecret(String saved) {
+		for (String text : List.of(SECRET, TOKEN, "plain," + SECRET, "plain")) {
+			assertThatThrownBy(() -> ClusterSecret.parse(saved.formatted(text)))
+				.hasMessageContainingAll("U+%04X".formatted((int) saved.charAt(0)), "quotes", "byte order mark")
+				.hasMessageNotContaining("0405")
+				.hasMessageNotContaining("9b79");
 		}
+	}
+
+	@Test
+	void ignoresSpacesAndLineEnds() {
+		assertThat(ClusterSecret.parse(" plain, " + SECRET + "\r\n").text()).isEqualTo("plain," + SECRET);
+	}
+
+	@Test
+	void clientWithTheWordPlainConnectsInPlainText() {
+		assertThat(ClusterSecret.parse("plain").forClient(null)).isNull();
 	}
 
 	@Test
