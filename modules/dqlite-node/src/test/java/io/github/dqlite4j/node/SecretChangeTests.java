@@ -64,6 +64,12 @@ class SecretChangeTests {
 	}
 
 	@Test
+	void fromTheWordPlain() throws Exception {
+		ClusterSecret plain = ClusterSecret.parse("plain");
+		change("plain", null, plain.forNode(null), client().withSecret(plain));
+	}
+
+	@Test
 	void fromCertificates(@TempDir Path files) throws Exception {
 		TlsOptions tls = NodeCertificates.make(files).options("node", "root");
 		change("certificates", tls, tls,

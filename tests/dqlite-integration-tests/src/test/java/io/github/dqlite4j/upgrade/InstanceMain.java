@@ -87,8 +87,10 @@ public final class InstanceMain {
 			.networkLatency(Duration.ofMillis(100))
 			.stopAtExit(false);
 		if (options.containsKey("--secret")) {
-			builder.tls(ClusterSecret.parse(options.get("--secret")).forNode(null))
-				.setting(NodeKey.ARCHIVE, options.get("--archive"));
+			builder.tls(ClusterSecret.parse(options.get("--secret")).forNode(null));
+		}
+		if (options.containsKey("--archive")) {
+			builder.setting(NodeKey.ARCHIVE, options.get("--archive"));
 		}
 		DqliteNode node = builder.start();
 		DATABASES.forEach(node::holdBackWritersOf);

@@ -46,6 +46,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Replaces instances of the previous version by this one while they write, and while a
@@ -131,6 +132,33 @@ class UpgradeCheck {
 	@Test
 	void supportsARollingUpgrade() throws Exception {
 		upgradeAll(start(3), false);
+	}
+
+	/**
+	 * The first of the three rounds is the upgrade itself.
+	 */
+	@Test
+	void supportsClosingAnOpenCluster() throws Exception {
+		start(3);
+		String join = String.join(",", this.instances.stream().map(NodeProcess::address).toList());
+		ClusterSecret next = ClusterSecret.generate();
+		for (String round : List.of("plain," + next.text(), next.text() + ",plain", next.text())) {
+			for (int i = 0; i < this.instances.size(); i++) {
+				awaitProgress(20);
+				NodeProcess old = this.instances.get(i);
+				old.stop();
+				this.instances.set(i,
+						NodeProcess.launch(program(THIS_VERSION, InstanceMain.class),
+								this.directory.resolve("instance" + i),
+								List.of("--address", old.address(), "--join", join, "--secret", round)));
+				this.instances.get(i).awaitReady();
+			}
+		}
+		awaitProgress(20);
+		endWriters();
+		assertThatThrownBy(() -> connect(join, "app")).hasMessageContaining("give the secret");
+		this.secret = next;
+		compareWithRecords(rows(join));
 	}
 
 	@Test

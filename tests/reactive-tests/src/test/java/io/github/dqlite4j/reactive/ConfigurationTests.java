@@ -147,6 +147,10 @@ class ConfigurationTests {
 			String property = "spring.r2dbc.url=r2dbc:dqlite://any:%s@" + node.address() + "/app";
 			this.flyway.withPropertyValues(property.formatted(secret.text()))
 				.run((context) -> assertThat(value(context, "select count(*) from product")).isEqualTo(0L));
+			this.flyway
+				.withPropertyValues("spring.r2dbc.url=r2dbc:dqlite://" + node.address() + "/app",
+						"DQLITE_SECRET=" + secret.text())
+				.run((context) -> assertThat(value(context, "select count(*) from product")).isEqualTo(0L));
 			ClientTls tls = new ClientTls(secret.forClient(null));
 			ReaderId reader = ReaderId.random("ann");
 			new ClusterAdministration(NodeAddress.parseList(node.address()), Awaiting.DEADLINE, tls)

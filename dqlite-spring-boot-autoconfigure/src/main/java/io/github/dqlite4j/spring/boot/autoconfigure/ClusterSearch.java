@@ -46,7 +46,8 @@ record ClusterSearch(List<NodeAddress> join, Duration joinTimeout, @Nullable Tls
 			return false;
 		}
 		Deadline deadline = Deadline.within(Collections.min(List.of(this.joinTimeout, PATIENCE)));
-		try (Transport transport = (this.tls != null && TlsTransport.isNeededFor(this.tls)) ? new TlsTransport(this.tls) : new PlainTransport()) {
+		try (Transport transport = (this.tls != null && TlsTransport.isNeededFor(this.tls)) ? new TlsTransport(this.tls)
+				: new PlainTransport()) {
 			while (true) {
 				var answers = Formation.ask(this.join, transport);
 				if (answers.values().stream().anyMatch(ClusterSearch::hasMembers)) {

@@ -214,8 +214,10 @@ public final class DqliteDataSourceAutoConfiguration {
 			ConnectionOptionsFactory options = new ConnectionOptionsFactory(properties);
 			options.validateForEmbeddedNode();
 			BundleTls tls = BundleTls.of(Use.NODE, properties.getNode().getSsl(), sslBundles);
-			EmbeddedNodeSettings settings = NodeSecret.addTo(EmbeddedNodeSettings.of(properties.getNode(), tls)
-				.with(StoreAccess.of(properties.getNode(), beans), options.database()), properties, environment);
+			EmbeddedNodeSettings settings = NodeSecret.addTo(
+					EmbeddedNodeSettings.of(properties.getNode(), tls)
+						.with(StoreAccess.of(properties.getNode(), beans), options.database()),
+					properties, environment);
 			Path directory = settings.node().dataDirectory();
 			if (!DataDirectory.holdsNode(directory)) {
 				// a node that has begun to join may be a member already, and must finish

@@ -11,12 +11,14 @@ import io.github.dqlite4j.node.internal.directory.DataDirectory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 
 /**
  * Chooses the secret of an embedded node. A developer's shell may have
  * {@code DQLITE_SECRET} for some cluster, and tests and a first try must start there too.
- * So the temporary database of a test and the development node ignore the variable while
- * they listen on loopback, where a node without a secret admits only its own user.
+ * So the temporary database of a test and the development node ignore a secret in that
+ * variable while they listen on loopback, where a node without a secret admits only its
+ * own user.
  */
 final class NodeSecret {
 
@@ -34,7 +36,7 @@ final class NodeSecret {
 	 * @throws DqliteConfigurationException if the secret can't be used
 	 */
 	static EmbeddedNodeSettings addTo(EmbeddedNodeSettings settings, DqliteProperties properties,
-			ConfigurableEnvironment environment) throws NodeStartException {
+			Environment environment) throws NodeStartException {
 		BundleTls tls = settings.tls();
 		ClusterSecret secret = SecretSetting.read(properties, environment, (tls != null) ? tls.options() : null,
 				variable(settings, environment));
@@ -46,10 +48,10 @@ final class NodeSecret {
 		return settings.withSecret(secret);
 	}
 
-	private static @Nullable String variable(EmbeddedNodeSettings settings, ConfigurableEnvironment environment)
+	private static @Nullable String variable(EmbeddedNodeSettings settings, Environment environment)
 			throws NodeStartException {
 		String variable = environment.getProperty(SecretSetting.VARIABLE);
-		if (variable == null || !isDevelopment(settings) && !environment.getPropertySources().contains(TEST_DATABASE)) {
+		if (variable == null || variable.strip().equals("plain") || !isDevelopment(settings) && !isTest(environment)) {
 			return variable;
 		}
 		NodeOptions node = settings.node();
@@ -57,12 +59,18 @@ final class NodeSecret {
 				node.get(NodeKey.BIND)) != null) ? variable : null;
 	}
 
+	private static boolean isTest(Environment environment) {
+		return environment instanceof ConfigurableEnvironment sources
+				&& sources.getPropertySources().contains(TEST_DATABASE);
+	}
+
 	private static boolean isDevelopment(EmbeddedNodeSettings settings) {
 		if (settings.engine() != null) {
 			return settings.engine() == NodeEngine.DEVELOPMENT;
 		}
 		Path directory = settings.node().dataDirectory();
-		return !"Linux".equalsIgnoreCase(System.getProperty("os.name")) || DataDirectory.holdsDevelopmentNode(directory);
+		return !"Linux".equalsIgnoreCase(System.getProperty("os.name"))
+				|| DataDirectory.holdsDevelopmentNode(directory);
 	}
 
 }

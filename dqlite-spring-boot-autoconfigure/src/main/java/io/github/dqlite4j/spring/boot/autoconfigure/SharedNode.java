@@ -54,7 +54,8 @@ final class SharedNode {
 				requested.tls().alsoRenew(tls);
 			}
 			ClusterSecret secret = this.settings.secret();
-			// plain alone is nothing that a client needs, and no unfinished change to a secret
+			// plain alone is nothing that a client needs, and no unfinished change to a
+			// secret
 			return new EmbeddedNode(node, tls, (secret != null && !secret.isPlain()) ? secret : null, this::release);
 		}
 		finally {

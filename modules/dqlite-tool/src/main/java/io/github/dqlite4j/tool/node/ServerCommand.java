@@ -36,12 +36,11 @@ import picocli.CommandLine.Spec;
 /**
  * {@code server}: runs a node.
  */
-@Command(name = "server",
-		description = { "Run a node until SIGTERM or SIGINT.", 
-				"The secret of the cluster is read from DQLITE_SECRET. Beyond loopback, a node needs it or certificates."
-						+ " The word plain in its place admits everybody.",
-				"Prints 'ready' and the address of the node when it has started, and has the data that its role needs.",
-				"Transfers leadership before it stops." })
+@Command(name = "server", description = { "Run a node until SIGTERM or SIGINT.",
+		"The secret of the cluster is read from DQLITE_SECRET. Beyond loopback, a node needs it or certificates."
+				+ " The word plain in its place admits everybody.",
+		"Prints 'ready' and the address of the node when it has started, and has the data that its role needs.",
+		"Transfers leadership before it stops." })
 public final class ServerCommand implements Callable<Integer> {
 
 	private final Map<NodeKey, OptionSpec> settings = new EnumMap<>(NodeKey.class);

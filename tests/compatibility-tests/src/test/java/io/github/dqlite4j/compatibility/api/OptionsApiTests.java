@@ -109,6 +109,8 @@ class OptionsApiTests {
 		assertThat(List.of(again, changing)).map(secret::equals).containsExactly(true, false);
 		assertThat(secret.hashCode()).isEqualTo(again.hashCode());
 		assertThat(secret.isToken()).isFalse();
+		assertThat(List.of(ClusterSecret.parse("plain"), changing, secret)).map(ClusterSecret::isPlain)
+			.containsExactly(true, false, false);
 		assertThat(secret.acceptsPlainText()).isFalse();
 		assertThat(changing.acceptsPlainText()).isTrue();
 		assertThat(changing.toString()).isEqualTo("***,plain");

@@ -30,7 +30,8 @@ final class ContainerNode {
 	 * @param variables the environment of the container, which has the secret of its node
 	 * @return the options
 	 */
-	static ConnectionOptions connectionOptions(String host, int port, Map<String, ? extends @Nullable String> variables) {
+	static ConnectionOptions connectionOptions(String host, int port,
+			Map<String, ? extends @Nullable String> variables) {
 		String secret = variables.get("DQLITE_SECRET");
 		return ConnectionOptions.builder()
 			.nodes(List.of(new NodeAddress(host, port)))

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.testing.CuttingProxy;
@@ -38,11 +39,14 @@ import static org.mockito.Mockito.mock;
 @Tag("slow")
 class ServiceConnectionTests {
 
+	static final ClusterSecret secret = ClusterSecret.generate();
+
 	@ServiceConnection
 	static final GenericContainer<?> container = mock(GenericContainer.class);
 
 	static {
 		given(container.getDockerImageName()).willReturn("dqlite4j/dqlite:0.1.0");
+		given(container.getEnvMap()).willReturn(Map.of("DQLITE_SECRET", secret.text()));
 		given(container.isRunning()).willReturn(true);
 		given(container.getHost()).willReturn("127.0.0.1");
 	}
@@ -56,7 +60,7 @@ class ServiceConnectionTests {
 
 	@BeforeAll
 	static void start() throws IOException {
-		node = DqliteNode.builder(directory).start();
+		node = DqliteNode.builder(directory).tls(secret.forNode(null)).start();
 		port = new CuttingProxy(node.address());
 		given(container.getMappedPort(9001)).willReturn(NodeAddress.parse(port.address()).port());
 	}
@@ -78,12 +82,14 @@ class ServiceConnectionTests {
 		RunningService service = mock(RunningService.class);
 		ConnectionPorts ports = mock(ConnectionPorts.class);
 		given(service.labels()).willReturn(Map.of());
+		given(service.env()).willReturn(Map.of("DQLITE_SECRET", secret.text()));
 		given(service.host()).willReturn("127.0.0.1");
 		given(service.ports()).willReturn(ports);
 		given(ports.get(9001)).willReturn(30001);
 		DqliteConnectionDetails details = new DqliteDockerComposeConnectionDetailsFactory.DqliteDockerComposeConnectionDetails(
 				service);
 		assertThat(details.getJdbcUrl()).startsWith("jdbc:dqlite://127.0.0.1:30001/app");
+		assertThat(details.getConnectionOptions().tls()).isEqualTo(secret.forClient(null));
 	}
 
 }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.internal.node.NodeStatus;
@@ -104,6 +105,12 @@ class DevelopmentNodeTests {
 	@Tag("slow")
 	void replacesTheEngineOnWindows() throws Exception {
 		assertReplacesTheEngine("Windows 11");
+	}
+
+	@Test
+	void replacesTheEngineInAShellWithASecret() throws Exception {
+		assertThat(runOn("Mac OS X", "", 0, "--DQLITE_SECRET=" + ClusterSecret.generate().text()))
+			.contains(LaptopApplication.READ + "hello");
 	}
 
 	private void assertReplacesTheEngine(String system) throws Exception {

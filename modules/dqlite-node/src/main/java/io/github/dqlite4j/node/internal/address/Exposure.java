@@ -92,7 +92,8 @@ public final class Exposure {
 	private static @Nullable NodeIdentity identity(Path directory) throws IOException {
 		try {
 			NodeIdentity identity = new IdentityFile(directory).read();
-			if (identity != null || !DataDirectory.holdsNode(directory)) {
+			if (identity != null || !DataDirectory.holdsNode(directory)
+					|| DataDirectory.holdsDevelopmentNode(directory)) {
 				return identity;
 			}
 		}

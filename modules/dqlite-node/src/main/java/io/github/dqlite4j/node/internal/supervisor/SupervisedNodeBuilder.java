@@ -88,7 +88,8 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	 */
 	public SupervisedNode start() throws NodeStartException {
 		if (this.tls == null && this.secret == null) {
-			// the node would refuse too, but its libraries may be copied to its directory first
+			// the node would refuse too, but its libraries may be copied to its directory
+			// first
 			Exposure.requireLoopback(options().dataDirectory(), options().get(NodeKey.ADDRESS),
 					options().get(NodeKey.BIND));
 		}

@@ -49,7 +49,8 @@ final class SecretGate {
 		catch (IOException ex) {
 			throw new TlsException(hello.isTls() ? "has another secret, or none: give it the secret of this cluster"
 					: "does not use TLS: give it the secret of this cluster. If the other nodes still run without a"
-							+ " secret, put 'plain,' in front of this node's", ex);
+							+ " secret, put 'plain,' in front of this node's",
+					ex);
 		}
 	}
 
