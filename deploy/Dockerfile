@@ -2,7 +2,7 @@
 #   mvn -q package -pl :dqlite-tool -am -DskipTests && docker build -f deploy/Dockerfile -t dqlite4j/dqlite .
 #   export DQLITE_SECRET=$(docker run --rm dqlite4j/dqlite secret)
 #   docker run -e DQLITE_SECRET -v dqlite:/var/lib/dqlite -p 127.0.0.1:9001:9001 dqlite4j/dqlite
-# Without the secret, anyone who reaches the port can read and change all data: see docs/security.md before you publish it further.
+# The node does not start without DQLITE_SECRET or certificates. With DQLITE_SECRET=plain, anyone who reaches the port has all data.
 FROM eclipse-temurin:17-jre-jammy
 
 RUN useradd --system --uid 10001 --home-dir /var/lib/dqlite --create-home dqlite
