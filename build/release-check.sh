@@ -77,7 +77,7 @@ try_application() (
 	export JDK_JAVA_OPTIONS="-XX:TieredStopAtLevel=1 ${JDK_JAVA_OPTIONS:-}"
 	mvn --batch-mode -q verify "-Ddqlite.repository=file:$work/$1-remote" "-Ddqlite.version=$2" "-Dmaven.repo.local=$work/$1"
 	for products in 1 2; do
-		java -jar target/shop-1.jar --spring.main.web-application-type=none | tee log
+		java -jar target/shop-1.jar --spring.main.web-application-type=none --spring.main.cloud-platform=none | tee log
 		grep -q 'Loaded libdqlite .*, bundled' log || fail "The application does not run on the bundled engine."
 		grep -q "Products in the database: $products\$" log || fail "The application does not find $products product(s)."
 	done

@@ -9,6 +9,8 @@ cd "$(dirname "$0")/.."
 work=$(mktemp -d)
 trap 'for process in $(jobs -pr); do kill -9 "$process" || :; done; wait; rm -rf "$work"' EXIT
 trap 'exit 1' INT TERM
+# in a pod of Kubernetes, the application's jar would count as deployed
+export SPRING_MAIN_CLOUDPLATFORM=none
 
 fail() {
 	tail -n 15 "$work"/shop/*.log 2>/dev/null || :

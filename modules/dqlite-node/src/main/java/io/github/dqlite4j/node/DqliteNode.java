@@ -81,6 +81,9 @@ public final class DqliteNode implements RunningNode {
 	/** Why the node is suspended, or {@code null}. */
 	private volatile @Nullable String problem;
 
+	/** Why the file system will lose the data, or {@code null}. */
+	private volatile @Nullable String storageWarning;
+
 	private volatile boolean closed;
 
 	private volatile boolean isOutdated;
@@ -281,7 +284,13 @@ public final class DqliteNode implements RunningNode {
 	public @Nullable String diskWarning() {
 		NodeService last = this.service;
 		String warning = (last != null) ? last.engine().warning() : null;
-		return (warning != null) ? warning : RepeatedWrites.warningFor(dataDirectory());
+		warning = (warning != null) ? warning : RepeatedWrites.warningFor(dataDirectory());
+		warning = (warning != null) ? warning : this.storageWarning;
+		return (warning != null || last == null) ? warning : last.membership().joinWarning();
+	}
+
+	void warnOfStorage(@Nullable String warning) {
+		this.storageWarning = warning;
 	}
 
 	@Override

@@ -63,7 +63,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * joins their cluster if there is one. Otherwise, once all of them answer, the node
 	 * with the lowest address founds it. Hosts are compared as text, ports as numbers.
 	 * @param addresses the {@code host:port} of other nodes. The node's own address is
-	 * ignored, so all nodes can have the same list. Empty to found a new cluster
+	 * ignored, so all nodes can have the same list. Empty to found a cluster that stays
+	 * alone, unless the node listens on loopback
 	 * @return this builder
 	 */
 	public B join(List<String> addresses) {

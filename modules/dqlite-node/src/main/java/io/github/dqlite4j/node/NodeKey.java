@@ -23,7 +23,7 @@ public enum NodeKey {
 	JOIN("join", ValueType.list("HOST:PORT,..."), null,
 			"Addresses of the other nodes; may include the node itself. The node joins their cluster. If none of"
 					+ " them has data and all are running, the one with the lowest address creates the cluster."
-					+ " Default: the node creates a cluster of its own."),
+					+ " Default: the node creates a cluster of its own, which others can only join on loopback."),
 
 	JOIN_TIMEOUT("join-timeout",
 			ValueType.time((timeout) -> timeout.compareTo(Duration.ofMillis(1)) >= 0,
@@ -141,7 +141,11 @@ public enum NodeKey {
 					+ " process's limits of open files and threads allow."),
 
 	ARCHIVE_READ_ONLY("archive-read-only", ValueType.flag(), "false",
-			"Whether the node only restores from the archive and never writes to it, as for a copy of production.");
+			"Whether the node only restores from the archive and never writes to it, as for a copy of production."),
+
+	DISPOSABLE("disposable", ValueType.flag(), "false",
+			"Whether the data may be lost, as in a test. Otherwise a node that listens beyond loopback creates no"
+					+ " database on tmpfs or in a container's layer.");
 
 	private final String key;
 

@@ -24,6 +24,7 @@ import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import io.github.dqlite4j.node.internal.directory.DataDirectory;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity.State;
+import io.github.dqlite4j.node.internal.directory.VolatileStorage;
 import io.github.dqlite4j.node.internal.disk.DiskReserve;
 import io.github.dqlite4j.node.internal.disk.DiskSpace;
 import io.github.dqlite4j.node.internal.engine.Engine;
@@ -33,6 +34,7 @@ import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import io.github.dqlite4j.node.internal.membership.ClusterJoin;
 import io.github.dqlite4j.node.internal.membership.Formation;
+import io.github.dqlite4j.node.internal.membership.FormerCluster;
 import io.github.dqlite4j.node.internal.membership.Handover;
 import io.github.dqlite4j.node.internal.membership.LeaderTakeover;
 import io.github.dqlite4j.node.internal.membership.MemberCheck;
@@ -54,6 +56,8 @@ import io.github.dqlite4j.node.internal.transport.EngineAddress;
 import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
 import io.github.dqlite4j.node.internal.transport.PortReservation;
+import io.github.dqlite4j.node.internal.transport.RaftCallers;
+import io.github.dqlite4j.node.internal.transport.TlsTransport;
 import io.github.dqlite4j.node.internal.transport.Transport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +79,8 @@ final class NodeStartup {
 
 	private final Admission admission;
 
+	private final @Nullable TlsOptions tls;
+
 	private final @Nullable ArchiveStore store;
 
 	/** Exists if the node writes to an archive. */
@@ -93,10 +99,11 @@ final class NodeStartup {
 
 	private boolean hasDiverged;
 
-	private NodeStartup(NodeOptions settings, Admission admission, @Nullable ArchiveStore store,
-			@Nullable SuccessorCheck successors, Engine engine, DataDirectory directory) {
+	private NodeStartup(NodeOptions settings, Admission admission, @Nullable TlsOptions tls,
+			@Nullable ArchiveStore store, @Nullable SuccessorCheck successors, Engine engine, DataDirectory directory) {
 		this.settings = settings;
 		this.admission = admission;
+		this.tls = tls;
 		this.store = store;
 		this.successors = successors;
 		this.engine = engine;
@@ -115,8 +122,11 @@ final class NodeStartup {
 	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
 			DiskSpace.Finder disks) throws NodeStartException {
 		Admission admission = Admission.of(settings, tls);
+		String storageWarning = checkStorage(settings);
 		try {
-			return openAndStart(settings, admission, store, disks);
+			DqliteNode node = openAndStart(settings, admission, tls, store, disks);
+			node.warnOfStorage(storageWarning);
+			return node;
 		}
 		catch (NodeStartException ex) {
 			if (ex.reason() != Reason.ADDRESS_IN_USE || configuredAddress(settings) != null) {
@@ -124,12 +134,18 @@ final class NodeStartup {
 			}
 			// Two processes can reserve the same port, and the first to listen gets it.
 			// This start finds it in use from the beginning, and so chooses another.
-			return openAndStart(settings, admission, store, disks);
+			return openAndStart(settings, admission, tls, store, disks);
 		}
 	}
 
-	private static DqliteNode openAndStart(NodeOptions settings, Admission admission, @Nullable ArchiveStore store,
-			DiskSpace.Finder disks) throws NodeStartException {
+	private static @Nullable String checkStorage(NodeOptions settings) throws NodeStartException {
+		AdvertisedAddress address = configuredAddress(settings);
+		return (address != null && address.listensBeyondLoopback() && !settings.flag(NodeKey.DISPOSABLE))
+				? VolatileStorage.check(settings.dataDirectory(), "the node listens on " + address.bind()) : null;
+	}
+
+	private static DqliteNode openAndStart(NodeOptions settings, Admission admission, @Nullable TlsOptions tls,
+			@Nullable ArchiveStore store, DiskSpace.Finder disks) throws NodeStartException {
 		Engine engine = EngineLoader.shared().load(settings.file(NodeKey.LIBRARY), settings.dataDirectory());
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
 		boolean started = false;
@@ -142,8 +158,8 @@ final class NodeStartup {
 			Rejoin rejoin = check.repair();
 			SuccessorCheck successors = (store != null && !settings.flag(NodeKey.ARCHIVE_READ_ONLY))
 					? SuccessorCheck.begin(store, directory.path()) : null;
-			DqliteNode node = new NodeStartup(settings, admission, store, successors, engine, directory).startFirst(rejoin,
-					reserve);
+			DqliteNode node = new NodeStartup(settings, admission, tls, store, successors, engine, directory)
+				.startFirst(rejoin, reserve);
 			if (successors != null) {
 				successors.whenOutdated(node::stopAsOutdated);
 			}
@@ -178,7 +194,7 @@ final class NodeStartup {
 
 	private NodeStartup again(NodeIdentity identity) {
 		NodeStartup again = new NodeStartup(this.settings.with(NodeKey.ADDRESS, identity.address()), this.admission,
-				this.store, this.successors, this.engine, this.directory);
+				this.tls, this.store, this.successors, this.engine, this.directory);
 		again.rejoin = this.rejoin;
 		return again;
 	}
@@ -258,7 +274,7 @@ final class NodeStartup {
 			boolean serves = false;
 			try {
 				transport.open(address.bind());
-				NodeService service = serve(identity, listen, node, peers, deadline, transport);
+				NodeService service = serve(identity, address, listen, node, peers, deadline, transport);
 				serves = true;
 				return service;
 			}
@@ -299,6 +315,11 @@ final class NodeStartup {
 		boolean isUndecided = stored == null || stored.id() == NodeIdentity.FOUNDER && stored.state() == State.CREATED
 				&& this.directory.removeUnfinishedBootstrap();
 		if (stored == null || isUndecided && (!peers.isEmpty() || data.isConfigured())) {
+			if (peers.isEmpty() && isConfigured) {
+				Transport transport = launcher.transport();
+				new FormerCluster(new RaftCallers((transport instanceof TlsTransport) ? this.tls : null), transport)
+					.requireNone(address.address(), address.bind(), address::isSameAs);
+			}
 			boolean founds = peers.isEmpty()
 					|| isConfigured && new Formation(address.address(), peers, launcher.transport()).isFounder(deadline,
 							this.settings.time(NodeKey.JOIN_TIMEOUT));
@@ -308,6 +329,7 @@ final class NodeStartup {
 			this.directory.writeIdentity(identity);
 			if (founds) {
 				this.restored = found(data, identity, address);
+				logger.info("Creating a new dqlite database in {}", this.directory.path());
 			}
 			else {
 				data.logUnused();
@@ -360,10 +382,13 @@ final class NodeStartup {
 		return !this.settings.list(NodeKey.JOIN).isEmpty();
 	}
 
-	private NodeService serve(NodeIdentity identity, NodeEndpoint own, NativeNode node, List<NodeAddress> peers,
-			Deadline deadline, Transport transport) throws NodeStartException {
+	private NodeService serve(NodeIdentity identity, AdvertisedAddress address, NodeEndpoint own, NativeNode node,
+			List<NodeAddress> peers, Deadline deadline, Transport transport) throws NodeStartException {
 		OwnCluster cluster = new OwnCluster(new ClusterFile(this.directory.path()), node::setCluster);
 		Membership membership = new Membership(identity, cluster, peers, this.directory.membersFile(), transport);
+		if (address.listensBeyondLoopback()) {
+			membership.requireJoin();
+		}
 		IndexUpgrade indexes = new IndexUpgrade(identity.id(), own, this.directory.path(), this.engine.version(),
 				transport);
 		setWeight(identity, own);

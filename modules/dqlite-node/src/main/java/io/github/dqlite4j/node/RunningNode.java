@@ -58,8 +58,9 @@ public interface RunningNode extends AutoCloseable {
 
 	/**
 	 * Return what the node can't write to its disk while it runs, such as snapshots. It
-	 * keeps trying.
-	 * @return a description of the failure, or {@code null} if there is none
+	 * keeps trying. Otherwise, return a risk in how the data is kept: a file system that
+	 * will vanish, or a missing {@link NodeKey#JOIN} for the time after its loss.
+	 * @return a description of the failure or risk, or {@code null} if there is none
 	 */
 	default @Nullable String diskWarning() {
 		return null;

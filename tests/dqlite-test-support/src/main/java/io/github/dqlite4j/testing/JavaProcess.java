@@ -87,6 +87,8 @@ public final class JavaProcess implements AutoCloseable {
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx160m",
 						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UnlockDiagnosticVMOptions",
 						"-XX:-BytecodeVerificationRemote", "-XX:MetaspaceSize=256m"));
+		// in a pod of Kubernetes, an application in a jar would count as deployed
+		command.add("-Dspring.main.cloud-platform=none");
 		command.addAll(List.of(program));
 		return command;
 	}

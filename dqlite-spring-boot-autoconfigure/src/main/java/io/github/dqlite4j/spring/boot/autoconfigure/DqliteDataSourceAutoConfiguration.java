@@ -228,7 +228,9 @@ public final class DqliteDataSourceAutoConfiguration {
 					checks.forEach((check) -> check.beforeNewNode(directory, options.database(), search::finds));
 				}
 			}
+			String storageWarning = new DataPlacement(environment, beans).check(properties.getNode(), directory);
 			EmbeddedNode node = EmbeddedNodeRegistry.SHARED.acquire(settings);
+			node.warnOfStorage(storageWarning);
 			ConnectionOptions connections = options.forEmbeddedNode(node.address(), node.tls())
 				.withSecret(node.secret());
 			node.holdBackWritersOf(connections.database().value());

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -38,7 +39,8 @@ public class DqliteNodeProperties {
 	 * Comma-separated list of "host:port" addresses of the other nodes. May include the
 	 * node's own address. A node without data joins their cluster. If none of the nodes
 	 * has data and all are running, the one with the lowest address creates the cluster.
-	 * When not set, the node creates a cluster of its own.
+	 * When not set, the node creates a cluster of its own, which others can only join on
+	 * loopback.
 	 */
 	private List<String> join = new ArrayList<>();
 
@@ -55,10 +57,20 @@ public class DqliteNodeProperties {
 	private Duration quorumTimeout = Duration.ofHours(1);
 
 	/**
-	 * Data directory of the node. Created when missing. Every node needs its own.
+	 * Data directory of the node. Created when missing. Every node needs its own. Must be
+	 * set for a new node that has "join" or listens beyond loopback.
 	 */
 	// not a Path, because Spring would look it up on the class path first
 	private String dataDir = DEFAULT_DATA_DIR;
+
+	private boolean hasDataDir;
+
+	/**
+	 * Whether the data may be lost, as in a test. Otherwise a node that listens beyond
+	 * loopback, or a packaged application on a cloud platform, creates no database on
+	 * tmpfs or in a container's layer.
+	 */
+	private boolean disposable;
 
 	/**
 	 * Expected network latency between nodes. Determines the election timeout. Must be
@@ -280,8 +292,24 @@ public class DqliteNodeProperties {
 		return this.dataDir;
 	}
 
+	/**
+	 * Set the directory, which then counts as chosen.
+	 */
 	public void setDataDir(String dataDir) {
 		this.dataDir = dataDir;
+		this.hasDataDir = StringUtils.hasText(dataDir);
+	}
+
+	boolean hasDataDir() {
+		return this.hasDataDir;
+	}
+
+	public boolean isDisposable() {
+		return this.disposable;
+	}
+
+	public void setDisposable(boolean disposable) {
+		this.disposable = disposable;
 	}
 
 	public Duration getNetworkLatency() {

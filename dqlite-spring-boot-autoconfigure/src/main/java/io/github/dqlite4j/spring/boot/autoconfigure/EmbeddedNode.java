@@ -35,6 +35,8 @@ final class EmbeddedNode implements NodeStatus, ArchivingNode, AutoCloseable {
 	 */
 	private @Nullable Cluster cluster;
 
+	private volatile @Nullable String storageWarning;
+
 	EmbeddedNode(StartedNode started, @Nullable BundleTls tls, @Nullable ClusterSecret secret, Runnable release) {
 		this.started = started;
 		this.tls = tls;
@@ -101,7 +103,16 @@ final class EmbeddedNode implements NodeStatus, ArchivingNode, AutoCloseable {
 
 	@Override
 	public @Nullable String diskWarning() {
-		return this.started.node().diskWarning();
+		String warning = this.started.node().diskWarning();
+		return (warning != null) ? warning : this.storageWarning;
+	}
+
+	/**
+	 * Add a risk of the file system that only the application knows of.
+	 * @param warning its description, or {@code null} if there is none
+	 */
+	void warnOfStorage(@Nullable String warning) {
+		this.storageWarning = warning;
 	}
 
 	@Override

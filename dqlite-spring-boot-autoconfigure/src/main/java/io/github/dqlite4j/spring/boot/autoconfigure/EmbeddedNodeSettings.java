@@ -11,11 +11,14 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.directory.DataDirectory;
 import io.github.dqlite4j.node.internal.restore.RestoreSource;
 import io.github.dqlite4j.node.internal.store.NodeStore;
 import io.github.dqlite4j.node.internal.supervisor.SupervisedNode;
 import io.github.dqlite4j.node.internal.supervisor.SupervisedNodeBuilder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.util.StringUtils;
 
@@ -32,6 +35,8 @@ import org.springframework.util.StringUtils;
  */
 record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeIsolation isolation,
 		@Nullable BundleTls tls, StoreAccess store, @Nullable ClusterSecret secret) {
+
+	private static final Logger logger = LoggerFactory.getLogger(EmbeddedNodeSettings.class);
 
 	static EmbeddedNodeSettings of(DqliteNodeProperties properties, @Nullable BundleTls tls) {
 		NodeOptions node = NodeOptions.of(realPath(dataDirectory(properties.getDataDir())));
@@ -95,6 +100,7 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case ARCHIVE_INTERVAL -> properties.getArchiveInterval();
 			case ARCHIVE_RETENTION -> properties.getArchiveRetention();
 			case ARCHIVE_READ_ONLY -> properties.isArchiveReadOnly();
+			case DISPOSABLE -> properties.isDisposable();
 			case RESTORE -> properties.getRestore();
 			case ARCHIVE_SPOOL -> properties.getArchiveSpool();
 		};
@@ -154,6 +160,16 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 	 * @throws DqliteConfigurationException if a setting is not valid
 	 */
 	StartedNode start() throws NodeStartException {
+		Path directory = this.node.dataDirectory();
+		boolean hadDevelopmentNode = DataDirectory.holdsDevelopmentNode(directory);
+		StartedNode started = startOnAnyEngine();
+		if (!hadDevelopmentNode && DataDirectory.holdsDevelopmentNode(directory)) {
+			logger.info("Created a new development database in {}", directory);
+		}
+		return started;
+	}
+
+	private StartedNode startOnAnyEngine() throws NodeStartException {
 		DevelopmentNodeStart development = new DevelopmentNodeStart(this);
 		if (this.engine == NodeEngine.DEVELOPMENT) {
 			return development.chosen();

@@ -98,7 +98,8 @@ public final class NodeStartException extends IOException {
 		DATA_DIRECTORY_IN_USE,
 
 		/**
-		 * The data directory holds files that this library did not write or cannot read.
+		 * The data directory holds files that this library did not write or cannot read,
+		 * or is on a file system that would lose the data.
 		 */
 		DATA_DIRECTORY_NOT_USABLE,
 

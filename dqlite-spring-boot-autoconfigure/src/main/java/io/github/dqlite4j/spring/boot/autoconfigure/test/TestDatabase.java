@@ -64,8 +64,8 @@ final class TestDatabase implements BeanDefinitionRegistryPostProcessor, Disposa
 		Stream.of(NODE + ".archive", NODE + ".restore").forEach(this::ignoreUnlessSetByTest);
 		if (lacksDirectory(registry)) {
 			this.environment.getPropertySources()
-				.addFirst(new MapPropertySource("dqliteTestDatabase",
-						Map.of(NODE + ".data-dir", temporary.toString(), NODE + ".disk-reserve", "0")));
+				.addFirst(new MapPropertySource("dqliteTestDatabase", Map.of(NODE + ".data-dir", temporary.toString(),
+						NODE + ".disk-reserve", "0", NODE + ".disposable", "true")));
 			new ContainerImageMetadata(null).addTo(registry.getBeanDefinition("dqliteConnectionDetails"));
 		}
 	}

@@ -59,6 +59,13 @@ public record AdvertisedAddress(NodeAddress address, TcpAddress bind) {
 		}
 	}
 
+	/**
+	 * Return whether other machines can connect to the node.
+	 */
+	public boolean listensBeyondLoopback() {
+		return !this.bind.host().isLoopbackAddress();
+	}
+
 	@Override
 	public String toString() {
 		return this.address.toString();

@@ -109,6 +109,17 @@ public final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
+	 * Return whether no node has begun to use a directory. Changes nothing.
+	 * @param directory the directory, which need not exist
+	 * @return {@code false} if it has any file that a start would go on with
+	 * @throws IOException if it can't be read
+	 */
+	public static boolean isUnused(Path directory) throws IOException {
+		return !Files.isDirectory(directory) || !holdsNode(directory)
+				&& !Files.exists(directory.resolve(IdentityFile.NAME)) && engineFiles(directory).isEmpty();
+	}
+
+	/**
 	 * Open and lock a data directory. Creates it if necessary.
 	 * @param configured the directory
 	 * @return the directory
@@ -248,7 +259,11 @@ public final class DataDirectory implements AutoCloseable {
 	}
 
 	public List<Path> engineFiles() throws IOException {
-		try (Stream<Path> files = Files.list(this.path)) {
+		return engineFiles(this.path);
+	}
+
+	private static List<Path> engineFiles(Path directory) throws IOException {
+		try (Stream<Path> files = Files.list(directory)) {
 			return files.filter((file) -> ENGINE_FILE.matcher(file.getFileName().toString()).matches())
 				.sorted()
 				.toList();

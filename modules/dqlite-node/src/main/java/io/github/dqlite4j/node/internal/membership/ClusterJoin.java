@@ -231,6 +231,10 @@ public final class ClusterJoin {
 			throws IOException, EngineException {
 		while (true) {
 			List<NodeInfo> members = administration.members();
+			if (members.size() == 1 && self(members).isEmpty()) {
+				this.added = false;
+				throw turnedAway(members.get(0));
+			}
 			NodeRole role = self(members).map(NodeInfo::role).orElse(NodeRole.SPARE);
 			boolean settled = switch (role) {
 				case VOTER -> true;
@@ -245,6 +249,15 @@ public final class ClusterJoin {
 			}
 			LockSupport.parkNanos(PAUSE.toNanos());
 		}
+	}
+
+	private NodeStartException turnedAway(NodeInfo leader) {
+		return new NodeStartException(Reason.JOIN_FAILED,
+				"The dqlite node at " + leader.address() + " does not let " + this.address + " join. A node with no"
+						+ " other node in 'join' stays alone, because it could found a second cluster if it lost its"
+						+ " disk.",
+				"Restart " + leader.address() + " with the addresses of all nodes in 'join'. It keeps its data. Then"
+						+ " start this node again.");
 	}
 
 	private Optional<NodeInfo> self(List<NodeInfo> members) {

@@ -115,8 +115,8 @@ public final class Formation {
 						+ " and founds their cluster once all of them answer, but within " + timeout.toSeconds()
 						+ " s these did not answer: " + missing + ".",
 				"Start all of them at the same time. If they already have a cluster, start one of its members. To start"
-						+ " with fewer nodes, configure one of them without nodes to join, and let the others join"
-						+ " it.");
+						+ " a new cluster with fewer nodes, name only those in 'join', and give all of them the full"
+						+ " list when you add the others.");
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
@@ -53,6 +54,8 @@ public final class Membership {
 	private final Transport transport;
 
 	private volatile List<NodeInfo> members;
+
+	private volatile boolean requiresJoin;
 
 	private boolean removalLogged;
 
@@ -109,14 +112,56 @@ public final class Membership {
 	public void update(List<NodeInfo> named) {
 		if (this.configured.isEmpty() && named.size() > 1 && !this.missingJoinLogged) {
 			this.missingJoinLogged = true;
-			logger.warn("The dqlite node at {} has no addresses to join, so it would found a second cluster if it lost"
-					+ " its disk. Set 'join' to the other members: {}", this.identity.address(), others(named));
+			logger.warn("{}", missingJoin(named));
 		}
 		if (named.isEmpty() || named.equals(this.members)) {
 			return;
 		}
 		this.members = List.copyOf(named);
 		this.file.writeOrRepeat(this.members);
+	}
+
+	/**
+	 * Keep the node from getting a second member unless its settings name another node.
+	 * After the loss of its disk, only they tell it that it belonged to a cluster.
+	 */
+	public void requireJoin() {
+		this.requiresJoin = true;
+	}
+
+	/**
+	 * Return the members that this leader must remove again, because it was alone and
+	 * lacks the setting {@code join}. The engine adds whoever asks, but as a spare, which
+	 * gets no data. A cluster that has several members already goes on.
+	 * @param named the members according to its log
+	 */
+	List<NodeInfo> unwelcome(List<NodeInfo> named) {
+		List<NodeInfo> others = named.stream().filter((member) -> member.id() != this.identity.id()).toList();
+		return (lacksJoin() && this.members.size() <= 1
+				&& others.stream().allMatch((member) -> member.role() == NodeRole.SPARE)) ? others : List.of();
+	}
+
+	/**
+	 * Return a warning if the node has other members, and lacks the required setting.
+	 * @return the warning, or {@code null}
+	 */
+	public @Nullable String joinWarning() {
+		List<NodeInfo> known = this.members;
+		return (lacksJoin() && known.size() > 1) ? missingJoin(known) : null;
+	}
+
+	private boolean lacksJoin() {
+		return this.requiresJoin && this.configured.isEmpty();
+	}
+
+	private String missingJoin(List<NodeInfo> named) {
+		return "The dqlite node at " + this.identity.address() + " has no other node in 'join', so it could found a"
+				+ " second cluster if it lost its disk. " + remedyForMissingJoin(named);
+	}
+
+	static String remedyForMissingJoin(List<NodeInfo> members) {
+		return "Restart it with 'join' set to "
+				+ members.stream().map(NodeInfo::address).collect(Collectors.joining(",")) + ".";
 	}
 
 	/**

@@ -203,6 +203,15 @@ public final class NodeAgent implements AutoCloseable {
 		}
 		this.membership.cluster().replicate(this.identity.id(), this.endpoint);
 		List<NodeInfo> members = sorted(own.ask(Request.members(), Response.Members.class).nodes());
+		List<NodeInfo> unwelcome = this.membership.unwelcome(members);
+		if (!unwelcome.isEmpty()) {
+			own.ask(Request.remove(unwelcome.get(0).id()), Response.Empty.class);
+			logger.error(
+					"The dqlite node at {} does not let {} join. It has no other node in 'join', so it could found a"
+							+ " second cluster if it lost its disk. {}",
+					this.identity.address(), unwelcome.get(0).address(), Membership.remedyForMissingJoin(members));
+			return false;
+		}
 		this.membership.update(members);
 		Set<String> present = members.stream()
 			.map((member) -> member.id() + " at " + member.address())

@@ -208,7 +208,8 @@ public final class FirstData {
 			throw new NodeStartException(Reason.JOIN_FAILED, "The cluster in the archive " + archive
 					+ " has several members, which may still have"
 					+ " their data, but this node has no addresses to join. Nothing was restored, and no cluster was founded.",
-					"Set join to the addresses of all members. If the others are gone for good, set address, and join to that address alone.");
+					"Set join to the addresses of all members. If the others are gone for good, set address, and join to that address alone."
+							+ " Add the new members to join before you start them.");
 		}
 		if (histories.isEmpty() && this.source.isSet() && !this.source.isFixed()) {
 			throw new NodeStartException(Reason.NOT_RESTORED,

@@ -23,8 +23,9 @@ public interface NodeStatus {
 	}
 
 	/**
-	 * Return what the node can't write to its disk while it runs.
-	 * @return a description of the failure, or {@code null} if there is none
+	 * Return what the node can't write to its disk while it runs, or a risk in how its
+	 * data is kept.
+	 * @return a description of the failure or risk, or {@code null} if there is none
 	 */
 	default @Nullable String diskWarning() {
 		return null;
