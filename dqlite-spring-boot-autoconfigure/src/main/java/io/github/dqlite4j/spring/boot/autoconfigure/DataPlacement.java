@@ -15,6 +15,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.system.ApplicationHome;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -89,9 +90,10 @@ final class DataPlacement {
 	}
 
 	private boolean isPackaged() {
-		return Stream.of(this.beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
+		// a search by annotation would create factory beans, which may need the database
+		return Stream.of(this.beans.getBeanNamesForType(Object.class, true, false))
 			.map((name) -> this.beans.getType(name, false))
-			.anyMatch((type) -> type != null
+			.anyMatch((type) -> type != null && AnnotatedElementUtils.hasAnnotation(type, SpringBootConfiguration.class)
 					&& isPackaged(new ApplicationHome(ClassUtils.getUserClass(type)).getSource()));
 	}
 

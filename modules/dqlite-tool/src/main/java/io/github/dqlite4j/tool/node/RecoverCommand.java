@@ -197,7 +197,8 @@ public final class RecoverCommand implements Callable<Integer> {
 		this.output.say("");
 		this.output.say("The recovery is complete. Next steps:");
 		this.output.say("1. Start the node in " + survivor.directory() + ", at its address " + survivor.address()
-				+ " or at a new one, with its usual --join, and check the data.");
+				+ " or at a new one" + (others(recovery).isEmpty() ? "" : ", with all nodes in --join")
+				+ ", and check the data.");
 		if (others(recovery).isEmpty()) {
 			this.output.say("2. Check the disk. If a backup is more recent than this data, restore it."
 					+ " 'dqlite restore --missing-rows' puts lost rows back from an older one.");
