@@ -258,6 +258,8 @@ class ReadyCommandTests {
 			Awaiting.until("all vote", () -> member(nodes, second.address()).get("role").asString().equals("voter")
 					&& member(nodes, third.address()).get("role").asString().equals("voter"));
 			third.kill();
+			// an empty node would refuse that address, but one with data can move there
+			DqliteNode.builder(this.directory.resolve("d")).start().close();
 			try (DqliteNode stranger = DqliteNode.builder(this.directory.resolve("d"))
 				.address(third.address())
 				.start()) {
