@@ -259,6 +259,11 @@ final class ActionParser {
 	private TableAction.@Nullable Change change(Identifier name) throws SQLException {
 		if (this.cursor.skip("TYPE") || this.cursor.skip("SET", "DATA", "TYPE")) {
 			int start = this.cursor.start();
+			Cursor.Mark atType = this.cursor.mark();
+			if (!this.cursor.identifier().parts().isEmpty()) {
+				this.cursor.noteFunctionOrType();
+			}
+			this.cursor.returnTo(atType);
 			this.cursor.skipTo(Set.of("USING", "COLLATE"));
 			boolean collated = this.cursor.is(0, "COLLATE");
 			this.cursor.skipTo(Set.of("USING"));

@@ -69,6 +69,8 @@ final class Cursor {
 
 	private final NavigableMap<Integer, NameUse> uses = new TreeMap<>();
 
+	private final NavigableMap<Integer, SqlToken> functionsAndTypes = new TreeMap<>();
+
 	private @Nullable Map<Integer, Reference> references;
 
 	private int stop = -1;
@@ -320,6 +322,13 @@ final class Cursor {
 		this.position += token().text().equalsIgnoreCase(operator) ? 1 : operator.length();
 	}
 
+	/**
+	 * Return whether a word in upper case is no name, or not everywhere.
+	 */
+	static boolean isKeyword(String word) {
+		return RESERVED.contains(word) || NO_ALIAS.contains(word);
+	}
+
 	boolean isAtName() {
 		return isName(0);
 	}
@@ -457,6 +466,20 @@ final class Cursor {
 			first -= 2;
 		}
 		this.uses.put(first, new NameUse(this.tokens.subList(first, this.position), role));
+	}
+
+	/**
+	 * Note that the name that was just read is that of a function or type.
+	 */
+	void noteFunctionOrType() {
+		this.functionsAndTypes.put(this.position, this.tokens.get(this.position - 1));
+	}
+
+	/**
+	 * Return those names in their order.
+	 */
+	List<SqlToken> functionsAndTypes() {
+		return List.copyOf(this.functionsAndTypes.values());
 	}
 
 	/**

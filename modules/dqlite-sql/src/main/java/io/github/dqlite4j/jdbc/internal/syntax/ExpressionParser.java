@@ -364,7 +364,7 @@ final class ExpressionParser {
 			return this.foreign.continued(literal());
 		}
 		String name = this.cursor.name();
-		if (this.cursor.skip('(')) {
+		if (skipToArguments()) {
 			return call(start, name.toUpperCase(Locale.ROOT));
 		}
 		String qualifier = null;
@@ -378,11 +378,21 @@ final class ExpressionParser {
 			boolean called = this.cursor.is(0, '(') || qualifier.equalsIgnoreCase("pg_catalog");
 			this.cursor.note(called ? Role.OTHER : Role.COLUMN);
 		}
-		if (this.cursor.readsDialects() && this.cursor.skip('(')) {
+		if (this.cursor.readsDialects() && skipToArguments()) {
 			Expression call = call(this.cursor.previous().start(), name.toUpperCase(Locale.ROOT));
 			return this.cursor.foreign(new DialectExpression.Qualified(this.cursor.since(start), call));
 		}
 		return this.cursor.reference(new Expression.Name(this.cursor.since(start), qualifier, name), false);
+	}
+
+	/**
+	 * Skip the parenthesis that makes the last name that of a function, if it follows.
+	 */
+	private boolean skipToArguments() {
+		if (this.cursor.is(0, '(')) {
+			this.cursor.noteFunctionOrType();
+		}
+		return this.cursor.skip('(');
 	}
 
 	Expression literal() {
@@ -443,6 +453,7 @@ final class ExpressionParser {
 		while (!this.cursor.is(0, ')')) {
 			Cursor.require(this.cursor.isAtName());
 			this.cursor.identifier(Role.OTHER);
+			this.cursor.noteFunctionOrType();
 			if (this.cursor.is(0, '(')) {
 				group();
 			}

@@ -30,12 +30,13 @@ public final class SchemaNames {
 	}
 
 	/**
-	 * Split a text into statements, and remove their schemas.
+	 * Split a text into statements, and remove their schemas and {@linkplain QuotedNames
+	 * needless quotes}.
 	 */
 	public static List<SqlStatement> parse(String sql) {
 		List<SqlStatement> statements = cache.get(sql);
 		if (statements == null) {
-			statements = SqlParser.parse(sql).stream().map(SchemaNames::without).toList();
+			statements = SqlParser.parse(sql).stream().map(QuotedNames::without).map(SchemaNames::without).toList();
 			if (sql.length() <= MAX_CACHED_LENGTH) {
 				if (cache.size() >= MAX_CACHED) {
 					cache.clear();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,22 @@ public final class StatementParser {
 		catch (NotUnderstoodException | SQLException ex) {
 			// it is refused when it runs
 			return null;
+		}
+	}
+
+	/**
+	 * Return the names of the functions and types in a statement; none if it is not
+	 * understood.
+	 */
+	static List<SqlToken> functionsAndTypes(String sql) {
+		StatementParser parser = new StatementParser(sql, true);
+		try {
+			parser.statement();
+			return parser.cursor.functionsAndTypes();
+		}
+		catch (NotUnderstoodException | SQLException ex) {
+			// it is refused when it runs
+			return List.of();
 		}
 	}
 

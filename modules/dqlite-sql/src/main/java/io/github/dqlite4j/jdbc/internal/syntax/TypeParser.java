@@ -31,6 +31,13 @@ final class TypeParser {
 	}
 
 	/**
+	 * Return whether a word in upper case may begin a clause of a column.
+	 */
+	static boolean beginsClause(String word) {
+		return CLAUSES.contains(word) || FOREIGN_CLAUSES.contains(word);
+	}
+
+	/**
 	 * Return whether the next word begins a clause of a column, such as NOT NULL.
 	 */
 	boolean isAtClause() {
@@ -65,6 +72,7 @@ final class TypeParser {
 				words.add(this.cursor.take());
 				if (words.size() == 1) {
 					this.cursor.note(Role.OTHER);
+					this.cursor.noteFunctionOrType();
 				}
 				if (brackets && this.cursor.previous().text().endsWith("[")) {
 					skipBound();
@@ -114,6 +122,7 @@ final class TypeParser {
 		List<SqlToken> words = new ArrayList<>(List.of(this.cursor.token()));
 		this.cursor.name();
 		this.cursor.note(Role.OTHER);
+		this.cursor.noteFunctionOrType();
 		if (!takeWords(words, "VARYING")) {
 			takeWords(words, "PRECISION");
 		}
