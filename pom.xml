@@ -91,6 +91,7 @@
 		<jna.version>5.19.1</jna.version>
 		<aws-sdk.version>2.59.7</aws-sdk.version>
 		<picocli.version>4.7.7</picocli.version>
+		<commons-csv.version>1.14.1</commons-csv.version>
 		<jline.version>4.7.1</jline.version>
 		<!-- the newest that runs on Java 17 -->
 		<jooq.version>3.19.40</jooq.version>
@@ -143,6 +144,11 @@
 				<groupId>info.picocli</groupId>
 				<artifactId>picocli</artifactId>
 				<version>${picocli.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.commons</groupId>
+				<artifactId>commons-csv</artifactId>
+				<version>${commons-csv.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>org.jline</groupId>

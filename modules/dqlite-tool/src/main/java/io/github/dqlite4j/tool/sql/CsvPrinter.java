@@ -3,11 +3,10 @@ package io.github.dqlite4j.tool.sql;
 import java.io.PrintWriter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,16 +23,18 @@ final class CsvPrinter implements ResultPrinter {
 	public long print(ResultSet rows, SqlSettings settings, PrintWriter out) throws SQLException {
 		List<String> labels = ResultPrinter.labels(rows);
 		if (settings.headers()) {
-			out.println(labels.stream().map(CsvPrinter::quote).collect(Collectors.joining(",")));
+			CsvLine header = new CsvLine();
+			labels.forEach((label) -> add(header, label));
+			out.println(header);
 		}
 		long count = 0;
 		while (rows.next()) {
-			List<String> cells = new ArrayList<>();
+			CsvLine line = new CsvLine();
 			for (int i = 1; i <= labels.size(); i++) {
 				Object value = ResultPrinter.shown(rows, i);
-				cells.add((value != null) ? quote(CellFormat.text(value)) : "");
+				add(line, (value != null) ? CellFormat.text(value) : null);
 			}
-			out.println(String.join(",", cells));
+			out.println(line);
 			count++;
 		}
 		return count;
@@ -42,14 +43,12 @@ final class CsvPrinter implements ResultPrinter {
 	/**
 	 * psql takes a line with only {@code \.} for the end of the data.
 	 */
-	private static String quote(String text) {
-		if (END_IN_A_TEXT.matcher(text).find()) {
+	private static void add(CsvLine line, @Nullable String text) {
+		if (text != null && END_IN_A_TEXT.matcher(text).find()) {
 			logger.warn(
 					"A text has a line with only \\. and can't be loaded from CSV by psql before version 18. Use 'dqlite export'");
 		}
-		boolean plain = !text.isEmpty() && !text.equals("\\.")
-				&& text.chars().noneMatch((c) -> c == ',' || c == '"' || c == '\n' || c == '\r');
-		return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
+		line.add(text, "".equals(text) || "\\.".equals(text));
 	}
 
 }

@@ -5,9 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,32 +37,36 @@ final class SpreadsheetPrinter implements ResultPrinter {
 			out.print('\uFEFF');
 		}
 		if (settings.headers()) {
-			out.println(labels.stream().map(SpreadsheetPrinter::text).collect(Collectors.joining(",")));
+			CsvLine header = new CsvLine();
+			labels.forEach((label) -> addText(header, label));
+			out.println(header);
 		}
 		long count = 0;
 		while (rows.next()) {
-			StringJoiner cells = new StringJoiner(",");
+			CsvLine line = new CsvLine();
 			for (int i = 1; i <= labels.size(); i++) {
-				cells.add(cell(ResultPrinter.value(rows, i), rows.getMetaData().getColumnType(i)));
+				add(line, ResultPrinter.value(rows, i), rows.getMetaData().getColumnType(i));
 			}
-			out.println(cells);
+			out.println(line);
 			count++;
 		}
 		return count;
 	}
 
-	private static String cell(@Nullable Object value, int type) {
-		if (value == null) {
-			return "";
-		}
-		String text = CellFormat.text(value);
+	private static void add(CsvLine line, @Nullable Object value, int type) {
+		String text = (value != null) ? CellFormat.text(value) : null;
 		boolean typed = value instanceof Number || NUMBERS_AND_TIMES.contains(type);
 		boolean finite = value instanceof Double number && Double.isFinite(number);
-		return (finite || typed && NUMBER_OR_TIME.matcher(text).matches()) ? text : text(text);
+		if (text == null || finite || typed && NUMBER_OR_TIME.matcher(text).matches()) {
+			line.add(text, false);
+		}
+		else {
+			addText(line, text);
+		}
 	}
 
-	private static String text(String text) {
-		return '"' + (STAYS_TEXT.matcher(text).matches() ? "" : "'") + text.replace("\"", "\"\"") + '"';
+	private static void addText(CsvLine line, String text) {
+		line.add(STAYS_TEXT.matcher(text).matches() ? text : "'" + text, true);
 	}
 
 }
