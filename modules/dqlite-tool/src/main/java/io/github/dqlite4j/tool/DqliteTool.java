@@ -9,6 +9,7 @@ import io.github.dqlite4j.tool.backup.RestoreCommand;
 import io.github.dqlite4j.tool.backup.internal.ArchiveCommand;
 import io.github.dqlite4j.tool.cli.FailureReporter;
 import io.github.dqlite4j.tool.cli.internal.StandardStreams;
+import io.github.dqlite4j.tool.cli.internal.ToolCommandLine;
 import io.github.dqlite4j.tool.cluster.AddCommand;
 import io.github.dqlite4j.tool.cluster.AssignCommand;
 import io.github.dqlite4j.tool.cluster.ClusterCommand;
@@ -65,7 +66,7 @@ public final class DqliteTool implements Runnable {
 	 * @return a new command line
 	 */
 	public static CommandLine commandLine() {
-		CommandLine commandLine = new CommandLine(new DqliteTool());
+		CommandLine commandLine = new ToolCommandLine(new DqliteTool());
 		List.of(new ServerCommand(), new SqlCommand(), new ClusterCommand(), new LeaderCommand(), new ReadyCommand(),
 				new ConnectionsCommand(), new DisconnectCommand(), new TransferCommand(), new AssignCommand(),
 				new AddCommand(), new RemoveCommand(), new DescribeCommand(), new WeightCommand(), new BackupCommand(),

@@ -2,30 +2,26 @@ package io.github.dqlite4j.tool.backup;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.tool.cli.CommandFailure;
+import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
-import io.github.dqlite4j.tool.sql.SqlCommand;
+import io.github.dqlite4j.tool.sql.Script;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A script that creates and fills a whole database.
  */
 final class Dump {
-
-	private static final Pattern BEGINNING = Pattern.compile("(ï»¿|ÿþ|þÿ)?\0?-\0?-|PGDMP");
 
 	private static final String FIRST_LINE = "-- PostgreSQL database dump";
 
@@ -46,17 +42,10 @@ final class Dump {
 	}
 
 	/**
-	 * Return whether a file is meant as a script, and not as a SQLite database.
+	 * Return whether a file is taken for a script, as all are that lack SQLite's header.
 	 */
 	static boolean isOne(Path file) throws IOException {
-		if (!Files.isRegularFile(file)) {
-			return false;
-		}
-		try (InputStream in = Files.newInputStream(file)) {
-			String head = new String(in.readNBytes(16), StandardCharsets.ISO_8859_1);
-			return BEGINNING.matcher(head).lookingAt()
-					|| file.toString().toLowerCase(Locale.ROOT).endsWith(".sql") && !head.startsWith("SQLite format");
-		}
+		return Files.isRegularFile(file) && Files.size(file) > 0 && !FileKind.isDatabase(file);
 	}
 
 	/**
@@ -86,14 +75,12 @@ final class Dump {
 	 */
 	static void load(Path file, @Nullable Charset encoding, boolean mysql, Connection connection, Progress progress)
 			throws IOException, SQLException {
-		progress.showTime("check " + file.getFileName());
-		requireComplete(file, encoding, mysql);
 		try (Statement statement = connection.createStatement()) {
 			if (mysql) {
 				// its dumps fill the tables in the order of their names
 				statement.execute("PRAGMA foreign_keys = OFF");
 			}
-			SqlCommand.runQuietly(file, encoding, mysql, connection, progress);
+			Script.runDump(file, encoding, mysql, connection, progress);
 		}
 		catch (CommandFailure ex) {
 			throw new CommandFailure(ex.status(),
@@ -110,9 +97,10 @@ final class Dump {
 	}
 
 	/**
-	 * The keys and indexes of a dump come last, so one that is cut off could still run.
+	 * Refuse a file that is no text, or is cut off. The keys and indexes of a dump come
+	 * last, so it could still run.
 	 */
-	private static void requireComplete(Path file, @Nullable Charset encoding, boolean mysql) throws IOException {
+	static void requireComplete(Path file, @Nullable Charset encoding, boolean mysql) throws IOException {
 		String missing = null;
 		try (BufferedReader text = new BufferedReader(ScriptFile.open(file, encoding))) {
 			for (String line = text.readLine(); line != null; line = text.readLine()) {
@@ -129,6 +117,13 @@ final class Dump {
 					missing = null;
 				}
 			}
+		}
+		catch (ScriptFile.NotTextException ex) {
+			throw new CommandFailure(ExitStatus.FAILED,
+					"Nothing was restored: the file is not a database, so it can't be a backup, and it "
+							+ "can't be read as a script.\nIf it is a script: " + ex.getMessage() + ".\nOtherwise: "
+							+ FileKind.REMEDY,
+					ex);
 		}
 		if (missing != null) {
 			throw new CommandFailure("Nothing was restored: " + file + " lacks the line '" + missing

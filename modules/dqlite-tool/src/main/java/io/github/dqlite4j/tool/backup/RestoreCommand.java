@@ -154,6 +154,9 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (!url && !Dump.isOne(Path.of(this.source))) {
 			return restore(options, Path.of(this.source), name);
 		}
+		if (!url) {
+			checkDump(Path.of(this.source));
+		}
 		try (TemporaryDirectory directory = TemporaryDirectory.create()) {
 			boolean verbatim = !url && Dump.isForSqlite(Path.of(this.source), this.encoding, this.mysql,
 					this.cluster.connectionOptions().verbatim());
@@ -161,6 +164,17 @@ public final class RestoreCommand implements Callable<Integer> {
 			int status = restore(options, staged.file(), name);
 			staged.omissions().forEach((omission) -> this.output.err().println("Not copied: " + omission));
 			return status;
+		}
+	}
+
+	private void checkDump(Path file) throws IOException {
+		Progress progress = new Progress(this.output.err(), this.output.isJson());
+		progress.showTime("check " + file.getFileName());
+		try {
+			Dump.requireComplete(file, this.encoding, this.mysql);
+		}
+		finally {
+			progress.clear();
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
 
@@ -49,6 +50,9 @@ public final class FailureReporter implements IExecutionExceptionHandler {
 					? "there is no such file or directory"
 					: (ex instanceof AccessDeniedException) ? "permission denied" : ex.getClass().getSimpleName();
 			return ex.getFile() + ": " + reason;
+		}
+		if (failure instanceof InvalidPathException) {
+			return "the name of a file is invalid, or needs the locale LC_ALL=C.UTF-8: " + message;
 		}
 		if (failure instanceof UnknownHostException) {
 			return "the host name can't be resolved: " + message;

@@ -252,6 +252,11 @@ public final class CheckCommand implements Callable<Integer> {
 		try (ScriptFile file = ScriptFile.open(script, this.encoding)) {
 			file.transferTo(text);
 		}
+		catch (ScriptFile.NotTextException ex) {
+			throw new CommandFailure(ExitStatus.FAILED,
+					ex.getMessage() + ". Flyway refuses it too, unless spring.flyway.encoding names the same encoding",
+					ex);
+		}
 		Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		values.put("flyway:defaultSchema", (this.schema != null) ? this.schema : "main");
 		values.put("flyway:table", "flyway_schema_history");

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.tool.backup;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +42,55 @@ class DumpTests {
 	void restoreKeepsRowsAndRules() throws SQLException {
 		Tool.run("restore", "--url", node.url("restored"), DUMP.toString()).ok();
 		assertShop("restored");
+	}
+
+	/**
+	 * The options were {@code --clean}, and
+	 * {@code --quote-all-identifiers --clean --if-exists --inserts}.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "clean", "quoted" })
+	void optionsOfPgDumpGiveTheSameDatabase(String options) throws SQLException {
+		String dump = DUMP.resolveSibling("shop-" + options + ".sql").toString();
+		Tool.run("restore", "--url", node.url(options), dump).ok();
+		assertShop(options);
+		Tool.run("restore", "--url", node.url(options), dump).failed(ExitStatus.FAILED, "is not empty");
+		assertThat(Sql.rows(node.url(options), "select name from customer where id = 4")).containsExactly("Bo");
+	}
+
+	@Test
+	void dropMayOnlyFailBeforeTheFirstTableOfARestore(@TempDir Path directory) throws IOException {
+		String file = Files.writeString(directory.resolve("drop.sql"), """
+				DROP TABLE sales.t;
+				CREATE TABLE t (a text);
+				DROP TABLE tt;
+				""").toString();
+		Tool.run("restore", "--url", node.url("drop"), file).failed(ExitStatus.FAILED, "line 3: no such table");
+		Tool.run("sql", "--url", node.url("drop"), "-f", file).failed(ExitStatus.FAILED, "line 1");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "LATIN1, latin1, Köln", "LATIN2, latin2, Łódź", "WIN1251, windows-1251, Київ", "KOI8R, KOI8-R, Омск",
+			"ISO_8859_7, ISO-8859-7, Αθήνα", "SQL_ASCII, latin1, Köln", "UTF8, UTF-16, Köln" })
+	void dumpIsReadInTheEncodingOfItsDatabase(String declared, Charset encoding, String city, @TempDir Path directory)
+			throws IOException, SQLException {
+		String url = node.url("in" + declared.replace("_", ""));
+		String file = Files.writeString(directory.resolve("dump"), """
+				SET client_encoding = '%s';
+				CREATE TABLE public.city (name text);
+				COPY public.city (name) FROM stdin;
+				%s
+				\\.
+				""".formatted(declared, city), encoding).toString();
+		Tool.run("restore", "--url", url, file).failed(ExitStatus.FAILED, "--encoding");
+		Tool.run("restore", "--url", url, "--encoding", encoding.name(), file).ok();
+		assertThat(Sql.rows(url, "select name from city")).containsExactly(city);
+	}
+
+	@Test
+	void encodingThatContradictsTheDumpIsRefused() {
+		Tool.run("restore", "--url", node.url("garbled"), "--encoding", "latin1", DUMP.toString())
+			.failed(ExitStatus.FAILED, "Use --encoding UTF-8");
 	}
 
 	@Test
@@ -95,7 +146,8 @@ class DumpTests {
 				INSERT INTO sqlite_sequence VALUES('t',7);
 				COMMIT;
 				""";
-		String dump = Files.writeString(directory.resolve("a.sql"), "PRAGMA foreign_keys=OFF;\n" + script).toString();
+		String dump = Files.writeString(directory.resolve("a.sql"), "\uFEFFPRAGMA foreign_keys=OFF;\r\n" + script)
+			.toString();
 		String other = Files.writeString(directory.resolve("b.sql"), script).toString();
 		Tool.run("restore", "--url", node.url("dumped"), dump).ok();
 		Tool.run("restore", "--url", node.url("written"), other).failed(ExitStatus.FAILED, "-o verbatim=true");
@@ -176,7 +228,7 @@ class DumpTests {
 		String dump = Files.readString(DUMP);
 		Map<String, String> reasons = Map.of(dump.substring(0, dump.indexOf("ADD CONSTRAINT")), "it is cut off",
 				"create table a (b);\ncreate table c (d text[][]);", "bad.sql, line 2", "PGDMP\1\16\0", "pg_restore -f",
-				"", "creates no table");
+				"-- nothing", "creates no table", "", "no tables");
 		for (Map.Entry<String, String> reason : reasons.entrySet()) {
 			Path file = Files.writeString(directory.resolve("bad.sql"), reason.getKey());
 			Tool.run("restore", "--force", "--url", node.url("kept"), file.toString())

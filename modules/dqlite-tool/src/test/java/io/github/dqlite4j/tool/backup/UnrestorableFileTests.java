@@ -187,7 +187,7 @@ class UnrestorableFileTests {
 	@Test
 	void partsOfTheBranchArchive() throws Exception {
 		Path archive = DatabaseBackup.branchesOf(backup());
-		assertRefused(archive, "a ZIP archive");
+		assertRefused(archive, "Name the main file of a backup");
 		BranchArchive.unpack(archive, this.directory);
 		assertRefused(this.directory.resolve("registry.db"), "only the names of a backup's branches and tags");
 		assertRefused(this.directory.resolve("branch-1.db"), "is missing", "--without-counters");
@@ -200,11 +200,11 @@ class UnrestorableFileTests {
 		try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
 			Files.copy(backup, out);
 		}
-		assertRefused(file, "compressed with gzip. Unpack it");
-		assertRefused(Files.writeString(file, "grüß dich\n"), "seems to be text");
+		assertRefused(file, "Unpack a compressed file");
+		assertRefused(Files.writeString(file, "grüß dich\n"), "line 1");
 		byte[] noise = new byte[8192];
 		new Random(1).nextBytes(noise);
-		assertRefused(Files.write(file, noise), "encrypted, damaged or of another kind");
+		assertRefused(Files.write(file, noise), "unpack or decrypt it");
 		System.arraycopy(Files.readAllBytes(backup), 0, noise, 0, 16);
 		assertRefused(Files.write(file, noise), "can't be read");
 		assertRefused(this.directory, "is a directory");

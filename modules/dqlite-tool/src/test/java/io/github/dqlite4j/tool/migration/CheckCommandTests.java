@@ -2,6 +2,7 @@ package io.github.dqlite4j.tool.migration;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +70,15 @@ class CheckCommandTests {
 		assertThat(problems()).allMatch((problem) -> problem.contains("is unknown"))
 			.map((problem) -> problem.substring(0, 1))
 			.containsExactly("1", "2", "3", "4");
+	}
+
+	@Test
+	void refusesUtf16AsFlywayDoes() throws IOException {
+		Files.writeString(this.directory.resolve("V1__a.sql"), "create table t (a text);", StandardCharsets.UTF_16);
+		Tool.run("check", this.directory.toString())
+			.failed(ExitStatus.FAILED, "V1__a.sql is not a text in UTF-8")
+			.failed(ExitStatus.FAILED, "spring.flyway.encoding");
+		Tool.run("check", "--encoding", "UTF-16", this.directory.toString()).ok();
 	}
 
 	@Test

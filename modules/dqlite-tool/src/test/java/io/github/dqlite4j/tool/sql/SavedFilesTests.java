@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,6 +44,8 @@ class SavedFilesTests {
 			\\.
 			select a from t""";
 
+	private static final String RESULT = "\"two\nlines\"\nä;'\n.quit\t;\n";
+
 	@TempDir
 	private Path directory;
 
@@ -56,27 +59,44 @@ class SavedFilesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "LF, UTF-8, false", "CR, UTF-8, true", "CRLF, UTF-16LE, true", "LF, UTF-16BE, true",
-			"CR, UTF-16LE, false" })
-	void everyFormGivesTheSameResult(String lineBreak, Charset encoding, boolean bom) throws IOException {
+	@CsvSource({ "LF, false", "CR, true", "CRLF, true" })
+	void everyFormGivesTheSameResult(String lineBreak, boolean bom) throws IOException {
 		String text = (bom ? "\uFEFF" : "") + SCRIPT.replace("\n", lineBreak.replace("CR", "\r").replace("LF", "\n"));
-		assertThat(run(lineBreak + encoding.name().replace("-", ""), "-f", file(text, encoding)).ok().out())
-			.isEqualTo("\"two\nlines\"\nä;'\n.quit\t;\n");
+		assertThat(run(lineBreak, "-f", file(text, StandardCharsets.UTF_8)).ok().out()).isEqualTo(RESULT);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "windows-1252", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM" })
+	void otherEncodingMustBeNamedBeforeAnythingRuns(Charset encoding) throws IOException {
+		String database = encoding.name().replace("-", "");
+		String file = file("create table early (a);" + "\n".repeat(100_000) + SCRIPT, encoding);
+		run(database, "-f", file).failed(ExitStatus.FAILED, "saved.sql").failed(ExitStatus.FAILED, "--encoding");
+		assertThat(run(database, "-f", file, "--encoding", encoding.name()).ok().out()).isEqualTo(RESULT);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "\uFEFF" })
+	void argumentFileIsUtf8(String mark) throws IOException {
+		String file = file(mark + "--no-headers # comment\r\n-c \"select 'Köln €\uFFFD'\"\r\n", StandardCharsets.UTF_8);
+		assertThat(run("arguments", "@" + file).ok().out()).isEqualTo("Köln €\uFFFD\n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "windows-1252", "UTF-16LE" })
+	void argumentFileInAnotherEncodingIsRefused(Charset encoding) throws IOException {
+		run("arguments", "@" + file("-c \"select 'Köln'\"", encoding)).failed(ExitStatus.USAGE,
+				"save the file as UTF-8");
 	}
 
 	@Test
-	void otherEncodingMustBeNamed() throws IOException {
-		String file = file(SCRIPT, Charset.forName("windows-1252"));
-		run("latin", "-f", file).failed(ExitStatus.FAILED, "saved.sql, line 4: the text is not in UTF-8")
-			.failed(ExitStatus.FAILED, "--encoding");
-		assertThat(run("latin", "-f", file, "--encoding", "windows-1252").ok().out()).contains("ä;");
+	void csvKeepsNullApartFromTheEmptyTextInEveryColumn() {
+		assertThat(run("empty", "--no-headers", "-c", "values (null, '', null), ('', null, '')").ok().out().lines())
+			.containsExactly(",\"\",", "\"\",,\"\"");
 	}
 
 	@Test
 	void nulIsNamed() throws IOException {
-		// the second half of this character also marks invalid bytes
-		String first = "select '" + Character.toString(0x1F400) + "';\n";
-		run("nul", "-f", file(first + "select 'a\0';", StandardCharsets.UTF_8)).failed(ExitStatus.FAILED,
+		run("nul", "-f", file("select 1;\nselect 'a\0';", StandardCharsets.UTF_8)).failed(ExitStatus.FAILED,
 				"saved.sql, line 2: the text has the character NUL (U+0000). Remove it");
 	}
 
@@ -162,13 +182,13 @@ class SavedFilesTests {
 
 	@Test
 	@Tag("slow")
-	void outputIsUtf8InAnyLocale() throws Exception {
-		ProcessBuilder builder = new ProcessBuilder(
-				JavaProcess.command("-cp", System.getProperty("java.class.path"), DqliteTool.class.getName(), "sql",
-						"--url", node.url("locale"), "--json", "-c", "select char(233, 8364) a"));
+	void outputAndArgumentFilesAreUtf8InAnyLocale() throws Exception {
+		ProcessBuilder builder = new ProcessBuilder(JavaProcess.command("-cp", System.getProperty("java.class.path"),
+				DqliteTool.class.getName(), "sql", "--url", node.url("locale"), "--json",
+				"@" + file("-c \"select char(233, 8364) || 'Köln' a\"", StandardCharsets.UTF_8)));
 		builder.environment().put("LC_ALL", "C");
 		Process process = builder.redirectErrorStream(true).start();
-		assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains("é€");
+		assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains("é€Köln");
 		assertThat(process.waitFor()).isZero();
 	}
 

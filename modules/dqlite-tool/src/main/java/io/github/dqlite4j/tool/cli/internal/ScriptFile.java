@@ -1,44 +1,39 @@
 package io.github.dqlite4j.tool.cli.internal;
 
-import java.io.FilterInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 import io.github.dqlite4j.tool.cli.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a script. UTF-8 and UTF-16 are recognized. Other encodings can't be told
- * apart, so they must be named.
+ * The text of a script, without its byte order mark. It is in UTF-8 unless the user names
+ * another encoding. Nothing is guessed, and no byte is replaced.
  */
 public final class ScriptFile extends Reader {
 
 	/**
 	 * The description of the option {@code --encoding}.
 	 */
-	public static final String ENCODING = "Encoding of scripts, such as windows-1252. UTF-8 and UTF-16 are recognized.";
+	public static final String ENCODING = "Encoding of scripts, such as latin1, windows-1252 or UTF-16 (default UTF-8).";
 
 	/**
 	 * The description of the option {@code --mysql}.
 	 */
 	public static final String MYSQL = "The scripts are MySQL's: a backslash is an escape, double quotes enclose a text, and new text columns ignore the case.";
 
-	/**
-	 * Stands for bytes that are not valid. A valid text has it only as the second half of
-	 * a surrogate pair.
-	 */
-	private static final String INVALID = String.valueOf(Character.MIN_LOW_SURROGATE);
-
-	private static final int HEAD = 5;
+	private static final String REMEDIES = " name its encoding with --encoding, such as latin1, windows-1252 or UTF-16."
+			+ " Unpack a compressed file first, and make a script of an archive of pg_dump with pg_restore -f";
 
 	private final String name;
 
@@ -46,7 +41,7 @@ public final class ScriptFile extends Reader {
 
 	private final Charset charset;
 
-	private final Reader text;
+	private final BufferedReader text;
 
 	private long position;
 
@@ -54,63 +49,45 @@ public final class ScriptFile extends Reader {
 
 	private char last;
 
-	private ScriptFile(String name, InputStream bytes, long size, @Nullable Charset encoding) throws IOException {
+	private ScriptFile(String name, BufferedReader text, long size, Charset charset) {
 		this.name = name;
+		this.text = text;
 		this.size = size;
-		PushbackInputStream in = new PushbackInputStream(new Counter(bytes), HEAD);
-		byte[] head = in.readNBytes(HEAD);
-		in.unread(head);
-		this.charset = detect(new String(head, StandardCharsets.ISO_8859_1), encoding);
-		this.text = new InputStreamReader(in,
-				this.charset.newDecoder()
-					.onMalformedInput(CodingErrorAction.REPLACE)
-					.onUnmappableCharacter(CodingErrorAction.REPLACE)
-					.replaceWith(INVALID));
+		this.charset = charset;
 	}
 
 	/**
-	 * Open a file, after checking that all of it can be read.
-	 * @param encoding the encoding unless the file begins with a byte order mark, or
-	 * {@code null} to recognize it
+	 * Open a file.
+	 * @param encoding the encoding, or {@code null} for UTF-8
 	 */
 	public static ScriptFile open(Path file, @Nullable Charset encoding) throws IOException {
 		if (Files.isDirectory(file)) {
 			throw new IOException(file + " is a directory: name a script");
 		}
-		if (!Files.isRegularFile(file)) {
-			return of(file.toString(), Files.newInputStream(file), encoding);
-		}
-		try (InputStream bytes = Files.newInputStream(file)) {
-			of(file.toString(), bytes, encoding).transferTo(Writer.nullWriter());
-		}
-		return new ScriptFile(file.toString(), Files.newInputStream(file), Files.size(file), encoding);
+		Charset charset = Objects.requireNonNullElse(encoding, StandardCharsets.UTF_8);
+		long size = Files.size(file);
+		return new ScriptFile(file.toString(), Files.newBufferedReader(file, charset), size, charset);
 	}
 
 	/**
 	 * Read a stream, whose size is not known.
 	 */
-	public static ScriptFile of(String name, InputStream bytes, @Nullable Charset encoding) throws IOException {
-		return new ScriptFile(name, bytes, 0, encoding);
+	public static ScriptFile of(String name, InputStream bytes, @Nullable Charset encoding) {
+		Charset charset = Objects.requireNonNullElse(encoding, StandardCharsets.UTF_8);
+		return new ScriptFile(name, new BufferedReader(new InputStreamReader(bytes, charset.newDecoder())), 0, charset);
 	}
 
-	private Charset detect(String head, @Nullable Charset encoding) throws IOException {
-		if (head.equals("PGDMP")) {
-			throw new IOException(
-					this.name + " is an archive of pg_dump. Make a script of it: pg_restore -f dump.sql " + this.name);
+	/**
+	 * Read a file to its end, so that a wrong encoding shows before the first statement
+	 * has run. A pipe is left alone, because it can only be read once.
+	 * @throws NotTextException if it is no text in the encoding
+	 */
+	public static void requireText(Path file, @Nullable Charset encoding) throws IOException {
+		if (Files.isRegularFile(file)) {
+			try (ScriptFile text = open(file, encoding)) {
+				text.transferTo(Writer.nullWriter());
+			}
 		}
-		if (head.startsWith("\u001f\u008b")) {
-			throw new IOException(this.name + " is compressed: unpack it with gunzip");
-		}
-		if (head.startsWith("\u00ef\u00bb\u00bf")) {
-			return StandardCharsets.UTF_8;
-		}
-		if (head.startsWith("\u00ff\u00fe") || encoding == null && head.indexOf('\0') == 1) {
-			return StandardCharsets.UTF_16LE;
-		}
-		if (head.startsWith("\u00fe\u00ff") || encoding == null && head.indexOf('\0') == 0) {
-			return StandardCharsets.UTF_16BE;
-		}
-		return (encoding != null) ? encoding : StandardCharsets.UTF_8;
 	}
 
 	/**
@@ -121,7 +98,14 @@ public final class ScriptFile extends Reader {
 	}
 
 	/**
-	 * Show how much has been read.
+	 * Return the encoding in which it is read.
+	 */
+	public Charset charset() {
+		return this.charset;
+	}
+
+	/**
+	 * Show about how much has been read: a character counts as one byte.
 	 */
 	public void show(Progress progress) {
 		progress.show(this.name, this.position, this.size, "bytes");
@@ -129,26 +113,40 @@ public final class ScriptFile extends Reader {
 
 	@Override
 	public int read(char[] buffer, int offset, int length) throws IOException {
-		boolean first = this.last == 0;
-		int count = this.text.read(buffer, offset, length);
+		int count;
+		try {
+			if (this.position == 0) {
+				skipByteOrderMark();
+			}
+			count = this.text.read(buffer, offset, length);
+		}
+		catch (CharacterCodingException ex) {
+			// the reader decodes ahead, and does not tell where it has failed
+			String place = (this.line > 1) ? " somewhere after line " + (this.line - 1) : "";
+			throw new NotTextException(
+					this.name + " is not a text in " + this.charset + place + ". Save it as UTF-8, or" + REMEDIES, ex);
+		}
 		for (int i = offset; i < offset + count; i++) {
 			char c = buffer[i];
+			// UTF-16 without a mark is valid UTF-8, and so are many binary files
 			if (c == '\0') {
-				throw new IOException(this.name + ", line " + this.line + ": the text has the character NUL (U+0000). "
-						+ "Remove it, or if the file is not in " + this.charset
-						+ ", name its encoding with --encoding");
-			}
-			if (c == INVALID.charAt(0) && !Character.isHighSurrogate(this.last)) {
-				throw new IOException(this.name + ", line " + this.line + ": the text is not in " + this.charset
-						+ ". Save it as UTF-8, or name its encoding, as in --encoding windows-1252");
+				throw new NotTextException(
+						this.name + ", line " + this.line + ": the text has the character NUL (U+0000). "
+								+ "Remove it, or if the file is not in " + this.charset + "," + REMEDIES,
+						null);
 			}
 			this.line += (c == '\r' || c == '\n' && this.last != '\r') ? 1 : 0;
 			this.last = c;
 		}
-		if (first && count > 0 && buffer[offset] == '\uFEFF') {
-			buffer[offset] = ' ';
-		}
+		this.position += Math.max(count, 0);
 		return count;
+	}
+
+	private void skipByteOrderMark() throws IOException {
+		this.text.mark(1);
+		if (this.text.read() != '\uFEFF') {
+			this.text.reset();
+		}
 	}
 
 	@Override
@@ -161,17 +159,15 @@ public final class ScriptFile extends Reader {
 		this.text.close();
 	}
 
-	private final class Counter extends FilterInputStream {
+	/**
+	 * Thrown if a script is in another encoding, or is no text at all.
+	 */
+	public static final class NotTextException extends IOException {
 
-		private Counter(InputStream bytes) {
-			super(bytes);
-		}
+		private static final long serialVersionUID = 1L;
 
-		@Override
-		public int read(byte[] buffer, int offset, int length) throws IOException {
-			int count = super.read(buffer, offset, length);
-			ScriptFile.this.position += Math.max(count, 0);
-			return count;
+		private NotTextException(String message, @Nullable Throwable cause) {
+			super(message, cause);
 		}
 
 	}
