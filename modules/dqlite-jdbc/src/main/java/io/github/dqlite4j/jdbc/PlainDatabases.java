@@ -28,6 +28,7 @@ record PlainDatabases(ConnectionOptions options) implements ConnectionExtension.
 	public DqliteConnection open(String name) throws SQLException {
 		DqliteConnection connection = DqliteConnection.open(this.options.toBuilder().database(name).build());
 		connection.runner().errors().countOnlyHooked();
+		connection.runner().belongsToVersions();
 		return connection;
 	}
 

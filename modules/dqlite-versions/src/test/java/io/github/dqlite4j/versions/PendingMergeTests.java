@@ -5,6 +5,7 @@ import java.sql.Savepoint;
 import java.util.Iterator;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -85,7 +86,7 @@ class PendingMergeTests {
 		shop.main().rollback(resolved);
 		shop.main().setAutoCommit(true);
 		shop.commitOnBranch("UPDATE t SET a = 8 WHERE id = 1");
-		shop.assertRefused("CALL dolt_commit('-am', 'x')", "a = 1 here, but would get a = 8");
+		shop.assertRefused("CALL dolt_commit('-am', 'x')", "a row of t differs in [a]");
 		assertThat(shop.query("SELECT our_a, their_a FROM dolt_conflicts_t")).containsExactly("1 8");
 		assertThat(shop.versions().commit(MAX, "by the application")).isPresent();
 		shop.run("CALL dolt_conflicts_resolve('--theirs', '.')", "CALL dolt_commit('-am', 'resolved')");
@@ -96,7 +97,8 @@ class PendingMergeTests {
 	@Test
 	void conflictsOfTheLastReleaseAreCompletedByACommit() throws SQLException {
 		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6");
-		run(node.connect(""), "DROP TABLE vc_merge", "DROP TABLE vc_contested", "DROP TRIGGER dolt_resolved_t");
+		run(node.connect(""),
+				SqlParser.asStored("DROP TABLE vc_merge; DROP TABLE vc_contested; DROP TRIGGER dolt_resolved_t"));
 		shop.assertRefused("CALL dolt_commit('--allow-empty', '-m', 'x')", "has open conflicts in t");
 		shop.run("DELETE FROM dolt_conflicts_t", "CALL dolt_commit('-am', 'x')");
 		assertThat(shop.rows()).containsExactly("1 5 one", "2 6 two");
@@ -124,7 +126,8 @@ class PendingMergeTests {
 		shop.assertRefused("CALL dolt_revert('HEAD', 'HEAD~2')", "Nothing was changed", "one commit at a time");
 		assertThat(shop.rows()).isEqualTo(rows);
 		assertThatExceptionOfType(MergeConflictException.class).isThrownBy(() -> shop.versions().revert(MAX, "HEAD~2"))
-			.withMessageContaining("the row of t with id = 1 has a = 20 here, but would get a = 1");
+			.withMessageContaining("a row of t differs in [a]")
+			.withMessageNotContaining("20");
 		assertThat(shop.query("SELECT * FROM dolt_status")).isEmpty();
 		shop.assertRefused("CALL dolt_revert('HEAD~2')", "dolt_conflicts_");
 		assertThat(shop.query("SELECT base_a, our_a, their_a FROM dolt_conflicts_t")).containsExactly("11 20 1");

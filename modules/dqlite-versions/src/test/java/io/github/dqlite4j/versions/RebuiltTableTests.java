@@ -58,7 +58,7 @@ class RebuiltTableTests {
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> TestNode.run(plain, "ALTER TABLE t ALTER a TYPE INT USING a * 10"))
 			.withMessageContaining("versions=true");
-		TestNode.run(plain, "ALTER TABLE t ALTER a SET DEFAULT 7", "TRUNCATE t CASCADE");
+		TestNode.run(plain, "ALTER TABLE t ADD CHECK (a > 0)", "TRUNCATE t CASCADE");
 		shop.run("CALL dolt_reset('--hard')");
 		assertThat(content(shop, "")).containsExactly(List.of("1 1 one", "2 2 two"), List.of("1 5", "2 6"));
 	}

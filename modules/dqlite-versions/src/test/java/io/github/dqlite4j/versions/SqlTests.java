@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -229,12 +230,8 @@ class SqlTests {
 	}
 
 	@Test
-	void historyIsLostIfAnotherClientDropsTheTable() throws SQLException {
-		Connection plain = node.connect("");
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(plain, "DROP TABLE person"))
-			.withMessageContaining("versions=true")
-			.returns("2BP01", SQLException::getSQLState);
-		run(plain, "/* verbatim */ DROP TABLE person");
+	void historyIsLostIfAClientOfAnEarlierReleaseDropsTheTable() throws SQLException {
+		run(node.connect(""), SqlParser.asStored("DROP TABLE person"));
 		assertThat(query(this.connection, "SELECT table_name, status FROM dolt_status"))
 			.containsExactly("person deleted");
 		assertThatExceptionOfType(SQLException.class)
@@ -508,7 +505,7 @@ class SqlTests {
 
 	@Test
 	void databaseOfAnEarlierSnapshotIsUpgraded() throws SQLException {
-		run(node.connect(""), "ALTER TABLE vc_point DROP COLUMN since", "DROP TABLE vc_conflict");
+		run(node.connect(""), SqlParser.asStored("ALTER TABLE vc_point DROP COLUMN since; DROP TABLE vc_conflict"));
 		run(this.connection, "UPDATE person SET name = 'Bob'", "CALL dolt_commit('-am', 'second')");
 		assertThat(query(this.connection, "SELECT name FROM person AS OF '" + Instant.now() + "'"))
 			.containsExactly("Bob");

@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,7 +75,7 @@ class WideDecimalMergeTests {
 		Connection main = retyped("NUMERIC(30,2)", "BIGINT");
 		try (Connection plain = DriverManager
 			.getConnection(main.getMetaData().getURL().split("\\?")[0] + "?verbatim=true")) {
-			run(plain, "DROP VIEW dolt_history_s",
+			run(plain, SqlParser.asStored("DROP VIEW dolt_history_s"),
 					Files.readString(Path.of("src/test/resources/format-4-decimals.sql")));
 		}
 		assertThat(query(main, "SELECT p FROM dolt_history_s WHERE p < 50 ORDER BY p")).containsExactly("9", "9.25");

@@ -234,7 +234,8 @@ class RowLockVersionTests {
 	private void storeEarlierTriggers() throws Exception {
 		try (Connection plain = DriverManager.getConnection(node.url())) {
 			for (String trigger : fixture("triggers-5.sql")) {
-				Sql.execute(plain, "drop trigger " + trigger.split(" ")[2], SqlParser.asStored(trigger));
+				Sql.execute(plain, SqlParser.asStored("drop trigger " + trigger.split(" ")[2]),
+						SqlParser.asStored(trigger));
 			}
 		}
 	}

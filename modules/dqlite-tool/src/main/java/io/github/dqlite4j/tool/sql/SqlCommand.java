@@ -10,14 +10,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -86,7 +91,7 @@ public final class SqlCommand implements Callable<Integer> {
 					null);
 		}
 		ConnectionOptions options = this.cluster.connectionOptions();
-		try (Connection connection = new DqliteDataSource(options).getConnection()) {
+		try (Connection connection = connect(options)) {
 			connection.setReadOnly(this.readOnly);
 			if (this.commands.isEmpty() && this.files.isEmpty() && Interaction.isTerminal()) {
 				return interact(connection, options);
@@ -104,6 +109,23 @@ public final class SqlCommand implements Callable<Integer> {
 				message += EmptyDatabase.hint(options).map(". "::concat).orElse("");
 			}
 			throw new CommandFailure(ex.status(), message, ex.getCause());
+		}
+	}
+
+	/**
+	 * Connect, with versions if the database has them.
+	 */
+	private static Connection connect(ConnectionOptions options) throws SQLException {
+		boolean switchesOn = options.dataVersion() == null && hasVersions(options);
+		return new DqliteDataSource(switchesOn ? options.toBuilder().set(OptionKey.VERSIONS, "true").build() : options)
+			.getConnection();
+	}
+
+	private static boolean hasVersions(ConnectionOptions options) throws SQLException {
+		try (Connection connection = new DqliteDataSource(options).getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery(SqlParser.asStored(VersionDatabases.HAS_VERSIONS))) {
+			return row.next();
 		}
 	}
 

@@ -87,6 +87,20 @@ class SqlCommandTests {
 	}
 
 	@Test
+	void databaseWithVersionsNeedsNoOptionToKeepItsHistory() {
+		String url = node.url("tagged");
+		Tool.run("sql", "--url", url, "-o", "versions=true", "-c", """
+				create table pen (id int primary key); insert into pen values (7);
+				call dolt_commit('-Am', 'first'); call dolt_tag('v1')""").ok();
+		Tool.run("sql", "--url", url, "-c", "drop table pen cascade").ok();
+		assertThat(Tool
+			.run("sql", "--url", url, "--read-only", "-m", "csv", "--no-headers", "-c", "select id from pen as of 'v1'")
+			.ok()
+			.out()
+			.lines()).containsExactly("7");
+	}
+
+	@Test
 	void alignsTables() {
 		assertThat(lines("-c", "select * from item")).containsExactly("id | name     | price | data",
 				"---+----------+-------+-----------", " 1 | pen      |   1.5 | x'00ff'",

@@ -2,9 +2,7 @@ package io.github.dqlite4j.versions.history;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
@@ -66,26 +64,6 @@ public final class TableChange implements AutoCloseable {
 				if (present.equalsIgnoreCase(column)) {
 					new RenamedColumns(database).add(table, present, name);
 				}
-			}
-		}
-	}
-
-	/**
-	 * Reject a {@code VACUUM} if versioned tables have no primary key. It would change
-	 * their row IDs, which identify the rows in the history.
-	 * @param connection a connection to the branch
-	 * @throws SQLException if there are such tables
-	 */
-	public static void requireKeysForVacuum(Connection connection) throws SQLException {
-		Database database = new Database(connection);
-		if (Repository.isInitialized(database)) {
-			List<String> tables = database.strings(
-					"SELECT name FROM vc_schema WHERE gone IS NULL AND history > 0 AND columns LIKE '[\"_rowid_\"%'");
-			if (!tables.isEmpty()) {
-				throw new SQLException(
-						"VACUUM would mix up the history of " + tables
-								+ ", which have no primary key: add one, or exclude the tables with dolt_ignore",
-						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 			}
 		}
 	}

@@ -9,7 +9,6 @@ import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.versions.Versions;
-import io.github.dqlite4j.versions.history.TableChange;
 import io.github.dqlite4j.versions.internal.storage.Database;
 
 /**
@@ -47,7 +46,7 @@ final class Interpreter {
 	boolean concerns(SqlStatement statement) {
 		Boolean concerned = this.known.get(statement.sql());
 		if (concerned == null) {
-			concerned = returnsRows(statement) || begins(statement, "VACUUM") || TableChanges.concern(statement)
+			concerned = returnsRows(statement) || TableChanges.concern(statement)
 					|| statement.kind() != StatementKind.SEQUENCE_QUERY && Rewriter.concerns(statement.sql());
 			if (this.known.size() == MAX_CACHED) {
 				this.known.clear();
@@ -81,9 +80,6 @@ final class Interpreter {
 			new TableChanges(this.connection.connection(), this.connection::altered).run(text, execution);
 		}
 		else {
-			if (text.has(0, "vacuum")) {
-				TableChange.requireKeysForVacuum(this.connection.connection());
-			}
 			new CallsInValues(rewriter).run(text, (rest) -> proceed(rest, rewriter, rest != text));
 		}
 	}

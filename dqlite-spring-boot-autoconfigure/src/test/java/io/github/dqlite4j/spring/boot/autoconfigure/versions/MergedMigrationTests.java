@@ -103,6 +103,38 @@ class MergedMigrationTests {
 		assertThat(rows(this.main, "SELECT name FROM item")).containsExactlyInAnyOrder("tea", "rum");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "Flyway", "Liquibase" })
+	void libraryWithoutVersionsDestroysNoHistory(String library) throws Exception {
+		begin(library);
+		execute(this.main, "CREATE VIEW all_items AS SELECT * FROM item", "INSERT INTO item (name) VALUES ('tea')",
+				"CALL dolt_commit('-Am', 'tea')");
+		String objects = "SELECT name FROM sqlite_schema ORDER BY name";
+		List<String> before = rows(this.main, objects);
+		assertThatThrownBy(() -> migrate(this.url, "V2__drop: DROP TABLE item CASCADE"))
+			.hasStackTraceContaining("versions=true");
+		assertThatThrownBy(() -> dropAll(this.url)).hasStackTraceContaining("versions=true");
+		assertThat(rows(this.main, objects)).isEqualTo(before);
+		assertThat(rows(this.main, "SELECT name FROM item AS OF 'HEAD'")).containsExactly("tea");
+	}
+
+	private void dropAll(String database) throws Exception {
+		if (this.flyway) {
+			Flyway.configure()
+				.dataSource(new DriverManagerDataSource(database))
+				.table("applied")
+				.cleanDisabled(false)
+				.load()
+				.clean();
+			return;
+		}
+		try (Liquibase liquibase = new Liquibase("log.sql", new DirectoryResourceAccessor(this.directory),
+				new JdbcConnection(DriverManager.getConnection(database)))) {
+			liquibase.getDatabase().setDatabaseChangeLogTableName("applied");
+			liquibase.dropAll();
+		}
+	}
+
 	@Test
 	void doubledRowsOfScriptsWithoutARecordAreRefused() throws Exception {
 		begin("Flyway");

@@ -3,6 +3,7 @@ package io.github.dqlite4j.client.backup.internal;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
+import io.github.dqlite4j.internal.catalog.VersionQueries;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 /**
@@ -16,8 +17,7 @@ public record VersionDatabases(DatabaseName main) {
 	/**
 	 * Returns a row if the database of the main branch has versions.
 	 */
-	public static final String HAS_VERSIONS = ObjectQueries.named("dolt_log")
-			+ " AND sql GLOB 'CREATE VIEW dolt_log AS*vc_head*'";
+	public static final String HAS_VERSIONS = VersionQueries.HAS_VERSIONS;
 
 	/**
 	 * A table that the versions only have since backups include the branches.

@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.HistoryHazard;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
@@ -55,6 +56,8 @@ public final class Runner {
 	private final SlowStatements slow;
 
 	private final CaughtErrors errors;
+
+	private final HistoryGuard history = new HistoryGuard(this);
 
 	private volatile SharedState shared;
 
@@ -98,6 +101,14 @@ public final class Runner {
 	 */
 	public CaughtErrors errors() {
 		return this.errors;
+	}
+
+	/**
+	 * Note that the versions have opened the connection, and keep the history of what it
+	 * changes.
+	 */
+	public void belongsToVersions() {
+		this.history.belongsToVersions();
 	}
 
 	/**
@@ -273,7 +284,8 @@ public final class Runner {
 		for (SqlStatement statement : text) {
 			if (statement.kind() != StatementKind.DEFINITION || Translator.needsTables(statement)
 					|| !this.executor.transaction().isBegun() || SchemaStatements.concerns(statement)
-					|| call.hookFor(statement) != null || call.isObserved()) {
+					|| call.hookFor(statement) != null || call.isObserved()
+					|| this.history.hazardOf(statement, call) != null) {
 				return false;
 			}
 			Translated translated = this.translations.of(statement, call.arguments(), call.deadline());
@@ -327,11 +339,17 @@ public final class Runner {
 		locks.setSparesDefinitions(RowLocks.mayDefine(statement) && !needsWholeLock(List.of(statement), call));
 		try {
 			return call.isObserved() ? call.observe(statement, List.<@Nullable Object[]>of(call.arguments()),
-					() -> dispatch(statement, call, null)) : dispatch(statement, call, null);
+					() -> dispatchGuarded(statement, call)) : dispatchGuarded(statement, call);
 		}
 		finally {
 			locks.setSparesDefinitions(outerSpares);
 		}
+	}
+
+	private Result dispatchGuarded(SqlStatement statement, Call call) throws SQLException {
+		HistoryHazard hazard = this.history.hazardOf(statement, call);
+		return (hazard == null) ? dispatch(statement, call, null)
+				: this.history.run(hazard, statement, call.deadline(), () -> dispatch(statement, call, null));
 	}
 
 	/**

@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.definitions.drop;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
@@ -20,7 +19,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 
 /**
@@ -97,15 +95,15 @@ public record DropTables(List<ObjectName> names, boolean ifExists, boolean casca
 	 */
 	private void dropViews(StoredSchema catalog, StoredTable table) throws SQLException {
 		if (this.cascade || ForeignKeyChecks.of(catalog.session()).enforced()) {
-			Set<SchemaObject> views = catalog.viewsOf(table.name());
-			if (!this.cascade && views.stream().anyMatch((view) -> SystemTables.isDefinedBy(view.sql()))) {
-				throw SqlErrors.state("The table " + table.name() + " has versions, whose history would be lost. "
-						+ "Drop it on a connection with versions=true", SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
-			}
+			// a lasting view means the lasting table that a temporary one hides
+			List<SchemaObject> views = catalog.viewsOf(table.name())
+				.stream()
+				.filter((view) -> view.isTemporary() || !table.object().isTemporary())
+				.toList();
 			if (!this.cascade && !views.isEmpty()) {
 				throw SqlErrors.state(
-						"The table " + table.name() + " can't be dropped, because the view "
-								+ views.iterator().next().name() + " selects from it. Drop that first, or add CASCADE",
+						"The table " + table.name() + " can't be dropped, because the view " + views.get(0).name()
+								+ " selects from it. Drop that first, or add CASCADE",
 						SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 			}
 			catalog.session().executeStored(views.stream().map(SchemaObject::drop).toList());
