@@ -269,23 +269,26 @@ class VersionsApiTests {
 	}
 
 	@Test
-	void headerIsReadInAllUsualEncodings(@LocalServerPort int port) throws IOException {
+	void headerIsPercentEncoded(@LocalServerPort int port) throws IOException {
 		String name = "grün+" + this.id;
 		String percent = "a%20b" + this.id;
 		for (String each : List.of(name, percent)) {
 			post(MAIN, "branches", Map.of("name", each)).expectStatus().isCreated();
 			change(each, "Tim", "Sample", "Tester");
 		}
-		for (byte[] header : List.of(name.getBytes(StandardCharsets.UTF_8), name.getBytes(StandardCharsets.ISO_8859_1),
-				name.replace("ü", "%C3%BC").getBytes(StandardCharsets.US_ASCII),
-				percent.getBytes(StandardCharsets.US_ASCII))) {
+		for (byte[] header : List.of(name.replace("ü", "%C3%BC").getBytes(StandardCharsets.US_ASCII),
+				percent.replace("%", "%25").getBytes(StandardCharsets.US_ASCII))) {
 			assertThat(send(port, header)).startsWith("HTTP/1.1 200")
 				.containsOnlyOnce("Vary: X-Branch")
 				.endsWith("Tim");
 		}
-		for (String unknown : List.of("a%00b", "100%", "%FF")) {
+		for (String unknown : List.of("a%00b", percent, "%FF")) {
 			assertThat(send(port, unknown.getBytes(StandardCharsets.US_ASCII))).startsWith("HTTP/1.1 404")
 				.contains("Vary: X-Branch");
+		}
+		for (String malformed : List.of("100%", "a%zzb")) {
+			assertThat(send(port, malformed.getBytes(StandardCharsets.US_ASCII))).startsWith("HTTP/1.1 400")
+				.contains("Vary: X-Branch", "percent-encode");
 		}
 		this.api.get("/api/employees/{id}", this.id).expectHeader().valueEquals("Vary", "X-Branch");
 	}

@@ -46,6 +46,7 @@ class RequestBranchTests {
 							"WebFlux", "VersionsTemplate");
 				}
 				client.get().uri("/").exchange().expectStatus().isOk().expectHeader().valueEquals("Vary", "X-Branch");
+				client.get().uri("/").header("X-Branch", "100%").exchange().expectStatus().isBadRequest();
 				client.get().uri("/?branch=").exchange().expectStatus().isOk();
 				client.get().uri("/?branch=prices").header("X-Branch", "main").exchange().expectStatus().isOk();
 			});

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.spring.internal.versions;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -26,8 +25,6 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * Selects the branch for a request by a header or parameter.
  */
 public final class BranchFilter extends OncePerRequestFilter {
-
-	private static final String SELECTED = BranchFilter.class.getName() + ".branch";
 
 	private final Consumer<String> probe;
 
@@ -60,16 +57,19 @@ public final class BranchFilter extends OncePerRequestFilter {
 			// also without the header: a cache must not use this response for a branch
 			response.addHeader(HttpHeaders.VARY, header);
 		}
-		List<String> names = this.selector.names(request::getHeader, request::getParameter);
-		String branch = names.isEmpty() ? null : find(names, request);
-		if (names.isEmpty()) {
+		String branch;
+		try {
+			branch = this.selector.branch(request::getHeader, request::getParameter);
+		}
+		catch (IllegalArgumentException ex) {
+			refuse(response, HttpStatus.BAD_REQUEST, this.selector.malformed());
+			return;
+		}
+		if (branch == null) {
 			chain.doFilter(request, response);
 		}
-		else if (branch == null) {
-			String detail = "There is no branch '" + names.get(names.size() - 1) + "'";
-			response.setStatus(HttpStatus.NOT_FOUND.value());
-			response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-			response.getOutputStream().write(BranchSelector.problem(HttpStatus.NOT_FOUND, detail));
+		else if (!isAsyncDispatch(request) && !exists(branch)) {
+			refuse(response, HttpStatus.NOT_FOUND, "There is no branch '" + branch + "'");
 		}
 		else {
 			DataVersion version = new DataVersion(branch, null);
@@ -84,13 +84,10 @@ public final class BranchFilter extends OncePerRequestFilter {
 		}
 	}
 
-	private @Nullable String find(List<String> names, HttpServletRequest request) {
-		if (isAsyncDispatch(request)) {
-			return (request.getAttribute(SELECTED) instanceof String selected) ? selected : names.get(0);
-		}
-		String branch = names.stream().filter(this::exists).findFirst().orElse(null);
-		request.setAttribute(SELECTED, branch);
-		return branch;
+	private static void refuse(HttpServletResponse response, HttpStatus status, String detail) throws IOException {
+		response.setStatus(status.value());
+		response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
+		response.getOutputStream().write(BranchSelector.problem(status, detail));
 	}
 
 	private boolean exists(String branch) {

@@ -1,6 +1,6 @@
 package io.github.dqlite4j.spring.internal.versions;
 
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.json.JsonWriter;
 import org.springframework.http.HttpStatus;
+import org.springframework.web.util.UriUtils;
 
 /**
  * How a request selects a branch, with Spring MVC and WebFlux alike.
@@ -19,19 +20,22 @@ import org.springframework.http.HttpStatus;
 public record BranchSelector(@Nullable String header, @Nullable String parameter) {
 
 	/**
-	 * Return the names that a request can mean, or none for the main branch.
+	 * Return the branch of a request, or {@code null} for the main one.
+	 * @throws IllegalArgumentException if the header is not percent-encoded
 	 */
-	List<String> names(Function<String, @Nullable String> headers, Function<String, @Nullable String> parameters) {
+	@Nullable String branch(Function<String, @Nullable String> headers, Function<String, @Nullable String> parameters) {
 		String value = (this.header != null) ? headers.apply(this.header) : null;
-		if (value != null) {
-			return selectsAnother(value) ? HeaderText.readings(value) : List.of();
-		}
-		String name = (this.parameter != null) ? parameters.apply(this.parameter) : null;
-		return (name != null && selectsAnother(name)) ? List.of(name) : List.of();
+		String name = (value != null) ? UriUtils.decode(value, StandardCharsets.UTF_8)
+				: (this.parameter != null) ? parameters.apply(this.parameter) : null;
+		return (name == null || name.isEmpty() || name.equals(Versions.MAIN)) ? null : name;
 	}
 
-	private static boolean selectsAnother(String branch) {
-		return !branch.isEmpty() && !branch.equals(Versions.MAIN);
+	/**
+	 * Return the detail of the response to a header that can't be decoded.
+	 */
+	String malformed() {
+		return "The header " + this.header
+				+ " is malformed: percent-encode the branch's name in UTF-8, as encodeURIComponent does, with %25 for %";
 	}
 
 	/**

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.spring.internal.versions;
 
-import java.util.List;
-
 import reactor.core.publisher.Mono;
 
 import org.springframework.http.HttpHeaders;
@@ -36,17 +34,26 @@ public final class ReactiveBranchRefusal implements WebFilter {
 			response.getHeaders().add(HttpHeaders.VARY, header);
 		}
 		ServerHttpRequest request = exchange.getRequest();
-		List<String> names = this.selector.names(request.getHeaders()::getFirst,
-				(name) -> request.getQueryParams().getFirst(name));
-		if (names.isEmpty()) {
+		String branch;
+		try {
+			branch = this.selector.branch(request.getHeaders()::getFirst,
+					(name) -> request.getQueryParams().getFirst(name));
+		}
+		catch (IllegalArgumentException ex) {
+			return refuse(response, HttpStatus.BAD_REQUEST, this.selector.malformed());
+		}
+		if (branch == null) {
 			return chain.filter(exchange);
 		}
-		String branch = names.get(0);
 		String detail = "The request selects the branch '" + branch + "', which works with Spring MVC but not with"
 				+ " WebFlux. Nothing was executed. Select the branch in the handler, with VersionsTemplate.on";
-		response.setStatusCode(HttpStatus.NOT_IMPLEMENTED);
+		return refuse(response, HttpStatus.NOT_IMPLEMENTED, detail);
+	}
+
+	private static Mono<Void> refuse(ServerHttpResponse response, HttpStatus status, String detail) {
+		response.setStatusCode(status);
 		response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
-		byte[] body = BranchSelector.problem(HttpStatus.NOT_IMPLEMENTED, detail);
+		byte[] body = BranchSelector.problem(status, detail);
 		return response.writeWith(Mono.just(response.bufferFactory().wrap(body)));
 	}
 
