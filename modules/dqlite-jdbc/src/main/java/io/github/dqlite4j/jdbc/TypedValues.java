@@ -13,7 +13,6 @@ import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.UUID;
 
-import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
@@ -119,8 +118,8 @@ final class TypedValues {
 		ArrayType array = (type != null) ? type.array() : null;
 		if (text != null && array == null) {
 			throw SqlExceptions.data(
-					"The value '" + SqlErrors.shorten(text)
-							+ "' is not an array: declare its column with brackets, like text[]",
+					"The value of " + row.columnNames().get(column)
+							+ " is not an array: declare its column with brackets, like text[]",
 					SqlState.DATATYPE_MISMATCH);
 		}
 		return (text != null && array != null) ? new DqliteArray(array, text) : null;

@@ -41,6 +41,7 @@ public class MergeConflictException extends SQLException {
 					.limit(MAX_SHOWN)
 					.map((conflict) -> RowText.ofConflict(conflict.table(), conflict.columns(), conflict.ours(),
 							conflict.theirs()))
+					.distinct()
 					.collect(Collectors.joining("; "))
 				+ ((conflicts.size() > MAX_SHOWN) ? "; …. " : ". ") + remedy, SqlState.INTEGRITY_CONSTRAINT_VIOLATION);
 		this.conflicts = List.copyOf(conflicts);

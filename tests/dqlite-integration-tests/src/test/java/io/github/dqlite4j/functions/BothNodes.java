@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.github.dqlite4j.development.DevelopmentNode;
+import io.github.dqlite4j.jdbc.internal.QuotedValues;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.testing.RawClient;
@@ -20,6 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An engine and a development node for all tests of a class. The field must be static.
  */
 final class BothNodes implements BeforeAllCallback, AfterAllCallback {
+
+	private static final String FAILURE = "failure 1 ";
 
 	private final List<AutoCloseable> resources = new ArrayList<>();
 
@@ -58,7 +61,7 @@ final class BothNodes implements BeforeAllCallback, AfterAllCallback {
 	List<Object> values(String sql, Object... parameters) throws IOException {
 		this.ofEngine.sendQuery(sql, parameters);
 		this.ofDevelopment.sendQuery(sql, parameters);
-		List<Object> values = this.ofEngine.receiveValues();
+		List<Object> values = this.ofEngine.receiveValues().stream().map(BothNodes::asInTheDriver).toList();
 		assertThat(values).as(() -> sql + " on the engine with " + Arrays.deepToString(parameters))
 			.isEqualTo(this.ofDevelopment.receiveValues());
 		return values;
@@ -69,9 +72,18 @@ final class BothNodes implements BeforeAllCallback, AfterAllCallback {
 	}
 
 	String exec(String sql) throws IOException {
-		String response = this.ofEngine.exec(sql);
+		String response = (String) asInTheDriver(this.ofEngine.exec(sql));
 		assertThat(response).as(sql).isEqualTo(this.ofDevelopment.exec(sql));
 		return response;
+	}
+
+	/**
+	 * The driver removes a value from the engine's message, where the development node
+	 * has none.
+	 */
+	private static Object asInTheDriver(Object answer) {
+		return (answer instanceof String text && text.startsWith(FAILURE))
+				? FAILURE + QuotedValues.filter(text.substring(FAILURE.length())) : answer;
 	}
 
 	@Override

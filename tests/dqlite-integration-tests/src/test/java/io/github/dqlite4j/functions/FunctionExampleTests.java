@@ -77,24 +77,23 @@ class FunctionExampleTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '`',
-			textBlock = """
-					dqlite_add('12,50', 0, 1, 0)                     | [22P02] The value '12,50' is not a number
-					dqlite_decimal('1e1000', 0)                      | [22003] The value '1e1000' has more than 1000 digits
-					dqlite_fit('9999999999.995', 12, 2, 'text', 'p') | [22003] The value 9999999999.995 of p has more than 10
-					dqlite_fit('12345678901234567.9', 38, 2, 'exact', 'p') | [22003] The value 12345678901234567.9 of p has more than the 15
-					dqlite_divisor('0.00')                           | [22012] division by zero
-					dqlite_glob('a!', '!')                           | [22025] The value 'a!'
-					dqlite_convert('2024-02-30', 'date', -1, 'due')  | [22008] The value '2024-02-30' of due
-					dqlite_convert('soon', 'date', -1, 'due')        | [22007] The value 'soon' of due
-					dqlite_convert('[1,]', 'json', -1, 'doc')        | [22P02] The value '[1,]' of doc
-					dqlite_convert(printf('%.*c%.*c', 1001, '[', 1001, ']'), 'json', -1, 'doc') | [22P02] The value '[[[
-					dqlite_convert('abcd', 'text', 3, 'n')           | [22001] The value 'abcd' of n
-					dqlite_convert(2147483648, 'integer', 32, 'qty') | [22003] The value 2147483648 of qty
-					dqlite_convert('2024-03-01', 'number', -1, 'due') | [42883] The value '2024-03-01' of due
-					dqlite_shift('2024-03-01', x'00', 'utc')         | [22023] The value (a blob of 1 bytes)
-					dqlite_fail('21000', 'too many rows')            | [21000] too many rows
-					""")
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			dqlite_add('12,50', 0, 1, 0)                     | [22P02] The value '12,50' is not a number
+			dqlite_decimal('1e1000', 0)                      | [22003] The value has more than 1000 digits
+			dqlite_fit('9999999999.995', 12, 2, 'text', 'p') | [22003] The value of p has more than 10
+			dqlite_fit('12345678901234567.9', 38, 2, 'exact', 'p') | [22003] The value of p has more than the 15
+			dqlite_divisor('0.00')                           | [22012] division by zero
+			dqlite_glob('a!', '!')                           | [22025] The value is a LIKE pattern
+			dqlite_convert('2024-02-30', 'date', -1, 'due')  | [22008] The value '2024-02-30' of due
+			dqlite_convert('soon', 'date', -1, 'due')        | [22007] The value 'soon' of due
+			dqlite_convert('[1,]', 'json', -1, 'doc')        | [22P02] The value '[1,]' of doc
+			dqlite_convert(printf('%.*c%.*c', 1001, '[', 1001, ']'), 'json', -1, 'doc') | [22P02] The value '[[[
+			dqlite_convert('abcd', 'text', 3, 'n')           | [22001] The value of n
+			dqlite_convert(2147483648, 'integer', 32, 'qty') | [22003] The value of qty
+			dqlite_convert('2024-03-01', 'number', -1, 'due') | [42883] The value of due
+			dqlite_shift('2024-03-01', x'00', 'utc')         | [22023] The value is not
+			dqlite_fail('21000', 'too many rows')            | [21000] too many rows
+			""")
 	void error(String expression, String expected) throws IOException {
 		assertThat((String) nodes.value(expression)).startsWith("failure 1 " + expected);
 	}

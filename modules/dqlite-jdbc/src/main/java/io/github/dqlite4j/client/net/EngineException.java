@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 
+import io.github.dqlite4j.jdbc.internal.QuotedValues;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 
@@ -26,7 +27,7 @@ public class EngineException extends Exception {
 	 * @param failure the response of the server
 	 */
 	public EngineException(Response.Failure failure) {
-		super(printable(failure.message()), null, false, false);
+		super(printable(QuotedValues.filter(failure.message())), null, false, false);
 		this.code = (int) failure.code();
 		this.kind = FailureKind.of(failure);
 	}

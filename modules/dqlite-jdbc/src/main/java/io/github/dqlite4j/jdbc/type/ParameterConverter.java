@@ -97,7 +97,7 @@ public final class ParameterConverter {
 		}
 		if (number instanceof BigInteger integer) {
 			if (integer.compareTo(MIN) < 0 || integer.compareTo(MAX) > 0) {
-				throw SqlExceptions.data("The number " + integer + " has more than 64 bits: bind it as a string",
+				throw SqlExceptions.data("The number has more than 64 bits: bind it as a string",
 						SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 			}
 			return integer.longValue();
@@ -177,8 +177,7 @@ public final class ParameterConverter {
 					SqlState.INVALID_CHARACTER_VALUE_FOR_CAST);
 		}
 		catch (ArithmeticException ex) {
-			throw SqlExceptions.data("The number " + value + " does not fit in 64 bits",
-					SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
+			throw SqlExceptions.data("The number does not fit in 64 bits", SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 		}
 	}
 

@@ -76,7 +76,7 @@ class ParameterConverterTests {
 		assertThat(ParameterConverter.convert(max.negate().subtract(BigInteger.ONE))).isEqualTo(Long.MIN_VALUE);
 		assertThatExceptionOfType(SQLDataException.class)
 			.isThrownBy(() -> ParameterConverter.convert(max.add(BigInteger.ONE)))
-			.withMessage("The number 9223372036854775808 has more than 64 bits: bind it as a string");
+			.withMessage("The number has more than 64 bits: bind it as a string");
 		assertThat(ParameterConverter.convert(new BigDecimal("0.10"))).isEqualTo("0.10");
 		assertThat(ParameterConverter.convert(new BigDecimal("1E+3"))).isEqualTo("1000");
 		assertThat(ParameterConverter.convert(new BigDecimal("-12345678901234567890.123456789")))
@@ -102,7 +102,7 @@ class ParameterConverterTests {
 			assertThat(ParameterConverter.convert(text, Types.BIGINT)).isEqualTo(0L);
 		}
 		else {
-			assertRefused(text, Types.BIGINT, "The number " + text + " does not fit in 64 bits", "22003");
+			assertRefused(text, Types.BIGINT, "The number does not fit in 64 bits", "22003");
 		}
 	}
 
@@ -184,8 +184,7 @@ class ParameterConverterTests {
 	void valuesThatDoNotFitTheTargetTypeAreRejected() {
 		assertRefused("x", Types.INTEGER, "The value 'x' is not a number", "22018");
 		assertRefused("maybe", Types.BOOLEAN, "The value 'maybe' is not a boolean", "22018");
-		assertRefused("9223372036854775808", Types.BIGINT, "The number 9223372036854775808 does not fit in 64 bits",
-				"22003");
+		assertRefused("9223372036854775808", Types.BIGINT, "The number does not fit in 64 bits", "22003");
 		assertRefused(Double.NaN, Types.DOUBLE, "NaN can't be stored: the engine would store NULL", "22003");
 		assertRefused(Double.POSITIVE_INFINITY, Types.DECIMAL, "The value 'Infinity' is not a number", "22018");
 	}

@@ -102,7 +102,7 @@ class DataCheckTests {
 			.withMessage(example.get("reason").asString());
 		assertThat(
 				Tool.run("check", this.url).failed(ExitStatus.FAILED, "Problems found: 10. Tables: 1, rows: 4").out())
-			.contains("item.name: invalid value in 1 row (SQLState 22001)\n    id=1: The value 'Alexander'",
+			.contains("item.name: invalid value in 1 row (SQLState 22001)\n    id=1: The value of item.name is longer",
 					"    id=NULL, rowid=4: The column item.id is a part of the primary key");
 	}
 

@@ -8,10 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher.Op;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
  * Refuses a program for which {@link WordMarks} would give another result than real word
@@ -41,10 +39,9 @@ final class BoundaryCheck {
 	 * Check the instructions of a program, without its ranges.
 	 * @param returnsText whether it matters where the matches are
 	 */
-	void check(String pattern, List<int[]> code, boolean returnsText, boolean hasGroups) throws SQLException {
+	void check(List<int[]> code, boolean returnsText, boolean hasGroups) throws SQLException {
 		// the longest match would prefer a path that ends with a mark
-		require(!hasGroups || !this.optional, pattern,
-				"Write the boundaries outside of alternatives, as in \\m(a|b)\\M");
+		require(!hasGroups || !this.optional, "Write the boundaries outside of alternatives, as in \\m(a|b)\\M");
 		Deque<Path> open = new ArrayDeque<>();
 		for (int i = 1; i < code.size(); i++) {
 			open.push(new Path(i, 0, false, i == 1));
@@ -54,20 +51,20 @@ final class BoundaryCheck {
 			Path path = open.pop();
 			if (path.position == code.size()) {
 				// it would match beside each mark
-				require(!path.whole || !returnsText, pattern, "Let it match at least one character, as in \\m(\\w)");
+				require(!path.whole || !returnsText, "Let it match at least one character, as in \\m(\\w)");
 			}
 			else if (seen.add(path)) {
-				follow(path, code.get(path.position), open, pattern);
+				follow(path, code.get(path.position), open);
 			}
 		}
 	}
 
-	private void follow(Path path, int[] instruction, Deque<Path> open, String pattern) throws SQLException {
+	private void follow(Path path, int[] instruction, Deque<Path> open) throws SQLException {
 		Op op = OPS[instruction[0]];
 		boolean boundary = this.boundaries.get(path.position);
 		int marks = path.marks + (boundary ? 1 : 0);
-		require(marks <= WordMarks.MOST_IN_ONE_PLACE, pattern, "Remove the boundaries that repeat another one");
-		require((op != Op.START || marks == 0) && !(path.ended && (boundary || op == Op.START)), pattern,
+		require(marks <= WordMarks.MOST_IN_ONE_PLACE, "Remove the boundaries that repeat another one");
+		require((op != Op.START || marks == 0) && !(path.ended && (boundary || op == Op.START)),
 				"Write ^ before a boundary, and $ behind it");
 		if (op == Op.JUMP || op == Op.FORK || op == Op.EITHER) {
 			open.push(new Path(instruction[1], marks, path.ended, path.whole));
@@ -77,10 +74,9 @@ final class BoundaryCheck {
 		}
 	}
 
-	private static void require(boolean condition, String pattern, String remedy) throws SQLException {
+	private static void require(boolean condition, String remedy) throws SQLException {
 		if (!condition) {
-			throw Unsupported.of("This use of word boundaries in " + Quoting.literal(SqlErrors.shorten(pattern)),
-					remedy);
+			throw Unsupported.of("This use of word boundaries in a regular expression", remedy);
 		}
 	}
 

@@ -8,10 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher.Op;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,20 +72,19 @@ public final class RegexProgram {
 	public static byte[] compile(String pattern, boolean ignoresCase, boolean captures, WordMarks words,
 			boolean returnsText) throws SQLException {
 		if (WordMarks.of(pattern).compareTo(words) > 0) {
-			throw Unsupported.of("A word boundary in the parameter " + Quoting.literal(SqlErrors.shorten(pattern)),
+			throw Unsupported.of("A word boundary in a parameter",
 					"Write it into the statement, as in '\\m' || ? || '\\M'");
 		}
-		return new RegexProgram(new RegexReader(pattern, ignoresCase, true), captures, words).compile(pattern,
-				returnsText);
+		return new RegexProgram(new RegexReader(pattern, ignoresCase, true), captures, words).compile(returnsText);
 	}
 
-	private byte[] compile(String pattern, boolean returnsText) throws SQLException {
+	private byte[] compile(boolean returnsText) throws SQLException {
 		Node whole = alternatives();
 		this.reader.require(this.reader.isAtEnd() && this.groups <= RegexMatcher.MOST_GROUPS);
 		int[] header = add(whole.preference.op(), 0);
 		whole.write(true);
 		if (this.words != WordMarks.NONE) {
-			this.boundaries.check(pattern, this.code, returnsText, this.groups > 0);
+			this.boundaries.check(this.code, returnsText, this.groups > 0);
 		}
 		header[1] = this.code.size();
 		header[2] = this.groups;

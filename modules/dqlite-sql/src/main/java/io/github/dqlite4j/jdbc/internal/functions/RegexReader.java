@@ -81,9 +81,8 @@ final class RegexReader {
 	}
 
 	private SQLException refusal() {
-		return !this.compiled ? unsupported(this.pattern)
-				: Unsupported.of("The regular expression " + Quoting.literal(SqlErrors.shorten(this.pattern)),
-						"Check its syntax and size. Use no back references or lookarounds, and write (?:…)* for (…)*");
+		return !this.compiled ? unsupported(this.pattern) : Unsupported.of("This regular expression",
+				"Check its syntax and size. Use no back references or lookarounds, and write (?:…)* for (…)*");
 	}
 
 	void require(boolean condition) throws SQLException {

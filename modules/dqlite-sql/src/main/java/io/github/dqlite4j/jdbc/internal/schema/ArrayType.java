@@ -199,8 +199,8 @@ public record ArrayType(ElementType element, String size, List<String> labels) {
 			double near = (this.element == ElementType.FLOAT4) ? Double.parseDouble(Float.toString(number.floatValue()))
 					: number;
 			if (!Double.isFinite(near) || near == 0 && number != 0) {
-				throw SqlErrors.data("The number " + SqlErrors.shorten(value.toString())
-						+ " is out of range for an array of " + this.element.typeName() + ": use numeric[]",
+				throw SqlErrors.data(
+						"A number is out of range for an array of " + this.element.typeName() + ": use numeric[]",
 						SqlState.NUMERIC_VALUE_OUT_OF_RANGE);
 			}
 			return withAllDigits(near).stripTrailingZeros().toPlainString();

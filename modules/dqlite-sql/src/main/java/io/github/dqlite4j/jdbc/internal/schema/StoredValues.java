@@ -166,9 +166,7 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 		if (!this.type.keepsText() && plain instanceof String text && isNumber(text)) {
 			Number number = Decimals.number(Decimals.of(text));
 			if (!number.toString().equals(text.strip())) {
-				Number stored = (number instanceof Long) ? number : Double.valueOf(text);
-				throw SqlErrors.data("The JSON number " + SqlErrors.shorten(text) + " would be stored as " + stored
-						+ " in " + this.name
+				throw SqlErrors.data("A JSON number would be stored with other digits in " + this.name
 						+ ". Run ALTER COLUMN … TYPE jsonb, declare the column as JSON_TEXT, or put the number into an object",
 						SqlState.INVALID_PARAMETER_VALUE);
 			}
@@ -179,7 +177,7 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 		String repeated = (this.checks && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
 		if (repeated != null) {
 			throw SqlErrors.data(
-					"The key " + SqlErrors.shorten(repeated) + " occurs twice in an object of " + this.name
+					"A key occurs twice in an object of " + this.name
 							+ ". SQLite would read its first value, and PostgreSQL its last: remove one",
 					SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE);
 		}
@@ -207,7 +205,7 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 		}
 		if (kind == Kind.BYTEA && literal.contains("\\")) {
 			throw SqlErrors.data(
-					"The literal '" + SqlErrors.shorten(literal) + "' has escapes that are not "
+					"A literal has escapes that are not "
 							+ "supported for bytes. Write all bytes in hexadecimal, as in '\\x00ff'",
 					SqlState.INVALID_TEXT_REPRESENTATION);
 		}

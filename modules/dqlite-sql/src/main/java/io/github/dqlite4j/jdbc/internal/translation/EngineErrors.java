@@ -41,7 +41,7 @@ public final class EngineErrors {
 
 	/** How nodes of any release, and the driver, refuse a value for a narrow decimal. */
 	private static final Pattern NARROW = Pattern
-		.compile("(The value \\S+ of (.+)\\.(.+) has more than the 15 digits that its column keeps: round it) or ");
+		.compile("(The value of (.+)\\.(.+) has more than the 15 digits that its column keeps: round it) or ");
 
 	private static final Pattern FUNCTION = Pattern.compile("no such function: (\\w+)");
 

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.values;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.QuotedValues;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ record Refusal(String state, String reason) {
 	private static final int SHOWN = 40;
 
 	SQLException of(Object value, @Nullable String name) {
-		return SqlErrors.data("The value " + show(value) + ((name != null) ? " of " + name : "") + " " + this.reason,
+		String shown = QuotedValues.areAllowedIn(this.state) ? " " + show(value) : "";
+		return SqlErrors.data("The value" + shown + ((name != null) ? " of " + name : "") + " " + this.reason,
 				this.state);
 	}
 

@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -30,7 +29,6 @@ import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
-import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -266,28 +264,22 @@ public final class Merge {
 	 */
 	private void requireNoConflict(Difference difference, Map<String, SchemaObject> present, Predicate<String> stays)
 			throws SQLException {
-		Map<String, String> conflicting = new TreeMap<>();
+		Set<String> conflicting = new TreeSet<>();
 		for (RowChanges changes : difference.rows().values()) {
 			SchemaObject own = present.get(changes.table());
 			if (stays.test(changes.table())) {
 				continue;
 			}
-			String row = History.tables(difference.after()).containsKey(changes.table()) ? changes.rows()
-				.values()
-				.stream()
-				.findFirst()
-				.map((change) -> RowText.of(Decisions.orEmpty((change.to() != null) ? change.to() : change.from())))
-				.orElse(null) : (own != null) ? changedRow(own, changes) : null;
-			if (row != null) {
-				conflicting.put(changes.table(), row);
+			if (History.tables(difference.after()).containsKey(changes.table()) ? !changes.rows().isEmpty()
+					: own != null && differs(own, changes)) {
+				conflicting.add(changes.table());
 			}
 		}
 		if (!conflicting.isEmpty()) {
-			throw new DefinitionConflictException("Nothing was changed: one side has dropped or renamed "
-					+ conflicting.keySet() + " and the other has changed its rows, such as "
-					+ String.join(" and ", conflicting.values())
+			throw new DefinitionConflictException("Nothing was changed: one side has dropped or renamed " + conflicting
+					+ " and the other has changed its rows"
 					+ ". Drop or keep it on both, commit, and try again. For a revert, drop the table and commit first",
-					conflicting.keySet());
+					conflicting);
 		}
 	}
 
@@ -299,7 +291,7 @@ public final class Merge {
 		Set<String> replaced = new TreeSet<>();
 		for (RowChanges changes : difference.rows().values()) {
 			SchemaObject own = present.get(changes.table());
-			if (!changes.hasKey() && own != null && changedRow(own, changes) == null) {
+			if (!changes.hasKey() && own != null && !differs(own, changes)) {
 				replaced.add(changes.table());
 			}
 		}
@@ -324,10 +316,9 @@ public final class Merge {
 	}
 
 	/**
-	 * Describe a row in which a table differs from the one that the other side has
-	 * dropped, or return {@code null}.
+	 * Return whether a table has other rows than the one that the other side has dropped.
 	 */
-	private @Nullable String changedRow(SchemaObject table, RowChanges dropped) throws SQLException {
+	private boolean differs(SchemaObject table, RowChanges dropped) throws SQLException {
 		List<String> columns = new ArrayList<>(this.ours.history().columns(table.name(), this.last));
 		columns.remove(TableShape.ROWID);
 		Map<String, String> names = new RenamedColumns(this.database).in(table.name(), columns);
@@ -342,10 +333,10 @@ public final class Merge {
 				History.rows(table, columns, this.last));
 		for (Map.Entry<List<@Nullable Object>, Integer> count : counts.entrySet()) {
 			if (count.getValue() != 0) {
-				return RowText.of(TableContent.named(columns, count.getKey()));
+				return true;
 			}
 		}
-		return null;
+		return false;
 	}
 
 	/**

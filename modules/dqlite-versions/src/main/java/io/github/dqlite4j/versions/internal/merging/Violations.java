@@ -163,9 +163,12 @@ public final class Violations {
 			.limit(MAX_SHOWN)
 			.map((violation) -> violation.table() + " " + RowText.of(violation.row()))
 			.collect(Collectors.joining(" and "));
+		// PostgreSQL shows the row for a constraint, but not for a value that does not
+		// fit
+		String shown = String.valueOf(failure.getSQLState()).startsWith("23")
+				? ". The rows are " + rows + ((violations.size() > MAX_SHOWN) ? " and others" : "") : "";
 		return new ConstraintViolationException(
-				"Nothing was changed, because " + why + ": " + failure.getMessage() + ". The rows are " + rows
-						+ ((violations.size() > MAX_SHOWN) ? " and others" : "") + ". " + remedy
+				"Nothing was changed, because " + why + ": " + failure.getMessage() + shown + ". " + remedy
 						+ ", commit, and try again",
 				String.valueOf(failure.getSQLState()), failure.getErrorCode(), violations);
 	}

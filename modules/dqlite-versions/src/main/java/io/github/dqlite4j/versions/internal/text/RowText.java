@@ -1,6 +1,5 @@
 package io.github.dqlite4j.versions.internal.text;
 
-import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +23,11 @@ public final class RowText {
 	 * Describe a row by its first columns, as in {@code (id = 1, name = 'Ada')}.
 	 */
 	public static String of(Map<String, @Nullable Object> row) {
-		return "(" + cells(row, row.keySet()) + ")";
+		return "(" + cells(row) + ")";
 	}
 
 	/**
-	 * Describe a conflict.
+	 * Describe a conflict without its values, because applications log errors.
 	 * @param columns the columns in which the sides differ
 	 * @param ours the row on this branch, or {@code null} if it was deleted
 	 * @param theirs the row that would come, or {@code null} if it would be deleted
@@ -36,20 +35,18 @@ public final class RowText {
 	public static String ofConflict(String table, List<String> columns, @Nullable Map<String, @Nullable Object> ours,
 			@Nullable Map<String, @Nullable Object> theirs) {
 		if (ours != null && theirs != null) {
-			return "the row of " + table + " with " + cells(ours, ours.keySet().stream().limit(1).toList()) + " has "
-					+ cells(ours, columns) + " here, but would get " + cells(theirs, columns);
+			return "a row of " + table + " differs in " + columns;
 		}
-		if (ours != null) {
-			return "the row " + of(ours) + " of " + table + " was changed here, but would be deleted";
-		}
-		return "a row of " + table + " was deleted here, but would become " + ((theirs != null) ? of(theirs) : "()");
+		return "a row of " + table + ((ours != null) ? " was changed here, but would be deleted"
+				: " was deleted here, but would be changed");
 	}
 
-	private static String cells(Map<String, @Nullable Object> row, Collection<String> columns) {
-		return columns.stream()
+	private static String cells(Map<String, @Nullable Object> row) {
+		return row.keySet()
+			.stream()
 			.limit(MAX_COLUMNS)
 			.map((column) -> column + " = " + value(row.get(column)))
-			.collect(Collectors.joining(", ", "", (columns.size() > MAX_COLUMNS) ? ", …" : ""));
+			.collect(Collectors.joining(", ", "", (row.size() > MAX_COLUMNS) ? ", …" : ""));
 	}
 
 	private static String value(@Nullable Object value) {

@@ -264,14 +264,14 @@ public final class Rebuild {
 	 * only equals its cast if all of it is a number.
 	 */
 	private void requireSameTexts(ColumnDraft column) throws SQLException {
-		for (List<String> changed : this.session.rows("""
-				SELECT %1$s, CAST(%2$s AS TEXT) FROM %3$s
+		if (!this.session.rows("""
+				SELECT 1 FROM %3$s
 				WHERE typeof(%1$s) = 'text' AND %1$s = %2$s AND %1$s <> CAST(%2$s AS TEXT) LIMIT 1""".formatted(
 				Quoting.identifier(column.name()), "CAST(" + Quoting.identifier(column.name()) + " AS NUMERIC)",
-				copyName()))) {
+				copyName()))
+			.isEmpty()) {
 			throw SqlErrors.syntax("The type " + column.type() + " of " + this.table.name() + "." + column.name()
-					+ " is unknown, so " + Quoting.literal(SqlErrors.shorten(changed.get(0))) + " would become "
-					+ changed.get(1) + ". Nothing was changed. Correct the name, or declare TEXT",
+					+ " is unknown, so some of its texts would change, as '007' would become 7. Nothing was changed. Correct the name, or declare TEXT",
 					SqlState.UNDEFINED_OBJECT);
 		}
 	}

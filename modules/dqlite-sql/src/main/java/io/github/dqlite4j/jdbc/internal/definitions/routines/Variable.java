@@ -110,8 +110,10 @@ sealed interface Variable {
 			if (text != null && this.length >= 0 && text.codePointCount(0, text.length()) > this.length) {
 				kept = text.substring(0, text.offsetByCodePoints(0, this.length));
 				if (text.chars().skip(kept.length()).anyMatch((character) -> character != ' ')) {
-					throw SqlErrors.data(variable + " takes " + this.length + " characters, so " + Place.shown(text)
-							+ " is too long: declare it as text", SqlState.STRING_DATA_RIGHT_TRUNCATION);
+					throw SqlErrors.data(
+							variable + " takes " + this.length
+									+ " characters, so its value is too long: declare it as text",
+							SqlState.STRING_DATA_RIGHT_TRUNCATION);
 				}
 			}
 			this.value = new TypedValue(this.cast, kept);

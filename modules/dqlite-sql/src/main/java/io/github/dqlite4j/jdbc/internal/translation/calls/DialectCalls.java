@@ -495,7 +495,7 @@ public final class DialectCalls {
 			return result(SqlLiterals.of(hex ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text)));
 		}
 		catch (IllegalArgumentException ex) {
-			throw SqlErrors.data("The text '" + SqlErrors.shorten(text) + "' is not " + literal(1) + ". Correct it",
+			throw SqlErrors.data("The text of decode is not " + literal(1) + ". Correct it",
 					SqlState.INVALID_PARAMETER_VALUE);
 		}
 	}

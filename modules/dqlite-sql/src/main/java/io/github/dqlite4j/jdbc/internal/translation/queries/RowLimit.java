@@ -127,7 +127,7 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		@Override
 		public Object apply(Object value) throws SQLException {
 			if (value instanceof Number number && number.longValue() < 0) {
-				throw SqlErrors.data(message(this.isOffset, value), state(this.isOffset));
+				throw SqlErrors.data(message(this.isOffset, "below 0"), state(this.isOffset));
 			}
 			return TypedText.plain(value);
 		}
