@@ -145,7 +145,7 @@ class DecimalTests {
 		assertThatExceptionOfType(DataException.class)
 			.isThrownBy(() -> factory.inTransaction(
 					(session) -> session.find(Account.class, 1L).amount = new BigDecimal("12345678901234567.89")))
-			.withMessageContaining("12345678901234567.89");
+			.withMessageContaining("account.amount has more than the 15 digits");
 	}
 
 	private static List<Long> ids(Session session, String where, Object value) {

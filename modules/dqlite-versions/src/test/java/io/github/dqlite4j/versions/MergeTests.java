@@ -202,7 +202,7 @@ class MergeTests {
 	void resolvedConflictIsStoredAgainIfTheRowHasChanged() throws SQLException {
 		run(this.main, "UPDATE person SET name = 'Adam' WHERE id = 1", "CALL dolt_commit('-am', 'changes')");
 		run(this.branch, "UPDATE person SET name = 'Adele' WHERE id = 1", "CALL dolt_commit('-am', 'changes')");
-		assertRejected(() -> run(this.main, "CALL dolt_merge('branch0')"), "Adele");
+		assertRejected(() -> run(this.main, "CALL dolt_merge('branch0')"), "differs in [name]");
 		run(this.branch, "UPDATE person SET name = 'Ann' WHERE id = 1", "CALL dolt_commit('-am', 'more')");
 		assertRejected(() -> run(this.main, "CALL dolt_conflicts_resolve('--theirs')"), "Ann");
 		assertThat(query(this.main, "SELECT their_name FROM dolt_conflicts_person")).containsExactly("Ann");

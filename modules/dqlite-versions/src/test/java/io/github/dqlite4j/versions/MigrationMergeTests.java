@@ -128,8 +128,12 @@ class MigrationMergeTests {
 					""")
 	void rowThatCannotBeMigratedIsNamed(String migration, String assignment, String state) throws SQLException {
 		diverge(TABLE, migration, "UPDATE t SET " + assignment + " WHERE id = 3");
-		assertRefused(this.main, "dolt_merge('f')", state, "id = 3");
-		assertRefused(this.branch, "dolt_merge('main')", state, "id = 3");
+		String row = state.startsWith("23") ? "id = 3" : "dolt_constraint_violations_";
+		assertRefused(this.main, "dolt_merge('f')", state, row);
+		if (!state.startsWith("23")) {
+			assertThat(query(this.main, "SELECT id FROM dolt_constraint_violations_t")).containsExactly("3");
+		}
+		assertRefused(this.branch, "dolt_merge('main')", state, row);
 		assertThat(this.main.unwrap(Versions.class).previewMerge("f").violations()).isNotEmpty();
 		run(this.main, "CALL dolt_revert('HEAD')", "UPDATE t SET m = 'sad' WHERE id = 3", "CALL dolt_merge('f')");
 		run(this.branch, "UPDATE t SET m = 'sad' WHERE id = 3");

@@ -98,7 +98,7 @@ class MergeGrowthTests {
 				long start = Session.stepsRun.sum();
 				assertThatExceptionOfType(SQLException.class)
 					.isThrownBy(() -> Sql.execute(main, "CALL dolt_" + operation + "('work')"))
-					.withMessageContaining("t (id = " + LARGE + ",")
+					.withMessageContaining(state.startsWith("23") ? "t (id = " + LARGE + "," : "t.v is longer")
 					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state));
 				assertThat((Session.stepsRun.sum() - start) / LARGE).isLessThan(stepsOfRow);
 			}

@@ -117,7 +117,7 @@ class NumericColumnTests {
 			for (boolean asText : new boolean[] { false, true }) {
 				statement.setObject(1, LONG, asText ? Types.VARCHAR : Types.DECIMAL);
 				assertThatExceptionOfType(SQLDataException.class).isThrownBy(statement::execute)
-					.withMessageContaining("12345678901234567890.12")
+					.withMessageNotContaining("12345678901234567890.12")
 					.withMessageContaining(" of t.")
 					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("22003"));
 			}

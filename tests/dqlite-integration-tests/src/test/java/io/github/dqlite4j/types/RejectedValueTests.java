@@ -45,7 +45,8 @@ class RejectedValueTests {
 			""")
 	void valueIsNotQuoted(String sql, String parameter, String state, String told) throws SQLException {
 		SQLException failure = failureOf(sql, parameter);
-		assertThat(failure).hasMessageContaining(told).returns(state, SQLException::getSQLState);
+		assertThat(failure.getMessage()).contains(told);
+		assertThat(failure.getSQLState()).isEqualTo(state);
 		StringWriter logged = new StringWriter();
 		failure.printStackTrace(new PrintWriter(logged));
 		assertThat(logged.toString()).doesNotContain(DIGITS);
@@ -58,7 +59,9 @@ class RejectedValueTests {
 			select cast(trim(?) as date)   | #x | 22007
 			""")
 	void textOfAFailedCastIsQuoted(String sql, String parameter, String state) throws SQLException {
-		assertThat(failureOf(sql, parameter)).hasMessageContaining(DIGITS).returns(state, SQLException::getSQLState);
+		SQLException failure = failureOf(sql, parameter);
+		assertThat(failure.getMessage()).contains(DIGITS);
+		assertThat(failure.getSQLState()).isEqualTo(state);
 	}
 
 	private static SQLException failureOf(String sql, String parameter) throws SQLException {

@@ -61,6 +61,15 @@ class VersionsTests {
 		.withConfiguration(AutoConfigurations.of(FlywayAutoConfiguration.class));
 
 	@Test
+	void applicationWithoutVersionsDropsNoTableThatHasThem() {
+		this.flyway.run((context) -> assertThat(context).hasNotFailed());
+		this.plain.withPropertyValues(PREFIX + "enabled=false")
+			.run((context) -> assertThatThrownBy(
+					() -> await(context.getBean(DatabaseClient.class).sql("drop table product cascade").then()))
+				.hasStackTraceContaining(PREFIX + "enabled=true"));
+	}
+
+	@Test
 	void migrationsAndTransactionsAreCommitted() {
 		this.flyway.run((context) -> {
 			DatabaseClient client = context.getBean(DatabaseClient.class);

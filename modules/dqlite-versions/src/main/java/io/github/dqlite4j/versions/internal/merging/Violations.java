@@ -166,7 +166,8 @@ public final class Violations {
 		// PostgreSQL shows the row for a constraint, but not for a value that does not
 		// fit
 		String shown = String.valueOf(failure.getSQLState()).startsWith("23")
-				? ". The rows are " + rows + ((violations.size() > MAX_SHOWN) ? " and others" : "") : "";
+				? ". The rows are " + rows + ((violations.size() > MAX_SHOWN) ? " and others" : "")
+				: ". The rows are in the exception's violations(), and after a CALL in dolt_constraint_violations_<table>";
 		return new ConstraintViolationException(
 				"Nothing was changed, because " + why + ": " + failure.getMessage() + shown + ". " + remedy
 						+ ", commit, and try again",
