@@ -151,7 +151,8 @@ class BranchTests {
 		assertThat(query(this.branch, "SELECT message FROM dolt_log LIMIT 1")).containsExactly("Revert \"first\"");
 		run(this.branch, "UPDATE person SET name = 'Bea' WHERE id = 2");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(this.branch, "CALL dolt_revert('HEAD~1')"))
-			.withMessageContainingAll("1 row(s) have other values now", "Bea", "Correct the rows yourself");
+			.withMessageContainingAll("1 row(s) have other values now", "differs in [name]",
+					"Correct the rows yourself");
 		assertThat(query(this.branch, "SELECT status FROM dolt_status")).containsExactlyInAnyOrder("conflict",
 				"modified");
 	}

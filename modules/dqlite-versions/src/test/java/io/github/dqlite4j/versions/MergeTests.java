@@ -204,7 +204,7 @@ class MergeTests {
 		run(this.branch, "UPDATE person SET name = 'Adele' WHERE id = 1", "CALL dolt_commit('-am', 'changes')");
 		assertRejected(() -> run(this.main, "CALL dolt_merge('branch0')"), "differs in [name]");
 		run(this.branch, "UPDATE person SET name = 'Ann' WHERE id = 1", "CALL dolt_commit('-am', 'more')");
-		assertRejected(() -> run(this.main, "CALL dolt_conflicts_resolve('--theirs')"), "Ann");
+		assertRejected(() -> run(this.main, "CALL dolt_conflicts_resolve('--theirs')"), "differs in [name]");
 		assertThat(query(this.main, "SELECT their_name FROM dolt_conflicts_person")).containsExactly("Ann");
 		run(this.main, "CALL dolt_merge('--abort')");
 		assertThat(query(this.main, "SELECT * FROM dolt_conflicts")).isEmpty();

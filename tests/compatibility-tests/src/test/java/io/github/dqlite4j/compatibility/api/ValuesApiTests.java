@@ -116,7 +116,8 @@ class ValuesApiTests {
 	@Test
 	void failedMergeShowsItsRows() {
 		List<Conflict> conflicts = List.of(new Conflict("item", null, Map.of("color", "red"), Map.of("color", "blue")));
-		assertThat(new MergeConflictException(conflicts).getMessage()).contains("1 row(s)", "item", "red", "blue");
+		assertThat(new MergeConflictException(conflicts).getMessage()).contains("1 row(s)", "item", "color")
+			.doesNotContain("'red'", "blue");
 		assertThat(new MergeConflictException("they differ", "Choose one", conflicts).getMessage())
 			.containsSubsequence("they differ", "item", "Choose one");
 		List<ConstraintViolation> violations = List.of(new ConstraintViolation("item", "unique", Map.of(), "twice"));
