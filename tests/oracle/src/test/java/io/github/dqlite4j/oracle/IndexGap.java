@@ -71,6 +71,9 @@ enum IndexGap {
 				"where KEY$|not KEY|KEY (is (true|not null|not false)|<>)|<> KEY|not between|KEY [<>=]+ KEY|, KEY\\)\\)|exists|, a.id\\) =")) {
 			return PLANNER;
 		}
+		if (!asWritten && each.key().type() == Type.BOOLEAN && has(query, "\\(KEY and | and KEY\\)")) {
+			return PLANNER;
+		}
 		if (!each.isColumn()) {
 			return ofExpression(each.key(), search, texts);
 		}
