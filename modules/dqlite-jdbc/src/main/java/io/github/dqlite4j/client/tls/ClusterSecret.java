@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.internal.SettingNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +81,7 @@ public final class ClusterSecret {
 	 * @throws IllegalArgumentException if it is empty or not valid
 	 */
 	public static @Nullable ClusterSecret fromEnvironment() {
-		String text = System.getenv("DQLITE_SECRET");
+		String text = SettingNames.variable("DQLITE_SECRET");
 		try {
 			return (text != null) ? parse(text) : null;
 		}

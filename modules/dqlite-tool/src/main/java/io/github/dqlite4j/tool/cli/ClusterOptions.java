@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.internal.SettingNames;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteUrl;
@@ -137,11 +138,11 @@ public final class ClusterOptions {
 		if (this.url != null && this.nodes != null) {
 			throw new CommandFailure(ExitStatus.USAGE, "--url and --nodes can't be combined: use one of them", null);
 		}
-		String given = (this.url != null || this.nodes != null) ? this.url : System.getenv("DQLITE_URL");
+		String given = (this.url != null || this.nodes != null) ? this.url : SettingNames.variable("DQLITE_URL");
 		if (given != null) {
 			return given;
 		}
-		String hosts = (this.nodes != null) ? this.nodes : System.getenv("DQLITE_NODES");
+		String hosts = (this.nodes != null) ? this.nodes : SettingNames.variable("DQLITE_NODES");
 		hosts = (hosts != null) ? hosts : defaultNodes;
 		if (hosts == null) {
 			throw new CommandFailure(ExitStatus.USAGE,
@@ -153,7 +154,7 @@ public final class ClusterOptions {
 	}
 
 	private String databaseName(@Nullable String defaultDatabase) {
-		String name = (this.database != null) ? this.database : System.getenv("DQLITE_DATABASE");
+		String name = (this.database != null) ? this.database : SettingNames.variable("DQLITE_DATABASE");
 		name = (name != null) ? name : defaultDatabase;
 		if (name == null) {
 			throw new CommandFailure(ExitStatus.USAGE, "the database is missing: use --database or set DQLITE_DATABASE",

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
 import io.github.dqlite4j.client.internal.RemovedSetting;
+import io.github.dqlite4j.client.internal.SettingNames;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Password;
@@ -120,7 +121,7 @@ public final class ServerCommand implements Callable<Integer> {
 		if (this.certificate == null || this.key == null || this.rootCertificate == null) {
 			throw new IllegalArgumentException("TLS requires all of --ssl-cert, --ssl-key and --ssl-root-cert");
 		}
-		String password = System.getenv("DQLITE_SSL_KEY_PASSWORD");
+		String password = SettingNames.variable("DQLITE_SSL_KEY_PASSWORD");
 		return new TlsOptions(null, this.rootCertificate, this.certificate, this.key,
 				(password != null) ? new Password(password) : null, true);
 	}

@@ -3,7 +3,6 @@ package io.github.dqlite4j.tool.sql;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;
-import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +19,8 @@ import java.util.concurrent.Callable;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.SettingNames;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
-import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -129,29 +128,6 @@ public final class SqlCommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Run a script without printing its results.
-	 * @throws CommandFailure at the first error, with its line
-	 */
-	public static void runQuietly(Path file, @Nullable Charset encoding, boolean mysql, Connection connection,
-			Progress progress) throws IOException {
-		SqlSettings settings = new SqlSettings();
-		settings.encoding(encoding);
-		settings.mysql(mysql);
-		PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-		SqlRunner runner = new SqlRunner(connection, settings, nowhere, false);
-		runner.progress(progress);
-		try {
-			new Script(runner, false, nowhere).run(file);
-		}
-		catch (ScriptFailure ex) {
-			// the file may be too large for an editor
-			String statement = SqlErrors.shorten(ex.statement().strip().replaceAll("\\s+", " "));
-			throw new CommandFailure(ex.status(), ex.getMessage() + "\nStatement: " + Output.printable(statement),
-					ex.getCause());
-		}
-	}
-
 	private SqlSettings settings() {
 		SqlSettings settings = new SqlSettings();
 		settings.encoding(this.encoding);
@@ -181,7 +157,7 @@ public final class SqlCommand implements Callable<Integer> {
 	 * The history may contain confidential data, so only its owner can read it.
 	 */
 	private static Path historyFile() throws IOException {
-		String configured = System.getenv("DQLITE_HISTORY");
+		String configured = SettingNames.variable("DQLITE_HISTORY");
 		Path file = (configured != null) ? Path.of(configured)
 				: Path.of(System.getProperty("user.home"), ".dqlite_history");
 		if (!Files.exists(file)) {
