@@ -199,13 +199,17 @@ class CacheTests {
 		assertThat(other()).isOne();
 	}
 
-	@Test
-	void otherVersionBypassesTheCache() {
+	@ParameterizedTest
+	@ValueSource(strings = { "", "concurrentMapCacheManager" })
+	void otherVersionBypassesTheCache(String perInstance) {
 		String versioned = this.url + (this.url.contains("?") ? "&" : "?") + "versions=true";
 		new JdbcTemplate(new DriverManagerDataSource(versioned)).execute("call dolt_commit('-Am', 'Prices')");
-		try (Instance instance = new Instance(this.url, true)) {
+		try (Instance instance = new Instance(this.url, true, "spring.datasource.dqlite.per-instance=" + perInstance)) {
 			ReactivePrices own = instance.bean(ReactivePrices.class);
 			own.raise(1).block();
+			assertThat(instance.bean(ReactiveVersionsTemplate.class).at("HEAD", own.get(1)).block()).isZero();
+			assertThat(own.get(1).block()).isOne();
+			instance.cache().clear();
 			assertThat(instance.bean(ReactiveVersionsTemplate.class).at("HEAD", own.get(1)).block()).isZero();
 			assertThat(own.get(1).block()).isOne();
 		}
@@ -416,13 +420,13 @@ class CacheTests {
 
 		private volatile long caughtUp = System.nanoTime();
 
-		Instance(String url, boolean versions) {
+		Instance(String url, boolean versions, String... properties) {
 			this.context = new SpringApplicationBuilder(Application.class, ConcurrentMapCacheManager.class,
 					ReactivePrices.class)
 				.web(WebApplicationType.NONE)
 				.properties("spring.datasource.url=" + url, "spring.datasource.dqlite.busy-timeout=10m",
-						"spring.datasource.dqlite.cache.enabled=true",
 						"spring.datasource.dqlite.versions.enabled=" + versions)
+				.properties(properties)
 				.run();
 			bean(EventLog.class).subscribe(this);
 			catchUp();

@@ -2,6 +2,8 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import java.time.Duration;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Properties of the invalidation of caches on all instances.
  */
@@ -9,9 +11,10 @@ public class DqliteCacheProperties {
 
 	/**
 	 * Whether evictions, puts and clears of local caches invalidate them on all
-	 * instances.
+	 * instances, and branches bypass all caches. By default, it is on if the application
+	 * has join, connects to a cluster or has versions.
 	 */
-	private boolean enabled;
+	private @Nullable Boolean enabled;
 
 	/**
 	 * How long reads may trust the last poll for invalidations. With 0, each hit asks the
@@ -20,11 +23,11 @@ public class DqliteCacheProperties {
 	 */
 	private Duration maxStaleness = Duration.ZERO;
 
-	public boolean isEnabled() {
+	public @Nullable Boolean getEnabled() {
 		return this.enabled;
 	}
 
-	public void setEnabled(boolean enabled) {
+	public void setEnabled(@Nullable Boolean enabled) {
 		this.enabled = enabled;
 	}
 

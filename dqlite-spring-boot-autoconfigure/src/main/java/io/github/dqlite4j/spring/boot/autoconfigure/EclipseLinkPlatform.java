@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.InstanceSettings;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.JpaProviders;
 import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
 import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.orm.jpa.JpaVendorAdapter;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -26,12 +29,23 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceUnitPostProcessor;
  * Gives EclipseLink its platform for PostgreSQL, unless the application has chosen one.
  * It has none for the product name {@code SQLite}, and its generic one takes even the
  * values of identity columns from a table, so the first insert would fail.
+ * <p>
+ * Its shared cache is on by default, and knows neither other instances nor branches. So
+ * with either, the default becomes off.
  */
-final class EclipseLinkPlatform implements BeanPostProcessor {
+final class EclipseLinkPlatform implements BeanPostProcessor, ApplicationContextAware {
 
 	private static final Logger logger = LoggerFactory.getLogger(EclipseLinkPlatform.class);
 
 	private static final String PLATFORM = "eclipselink.target-database";
+
+	private boolean mayShareCache = true;
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		InstanceSettings instances = InstanceSettings.of(context.getEnvironment(), context);
+		this.mayShareCache = !instances.mayBeSeveral() && !instances.hasVersions();
+	}
 
 	/**
 	 * The default goes into the persistence unit, whose properties yield to those of the
@@ -40,9 +54,16 @@ final class EclipseLinkPlatform implements BeanPostProcessor {
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof LocalContainerEntityManagerFactoryBean factory && isEclipseLinkOnDqlite(factory)
-				&& System.getProperty(PLATFORM) == null && new DirectFieldAccessor(factory).getPropertyValue(
+				&& new DirectFieldAccessor(factory).getPropertyValue(
 						"internalPersistenceUnitManager") instanceof DefaultPersistenceUnitManager units) {
-			PersistenceUnitPostProcessor platform = (unit) -> unit.getProperties().putIfAbsent(PLATFORM, "PostgreSQL");
+			PersistenceUnitPostProcessor platform = (unit) -> {
+				if (System.getProperty(PLATFORM) == null) {
+					unit.getProperties().putIfAbsent(PLATFORM, "PostgreSQL");
+				}
+				if (!this.mayShareCache) {
+					unit.getProperties().putIfAbsent("eclipselink.cache.shared.default", "false");
+				}
+			};
 			factory.setPersistenceUnitPostProcessors(
 					Stream
 						.concat(Stream.ofNullable(units.getPersistenceUnitPostProcessors()).flatMap(Stream::of),

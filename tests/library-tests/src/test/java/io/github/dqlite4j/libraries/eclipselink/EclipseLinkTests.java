@@ -61,7 +61,7 @@ class EclipseLinkTests {
 			}
 			factory.runInTransaction(
 					(entities) -> entities.find(Payment.class, 2L, LockModeType.PESSIMISTIC_WRITE).settled = true);
-			factory.getCache().evictAll();
+			assertThat(factory.getCache().contains(Payment.class, 2L)).as("another instance could change it").isFalse();
 			factory.runInTransaction((entities) -> {
 				assertThat(
 						entities.createQuery("select sum(p.amount) from Payment p", BigDecimal.class).getSingleResult())

@@ -51,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  */
 @Tag("slow")
 @LibraryTest({ "libraries=hibernate,jpa,cache,session,jackson", "spring.datasource.dqlite.busy-timeout=30s",
-		"spring.datasource.dqlite.versions.enabled=true", "spring.datasource.dqlite.cache.enabled=true",
+		"spring.datasource.dqlite.versions.enabled=true",
 		"spring.cache.type=caffeine", "spring.jpa.hibernate.ddl-auto=create",
 		"spring.session.jdbc.initialize-schema=always" })
 class WorkBesideWriterTests {

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.libraries.perinstance;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +48,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * An application with several instances is told what assumes a single one, and each fix
- * ends the warning. Most applications here share one node of a cluster of two.
+ * ends the warning. Most applications here share one node of a cluster of two. It has no
+ * {@code join}, with which their jobs would be refused and their caches be kept right.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -66,21 +68,27 @@ class PerInstanceCheckTests {
 	@TempDir
 	private static Path directory;
 
-	private static DqliteNode leader;
+	private static String address;
 
 	private static String member;
 
 	private static ConfigurableApplicationContext keepsTheNode;
 
+	private static DqliteNode second;
+
 	private ConfigurableApplicationContext application;
 
 	@BeforeAll
 	static void formCluster() throws Exception {
+		address = FreePort.address();
 		// the only voter, so that it stays the leader
-		leader = DqliteNode.builder(directory.resolve("leader")).voters(1).address(FreePort.address()).start();
-		member = node("member", FreePort.address()) + DQLITE + "node.join=" + leader.address() + DQLITE
-				+ "node.voters=1";
+		member = node("member", address) + DQLITE + "node.voters=1";
 		keepsTheNode = run(member);
+		second = DqliteNode.builder(directory.resolve("second"))
+			.voters(1)
+			.address(FreePort.address())
+			.join(List.of(address))
+			.start();
 	}
 
 	@AfterEach
@@ -92,32 +100,32 @@ class PerInstanceCheckTests {
 
 	@AfterAll
 	static void stopCluster() {
+		second.close();
 		keepsTheNode.close();
-		leader.close();
 	}
 
 	@Test
 	void singleInstanceIsSilentUntilAnotherJoins(CapturedOutput output) throws Exception {
-		String address = FreePort.address();
-		this.application = run(node("alone", address) + " libraries=cache", Jobs.Plain.class, Parts.Caching.class);
+		String alone = FreePort.address();
+		this.application = run(node("alone", alone) + " libraries=cache", Jobs.Plain.class, Parts.Caching.class);
 		assertThat(names()).isEmpty();
 		assertThat(output).doesNotContain(WARNING);
-		try (DqliteNode second = DqliteNode.builder(directory.resolve("second"))
+		try (DqliteNode another = DqliteNode.builder(directory.resolve("another"))
 			.address(FreePort.address())
-			.join(List.of(address))
+			.join(List.of(alone))
 			.start()) {
-			Awaiting.until("the join of " + second + " is noticed", () -> !items().isEmpty());
+			Awaiting.until("the join of " + another + " is noticed", () -> !items().isEmpty());
 			assertThat(names()).containsExactly("cacheManager", "Plain.report");
 			assertThat(items()).allSatisfy(
 					(item) -> assertThat(output).contains(item.name() + ": " + item.problem() + " " + item.fix()));
-			String example = Files.readString(Path.of("../../docs/three-instances.md")).split("```")[1].strip();
+			String example = Files.readString(Path.of("../../docs/three-instances.md")).split("## The warning")[1].split("```")[1].strip();
 			assertThat(output).containsOnlyOnce(WARNING).contains(example.replace("shop.Orders", JOBS + "Plain"));
 		}
 	}
 
 	@Test
 	void clientIsToldOnceAnotherProcessOfTheApplicationConnects() throws Exception {
-		String url = "jdbc:dqlite://" + leader.address() + "/clients?applicationName=";
+		String url = "jdbc:dqlite://" + address + "/clients?applicationName=";
 		this.application = run("spring.datasource.url=" + url + "shop", Jobs.Plain.class);
 		this.application.getBean(JdbcClient.class).sql("SELECT 1").query().singleValue();
 		try (JavaProcess other = JavaProcess.start(Client.class, url + "reports")) {
@@ -150,8 +158,8 @@ class PerInstanceCheckTests {
 	}
 
 	@Test
-	void leaderOnlyAlsoHoldsBehindAnInterface() {
-		start("spring.aop.proxy-target-class=false", Jobs.LeaderTask.class, AtomicInteger.class);
+	void leaderOnlyAlsoHoldsBehindAnInterface() throws IOException {
+		this.application = run(follower() + " spring.aop.proxy-target-class=false", Jobs.LeaderTask.class, AtomicInteger.class);
 		this.application.getBean(Runnable.class).run();
 		assertThat(this.application.getBean(AtomicInteger.class)).as("runs on a follower").hasValue(0);
 	}
@@ -192,6 +200,13 @@ class PerInstanceCheckTests {
 		start(settings + propertiesOfTheFix());
 		assertThat(names()).isEmpty();
 		assertThat(output).doesNotContain("may be incomplete");
+	}
+
+	@Test
+	void cachesNeedNothingWithJoin() throws IOException {
+		this.application = run(follower() + " libraries=cache,hibernate spring.cache.type=simple"
+				+ " spring.jpa.properties.hibernate.cache.use_query_cache=true", Parts.Caching.class);
+		assertThat(names()).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -282,8 +297,13 @@ class PerInstanceCheckTests {
 		this.application = run(member + DQLITE + "database=" + UUID.randomUUID() + " " + settings, beans);
 	}
 
-	private static String node(String name, String address) {
-		return DQLITE + "node.data-dir=${directory}/" + name + DQLITE + "node.address=" + address;
+	private static String follower() throws IOException {
+		return node(UUID.randomUUID().toString(), FreePort.address()) + DQLITE + "node.join=" + address + DQLITE
+				+ "node.voters=1";
+	}
+
+	private static String node(String name, String listening) {
+		return DQLITE + "node.data-dir=${directory}/" + name + DQLITE + "node.address=" + listening;
 	}
 
 	private static ConfigurableApplicationContext run(String settings, Class<?>... beans) {

@@ -3,6 +3,8 @@ package io.github.dqlite4j.spring.boot.autoconfigure.hibernate;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.hibernate.DqliteDialect;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.InstanceSettings;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -14,6 +16,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.jpa.autoconfigure.JpaProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} of Hibernate for dqlite.
@@ -28,8 +31,8 @@ public final class DqliteHibernateAutoConfiguration {
 	 */
 	@Bean
 	HibernateDefaults dqliteHibernatePropertiesCustomizer(ObjectProvider<JpaProperties> jpaProperties,
-			ObjectProvider<DataSource> dataSource, ObjectProvider<JdbcConnectionDetails> connectionDetails) {
-		return new HibernateDefaults(jpaProperties, dataSource, connectionDetails);
+			ObjectProvider<DataSource> dataSource, ObjectProvider<JdbcConnectionDetails> connectionDetails, Environment environment, ListableBeanFactory beans) {
+		return new HibernateDefaults(jpaProperties, dataSource, connectionDetails, InstanceSettings.of(environment, beans));
 	}
 
 }

@@ -1,13 +1,20 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.hibernate;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.hibernate.DqliteDialect;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.InstanceSettings;
+import io.github.dqlite4j.spring.internal.cache.ClusterCaches;
+import io.github.dqlite4j.spring.internal.instances.PerInstanceCheck;
 import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
 import io.github.dqlite4j.spring.internal.pool.ConnectionPools;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
@@ -16,7 +23,9 @@ import org.springframework.boot.jpa.autoconfigure.JpaProperties;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 
 /**
- * Default settings of Hibernate for dqlite. User settings take precedence.
+ * Default settings of Hibernate for dqlite. User settings take precedence, except that
+ * several instances get no local second-level or query cache: it would keep the rows that
+ * another instance has changed.
  * <p>
  * The dialect is set explicitly because {@code hibernate-community-dialects} may also be
  * on the class path, and then the order of the class path would decide.
@@ -27,7 +36,15 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
  */
 final class HibernateDefaults implements HibernatePropertiesCustomizer {
 
+	private static final Logger logger = LoggerFactory.getLogger(HibernateDefaults.class);
+
 	private static final String DIALECT = "hibernate.dialect";
+
+	private static final List<String> CACHES = List.of("hibernate.cache.use_second_level_cache",
+			"hibernate.cache.use_query_cache");
+
+	private static final List<String> CACHE_PROVIDERS = List.of("hibernate.cache.region.factory_class",
+			"hibernate.javax.cache.provider", "hibernate.javax.cache.cache_manager");
 
 	private static final Map<String, String> BATCHES = Map.of("hibernate.jdbc.batch_size", "50",
 			"hibernate.order_inserts", "true", "hibernate.order_updates", "true");
@@ -38,8 +55,11 @@ final class HibernateDefaults implements HibernatePropertiesCustomizer {
 
 	private final ObjectProvider<JdbcConnectionDetails> connectionDetails;
 
+	private final InstanceSettings instances;
+
 	HibernateDefaults(ObjectProvider<JpaProperties> properties, ObjectProvider<DataSource> dataSource,
-			ObjectProvider<JdbcConnectionDetails> connectionDetails) {
+			ObjectProvider<JdbcConnectionDetails> connectionDetails, InstanceSettings instances) {
+		this.instances = instances;
 		this.properties = properties;
 		this.dataSource = dataSource;
 		this.connectionDetails = connectionDetails;
@@ -54,6 +74,33 @@ final class HibernateDefaults implements HibernatePropertiesCustomizer {
 			hibernateProperties.putIfAbsent(DIALECT, DqliteDialect.class.getName());
 		}
 		BATCHES.forEach(hibernateProperties::putIfAbsent);
+		if (this.instances.mayBeSeveral() && !this.instances.perInstance().contains(PerInstanceCheck.HIBERNATE_CACHE)) {
+			disableLocalCaches(hibernateProperties);
+		}
+	}
+
+	private void disableLocalCaches(Map<String, Object> settings) {
+		List<Object> providers = CACHE_PROVIDERS.stream().map(settings::get).filter(Objects::nonNull).toList();
+		if (providers.stream().map(HibernateDefaults::className).anyMatch(ClusterCaches::isOfSharedLibrary)) {
+			return;
+		}
+		List<String> switches = CACHES.stream().map((name) -> String.valueOf(settings.get(name))).toList();
+		if (switches.contains("true") || (!providers.isEmpty() && !switches.get(0).equals("false"))) {
+			logger.warn(
+					"Hibernate's second-level cache is disabled, because it would keep rows that another instance has changed. If the instances share it, or those rows never change, set {}",
+					this.instances.lineThatMarks(List.of(PerInstanceCheck.HIBERNATE_CACHE)));
+		}
+		CACHES.forEach((name) -> settings.put(name, false));
+	}
+
+	/**
+	 * Hibernate takes a name, a class or an object.
+	 */
+	private static String className(Object provider) {
+		if (provider instanceof String name) {
+			return name.strip();
+		}
+		return ((provider instanceof Class<?> type) ? type : provider.getClass()).getName();
 	}
 
 	private boolean isChosenByUser() {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.internal.eventlog.EventLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -20,7 +21,6 @@ import jakarta.persistence.Id;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,8 +33,6 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.cache.actuate.endpoint.CachesEndpoint;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
@@ -141,15 +139,14 @@ class CacheManagerTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void otherCachesAreLeftAloneAndNamedIfLocal(CapturedOutput output) {
-		try (Instance a = start(Others.class)) {
+	void cacheThatCannotBeInvalidatedIsRefusedUnlessItIsMarked() {
+		String line = "spring.datasource.dqlite.per-instance=manager";
+		assertThatException().isThrownBy(() -> start(Others.class))
+			.withStackTraceContaining("the cache weak of the cache manager manager, because it has weak keys")
+			.withStackTraceContaining(line);
+		try (Instance a = start(Others.class, line)) {
 			a.prices().raise(1);
 			assertThat(a.bean(Others.class).evictedInTransaction).containsExactly(false);
-			assertThat(output)
-				.contains("The cache weak is not invalidated on the other instances, because it has weak keys",
-						"The cache own is not invalidated")
-				.doesNotContain("The cache prices is not");
 		}
 	}
 
@@ -157,17 +154,18 @@ class CacheManagerTests {
 	@ValueSource(classes = { FinalManager.class, FinalMethodManager.class })
 	void finalManagerIsRefused(Class<?> manager) {
 		assertThatException().isThrownBy(() -> start(manager))
-			.withStackTraceContaining("cache.enabled does not work with the cache manager");
+			.withStackTraceContaining("can't do that for the cache manager");
 	}
 
 	@Test
-	void nothingIsAddedWithoutTheProperty() {
+	void nothingIsAddedIfItIsSwitchedOff() {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Instance.Application.class,
 				Simple.class)
 			.web(WebApplicationType.NONE)
-			.run("--spring.datasource.url=" + this.url)) {
+			.run("--spring.datasource.url=" + this.url, "--spring.datasource.dqlite.cache.enabled=false")) {
 			assertThat(context.getBean(CacheManager.class)).isExactlyInstanceOf(ConcurrentMapCacheManager.class);
 			assertThat(context.getBean(EventLog.class).isActive()).isFalse();
+			assertThat(context.getBean(DqliteProperties.class).getCache().getEnabled()).isFalse();
 		}
 	}
 

@@ -56,7 +56,7 @@ final class Instance implements EventLog.Subscriber, AutoCloseable {
 			.web(WebApplicationType.NONE)
 			.registerShutdownHook(false)
 			.properties("spring.datasource.url=" + url, "spring.main.banner-mode=off",
-					"spring.datasource.dqlite.cache.enabled=true", "spring.cache.type=caffeine")
+					"spring.cache.type=caffeine")
 			.properties(properties)
 			.run();
 		bean(EventLog.class).subscribe(this);

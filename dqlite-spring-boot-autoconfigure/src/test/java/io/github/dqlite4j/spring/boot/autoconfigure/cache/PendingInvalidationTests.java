@@ -243,7 +243,9 @@ class PendingInvalidationTests {
 				CompletableFuture.runAsync(() -> a.prices().forget(1)).join();
 				assertThat(reader.price(1)).isOne();
 				assertThat(output).contains("Cache hits that must be fresh go to the database");
+				int logged = output.length();
 				trusting.prices().forget(1);
+				assertThat(output.getAll().substring(logged)).doesNotContain("were not told");
 				assertThat(trusting.price(1)).isOne();
 			}
 		}

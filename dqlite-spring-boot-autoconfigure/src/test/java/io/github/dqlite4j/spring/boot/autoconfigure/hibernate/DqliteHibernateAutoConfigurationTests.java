@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.hibernate.DqliteDialect;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.InstanceSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,20 @@ class DqliteHibernateAutoConfigurationTests {
 	}
 
 	@Test
+	void disablesCachesUnlessTheyAreSharedOrMarked() {
+		String entities = "hibernate.cache.use_second_level_cache";
+		this.contextRunner.withPropertyValues(URL).run((context) -> {
+			assertThat(customize(context, entities, "true")).containsEntry(entities, false)
+				.containsEntry("hibernate.cache.use_query_cache", false);
+			assertThat(customize(context, "hibernate.cache.region.factory_class",
+					"org.redisson.hibernate.RedissonRegionFactory"))
+				.doesNotContainKey(entities);
+		});
+		this.contextRunner.withPropertyValues(URL, "spring.datasource.dqlite.per-instance=hibernate-cache")
+			.run((context) -> assertThat(customize(context, entities, "true")).containsEntry(entities, "true"));
+	}
+
+	@Test
 	void ignoresOtherDatabases() {
 		this.contextRunner.withPropertyValues("spring.datasource.url=jdbc:h2:mem:test")
 			.run((context) -> assertThat(customize(context)).isEmpty());
@@ -93,8 +108,8 @@ class DqliteHibernateAutoConfigurationTests {
 					(beanFactory) -> beanFactory.registerSingleton("dataSource", embeddedDatabase())))
 			.run((context) -> {
 				HibernateDefaults customizer = new HibernateDefaults(context.getBeanProvider(JpaProperties.class),
-						context.getBeanProvider(DataSource.class),
-						context.getBeanProvider(JdbcConnectionDetails.class));
+						context.getBeanProvider(DataSource.class), context.getBeanProvider(JdbcConnectionDetails.class),
+						InstanceSettings.of(context.getEnvironment(), context));
 				Map<String, Object> properties = new HashMap<>();
 				customizer.customize(properties);
 				assertThat(properties).isEmpty();

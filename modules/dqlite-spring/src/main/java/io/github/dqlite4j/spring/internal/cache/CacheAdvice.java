@@ -111,12 +111,16 @@ abstract class CacheAdvice {
 		Call call = current.get();
 		List<Cache> views = new ArrayList<>(resolved.size());
 		for (Cache cache : resolved) {
-			if (this.caches.get().cover(cache) instanceof ClusterCache covered) {
+			Cache view = this.caches.get().cover(cache);
+			if (view instanceof ClusterCache covered) {
 				views.add((call.part() != Part.OTHERS) ? covered.forCall(call.caller(), filling)
 						: new NoOpCache(cache.getName()));
 			}
+			else if (call.part() == Part.COVERED) {
+				views.add(new NoOpCache(cache.getName()));
+			}
 			else {
-				views.add((call.part() != Part.COVERED) ? cache : new NoOpCache(cache.getName()));
+				views.add((view instanceof UncoveredCache uncovered) ? uncovered.forCall(call.caller()) : view);
 			}
 		}
 		return views;

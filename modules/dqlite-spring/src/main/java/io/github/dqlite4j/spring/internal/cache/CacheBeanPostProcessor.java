@@ -4,15 +4,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.spring.internal.cache.CacheAdvice.Part;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +23,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
@@ -31,6 +31,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ClassUtils;
@@ -39,10 +40,10 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Connects cache managers, transaction managers and annotated beans. It has no order, so
- * it runs after Spring has made its proxies.
+ * it runs after Spring has made its proxies. It does nothing unless it is enabled.
  */
 public final class CacheBeanPostProcessor
-		implements SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton {
+		implements SmartInstantiationAwareBeanPostProcessor, InitializingBean, SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(CacheBeanPostProcessor.class);
 
@@ -54,57 +55,124 @@ public final class CacheBeanPostProcessor
 
 	private final Supplier<ClusterCaches> caches;
 
-	private final BiFunction<String, String, RuntimeException> refusal;
+	private final CacheSettings settings;
+
+	private final Refusal refusal;
+
+	private volatile boolean hasProxy;
 
 	private volatile boolean started;
 
 	/**
 	 * Create the post-processor.
-	 * @param refusal makes the exception for a bean that can't be connected, from its
-	 * description and the remedy
 	 */
-	public CacheBeanPostProcessor(ConfigurableListableBeanFactory beans,
-			BiFunction<String, String, RuntimeException> refusal) {
+	public CacheBeanPostProcessor(ConfigurableListableBeanFactory beans, CacheSettings settings, Refusal refusal) {
+		this.settings = settings;
 		this.refusal = refusal;
 		this.beans = beans;
 		this.caches = SingletonSupplier.of(() -> beans.getBean(ClusterCaches.class))::obtain;
 	}
 
+	/**
+	 * Return what is done for the caches.
+	 */
+	public CacheSettings settings() {
+		return this.settings;
+	}
+
+	/** Refuses what the definitions show already, before a node has started. */
+	@Override
+	public void afterPropertiesSet() {
+		if (this.settings.enabled()) {
+			for (String name : this.beans.getBeanNamesForType(CacheManager.class, true, false)) {
+				Class<?> type = this.beans.getType(name, false);
+				if (type != null && !Modifier.isAbstract(type.getModifiers()) && needsInvalidation(name, type)) {
+					requireProxyable(name, type);
+				}
+			}
+		}
+	}
+
 	@Override
 	public Object getEarlyBeanReference(Object bean, String name) {
-		replaceInterceptors(bean);
+		if (this.settings.enabled()) {
+			replaceInterceptors(bean);
+		}
 		return bean;
 	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
+		if (!this.settings.enabled()) {
+			return bean;
+		}
 		replaceInterceptors(bean);
 		if (bean instanceof ConfigurableTransactionManager manager) {
 			manager.addListener(this.caches.get().callers().listener(manager));
 		}
-		if (bean instanceof Cache cache && !(bean instanceof ClusterCache) && !ClusterCaches.isShared(cache)) {
+		if (bean instanceof Cache cache && !(bean instanceof CacheView) && !ClusterCaches.isShared(cache.getClass())) {
 			logger.warn(
 					"The cache {} is a bean. Code that has it injected bypasses the invalidation on all instances: get it from the CacheManager instead.",
 					cache.getName());
 		}
-		return (bean instanceof CacheManager manager && needsProxy(manager)) ? proxy(manager, name) : bean;
+		return (bean instanceof CacheManager manager && !(bean instanceof Covered)) ? connect(manager, name) : bean;
 	}
 
-	private static boolean needsProxy(Object manager) {
-		return !(manager instanceof Covered) && !ClusterCaches.isShared(manager);
+	private Object connect(CacheManager manager, String name) {
+		Class<?> type = manager.getClass();
+		if (needsInvalidation(name, type)) {
+			requireProxyable(name, type);
+			return proxy(manager, name);
+		}
+		if (isPerInstance(name)) {
+			this.caches.get().keepPerInstance(manager);
+		}
+		boolean keptToMain = this.settings.hasVersions() && type != NoOpCacheManager.class && !isPrivate(name);
+		return (keptToMain && isProxyable(type)) ? proxy(manager, name) : manager;
+	}
+
+	private boolean needsInvalidation(String name, Class<?> manager) {
+		return !ClusterCaches.isShared(manager) && !isPerInstance(name) && !isPrivate(name);
+	}
+
+	private boolean isPerInstance(String name) {
+		return this.settings.perInstance().contains(name);
+	}
+
+	/**
+	 * A library hides a manager of its own from injection, as Spring Cloud does that of
+	 * its load balancer. It puts after each miss, so the instances would keep evicting
+	 * each other's entries.
+	 */
+	private boolean isPrivate(String name) {
+		return this.beans.containsBeanDefinition(name) && !this.beans.getBeanDefinition(name).isAutowireCandidate();
+	}
+
+	private void requireProxyable(String name, Class<?> type) {
+		if (!isProxyable(type)) {
+			throw this.refusal.of("the cache manager " + name + ", a " + type.getName(),
+					"Its class and its methods must not be final, and getCache must return Cache.", name);
+		}
+	}
+
+	private static boolean isProxyable(Class<?> manager) {
+		Class<?> type = ClassUtils.getUserClass(manager);
+		return Proxy.isProxyClass(manager) || (!isFinalOrHasFinalMethod(type)
+				&& ClassUtils.getMethod(type, "getCache", String.class).getReturnType() == Cache.class);
 	}
 
 	private Object proxy(CacheManager manager, String name) {
-		Class<?> type = manager.getClass();
-		Method getCache = ClassUtils.getMethod(ClassUtils.getUserClass(type), "getCache", String.class);
-		if (!Proxy.isProxyClass(type) && (isFinalOrHasFinalMethod(ClassUtils.getUserClass(type))
-				|| getCache.getReturnType() != Cache.class)) {
-			throw this.refusal.apply("the cache manager " + name + ", a " + type.getName(),
-					"Its class and its methods must not be final, and getCache must return Cache.");
-		}
 		ClusterCaches covering = this.caches.get();
-		// warns at the start of those that can't be covered
-		manager.getCacheNames().stream().map(manager::getCache).filter(Objects::nonNull).forEach(covering::cover);
+		for (String cacheName : manager.getCacheNames()) {
+			Cache cache = manager.getCache(cacheName);
+			if (cache != null && covering.cover(cache) instanceof UncoveredCache view && view.obstacle() != null) {
+				throw this.refusal.of(
+						"the cache " + cacheName + " of the cache manager " + name + ", because " + view.obstacle(),
+						"Use a plain cache of Caffeine, JCache or the simple provider.", name);
+			}
+		}
+		covering.open();
+		this.hasProxy = true;
 		ProxyFactory proxy = new ProxyFactory(manager);
 		proxy.setProxyTargetClass(true);
 		proxy.addInterface(Covered.class);
@@ -198,13 +266,16 @@ public final class CacheBeanPostProcessor
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		if (!this.settings.enabled()) {
+			return;
+		}
 		for (String name : this.beans.getSingletonNames()) {
 			Object bean = this.beans.getSingleton(name);
-			if (bean instanceof CacheAspectSupport && bean.getClass() != CacheInterceptor.class) {
-				throw this.refusal.apply("the cache interceptor " + name + ", a " + bean.getClass().getName(),
-						"Use @EnableCaching with its default mode and interceptor.");
+			if (bean instanceof CacheAspectSupport && bean.getClass() != CacheInterceptor.class && this.hasProxy) {
+				throw this.refusal.of("the cache interceptor " + name + ", a " + bean.getClass().getName(),
+						"Use @EnableCaching with its default mode and interceptor.", null);
 			}
-			if (bean instanceof CacheManager && needsProxy(bean)) {
+			if (bean instanceof CacheManager && !(bean instanceof Covered) && needsInvalidation(name, bean.getClass())) {
 				// no error, because a test's mock is registered in this way
 				logger.warn(
 						"The cache manager {} was created before the bean post-processors, so only annotations invalidate its caches on all instances. Declare it with @Bean, and inject it into post-processors with @Lazy.",
@@ -213,6 +284,20 @@ public final class CacheBeanPostProcessor
 		}
 		this.started = true;
 		this.advice.values().forEach((own) -> own.start(this.beans));
+	}
+
+	/** Makes the exception for a bean that can't be connected. */
+	@FunctionalInterface
+	public interface Refusal {
+
+		/**
+		 * Return the exception.
+		 * @param what the description of the bean
+		 * @param remedy how to change the bean
+		 * @param manager the name of the cache manager that could be left alone instead
+		 */
+		RuntimeException of(String what, String remedy, @Nullable String manager);
+
 	}
 
 	/** Marks the proxy of a cache manager. */

@@ -45,6 +45,11 @@ class Caller {
 		return this.onDefault;
 	}
 
+	/** Whether no branch can be selected out of its sight, as by a subscriber. */
+	boolean isSurelyOnDefault() {
+		return this.since != Invalidations.UNKNOWN;
+	}
+
 	final Scope scope() {
 		return this.scope;
 	}
@@ -103,6 +108,10 @@ class Caller {
 
 	/** Notes that it gets a value that was current at a time. */
 	void gets(String cache, Object key, long time) {
+	}
+
+	/** Notes that it may get a value of the main branch from an {@link UncoveredCache}. */
+	void readsUncovered() {
 	}
 
 	/** Notes an eviction. */

@@ -24,11 +24,9 @@ import org.springframework.util.Assert;
  * @param filling whether a put only stores what {@code @Cacheable} has loaded
  */
 public record ClusterCache(ClusterCaches caches, Store store, Stamps stamps, @Nullable Caller call,
-		boolean filling) implements Cache {
+		boolean filling) implements CacheView {
 
-	/**
-	 * Return the application's own cache, which holds the values.
-	 */
+	@Override
 	public Cache local() {
 		return this.store.cache();
 	}

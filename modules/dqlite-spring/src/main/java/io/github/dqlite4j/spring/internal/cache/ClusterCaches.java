@@ -5,21 +5,27 @@ import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
+import org.springframework.cache.support.NoOpCache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Decides which caches are kept right, and gives each native cache one set of
@@ -41,8 +47,7 @@ public final class ClusterCaches {
 	private static final ClassValue<Boolean> SHARED = new ClassValue<>() {
 		@Override
 		protected Boolean computeValue(Class<?> type) {
-			return NOT_LOCAL.stream().anyMatch(type.getName()::startsWith)
-					|| (type.getSuperclass() != null && get(type.getSuperclass()));
+			return isOfSharedLibrary(type.getName()) || (type.getSuperclass() != null && get(type.getSuperclass()));
 		}
 	};
 
@@ -50,7 +55,12 @@ public final class ClusterCaches {
 
 	private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
-	private final Set<Class<?>> unknown = ConcurrentHashMap.newKeySet();
+	/** The caches without invalidations, and whether each is kept to the main branch. */
+	private final Map<Identity, Boolean> uncovered = new ConcurrentHashMap<>();
+
+	private final List<CacheManager> perInstance = new CopyOnWriteArrayList<>();
+
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
 	private final Misses misses = new Misses();
 
@@ -58,12 +68,55 @@ public final class ClusterCaches {
 
 	private final Callers callers;
 
+	private final boolean hasVersions;
+
+	private final Supplier<InvalidationLog> openLog;
+
 	/**
 	 * Create the caches of an application.
+	 * @param hasVersions whether a thread can select a branch or a commit
 	 */
-	public ClusterCaches(Invalidations invalidations, Callers callers) {
+	public ClusterCaches(Invalidations invalidations, InvalidationLog log, Callers callers, boolean hasVersions) {
 		this.invalidations = invalidations;
 		this.callers = callers;
+		this.hasVersions = hasVersions;
+		this.openLog = SingletonSupplier.of(() -> {
+			log.open(this::clearUncovered);
+			return log;
+		});
+	}
+
+	/** Begins to receive invalidations, unless that has happened. */
+	void open() {
+		this.openLog.get();
+	}
+
+	/** Notes that the caches of a manager need no invalidations. */
+	void keepPerInstance(CacheManager manager) {
+		this.perInstance.add(manager);
+	}
+
+	/**
+	 * Clear all caches, because a merge has changed the main branch.
+	 */
+	public void clearAfterMerge() {
+		this.invalidations.invalidate(Set.of(Slots.ALL));
+		clearUncovered();
+	}
+
+	private void clearUncovered() {
+		this.uncovered.forEach((identity, keptToMain) -> {
+			if (keptToMain && identity.get() instanceof Cache cache) {
+				try {
+					cache.invalidate();
+				}
+				catch (RuntimeException ex) {
+					// the merge is committed, and must not seem to have failed
+					logger.warn("The cache {} may have values from before a merge, reset or revert. Clear it.",
+							cache.getName(), ex);
+				}
+			}
+		});
 	}
 
 	Invalidations invalidations() {
@@ -81,45 +134,70 @@ public final class ClusterCaches {
 		return this.misses;
 	}
 
-	static boolean isShared(Object cacheOrManager) {
-		return SHARED.get(cacheOrManager.getClass());
+	static boolean isShared(Class<?> cacheOrManager) {
+		return SHARED.get(cacheOrManager);
 	}
 
-	/** Returns a {@link ClusterCache}, or the cache itself if it is left alone. */
+	/**
+	 * Return whether a class belongs to a library whose caches all instances share.
+	 */
+	public static boolean isOfSharedLibrary(String className) {
+		return NOT_LOCAL.stream().anyMatch(className::startsWith);
+	}
+
+	/** Returns a {@link CacheView}, or the cache itself if it is left alone. */
 	Cache cover(Cache cache) {
-		if (cache instanceof ClusterCache || isShared(cache) || isShared(cache.getNativeCache())) {
+		if (cache instanceof CacheView || cache.getClass() == NoOpCache.class) {
 			return cache;
 		}
 		if (CONTEXT_SUPPORT && cache instanceof TransactionAwareCacheDecorator decorator) {
+			Cache target = cover(decorator.getTargetCache());
+			if (target instanceof UncoveredCache view) {
+				return new UncoveredCache(this, cache, view.obstacle(), null);
+			}
 			// it would hide a change from us until after the commit
-			return (cover(decorator.getTargetCache()) instanceof ClusterCache covered) ? covered : cache;
+			return (target instanceof ClusterCache) ? target : cache;
+		}
+		if (isShared(cache.getClass()) || isShared(cache.getNativeCache().getClass()) || isPerInstance(cache)) {
+			return this.hasVersions ? keepToMain(cache) : cache;
 		}
 		Store store = storeOf(cache);
 		if (store == null) {
-			if (this.unknown.add(cache.getClass())) {
-				warn(cache, "it is a " + cache.getClass().getName());
-			}
-			return cache;
+			return new UncoveredCache(this, cache, "it is a " + cache.getClass().getName(), null);
 		}
-		return this.stamps.computeIfAbsent(identity(cache), (absent) -> newStamps(store))
+		open();
+		return this.stamps
+			.computeIfAbsent(identity(cache.getNativeCache()),
+					(absent) -> (store.obstacle() != null) ? Optional.empty()
+							: Optional.of(new Stamps(this.invalidations)))
 			.<Cache>map((found) -> new ClusterCache(this, store, found, null, false))
-			.orElse(cache);
+			.orElseGet(() -> new UncoveredCache(this, cache, Objects.requireNonNull(store.obstacle()), null));
 	}
 
-	private Identity identity(Cache cache) {
+	private boolean isPerInstance(Cache cache) {
+		for (CacheManager manager : this.perInstance) {
+			Cache own = manager.getCacheNames().contains(cache.getName()) ? manager.getCache(cache.getName()) : null;
+			if (own != null && own.getNativeCache() == cache.getNativeCache()) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Clearing a JCache that writes through would delete the data behind it. */
+	private Cache keepToMain(Cache cache) {
+		open();
+		boolean kept = this.uncovered.computeIfAbsent(identity(cache),
+				(absent) -> !(storeOf(cache) instanceof Store.OfJCache store && store.obstacle() != null));
+		return kept ? new UncoveredCache(this, cache, null, null) : cache;
+	}
+
+	private Identity identity(Object cache) {
 		for (Reference<?> gone = this.collected.poll(); gone != null; gone = this.collected.poll()) {
 			this.stamps.remove(gone);
+			this.uncovered.remove(gone);
 		}
-		return new Identity(cache.getNativeCache(), this.collected);
-	}
-
-	private Optional<Stamps> newStamps(Store store) {
-		String obstacle = store.obstacle();
-		if (obstacle != null) {
-			warn(store.cache(), obstacle);
-			return Optional.empty();
-		}
-		return Optional.of(new Stamps(this.invalidations));
+		return new Identity(cache, this.collected);
 	}
 
 	private static @Nullable Store storeOf(Cache cache) {
@@ -135,10 +213,13 @@ public final class ClusterCaches {
 		return (cache instanceof JCacheCache) ? new Store.OfJCache(adapting) : null;
 	}
 
-	private static void warn(Cache cache, String reason) {
-		logger.warn(
-				"The cache {} is not invalidated on the other instances, because {}. Unless they share it, use a plain cache of Caffeine, JCache or the simple provider (docs/caching.md).",
-				cache.getName(), reason);
+	void warnOnce(String cache, String obstacle) {
+		if (this.warned.add(cache)) {
+			logger.warn(
+					"The cache {} serves no values, because it can't be invalidated on the other instances: {}. Use a plain cache of Caffeine, JCache or the simple provider."
+							+ " If it needs no invalidation, add the name of its manager's bean to spring.datasource.dqlite.per-instance (docs/caching.md).",
+					cache, obstacle);
+		}
 	}
 
 	/** A native cache may be a map, whose own {@code equals} compares the content. */

@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.internal.cache;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -77,6 +78,8 @@ public final class InvalidationLog implements EventLog.Subscriber, AutoCloseable
 
 	private volatile boolean sentAll;
 
+	private volatile @Nullable Runnable afterRewrite;
+
 	private boolean started;
 
 	/**
@@ -86,6 +89,21 @@ public final class InvalidationLog implements EventLog.Subscriber, AutoCloseable
 		this.log = log;
 		this.invalidations = invalidations;
 		this.writes = new AwaitedWrites(log, this.task);
+	}
+
+	/**
+	 * Begins to read the event log. Until then, caches cost no table, thread or
+	 * connection.
+	 * @param afterRewrite runs on a thread of its own after a merge, reset or revert
+	 */
+	void open(Runnable afterRewrite) {
+		this.afterRewrite = afterRewrite;
+		this.log.subscribeFirst(this);
+	}
+
+	/** A reader changes no data, so its evictions concern no other instance. */
+	boolean canSend() {
+		return this.log.isActive() && !this.log.isReader();
 	}
 
 	/** Whether a caller may take a value without a poll of its own. */
@@ -127,7 +145,7 @@ public final class InvalidationLog implements EventLog.Subscriber, AutoCloseable
 	 */
 	void sendInTransaction(Changes changes) {
 		Set<Slots> unsent = changes.unsent();
-		if (!unsent.isEmpty() && this.log.isActive()
+		if (!unsent.isEmpty() && canSend()
 				&& this.log.tryAppendInTransaction(TYPE, entryFor(changes, Slots.numbers(unsent)))) {
 			changes.markSent(unsent);
 		}
@@ -158,7 +176,7 @@ public final class InvalidationLog implements EventLog.Subscriber, AutoCloseable
 	 */
 	void sendRest(Changes changes, boolean patient) {
 		Set<Integer> slots = takeUnsent(changes);
-		if (slots.isEmpty() || !this.log.isActive()) {
+		if (slots.isEmpty() || !canSend()) {
 			this.backlog.addAll(slots);
 			return;
 		}
@@ -227,7 +245,7 @@ public final class InvalidationLog implements EventLog.Subscriber, AutoCloseable
 	private void sendBacklog() {
 		Set<Integer> slots = Set.copyOf(this.backlog);
 		slots.forEach(this.backlog::remove);
-		if (!slots.isEmpty()) {
+		if (!slots.isEmpty() && canSend()) {
 			sendAlone(text(UNNUMBERED, slots), slots);
 		}
 	}
@@ -246,6 +264,7 @@ public final class InvalidationLog implements EventLog.Subscriber, AutoCloseable
 		}
 		else if (type.equals(EventTable.DATA_REWRITTEN)) {
 			this.invalidations.invalidate(EVERYTHING);
+			this.task.thread(Objects.requireNonNull(this.afterRewrite)).start();
 		}
 		else {
 			// the listeners of an event must not get a value that its transaction evicts
@@ -312,7 +331,7 @@ public final class InvalidationLog implements EventLog.Subscriber, AutoCloseable
 	@Override
 	public void close() {
 		this.task.close();
-		if (!this.log.isActive()) {
+		if (this.afterRewrite == null || !this.log.isActive()) {
 			return;
 		}
 		Thread last = this.task.thread(this::sendLast);

@@ -61,6 +61,10 @@ final class ReactiveCall extends Caller {
 
 	private volatile boolean invoked;
 
+	private volatile boolean readUncovered;
+
+	private volatile boolean subscribedOnBranch;
+
 	ReactiveCall(MethodInvocation invocation, Callers.Work work, Caller thread, Invalidations invalidations,
 			InvalidationLog log, Runnable beforeRepetition) {
 		super(thread.since(), null, thread.onDefault(), thread.scope());
@@ -88,7 +92,7 @@ final class ReactiveCall extends Caller {
 		}));
 		this.started = true;
 		this.result = toFlux(publisher);
-		if (this.hit != null) {
+		if (this.hit != null || this.readUncovered) {
 			this.threadLocals = ThreadLocals.ofThisThread();
 		}
 		if (this.hit != null && !this.invoked && (mayBeInTransaction || !isTrusted(this))
@@ -151,11 +155,12 @@ final class ReactiveCall extends Caller {
 		this.evicted.forEach((slots) -> changes.change(slots, null));
 		Flux<Object> first = Flux.using(() -> join(subscriber), (joined) -> this.result, this.subscribers::remove);
 		Hit taken = this.hit;
+		if (!subscriber.onDefault()) {
+			this.subscribedOnBranch = true;
+			return (taken != null || (this.readUncovered && onDefault())) ? instead(subscriber) : first;
+		}
 		if (taken == null) {
 			return first;
-		}
-		if (!subscriber.onDefault()) {
-			return instead(subscriber);
 		}
 		boolean settled = !subscriber.mayWrite() && (this.invoked || isTrusted(this));
 		if (settled && (this.invoked || (this.reserve == null && this.work.readsByThread()))) {
@@ -227,6 +232,16 @@ final class ReactiveCall extends Caller {
 		if (!this.started) {
 			this.hit = new Hit(Slots.of(cache, key), time);
 		}
+	}
+
+	@Override
+	void readsUncovered() {
+		this.readUncovered = true;
+	}
+
+	@Override
+	boolean isSurelyOnDefault() {
+		return super.isSurelyOnDefault() && !this.subscribedOnBranch;
 	}
 
 	@Override

@@ -106,6 +106,14 @@ public final class EventLog implements AutoCloseable {
 	}
 
 	/**
+	 * Return whether this instance has a reader's token, and so can append nothing.
+	 */
+	public boolean isReader() {
+		Running current = this.running;
+		return current != null && current.cluster().isReader();
+	}
+
+	/**
 	 * Append an entry in the JDBC or JPA transaction of this thread, or alone if there is
 	 * none or it has ended. A transaction that is read-only, on a branch or on another
 	 * database can't hold the entry, which is then appended after its commit.

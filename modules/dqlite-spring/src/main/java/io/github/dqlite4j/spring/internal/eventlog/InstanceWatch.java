@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.spring.internal.instances.InstanceCount;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * The connection of a killed instance disappears. That of a machine without power stays
  * for a while, and falls silent. A new leader has none of the old connections, so a
  * failover counts as a loss: an instance may have died in it.
+ * <p>
+ * A process of this application that does not poll publishes no evictions either. It may
+ * run an earlier release, or still be starting. Nobody is caught up while there is such
+ * an outsider, and its end counts as a loss.
  */
 final class InstanceWatch {
 
@@ -42,7 +48,7 @@ final class InstanceWatch {
 	 */
 	private static final Pattern APPLICATION = Pattern.compile("^.*, (?=process \\d)");
 
-	private final String database;
+	private final ConnectionOptions options;
 
 	private final Set<String> stopped = new HashSet<>();
 
@@ -51,10 +57,18 @@ final class InstanceWatch {
 	 */
 	private volatile Map<Poller, Boolean> pollers = Map.of();
 
+	/**
+	 * The processes that poll, or did. One that stops may close its pool after its
+	 * poller.
+	 */
+	private final Set<String> insiders = new HashSet<>();
+
+	private Set<String> outsiders = Set.of();
+
 	private @Nullable Deadline secondReport;
 
-	InstanceWatch(String database) {
-		this.database = database;
+	InstanceWatch(ConnectionOptions options) {
+		this.options = options;
 	}
 
 	void stopped(String client) {
@@ -65,6 +79,14 @@ final class InstanceWatch {
 
 	boolean seesOthers() {
 		return this.pollers.size() > 1;
+	}
+
+	/**
+	 * Return the processes of the last list that have this application's name, but don't
+	 * read the log.
+	 */
+	Set<String> outsiders() {
+		return this.outsiders;
 	}
 
 	/**
@@ -84,7 +106,7 @@ final class InstanceWatch {
 						connection.stateAge().compareTo(SILENCE) > 0);
 			}
 		}
-		boolean lost = false;
+		boolean lost = losesOutsider(InstanceCount.processes(connections, this.options), listed.keySet());
 		for (Poller poller : this.pollers.keySet()) {
 			boolean fellSilent = listed.getOrDefault(poller, false) && !this.pollers.getOrDefault(poller, false);
 			lost |= (fellSilent || !listed.containsKey(poller)) && this.stopped.stream().noneMatch(poller::isFrom);
@@ -98,8 +120,19 @@ final class InstanceWatch {
 		return reports;
 	}
 
+	private boolean losesOutsider(Set<String> processes, Set<Poller> polling) {
+		this.insiders.retainAll(processes);
+		processes.stream()
+			.filter((process) -> polling.stream().anyMatch((poller) -> poller.isFrom(process + ",")))
+			.forEach(this.insiders::add);
+		Set<String> former = this.outsiders;
+		this.outsiders = new HashSet<>(processes);
+		this.outsiders.removeAll(this.insiders);
+		return !this.outsiders.containsAll(former);
+	}
+
 	private boolean isPoller(OpenConnection connection) {
-		return connection.database().equals(this.database) && connection.statement().startsWith(LogPoller.SELECT);
+		return connection.database().equals(this.options.database().toString()) && connection.statement().startsWith(LogPoller.SELECT);
 	}
 
 	private static String originOf(String client) {

@@ -113,11 +113,13 @@ final class LogPoller implements AutoCloseable {
 	private Deadline listValidity = Deadline.within(Duration.ZERO);
 
 	/**
-	 * Whether the last list of connections had a mark, or could not be read.
+	 * Whether the last list of connections had a mark or an outsider, or could not be read.
 	 */
 	private boolean mayBePending;
 
 	private boolean warnedOfList;
+
+	private boolean toldOfOutsiders;
 
 	/**
 	 * Whether somebody waits for the current poll.
@@ -129,7 +131,7 @@ final class LogPoller implements AutoCloseable {
 		this.origin = origin;
 		this.subscribers = subscribers;
 		this.pruner = pruner;
-		this.watch = new InstanceWatch(cluster.options().database().toString());
+		this.watch = new InstanceWatch(cluster.options());
 		this.mark = new PendingMark(cluster.options(), this.thread);
 	}
 
@@ -164,7 +166,7 @@ final class LogPoller implements AutoCloseable {
 	 * Ask for a poll at once. One that is running does not count, because the node may
 	 * have answered it already. All who ask meanwhile share the next one.
 	 * @return whether it has succeeded; {@code false} at once while polls fail, and also
-	 * while an instance may have a {@link PendingMark}
+	 * while an instance may have a {@link PendingMark}, or publishes nothing
 	 */
 	CompletableFuture<Boolean> catchUp() {
 		if (!this.inTouch || Thread.currentThread() == this.thread) {
@@ -284,11 +286,12 @@ final class LogPoller implements AutoCloseable {
 		}
 		if (connections != null) {
 			this.listValidity = validity;
-			this.mayBePending = this.mark.isIn(connections);
 			this.nextWatch = Deadline.after(WATCH_INTERVAL);
 			if (this.watch.reportsLoss(connections)) {
 				this.subscribers.forEach(EventLog.Subscriber::instanceLost);
 			}
+			this.mayBePending = this.mark.isIn(connections) || !this.watch.outsiders().isEmpty();
+			tellOfOutsiders();
 		}
 		this.inTouch = true;
 		this.subscribers.forEach((subscriber) -> subscriber.caughtUp(sentAt));
@@ -300,6 +303,16 @@ final class LogPoller implements AutoCloseable {
 			this.ready.countDown();
 		}
 		return true;
+	}
+
+	private void tellOfOutsiders() {
+		boolean present = !this.watch.outsiders().isEmpty();
+		if (present && this.awaited && !this.toldOfOutsiders) {
+			logger.info("Cache hits go to the database while it is used by {}, which publishes no evictions."
+					+ " If that is no instance of this application, set spring.datasource.dqlite.application-name to tell them apart.",
+					String.join(" and ", this.watch.outsiders()));
+		}
+		this.toldOfOutsiders = present && (this.toldOfOutsiders || this.awaited);
 	}
 
 	/**

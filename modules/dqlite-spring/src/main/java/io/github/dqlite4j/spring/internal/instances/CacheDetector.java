@@ -11,11 +11,11 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
-import org.springframework.core.env.Environment;
 
 /**
  * Finds Spring's cache managers that keep their entries in this JVM. One that is not
- * known to do so, such as that of Redis, counts as shared.
+ * known to do so, such as that of Redis, counts as shared. It is only for applications
+ * whose caches get no invalidations.
  */
 public final class CacheDetector implements Detector {
 
@@ -29,21 +29,8 @@ public final class CacheDetector implements Detector {
 	private static final List<String> LOCAL_LIBRARIES = List.of("java.util.", "com.github.benmanes.caffeine.",
 			"com.google.common.cache.", "org.ehcache.", "org.cache2k.", "org.jsr107.ri.");
 
-	private final Environment environment;
-
-	/**
-	 * Create a detector.
-	 * @param environment tells whether caches are invalidated on all instances
-	 */
-	public CacheDetector(Environment environment) {
-		this.environment = environment;
-	}
-
 	@Override
 	public Stream<PerInstanceItem> find(Singletons beans) {
-		if (this.environment.getProperty(PROPERTY, Boolean.class, false)) {
-			return Stream.empty();
-		}
 		return beans.byName()
 			.entrySet()
 			.stream()

@@ -12,6 +12,7 @@ import org.springframework.util.CollectionUtils;
 
 /**
  * Finds a second-level cache of Hibernate that has regions, and keeps them in this JVM.
+ * The starter disables that of Boot's factory, except beside a node without {@code join}.
  */
 public final class HibernateCacheDetector implements Detector {
 
@@ -26,7 +27,7 @@ public final class HibernateCacheDetector implements Detector {
 			.filter(SessionFactoryImplementor.class::isInstance)
 			.map(SessionFactoryImplementor.class::cast)
 			.filter((factory) -> factory.isOpen() && isLocal(factory.getCache()))
-			.map((factory) -> new PerInstanceItem("hibernate-cache",
+			.map((factory) -> new PerInstanceItem(PerInstanceCheck.HIBERNATE_CACHE,
 					"Hibernate's second-level cache keeps rows that another instance has changed.",
 					"Set " + PREFIX + "use_second_level_cache=false"
 							+ (factory.getSessionFactoryOptions().isQueryCacheEnabled()

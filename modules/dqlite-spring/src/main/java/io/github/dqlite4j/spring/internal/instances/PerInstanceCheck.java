@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationListener;
 
 /**
@@ -23,6 +24,16 @@ import org.springframework.context.ApplicationListener;
  * it is no part of the start, and finds lazy beans and sessions that appear later.
  */
 public final class PerInstanceCheck implements ApplicationListener<ApplicationStartedEvent> {
+
+	/**
+	 * The name of Hibernate's second-level and query cache.
+	 */
+	public static final String HIBERNATE_CACHE = "hibernate-cache";
+
+	/**
+	 * The name of the triggers in the memory of Quartz.
+	 */
+	public static final String QUARTZ = "quartz";
 
 	static final String SESSIONS = "http-sessions";
 
@@ -83,7 +94,7 @@ public final class PerInstanceCheck implements ApplicationListener<ApplicationSt
 	private void follow(ClusterMonitor monitor, ConnectionOptions options) {
 		monitor.afterEachCheck((condition, connections) -> {
 			// zero if the leader has not answered
-			long instances = this.hasNode ? condition.members().size() : InstanceCount.among(connections, options);
+			long instances = this.hasNode ? condition.members().size() : InstanceCount.processes(connections, options).size();
 			if (instances > 0) {
 				List<PerInstanceItem> found = (instances > 1) ? find() : List.of();
 				// during the shutdown, beans vanish and marks would seem to match nothing
@@ -111,7 +122,7 @@ public final class PerInstanceCheck implements ApplicationListener<ApplicationSt
 			}
 		}
 		for (String name : Set.copyOf(this.intended)) {
-			if (found.remove(name) == null && !canAppearLater(name)) {
+			if (found.remove(name) == null && !isValidWithoutItem(name)) {
 				found.put(name, new PerInstanceItem(name, "It is marked as intended, but no such item was found.",
 						"Correct or remove it in " + PROPERTY + "."));
 			}
@@ -119,8 +130,12 @@ public final class PerInstanceCheck implements ApplicationListener<ApplicationSt
 		return List.copyOf(found.values());
 	}
 
-	private boolean canAppearLater(String name) {
-		return name.equals(SESSIONS)
+	/**
+	 * Some items appear later, and some marks are for the checks of the start.
+	 */
+	private boolean isValidWithoutItem(String name) {
+		return List.of(SESSIONS, HIBERNATE_CACHE, QUARTZ).contains(name)
+				|| List.of(this.beans.getBeanNamesForType(CacheManager.class, true, false)).contains(name)
 				|| (this.beans.containsBeanDefinition(name) && !this.beans.containsSingleton(name));
 	}
 

@@ -3,10 +3,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure.instances.internal;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.client.internal.SettingText;
-import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.LeaderOnly;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.InstanceSettings;
+import io.github.dqlite4j.spring.internal.cache.CacheBeanPostProcessor;
 import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.internal.instances.CacheDetector;
 import io.github.dqlite4j.spring.internal.instances.Detector;
@@ -16,7 +16,6 @@ import io.github.dqlite4j.spring.internal.instances.ScheduledTaskDetector;
 import io.github.dqlite4j.spring.internal.instances.ServletSessionDetector;
 import io.github.dqlite4j.spring.internal.instances.StompBrokerDetector;
 import io.github.dqlite4j.spring.internal.instances.WebFluxSessionDetector;
-import io.github.dqlite4j.spring.internal.node.LocalNode;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -29,20 +28,28 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration of the {@link PerInstanceCheck}.
+ * Auto-configuration of the {@link PerInstanceCheck} and the {@link JobRefusal}.
  */
 @AutoConfiguration(after = DqliteClusterAutoConfiguration.class)
 @ConditionalOnBean(ClusterMonitor.class)
 public final class DqliteInstancesAutoConfiguration {
 
 	@Bean
+	static JobRefusal dqliteJobRefusal() {
+		return new JobRefusal();
+	}
+
+	@Bean
 	PerInstanceCheck dqlitePerInstanceCheck(ConfigurableListableBeanFactory beans, Environment environment,
-			DqliteProperties properties, ObjectProvider<Detector> optional) {
-		boolean hasNode = beans.getBeanNamesForType(LocalNode.class, true, false).length > 0;
-		List<Detector> detectors = new ArrayList<>(List.of(new ScheduledTaskDetector(hasNode, LeaderOnly.class),
-				new CacheDetector(environment), new StompBrokerDetector()));
+			ObjectProvider<CacheBeanPostProcessor> caches, ObjectProvider<Detector> optional) {
+		InstanceSettings instances = InstanceSettings.of(environment, beans);
+		List<Detector> detectors = new ArrayList<>(
+				List.of(new ScheduledTaskDetector(instances.hasNode(), LeaderOnly.class), new StompBrokerDetector()));
+		if (caches.stream().noneMatch((processor) -> processor.settings().enabled())) {
+			detectors.add(new CacheDetector());
+		}
 		optional.forEach(detectors::add);
-		return new PerInstanceCheck(beans, detectors, SettingText.entries(properties.getPerInstance()), hasNode);
+		return new PerInstanceCheck(beans, detectors, instances.perInstance(), instances.hasNode());
 	}
 
 	@Configuration(proxyBeanMethods = false)
