@@ -51,9 +51,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  */
 @Tag("slow")
 @LibraryTest({ "libraries=hibernate,jpa,cache,session,jackson", "spring.datasource.dqlite.busy-timeout=30s",
-		"spring.datasource.dqlite.versions.enabled=true",
-		"spring.cache.type=caffeine", "spring.jpa.hibernate.ddl-auto=create",
-		"spring.session.jdbc.initialize-schema=always" })
+		"spring.datasource.dqlite.versions.enabled=true", "spring.cache.type=caffeine",
+		"spring.jpa.hibernate.ddl-auto=create", "spring.session.jdbc.initialize-schema=always" })
 class WorkBesideWriterTests {
 
 	private static final int THREADS = 3;

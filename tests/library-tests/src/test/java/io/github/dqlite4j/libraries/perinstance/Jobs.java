@@ -17,6 +17,7 @@ import reactor.core.publisher.Mono;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
@@ -133,6 +134,15 @@ final class Jobs {
 		@LeaderOnly
 		public void run() {
 			this.runs.incrementAndGet();
+		}
+
+	}
+
+	@Lazy
+	static class Unused {
+
+		@Daily
+		void report() {
 		}
 
 	}

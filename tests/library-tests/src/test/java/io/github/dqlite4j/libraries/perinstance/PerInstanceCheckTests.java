@@ -118,7 +118,8 @@ class PerInstanceCheckTests {
 			assertThat(names()).containsExactly("cacheManager", "Plain.report");
 			assertThat(items()).allSatisfy(
 					(item) -> assertThat(output).contains(item.name() + ": " + item.problem() + " " + item.fix()));
-			String example = Files.readString(Path.of("../../docs/three-instances.md")).split("## The warning")[1].split("```")[1].strip();
+			String example = Files.readString(Path.of("../../docs/three-instances.md")).split("## The warning")[1]
+				.split("```")[1].strip();
 			assertThat(output).containsOnlyOnce(WARNING).contains(example.replace("shop.Orders", JOBS + "Plain"));
 		}
 	}
@@ -159,15 +160,17 @@ class PerInstanceCheckTests {
 
 	@Test
 	void leaderOnlyAlsoHoldsBehindAnInterface() throws IOException {
-		this.application = run(follower() + " spring.aop.proxy-target-class=false", Jobs.LeaderTask.class, AtomicInteger.class);
+		this.application = run(follower() + " spring.aop.proxy-target-class=false", Jobs.LeaderTask.class,
+				AtomicInteger.class);
 		this.application.getBean(Runnable.class).run();
 		assertThat(this.application.getBean(AtomicInteger.class)).as("runs on a follower").hasValue(0);
 	}
 
 	@Test
 	void marksHideItemsAndAMistypedOneIsNoticed(CapturedOutput output) {
-		start(DQLITE + "per-instance=" + JOBS + "Plain.report,http-sessions,late,composite,transactional,lsited",
-				Jobs.Plain.class, Parts.OwnCaches.class);
+		start(DQLITE + "per-instance=" + JOBS + "Plain.report," + JOBS
+				+ "Unused.report,http-sessions,late,composite,transactional,lsited", Jobs.Plain.class,
+				Jobs.Unused.class, Parts.OwnCaches.class);
 		assertThat(names()).containsExactly("listed", "lsited");
 		assertThat(output).contains("lsited: It is marked as intended, but no such item was found");
 	}

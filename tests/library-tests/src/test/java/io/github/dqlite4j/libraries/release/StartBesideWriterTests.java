@@ -109,10 +109,10 @@ class StartBesideWriterTests {
 				dqlite + "node.address=" + address, dqlite + "node.join=" + this.first,
 				dqlite + "node.data-dir=" + this.directory.resolve(name), dqlite + "node.disk-reserve=0",
 				dqlite + "node.archive=file:" + this.directory.resolve("archive"), dqlite + "versions.enabled=true",
-				dqlite + "busy-timeout=9m", "--spring.cache.type=caffeine",
-				"--spring.jpa.hibernate.ddl-auto=validate", "--spring.session.jdbc.initialize-schema=always",
-				"--spring.session.jdbc.cleanup-cron=-", "--spring.integration.jdbc.initialize-schema=always",
-				"--spring.flyway.locations=filesystem:" + scripts, "--spring.liquibase.analytics-enabled=false",
+				dqlite + "busy-timeout=9m", "--spring.cache.type=caffeine", "--spring.jpa.hibernate.ddl-auto=validate",
+				"--spring.session.jdbc.initialize-schema=always", "--spring.session.jdbc.cleanup-cron=-",
+				"--spring.integration.jdbc.initialize-schema=always", "--spring.flyway.locations=filesystem:" + scripts,
+				"--spring.liquibase.analytics-enabled=false",
 				"--spring.liquibase.change-log=file:" + scripts.resolve("V1__tickets.sql"));
 	}
 

@@ -73,9 +73,8 @@ public final class DqliteCacheAutoConfiguration {
 				(what, remedy, manager) -> new DqliteConfigurationException(
 						"The starter keeps caches right on all instances and branches, but can't do that for " + what
 								+ ".",
-						remedy + " If the caches need no invalidation, add this line instead:\n"
-								+ ((manager != null) ? instances.lineThatMarks(List.of(manager))
-										: ENABLED + "=false")));
+						remedy + " If the caches need no invalidation, add this line instead:\n" + ((manager != null)
+								? instances.lineThatMarks(List.of(manager)) : ENABLED + "=false")));
 	}
 
 	private static boolean defines(ConfigurableListableBeanFactory beans, Class<?>... types) {
@@ -158,9 +157,8 @@ public final class DqliteCacheAutoConfiguration {
 		}
 
 		/** Boot chooses the meters by the class of the cache. */
-		private record Meters(ObjectProvider<CacheMeterBinderProvider<?>> providers)
-				implements
-					CacheMeterBinderProvider<CacheView> {
+		private record Meters(
+				ObjectProvider<CacheMeterBinderProvider<?>> providers) implements CacheMeterBinderProvider<CacheView> {
 
 			@Override
 			@SuppressWarnings({ "unchecked", "NullAway" }) // LambdaSafe has raw types

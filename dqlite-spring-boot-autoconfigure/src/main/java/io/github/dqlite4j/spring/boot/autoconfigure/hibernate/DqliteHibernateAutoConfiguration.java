@@ -31,8 +31,10 @@ public final class DqliteHibernateAutoConfiguration {
 	 */
 	@Bean
 	HibernateDefaults dqliteHibernatePropertiesCustomizer(ObjectProvider<JpaProperties> jpaProperties,
-			ObjectProvider<DataSource> dataSource, ObjectProvider<JdbcConnectionDetails> connectionDetails, Environment environment, ListableBeanFactory beans) {
-		return new HibernateDefaults(jpaProperties, dataSource, connectionDetails, InstanceSettings.of(environment, beans));
+			ObjectProvider<DataSource> dataSource, ObjectProvider<JdbcConnectionDetails> connectionDetails,
+			Environment environment, ListableBeanFactory beans) {
+		return new HibernateDefaults(jpaProperties, dataSource, connectionDetails,
+				InstanceSettings.of(environment, beans));
 	}
 
 }

@@ -80,7 +80,12 @@ final class HibernateDefaults implements HibernatePropertiesCustomizer {
 	}
 
 	private void disableLocalCaches(Map<String, Object> settings) {
-		List<Object> providers = CACHE_PROVIDERS.stream().map(settings::get).filter(Objects::nonNull).toList();
+		List<Object> providers = settings.entrySet()
+			.stream()
+			.filter((setting) -> CACHE_PROVIDERS.contains(setting.getKey()))
+			.map(Map.Entry::getValue)
+			.filter(Objects::nonNull)
+			.toList();
 		if (providers.stream().map(HibernateDefaults::className).anyMatch(ClusterCaches::isOfSharedLibrary)) {
 			return;
 		}

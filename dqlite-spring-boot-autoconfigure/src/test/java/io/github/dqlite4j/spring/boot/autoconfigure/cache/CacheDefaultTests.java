@@ -287,7 +287,8 @@ class CacheDefaultTests {
 		@Override
 		@SuppressWarnings("unchecked")
 		public <T> T get(Object key, Callable<T> loader) {
-			return (T) this.values.computeIfAbsent(key, (absent) -> new SimpleValueWrapper(super.get(key, loader))).get();
+			return (T) this.values.computeIfAbsent(key, (absent) -> new SimpleValueWrapper(super.get(key, loader)))
+				.get();
 		}
 
 		@Override

@@ -55,8 +55,7 @@ final class Instance implements EventLog.Subscriber, AutoCloseable {
 		this.context = new SpringApplicationBuilder(Application.class).sources(sources.toArray(Class<?>[]::new))
 			.web(WebApplicationType.NONE)
 			.registerShutdownHook(false)
-			.properties("spring.datasource.url=" + url, "spring.main.banner-mode=off",
-					"spring.cache.type=caffeine")
+			.properties("spring.datasource.url=" + url, "spring.main.banner-mode=off", "spring.cache.type=caffeine")
 			.properties(properties)
 			.run();
 		bean(EventLog.class).subscribe(this);

@@ -275,7 +275,8 @@ public final class CacheBeanPostProcessor
 				throw this.refusal.of("the cache interceptor " + name + ", a " + bean.getClass().getName(),
 						"Use @EnableCaching with its default mode and interceptor.", null);
 			}
-			if (bean instanceof CacheManager && !(bean instanceof Covered) && needsInvalidation(name, bean.getClass())) {
+			if (bean instanceof CacheManager && !(bean instanceof Covered)
+					&& needsInvalidation(name, bean.getClass())) {
 				// no error, because a test's mock is registered in this way
 				logger.warn(
 						"The cache manager {} was created before the bean post-processors, so only annotations invalidate its caches on all instances. Declare it with @Bean, and inject it into post-processors with @Lazy.",

@@ -110,7 +110,9 @@ class Caller {
 	void gets(String cache, Object key, long time) {
 	}
 
-	/** Notes that it may get a value of the main branch from an {@link UncoveredCache}. */
+	/**
+	 * Notes that it may get a value of the main branch from an {@link UncoveredCache}.
+	 */
 	void readsUncovered() {
 	}
 

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,7 +69,7 @@ public final class ClusterCaches {
 
 	private final boolean hasVersions;
 
-	private final Supplier<InvalidationLog> openLog;
+	private final SingletonSupplier<InvalidationLog> openLog;
 
 	/**
 	 * Create the caches of an application.
@@ -88,7 +87,7 @@ public final class ClusterCaches {
 
 	/** Begins to receive invalidations, unless that has happened. */
 	void open() {
-		this.openLog.get();
+		this.openLog.obtain();
 	}
 
 	/** Notes that the caches of a manager need no invalidations. */
@@ -215,10 +214,10 @@ public final class ClusterCaches {
 
 	void warnOnce(String cache, String obstacle) {
 		if (this.warned.add(cache)) {
-			logger.warn(
-					"The cache {} serves no values, because it can't be invalidated on the other instances: {}. Use a plain cache of Caffeine, JCache or the simple provider."
-							+ " If it needs no invalidation, add the name of its manager's bean to spring.datasource.dqlite.per-instance (docs/caching.md).",
-					cache, obstacle);
+			logger
+				.warn("The cache {} serves no values, because it can't be invalidated on the other instances: {}. Use a plain cache of Caffeine, JCache or the simple provider."
+						+ " If it needs no invalidation, add the name of its manager's bean to spring.datasource.dqlite.per-instance (docs/caching.md).",
+						cache, obstacle);
 		}
 	}
 

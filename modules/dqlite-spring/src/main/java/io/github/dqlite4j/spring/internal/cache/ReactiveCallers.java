@@ -186,7 +186,8 @@ final class ReactiveCallers implements TransactionExecutionListener {
 
 		private Mono<Void> sendInTransaction() {
 			Set<Slots> unsent = this.changes.unsent();
-			ReactiveEventLog target = (unsent.isEmpty() || !ReactiveCallers.this.log.canSend()) ? null : ReactiveCallers.this.events.getIfAvailable();
+			ReactiveEventLog target = (unsent.isEmpty() || !ReactiveCallers.this.log.canSend()) ? null
+					: ReactiveCallers.this.events.getIfAvailable();
 			if (target == null) {
 				return Mono.empty();
 			}

@@ -132,7 +132,8 @@ final class InstanceWatch {
 	}
 
 	private boolean isPoller(OpenConnection connection) {
-		return connection.database().equals(this.options.database().toString()) && connection.statement().startsWith(LogPoller.SELECT);
+		return connection.database().equals(this.options.database().toString())
+				&& connection.statement().startsWith(LogPoller.SELECT);
 	}
 
 	private static String originOf(String client) {

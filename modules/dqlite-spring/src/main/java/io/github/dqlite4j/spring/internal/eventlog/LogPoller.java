@@ -113,7 +113,8 @@ final class LogPoller implements AutoCloseable {
 	private Deadline listValidity = Deadline.within(Duration.ZERO);
 
 	/**
-	 * Whether the last list of connections had a mark or an outsider, or could not be read.
+	 * Whether the last list of connections had a mark or an outsider, or could not be
+	 * read.
 	 */
 	private boolean mayBePending;
 

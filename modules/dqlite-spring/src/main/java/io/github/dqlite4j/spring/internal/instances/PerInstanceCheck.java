@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.spring.internal.cluster.ClusterMonitor;
@@ -17,6 +18,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationListener;
+import org.springframework.util.ClassUtils;
 
 /**
  * Warns of each {@link PerInstanceItem} once, when the application has several instances.
@@ -94,7 +96,8 @@ public final class PerInstanceCheck implements ApplicationListener<ApplicationSt
 	private void follow(ClusterMonitor monitor, ConnectionOptions options) {
 		monitor.afterEachCheck((condition, connections) -> {
 			// zero if the leader has not answered
-			long instances = this.hasNode ? condition.members().size() : InstanceCount.processes(connections, options).size();
+			long instances = this.hasNode ? condition.members().size()
+					: InstanceCount.processes(connections, options).size();
 			if (instances > 0) {
 				List<PerInstanceItem> found = (instances > 1) ? find() : List.of();
 				// during the shutdown, beans vanish and marks would seem to match nothing
@@ -136,7 +139,13 @@ public final class PerInstanceCheck implements ApplicationListener<ApplicationSt
 	private boolean isValidWithoutItem(String name) {
 		return List.of(SESSIONS, HIBERNATE_CACHE, QUARTZ).contains(name)
 				|| List.of(this.beans.getBeanNamesForType(CacheManager.class, true, false)).contains(name)
-				|| (this.beans.containsBeanDefinition(name) && !this.beans.containsSingleton(name));
+				|| Stream.of(this.beans.getBeanDefinitionNames())
+					.anyMatch((bean) -> !this.beans.containsSingleton(bean) && mayBeMethodOf(bean, name));
+	}
+
+	private boolean mayBeMethodOf(String bean, String name) {
+		Class<?> type = this.beans.getType(bean, false);
+		return type != null && name.startsWith(ClassUtils.getUserClass(type).getName().replace('$', '.') + ".");
 	}
 
 	private static void log(List<PerInstanceItem> items) {

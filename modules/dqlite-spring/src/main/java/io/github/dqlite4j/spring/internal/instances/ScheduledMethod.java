@@ -73,8 +73,8 @@ record ScheduledMethod(Class<?> type, Method method, boolean reactive, boolean i
 			// the context has the method of the proxy, which is final
 			Class<?> type = ClassUtils.getUserClass(context.getTargetClass());
 			Method called = context.getMethod();
-			Method declared = Objects
-				.requireNonNullElse(ReflectionUtils.findMethod(type, called.getName(), called.getParameterTypes()), called);
+			Method declared = Objects.requireNonNullElse(
+					ReflectionUtils.findMethod(type, called.getName(), called.getParameterTypes()), called);
 			return new ScheduledMethod(type, declared, true, !Modifier.isFinal(declared.getModifiers()));
 		}
 		return (task instanceof ScheduledMethodRunnable call) ? of(call.getTarget(), call.getMethod(), true)

@@ -51,8 +51,7 @@ public final class ScheduledTaskDetector implements Detector {
 	}
 
 	Stream<PerInstanceItem> find(Stream<ScheduledMethod> methods, boolean shedLockEnabled) {
-		return methods
-			.filter((method) -> HOUSEKEEPING.stream().noneMatch(method.name()::startsWith))
+		return methods.filter((method) -> HOUSEKEEPING.stream().noneMatch(method.name()::startsWith))
 			.flatMap((method) -> fix(method, shedLockEnabled)
 				.map((fix) -> new PerInstanceItem(method.name(), "It is scheduled on every instance.", fix))
 				.stream());

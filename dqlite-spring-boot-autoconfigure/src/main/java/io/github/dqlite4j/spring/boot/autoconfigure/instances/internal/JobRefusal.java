@@ -122,17 +122,19 @@ final class JobRefusal implements BeanFactoryPostProcessor, SchedulingConfigurer
 	 */
 	private boolean hasQuartzTriggersInMemory(ConfigurableListableBeanFactory beans) {
 		ClassLoader loader = beans.getBeanClassLoader();
-		if (!beans.containsBeanDefinition("quartzScheduler") || !String
-			.valueOf(beans.getBeanDefinition("quartzScheduler").getFactoryBeanName())
-			.startsWith("org.springframework.boot.")) {
+		if (!beans.containsBeanDefinition("quartzScheduler")
+				|| !String.valueOf(beans.getBeanDefinition("quartzScheduler").getFactoryBeanName())
+					.startsWith("org.springframework.boot.")) {
 			return false;
 		}
 		Binder binder = Binder.get(this.environment);
 		String store = binder.bind("spring.quartz.properties", Bindable.mapOf(String.class, String.class))
 			.orElseGet(Map::of)
 			.getOrDefault("org.quartz.jobStore.class", "RAMJobStore");
-		return !binder.bind("spring.quartz.job-store-type", String.class).orElseGet(() -> "").strip().equalsIgnoreCase("jdbc")
-				&& store.endsWith("RAMJobStore")
+		return !binder.bind("spring.quartz.job-store-type", String.class)
+			.orElseGet(() -> "")
+			.strip()
+			.equalsIgnoreCase("jdbc") && store.endsWith("RAMJobStore")
 				&& beans.getBeanNamesForType(ClassUtils.resolveClassName(TRIGGER, loader), true, false).length > 0;
 	}
 
