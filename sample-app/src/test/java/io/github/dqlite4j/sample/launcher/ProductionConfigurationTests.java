@@ -43,7 +43,10 @@ class ProductionConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "README.md", "docs/tutorial.md", "docs/production.md" })
 	void pagePrintsIt(String page) throws IOException {
-		assertIsProduction(yaml(find("(?s)```yaml\n(.*?)```", read(page))));
+		String block = find("(?s)```yaml\n(.*?)```", read(page));
+		Map<String, String> settings = yaml(block);
+		settings.put("secret", find("(DQLITE_SECRET)", block));
+		assertIsProduction(settings);
 	}
 
 	@Test

@@ -37,6 +37,9 @@ public final class ProductionConfiguration {
 		SETTING.matcher(block.group(1))
 			.results()
 			.forEach((line) -> settings.put(((line.group(1) != null) ? "node." : "") + line.group(2), line.group(3)));
+		if (block.group(1).contains("DQLITE_SECRET")) {
+			settings.put("secret", "the variable");
+		}
 		return comparable(settings);
 	}
 

@@ -145,13 +145,13 @@ public class DqliteProperties {
 
 	/**
 	 * Names of scheduled methods, caches and other items that each instance is meant to
-	 * have for itself, as the warning about several instances gives them.
+	 * have for itself, as the error or warning about several instances gives them.
 	 */
 	private List<String> perInstance = new ArrayList<>();
 
 	/**
 	 * Secret from 'dqlite secret', which closes the cluster with mutual TLS. While the
-	 * cluster changes, a list: the first entry is used to connect, and all are accepted.
+	 * cluster changes, a list: the first entry is used to connect, and all are accepted. Defaults to DQLITE_SECRET. The word "plain" leaves a node open to everybody.
 	 */
 	private @Nullable List<String> secret;
 
