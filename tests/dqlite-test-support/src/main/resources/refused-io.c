@@ -1,16 +1,20 @@
 /*
- * Preloaded into a node, this library refuses asynchronous or direct I/O, as a seccomp profile or a file system does.
+ * Preloaded into a node, this library refuses asynchronous or direct I/O, or to name the owners of sockets, as a
+ * seccomp profile or a file system does.
  * The file REFUSED_IO holds an errno for each kind of call, or 0, and may change at any time: RefusedIo.java.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/netlink.h>
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -25,7 +29,7 @@
 
 #define ALSO(name, other) extern __typeof__(other) other __attribute__((alias(#name)))
 
-enum call { IO_SETUP, IO_SUBMIT, IO_GETEVENTS, DIRECT_IO, SYNCHRONOUS_WRITE, CALLS };
+enum call { IO_SETUP, IO_SUBMIT, IO_GETEVENTS, DIRECT_IO, SYNCHRONOUS_WRITE, SOCKET_OWNER, CALLS };
 
 enum { BLOCK = 4096 };
 
@@ -75,6 +79,21 @@ ssize_t pwrite(int fd, const void *bytes, size_t length, off_t offset)
 	return REAL(pwrite)(fd, bytes, length, offset);
 }
 ALSO(pwrite, pwrite64);
+
+int socket(int family, int type, int protocol)
+{
+	return family == AF_NETLINK && protocol == NETLINK_SOCK_DIAG && refuses(SOCKET_OWNER) ? -1 : REAL(socket)(family, type, protocol);
+}
+
+/* Java opens files by this name. */
+int open64(const char *path, int flags, ...)
+{
+	va_list more;
+	va_start(more, flags);
+	int mode = va_arg(more, int);
+	va_end(more);
+	return strncmp(path, "/proc/net/tcp", strlen("/proc/net/tcp")) == 0 && refuses(SOCKET_OWNER) ? -1 : REAL(open64)(path, flags, mode);
+}
 
 long syscall(long number, ...)
 {

@@ -64,6 +64,8 @@ final class ClientConnection {
 
 	private final Socket socket;
 
+	private final Admission admission;
+
 	private final DataDirectory directory;
 
 	private final String nodeAddress;
@@ -83,9 +85,10 @@ final class ClientConnection {
 
 	private volatile @Nullable Session session;
 
-	ClientConnection(long id, Socket socket, DataDirectory directory, String nodeAddress,
+	ClientConnection(long id, Socket socket, Admission admission, DataDirectory directory, String nodeAddress,
 			Collection<ClientConnection> all) {
 		this.socket = socket;
+		this.admission = admission;
 		this.directory = directory;
 		this.nodeAddress = nodeAddress;
 		this.response = new ResponseBuffer(socket);
@@ -113,7 +116,7 @@ final class ClientConnection {
 	private void serve() {
 		try (this.socket) {
 			this.socket.setTcpNoDelay(true);
-			if (Arrays.equals(this.input.readNBytes(HANDSHAKE.length), HANDSHAKE)) {
+			if (this.admission.admits(this.socket) && Arrays.equals(this.input.readNBytes(HANDSHAKE.length), HANDSHAKE)) {
 				FrameReader requests = new FrameReader(LARGEST_REQUEST);
 				while (true) {
 					answer(requests.read(this.input));

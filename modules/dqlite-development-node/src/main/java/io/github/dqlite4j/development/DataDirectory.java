@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.directory.ClusterFile;
+import io.github.dqlite4j.node.internal.disk.OwnerOnly;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,8 +60,8 @@ final class DataDirectory implements AutoCloseable {
 		}
 		try {
 			Files.createDirectories(path);
-			FileChannel lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE,
-					StandardOpenOption.WRITE);
+			FileChannel lock = FileChannel.open(path.resolve(LOCK), Set.of(StandardOpenOption.CREATE,
+					StandardOpenOption.WRITE), OwnerOnly.file(path));
 			if (!acquire(lock)) {
 				lock.close();
 				throw new NodeStartException(Reason.DATA_DIRECTORY_IN_USE,
@@ -67,6 +69,7 @@ final class DataDirectory implements AutoCloseable {
 						"Stop the other node, or give this one its own data directory.");
 			}
 			try {
+				OwnerOnly.closeDataDirectory(path);
 				return new DataDirectory(path.toRealPath(), lock, new ClusterFile(path).readOrFound());
 			}
 			catch (IOException ex) {

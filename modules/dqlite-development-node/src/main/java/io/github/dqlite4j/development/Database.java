@@ -3,16 +3,20 @@ package io.github.dqlite4j.development;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.node.internal.disk.OwnerOnly;
 import org.sqlite.Function;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 import org.sqlite.core.Codes;
 
 /**
@@ -46,6 +50,7 @@ final class Database {
 		config.setGetGeneratedKeys(false);
 		this.opening.lock();
 		try {
+			createIfMissing();
 			SQLiteConnection connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + this.file);
 			Function.create(connection, "soundex", new Soundex(), 1, Function.FLAG_DETERMINISTIC);
 			Function.create(connection, "dqlite_columns", new ResultColumns(connection), 1, 0);
@@ -58,6 +63,20 @@ final class Database {
 		}
 		finally {
 			this.opening.unlock();
+		}
+	}
+
+	/**
+	 * SQLite would let everybody read the file. It gives the file's mode to its WAL.
+	 */
+	private void createIfMissing() throws SQLException {
+		try {
+			if (!Files.exists(this.file, LinkOption.NOFOLLOW_LINKS)) {
+				Files.createFile(this.file, OwnerOnly.file(this.file));
+			}
+		}
+		catch (IOException ex) {
+			throw new SQLiteException("the file " + this.file + " can't be created: " + ex, SQLiteErrorCode.SQLITE_CANTOPEN);
 		}
 	}
 

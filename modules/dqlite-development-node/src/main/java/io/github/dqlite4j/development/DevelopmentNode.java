@@ -2,6 +2,7 @@ package io.github.dqlite4j.development;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -41,13 +42,16 @@ public final class DevelopmentNode implements RunningNode {
 
 	private final ServerSocket listener;
 
+	private final Admission admission;
+
 	private final String address;
 
 	private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
 
-	private DevelopmentNode(DataDirectory directory, ServerSocket listener, String address) {
+	private DevelopmentNode(DataDirectory directory, ServerSocket listener, Admission admission, String address) {
 		this.directory = directory;
 		this.listener = listener;
+		this.admission = admission;
 		this.address = address;
 	}
 
@@ -63,7 +67,7 @@ public final class DevelopmentNode implements RunningNode {
 	}
 
 	/**
-	 * Start a node.
+	 * Start a node that admits only its own user and root.
 	 * @param dataDirectory the directory for the databases; created if necessary, never
 	 * shared between nodes
 	 * @param address the {@code host:port} at which clients reach the node, or
@@ -75,39 +79,67 @@ public final class DevelopmentNode implements RunningNode {
 	 */
 	public static DevelopmentNode start(Path dataDirectory, @Nullable String address, @Nullable String bind)
 			throws NodeStartException {
-		NativeDependency.SQLITE_JDBC.load(dataDirectory, SQLiteJDBCLoader::initialize);
-		ServerSocket listener = listen(Objects.requireNonNullElse(bind, Objects.requireNonNullElse(address, ANY)));
+		return start(dataDirectory, address, bind, false);
+	}
+
+	/**
+	 * Start a node, which may be open to everybody.
+	 * @param dataDirectory the directory for the databases; created if necessary, never
+	 * shared between nodes
+	 * @param address the {@code host:port} at which clients reach the node, or
+	 * {@code null} for a free port on the loopback interface
+	 * @param bind the {@code host:port} on which the node listens, or {@code null} for
+	 * the address
+	 * @param admitsEverybody whether it admits other users, and may listen beyond
+	 * loopback
+	 * @return the running node
+	 * @throws NodeStartException if it cannot be started
+	 */
+	public static DevelopmentNode start(Path dataDirectory, @Nullable String address, @Nullable String bind,
+			boolean admitsEverybody) throws NodeStartException {
+		ServerSocket listener = listen(Objects.requireNonNullElse(bind, Objects.requireNonNullElse(address, ANY)), admitsEverybody);
+		DataDirectory directory = null;
 		boolean started = false;
 		try {
-			DataDirectory directory = DataDirectory.open(dataDirectory);
-			DevelopmentNode node = new DevelopmentNode(directory, listener,
+			NativeDependency.SQLITE_JDBC.load(dataDirectory, SQLiteJDBCLoader::initialize);
+			directory = DataDirectory.open(dataDirectory);
+			Admission admission = admitsEverybody ? Admission.ofEverybody()
+					: Admission.ofOwnUser(directory.path(), (InetSocketAddress) listener.getLocalSocketAddress());
+			DevelopmentNode node = new DevelopmentNode(directory, listener, admission,
 					(address != null) ? address : "127.0.0.1:" + listener.getLocalPort());
 			node.accepting.thread(node::accept).start();
 			started = true;
-			if (!listener.getInetAddress().isLoopbackAddress()) {
-				logger.warn(
-						"The development node listens on {} without TLS: anyone who reaches this port can read and"
-								+ " change all data. Set a loopback address, such as 127.0.0.1",
-						listener.getLocalSocketAddress());
-			}
 			logger.info("Started {}, built from commit {}", node, Build.commit());
 			return node;
 		}
 		finally {
 			if (!started) {
 				close(listener);
+				if (directory != null) {
+					directory.close();
+				}
 			}
 		}
 	}
 
-	private static ServerSocket listen(String address) throws NodeStartException {
+	private static ServerSocket listen(String address, boolean admitsEverybody) throws NodeStartException {
 		int colon = address.lastIndexOf(':');
 		try {
 			if (colon < 1) {
 				throw new IllegalArgumentException("it is not host:port");
 			}
-			return new ServerSocket(Integer.parseInt(address.substring(colon + 1)), BACKLOG,
-					InetAddress.getByName(address.substring(0, colon)));
+			InetAddress host = InetAddress.getByName(address.substring(0, colon));
+			if (!admitsEverybody && !host.isLoopbackAddress()) {
+				throw new NodeStartException(Reason.ADDRESS_NOT_USABLE,
+						"The development node would listen on " + address + ", so anyone who reaches that port could"
+								+ " read and change all data. It can't have a secret. Nothing was changed.",
+						"Set a loopback address, such as 127.0.0.1:9001, or omit the address. To leave it open to"
+								+ " everybody, set spring.datasource.dqlite.secret=plain.");
+			}
+			return new ServerSocket(Integer.parseInt(address.substring(colon + 1)), BACKLOG, host);
+		}
+		catch (NodeStartException ex) {
+			throw ex;
 		}
 		catch (IOException | IllegalArgumentException ex) {
 			throw new NodeStartException(Reason.ADDRESS_NOT_USABLE,
@@ -123,7 +155,7 @@ public final class DevelopmentNode implements RunningNode {
 		while (!this.listener.isClosed()) {
 			try {
 				Socket socket = this.listener.accept();
-				ClientConnection connection = new ClientConnection(++id, socket, this.directory, this.address,
+				ClientConnection connection = new ClientConnection(++id, socket, this.admission, this.directory, this.address,
 						this.connections);
 				this.connections.add(connection);
 				if (this.listener.isClosed()) {
@@ -177,6 +209,7 @@ public final class DevelopmentNode implements RunningNode {
 		close(this.listener);
 		this.connections.forEach(ClientConnection::close);
 		this.connections.forEach(ClientConnection::awaitEnd);
+		this.admission.close();
 		this.directory.close();
 		logger.info("Stopped {}", this);
 	}

@@ -11,14 +11,18 @@ import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.internal.disk.DiskReserve;
+import io.github.dqlite4j.node.internal.disk.OwnerOnly;
 import io.github.dqlite4j.node.internal.engine.Engine;
+import io.github.dqlite4j.node.internal.engine.LibC;
 import io.github.dqlite4j.node.internal.engine.NativeNode;
 import io.github.dqlite4j.node.internal.engine.NativeNode.NativeException;
 import io.github.dqlite4j.node.internal.memory.ConnectionBudget;
 import io.github.dqlite4j.node.internal.memory.Hosting;
 import io.github.dqlite4j.node.internal.memory.MemoryBudget;
 import io.github.dqlite4j.node.internal.transport.EngineAddress;
+import io.github.dqlite4j.node.internal.transport.PasswordFile;
 import io.github.dqlite4j.node.internal.transport.PeerDialer;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.node.internal.transport.TlsTransport;
 import io.github.dqlite4j.node.internal.transport.Transport;
 import org.slf4j.Logger;
@@ -69,6 +73,7 @@ final class NodeLauncher {
 	 * @throws NodeStartException if the engine fails to start it
 	 */
 	NativeNode launch(Path directory, NodeIdentity identity, EngineAddress listen) throws NodeStartException {
+		OwnerOnly.closeDataDirectory(directory);
 		try {
 			NativeNode node = NativeNode.create(this.engine, identity.id(), identity.address(), directory);
 			boolean running = false;
@@ -82,8 +87,7 @@ final class NodeLauncher {
 				limitConnections(node);
 				setCluster(node, directory, identity);
 				node.setFailureDomain(this.settings.failureDomainNumber());
-				this.transport.serve(node);
-				node.connectBy(new PeerDialer(this.transport.dialer()));
+				prepareConnections(node, directory, listen);
 				bind(node, listen);
 				node.start();
 				running = true;
@@ -98,6 +102,19 @@ final class NodeLauncher {
 		catch (NativeException ex) {
 			throw failure(ex, directory, identity);
 		}
+	}
+
+	private void prepareConnections(NativeNode node, Path directory, EngineAddress listen)
+			throws NodeStartException, NativeException {
+		this.transport.serve(node);
+		Transport.Dialer dialer = this.transport.dialer();
+		// nothing is asked of the system if TLS decides about all connections
+		boolean usersAreNamed = dialer == null && node.knowsSocketOwners()
+				&& !PasswordFile.isNeededFor(Integer.toUnsignedLong(LibC.INSTANCE.geteuid()));
+		if (listen instanceof TcpAddress address) {
+			this.transport.restrictUsers(node, directory, address, usersAreNamed);
+		}
+		node.connectBy(new PeerDialer(dialer, usersAreNamed));
 	}
 
 	/**

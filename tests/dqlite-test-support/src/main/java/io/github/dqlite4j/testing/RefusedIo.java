@@ -71,7 +71,10 @@ public final class RefusedIo {
 		DIRECT_IO,
 
 		/** Every second {@code pwrite} with {@code O_DSYNC}. The others are short. */
-		SYNCHRONOUS_WRITE
+		SYNCHRONOUS_WRITE,
+
+		/** Asking who owns a socket, by netlink or in {@code /proc/net}. */
+		SOCKET_OWNER
 
 	}
 

@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import java.util.List;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -96,8 +97,17 @@ final class DevelopmentNodeStart {
 	}
 
 	private boolean needsEngine() {
-		return setting(NodeKey.JOIN) != null || this.settings.tlsOptions() != null || setting(NodeKey.ARCHIVE) != null
+		return setting(NodeKey.JOIN) != null || this.settings.tls() != null || needsTlsForSecret() || setting(NodeKey.ARCHIVE) != null
 				|| setting(NodeKey.RESTORE) != null;
+	}
+
+	private boolean needsTlsForSecret() {
+		return this.settings.secret() != null && !isOpenToEverybody();
+	}
+
+	private boolean isOpenToEverybody() {
+		ClusterSecret secret = this.settings.secret();
+		return secret != null && secret.text().equals("plain");
 	}
 
 	private String asksForMore() {
@@ -107,7 +117,7 @@ final class DevelopmentNodeStart {
 						+ ".";
 			}
 		}
-		if (this.settings.secret() != null) {
+		if (needsTlsForSecret()) {
 			return SecretSetting.PROPERTY + " is set, and a development node does not support TLS.";
 		}
 		return (this.settings.tls() != null)
@@ -123,7 +133,7 @@ final class DevelopmentNodeStart {
 
 	private StartedNode start() throws NodeStartException {
 		return new StartedNode(DevelopmentNode.start(this.settings.node().dataDirectory(), setting(NodeKey.ADDRESS),
-				setting(NodeKey.BIND)), () -> "in this process, a development node without replication");
+				setting(NodeKey.BIND), isOpenToEverybody()), () -> "in this process, a development node without replication");
 	}
 
 }

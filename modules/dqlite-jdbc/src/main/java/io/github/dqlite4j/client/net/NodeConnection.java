@@ -3,6 +3,7 @@ package io.github.dqlite4j.client.net;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.internal.LongWriteLog;
+import io.github.dqlite4j.client.internal.NodePassword;
 import io.github.dqlite4j.client.internal.ResponseWait;
 import javax.net.ssl.SSLSocket;
 
@@ -98,6 +100,11 @@ public final class NodeConnection implements Closeable {
 	private volatile boolean bundledEngine;
 
 	private Response.@Nullable Leader identity;
+
+	/**
+	 * Whether the node has answered a request. Without TLS, it may refuse this user first.
+	 */
+	private boolean answered;
 
 	/**
 	 * Create a connection. The protocol's preamble is sent with the first request.
@@ -211,6 +218,11 @@ public final class NodeConnection implements Closeable {
 			sent = true;
 			this.in.requestSent();
 			Response response = Response.decode(this.reader.read(this.in));
+			if (!this.answered && this.tls == null && response instanceof Response.Failure refusal
+					&& refusal.code() == FailureKind.NOT_AUTHORIZED_CODE) {
+				response = repeatWithPassword(request, refusal);
+			}
+			this.answered = true;
 			settled = true;
 			return this.cancellation.check(response);
 		}
@@ -223,6 +235,25 @@ public final class NodeConnection implements Closeable {
 		finally {
 			end(settled);
 		}
+	}
+
+	/**
+	 * Answer a node that does not take this client for its own user. It has not executed
+	 * the request.
+	 * @throws TlsException if this user has no password of the node
+	 */
+	private Response repeatWithPassword(Request request, Response.Failure refusal) throws IOException {
+		byte[] password = NodePassword.find(refusal, (InetSocketAddress) this.socket.getRemoteSocketAddress());
+		if (password == null) {
+			EngineException cause = new EngineException(refusal);
+			throw new TlsException(String.valueOf(cause.getMessage()), cause);
+		}
+		this.out.write(password);
+		this.writer.appendHandshake();
+		this.writer.append(request);
+		this.writer.flushTo(this.out);
+		this.in.requestSent();
+		return Response.decode(this.reader.read(this.in));
 	}
 
 	private void requireOpen() throws UnsentException {

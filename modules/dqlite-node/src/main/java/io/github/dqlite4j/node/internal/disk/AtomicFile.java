@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Set;
 
 /**
  * Replaces small files atomically. After a crash, either the old or the new file exists.
@@ -34,8 +35,8 @@ public final class AtomicFile {
 
 	public static void write(Path file, byte[] bytes) throws IOException {
 		Path temporary = file.resolveSibling(file.getFileName() + ".new");
-		try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-				StandardOpenOption.TRUNCATE_EXISTING)) {
+		try (FileChannel channel = FileChannel.open(temporary, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+				StandardOpenOption.TRUNCATE_EXISTING), OwnerOnly.file(temporary))) {
 			ByteBuffer content = ByteBuffer.wrap(bytes);
 			while (content.hasRemaining()) {
 				channel.write(content);

@@ -168,7 +168,7 @@ public final class DiskReserve {
 	 * glibc writes each block, but musl does not.
 	 */
 	private void allocate() throws IOException {
-		Files.createFile(this.file);
+		Files.createFile(this.file, OwnerOnly.file(this.file));
 		boolean allocated = false;
 		int descriptor = LibC.INSTANCE.open(this.file.toString(), O_RDWR);
 		try {

@@ -134,6 +134,12 @@ public interface EngineLibrary extends Library {
 
 	void dqlite_node_set_archive_state(Pointer node, int state);
 
+	// own_user.h
+
+	int dqlite_knows_socket_owners();
+
+	int dqlite_node_admit_own_user(Pointer node, String refusal, @Nullable String password);
+
 	// tls_link.h and tls_admission.h
 
 	int dqlite_tls_attach(int descriptor, long id, Pointer cipher);

@@ -38,6 +38,10 @@ public interface LibC extends Library {
 
 	int getpeername(int socket, byte[] address, int[] length);
 
+	long send(int socket, byte[] bytes, long length, int flags);
+
+	long recv(int socket, byte[] bytes, long length, int flags);
+
 	int shutdown(int socket, int how);
 
 	int fcntl(int descriptor, int command, int argument);
@@ -45,6 +49,8 @@ public interface LibC extends Library {
 	int close(int descriptor);
 
 	int open(String path, int flags);
+
+	int geteuid();
 
 	int setenv(String name, String value, int overwrite);
 

@@ -151,6 +151,24 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Return whether the system tells the engine which user has made a connection.
+	 */
+	public boolean knowsSocketOwners() {
+		return this.library.dqlite_knows_socket_owners() != 0;
+	}
+
+	/**
+	 * Admit only the TCP connections of this process's user and of root.
+	 * @param refusal the message for others
+	 * @param password by which the node knows them, or {@code null} if it
+	 * {@link #knowsSocketOwners()}
+	 * @throws NativeException if the engine reports an error
+	 */
+	public void admitOwnUser(String refusal, @Nullable String password) throws NativeException {
+		check("admit only its own user", this.library.dqlite_node_admit_own_user(this.node, refusal, password));
+	}
+
+	/**
 	 * Set how much of the log is kept.
 	 * @param threshold the number of entries after which a snapshot is taken
 	 * @param trailing the maximum number of entries to keep after a snapshot; never more

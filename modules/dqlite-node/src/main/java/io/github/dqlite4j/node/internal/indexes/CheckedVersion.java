@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.node.internal.disk.OwnerOnly;
 import io.github.dqlite4j.node.internal.disk.RepeatedWrites;
 
 /**
@@ -64,8 +65,8 @@ final class CheckedVersion {
 
 	void setCurrent(boolean current) {
 		RepeatedWrites.write(this.file,
-				() -> Files.write(this.file, current ? content() : new byte[0], StandardOpenOption.CREATE,
-						StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, StandardOpenOption.SYNC));
+				() -> OwnerOnly.close(Files.write(this.file, current ? content() : new byte[0], StandardOpenOption.CREATE,
+						StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, StandardOpenOption.SYNC)));
 	}
 
 	private byte[] content() {

@@ -20,6 +20,7 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.directory.IdentityFile;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.disk.AtomicFile;
+import io.github.dqlite4j.node.internal.disk.OwnerOnly;
 import io.github.dqlite4j.node.internal.engine.Engine;
 import io.github.dqlite4j.node.internal.engine.NativeNode;
 import io.github.dqlite4j.node.internal.engine.NativeNode.NativeException;
@@ -146,7 +147,7 @@ public final class DirectoryRepair {
 
 	private Path placeFor(String name) throws IOException {
 		if (!Files.exists(this.aside)) {
-			Files.createDirectories(this.aside);
+			Files.createDirectories(this.aside, OwnerOnly.directory(this.aside));
 			sync(this.aside.resolve(".."));
 			sync(this.directory);
 		}

@@ -32,6 +32,7 @@ import io.github.dqlite4j.node.internal.archive.UnreachableMomentException;
 import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import io.github.dqlite4j.node.internal.directory.DataDirectory;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
+import io.github.dqlite4j.node.internal.disk.OwnerOnly;
 import io.github.dqlite4j.node.internal.raft.Seed;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +133,7 @@ public final class FirstData {
 		}
 		Moment moment = this.source.moment();
 		try {
-			Path work = Files.createDirectory(this.directory.path().resolve(WORK));
+			Path work = Files.createDirectory(this.directory.path().resolve(WORK), OwnerOnly.directory(this.directory.path()));
 			Replayed replayed = (moment != null) ? replay(moment, work) : null;
 			Seed.write(this.directory.path(), founder.id(), founder.address(),
 					(replayed != null) ? replayed.files() : unpack(work),

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.node.internal.disk.OwnerOnly;
 import io.github.dqlite4j.node.internal.raft.LogFile;
 import org.jspecify.annotations.Nullable;
 
@@ -83,11 +84,11 @@ public final class Spool {
 		this.limit = limit;
 		this.leaveFree = leaveFree;
 		prepareIncoming(dataDirectory, history);
-		Files.createDirectories(own);
+		Files.createDirectories(own, OwnerOnly.directory(own));
 		this.dataDirectoryKey = keyOf(dataDirectory);
 		remove(dataDirectory, (path) -> path.startsWith(own) ? path.getFileName().toString().startsWith(TEMPORARY)
 				: !own.startsWith(path) && !path.startsWith(this.incoming));
-		Files.createDirectories(this.incoming);
+		Files.createDirectories(this.incoming, OwnerOnly.directory(this.incoming));
 		for (LogFile segment : LogFile.segments(own)) {
 			this.sizes.put(segment, Files.size(segment.path()));
 		}
@@ -101,7 +102,7 @@ public final class Spool {
 	public static void prepareIncoming(Path dataDirectory, @Nullable String history) throws IOException {
 		Path incoming = dataDirectory.resolve(NAME).resolve(INCOMING);
 		if (history != null && !Files.notExists(incoming.resolveSibling(history))) {
-			Files.createDirectories(incoming);
+			Files.createDirectories(incoming, OwnerOnly.directory(incoming));
 		}
 		else if (!Files.notExists(incoming)) {
 			remove(dataDirectory, (path) -> path.startsWith(incoming));
@@ -246,7 +247,7 @@ public final class Spool {
 	private void createIfMissing(Path folder) throws IOException {
 		if (!Files.isDirectory(folder) && Files.isDirectory(this.dataDirectory)
 				&& Objects.equals(keyOf(this.dataDirectory), this.dataDirectoryKey)) {
-			Files.createDirectories(folder);
+			Files.createDirectories(folder, OwnerOnly.directory(folder));
 		}
 	}
 

@@ -3,11 +3,14 @@ package io.github.dqlite4j.node.internal.transport;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.client.internal.LogFormat;
+import io.github.dqlite4j.client.internal.NodePassword;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -41,6 +44,8 @@ public final class NodeSession implements Closeable {
 
 	private final FrameReader reader = new FrameReader(MAX_MESSAGE);
 
+	private boolean answered;
+
 	/**
 	 * Connect to a node.
 	 * @param endpoint the node
@@ -64,16 +69,31 @@ public final class NodeSession implements Closeable {
 	 * @throws IOException if there is no valid answer in time
 	 */
 	public <T extends Response> T ask(Request request, Class<T> type) throws IOException {
+		Response response = exchange(request);
+		if (!this.answered && response instanceof Response.Failure refusal
+				&& refusal.code() == FailureKind.NOT_AUTHORIZED_CODE
+				&& this.channel.connection() instanceof Socket plain) {
+			byte[] password = NodePassword.find(refusal, (InetSocketAddress) plain.getRemoteSocketAddress());
+			if (password == null) {
+				throw new IOException("The node at " + this.endpoint + " " + refusal.message());
+			}
+			this.channel.output().write(password);
+			this.writer.appendHandshake();
+			response = exchange(request);
+		}
+		this.answered = true;
+		return expect(type, request, response);
+	}
+
+	private Response exchange(Request request) throws IOException {
 		this.writer.append(request);
-		Response response;
 		try {
 			this.writer.flushTo(this.channel.output());
-			response = Response.decode(this.reader.read(this.channel.input()));
+			return Response.decode(this.reader.read(this.channel.input()));
 		}
 		catch (IOException ex) {
 			throw TlsException.explain(ex);
 		}
-		return expect(type, request, response);
 	}
 
 	/**

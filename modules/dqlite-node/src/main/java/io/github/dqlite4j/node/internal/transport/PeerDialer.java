@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.internal.transport;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,13 +78,18 @@ public final class PeerDialer implements EngineLibrary.ConnectFunction {
 
 	private final Transport.@Nullable Dialer dialer;
 
+	private final boolean usersAreNamed;
+
 	/**
 	 * Create the dialer.
 	 * @param dialer connects to the IP addresses of a node, or {@code null} for plain
 	 * sockets
+	 * @param usersAreNamed whether the system names the user of a connection. If not,
+	 * another node of this machine may ask a plain socket for its password.
 	 */
-	public PeerDialer(Transport.@Nullable Dialer dialer) {
+	public PeerDialer(Transport.@Nullable Dialer dialer, boolean usersAreNamed) {
 		this.dialer = dialer;
+		this.usersAreNamed = usersAreNamed;
 		// JNA would copy a name with __strdup, which musl lacks, and crash
 		Native.setCallbackThreadInitializer(this, new CallbackThreadInitializer(true, true));
 	}
@@ -129,8 +135,13 @@ public final class PeerDialer implements EngineLibrary.ConnectFunction {
 				return this.dialer.dial(address, numbers(found.getValue()));
 			}
 			for (Pointer info = found.getValue(); info != null; info = info.getPointer(INFO_NEXT)) {
-				int socket = PeerSocket.connect(this.libc, info.getInt(INFO_FAMILY), info.getPointer(INFO_ADDRESS),
-						info.getInt(INFO_LENGTH));
+				int socket = connect(info);
+				if (socket >= 0 && !this.usersAreNamed) {
+					InetSocketAddress node = new InetSocketAddress(numbers(info).get(0), address.port());
+					if (node.getAddress().isLoopbackAddress() && !PeerSocket.sendPassword(this.libc, socket, node)) {
+						socket = connect(info);
+					}
+				}
 				if (socket >= 0) {
 					return socket;
 				}
@@ -142,6 +153,11 @@ public final class PeerDialer implements EngineLibrary.ConnectFunction {
 		finally {
 			this.libc.freeaddrinfo(found.getValue());
 		}
+	}
+
+	private int connect(Pointer info) {
+		return PeerSocket.connect(this.libc, info.getInt(INFO_FAMILY), info.getPointer(INFO_ADDRESS),
+				info.getInt(INFO_LENGTH));
 	}
 
 	private static List<InetAddress> numbers(@Nullable Pointer first) throws IOException {

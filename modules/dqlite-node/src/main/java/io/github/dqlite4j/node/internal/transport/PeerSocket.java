@@ -1,11 +1,22 @@
 package io.github.dqlite4j.node.internal.transport;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
+import io.github.dqlite4j.client.internal.NodePassword;
 import io.github.dqlite4j.node.internal.engine.LibC;
 import io.github.dqlite4j.node.internal.tls.SocketSettings;
+import io.github.dqlite4j.protocol.FrameReader;
+import io.github.dqlite4j.protocol.FrameWriter;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
 
 /**
  * A socket of the C library to another node. The engine only writes to it, so it notices
@@ -23,7 +34,13 @@ final class PeerSocket {
 
 	private static final int SOL_SOCKET = 1;
 
+	private static final int SO_RCVTIMEO = 20;
+
 	private static final int SO_SNDTIMEO = 21;
+
+	private static final int MSG_NOSIGNAL = 0x4000;
+
+	private static final int LONGEST_ANSWER = 8192;
 
 	private final LibC libc;
 
@@ -52,11 +69,11 @@ final class PeerSocket {
 		try {
 			PeerSocket socket = new PeerSocket(libc, descriptor);
 			// also limits the time to connect
-			socket.setSendTimeout(CONNECT_SECONDS);
+			socket.setTimeout(SO_SNDTIMEO, CONNECT_SECONDS);
 			if (libc.connect(descriptor, address, length) != 0) {
 				return -1;
 			}
-			socket.setSendTimeout(0);
+			socket.setTimeout(SO_SNDTIMEO, 0);
 			SocketSettings.applyToPeer(descriptor);
 			connected = true;
 			return descriptor;
@@ -70,11 +87,68 @@ final class PeerSocket {
 		}
 	}
 
-	private void setSendTimeout(int seconds) {
+	/**
+	 * Send the {@link NodePassword} of another node. The engine reads no answers, so a
+	 * question of ours finds out whether the node wants one.
+	 * @param libc the C library
+	 * @param descriptor a new socket, which is closed unless this returns {@code true}
+	 * @param node its other end
+	 * @return {@code false} if the node needs no password, and the question has used the
+	 * socket up
+	 * @throws IOException if it does not answer in time, or refuses this user
+	 */
+	static boolean sendPassword(LibC libc, int descriptor, InetSocketAddress node) throws IOException {
+		boolean sent = false;
+		try {
+			PeerSocket socket = new PeerSocket(libc, descriptor);
+			if (socket.askForLeader() instanceof Response.Failure refusal) {
+				byte[] password = NodePassword.find(refusal, node);
+				if (password == null) {
+					throw new IOException(refusal.message());
+				}
+				socket.send(password);
+				sent = true;
+			}
+			return sent;
+		}
+		finally {
+			if (!sent) {
+				libc.close(descriptor);
+			}
+		}
+	}
+
+	private Response askForLeader() throws IOException {
+		FrameWriter writer = new FrameWriter(LONGEST_ANSWER);
+		writer.appendHandshake();
+		writer.append(Request.leader());
+		ByteArrayOutputStream question = new ByteArrayOutputStream();
+		writer.flushTo(question);
+		send(question.toByteArray());
+		setTimeout(SO_RCVTIMEO, CONNECT_SECONDS);
+		// so short an answer arrives in one piece on loopback
+		byte[] answer = new byte[LONGEST_ANSWER];
+		int length = checked(this.libc.recv(this.descriptor, answer, answer.length, 0));
+		setTimeout(SO_RCVTIMEO, 0);
+		return Response.decode(new FrameReader(LONGEST_ANSWER).read(new ByteArrayInputStream(answer, 0, length)));
+	}
+
+	private void send(byte[] bytes) throws IOException {
+		checked(this.libc.send(this.descriptor, bytes, bytes.length, MSG_NOSIGNAL));
+	}
+
+	private int checked(long count) throws SocketException {
+		if (count < 0) {
+			throw new SocketException(this.libc.strerror(Native.getLastError()));
+		}
+		return (int) count;
+	}
+
+	private void setTimeout(int option, int seconds) {
 		try (Memory time = new Memory(2L * Native.LONG_SIZE)) {
 			time.clear();
 			time.setNativeLong(0, new NativeLong(seconds));
-			this.libc.setsockopt(this.descriptor, SOL_SOCKET, SO_SNDTIMEO, time, (int) time.size());
+			this.libc.setsockopt(this.descriptor, SOL_SOCKET, option, time, (int) time.size());
 		}
 	}
 

@@ -1,28 +1,49 @@
 package io.github.dqlite4j.node.internal.transport;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.NodePassword;
 import io.github.dqlite4j.client.net.NodeAddress;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.engine.NativeNode;
+import io.github.dqlite4j.node.internal.engine.NativeNode.NativeException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Connections in plain text. The engine listens and connects by itself.
+ * Connections in plain text. The engine listens and connects by itself, and checks the
+ * user of each connection ({@code own_user.h}).
  */
 public final class PlainTransport implements Transport {
 
-	/** The manual gives this name. */
-	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.node.transport.PlainTransport");
+	private static final String REFUSAL = "admits only its own user and root, because it has no secret: connect as"
+			+ " that user, or give the node and its clients a secret from 'dqlite secret' (DQLITE_SECRET)";
+
+	private final boolean admitsEverybody;
+
+	private volatile @Nullable PasswordFile passwordFile;
+
+	/**
+	 * Create the transport of a node without a secret, which admits only its own user and
+	 * root.
+	 */
+	public PlainTransport() {
+		this(false);
+	}
+
+	private PlainTransport(boolean admitsEverybody) {
+		this.admitsEverybody = admitsEverybody;
+	}
 
 	/**
 	 * Create the transport of a node that was told {@code plain}.
 	 * @return a transport that admits whoever reaches the port
 	 */
 	public static PlainTransport forEverybody() {
-		return new PlainTransport();
+		return new PlainTransport(true);
 	}
 
 	@Override
@@ -41,14 +62,27 @@ public final class PlainTransport implements Transport {
 	}
 
 	@Override
-	public void open(TcpAddress bind) {
-		if (!bind.host().isLoopbackAddress()) {
-			logger
-				.warn("The dqlite node listens on {} without TLS. dqlite has no users or passwords: anyone who reaches"
-						+ " this port can read and change all data. Set a secret (spring.datasource.dqlite.secret, or"
-						+ " DQLITE_SECRET), configure certificates (spring.datasource.dqlite.node.ssl.bundle,"
-						+ " or --ssl-cert, --ssl-key and --ssl-root-cert), or let a firewall admit only the other nodes and"
-						+ " your applications", bind);
+	public void restrictUsers(NativeNode node, Path directory, TcpAddress listen, boolean usersAreNamed)
+			throws NodeStartException, NativeException {
+		if (this.admitsEverybody) {
+			return;
+		}
+		if (usersAreNamed) {
+			node.admitOwnUser(REFUSAL, null);
+		}
+		else {
+			PasswordFile file = PasswordFile.create(directory, listen.socketAddress());
+			this.passwordFile = file;
+			node.admitOwnUser(NodePassword.demand(REFUSAL, directory), file.password());
+		}
+	}
+
+	@Override
+	public void close() {
+		PasswordFile file = this.passwordFile;
+		this.passwordFile = null;
+		if (file != null) {
+			file.close();
 		}
 	}
 

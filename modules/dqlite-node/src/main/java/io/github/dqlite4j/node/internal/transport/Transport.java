@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.internal.transport;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.internal.engine.NativeNode;
+import io.github.dqlite4j.node.internal.engine.NativeNode.NativeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +65,19 @@ public interface Transport extends AutoCloseable {
 	 * @param node the node
 	 */
 	default void serve(NativeNode node) {
+	}
+
+	/**
+	 * Tell a node that listens on TCP by itself which users to admit, before it starts.
+	 * @param node the node
+	 * @param directory its data directory
+	 * @param listen where it listens
+	 * @param usersAreNamed whether the system names the user of a connection
+	 * @throws NodeStartException if the node needs a password, and can't write it
+	 * @throws NativeException if the engine reports an error
+	 */
+	default void restrictUsers(NativeNode node, Path directory, TcpAddress listen, boolean usersAreNamed)
+			throws NodeStartException, NativeException {
 	}
 
 	/**
