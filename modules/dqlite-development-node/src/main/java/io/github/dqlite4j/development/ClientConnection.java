@@ -116,7 +116,8 @@ final class ClientConnection {
 	private void serve() {
 		try (this.socket) {
 			this.socket.setTcpNoDelay(true);
-			if (this.admission.admits(this.socket) && Arrays.equals(this.input.readNBytes(HANDSHAKE.length), HANDSHAKE)) {
+			if (this.admission.admits(this.socket)
+					&& Arrays.equals(this.input.readNBytes(HANDSHAKE.length), HANDSHAKE)) {
 				FrameReader requests = new FrameReader(LARGEST_REQUEST);
 				while (true) {
 					answer(requests.read(this.input));

@@ -60,8 +60,8 @@ final class DataDirectory implements AutoCloseable {
 		}
 		try {
 			Files.createDirectories(path);
-			FileChannel lock = FileChannel.open(path.resolve(LOCK), Set.of(StandardOpenOption.CREATE,
-					StandardOpenOption.WRITE), OwnerOnly.file(path));
+			FileChannel lock = FileChannel.open(path.resolve(LOCK),
+					Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), OwnerOnly.file(path));
 			if (!acquire(lock)) {
 				lock.close();
 				throw new NodeStartException(Reason.DATA_DIRECTORY_IN_USE,

@@ -76,7 +76,8 @@ final class Database {
 			}
 		}
 		catch (IOException ex) {
-			throw new SQLiteException("the file " + this.file + " can't be created: " + ex, SQLiteErrorCode.SQLITE_CANTOPEN);
+			throw new SQLiteException("the file " + this.file + " can't be created: " + ex,
+					SQLiteErrorCode.SQLITE_CANTOPEN);
 		}
 	}
 

@@ -97,7 +97,8 @@ public final class DevelopmentNode implements RunningNode {
 	 */
 	public static DevelopmentNode start(Path dataDirectory, @Nullable String address, @Nullable String bind,
 			boolean admitsEverybody) throws NodeStartException {
-		ServerSocket listener = listen(Objects.requireNonNullElse(bind, Objects.requireNonNullElse(address, ANY)), admitsEverybody);
+		ServerSocket listener = listen(Objects.requireNonNullElse(bind, Objects.requireNonNullElse(address, ANY)),
+				admitsEverybody);
 		DataDirectory directory = null;
 		boolean started = false;
 		try {
@@ -155,8 +156,8 @@ public final class DevelopmentNode implements RunningNode {
 		while (!this.listener.isClosed()) {
 			try {
 				Socket socket = this.listener.accept();
-				ClientConnection connection = new ClientConnection(++id, socket, this.admission, this.directory, this.address,
-						this.connections);
+				ClientConnection connection = new ClientConnection(++id, socket, this.admission, this.directory,
+						this.address, this.connections);
 				this.connections.add(connection);
 				if (this.listener.isClosed()) {
 					connection.close();

@@ -97,8 +97,8 @@ final class DevelopmentNodeStart {
 	}
 
 	private boolean needsEngine() {
-		return setting(NodeKey.JOIN) != null || this.settings.tls() != null || needsTlsForSecret() || setting(NodeKey.ARCHIVE) != null
-				|| setting(NodeKey.RESTORE) != null;
+		return setting(NodeKey.JOIN) != null || this.settings.tls() != null || needsTlsForSecret()
+				|| setting(NodeKey.ARCHIVE) != null || setting(NodeKey.RESTORE) != null;
 	}
 
 	private boolean needsTlsForSecret() {
@@ -132,8 +132,10 @@ final class DevelopmentNodeStart {
 	}
 
 	private StartedNode start() throws NodeStartException {
-		return new StartedNode(DevelopmentNode.start(this.settings.node().dataDirectory(), setting(NodeKey.ADDRESS),
-				setting(NodeKey.BIND), isOpenToEverybody()), () -> "in this process, a development node without replication");
+		return new StartedNode(
+				DevelopmentNode.start(this.settings.node().dataDirectory(), setting(NodeKey.ADDRESS),
+						setting(NodeKey.BIND), isOpenToEverybody()),
+				() -> "in this process, a development node without replication");
 	}
 
 }

@@ -102,7 +102,8 @@ public final class NodeConnection implements Closeable {
 	private Response.@Nullable Leader identity;
 
 	/**
-	 * Whether the node has answered a request. Without TLS, it may refuse this user first.
+	 * Whether the node has answered a request. Without TLS, it may refuse this user
+	 * first.
 	 */
 	private boolean answered;
 

@@ -97,6 +97,13 @@ class DevelopmentNodeTests {
 	}
 
 	@Test
+	void runsWithTheSecretPlain() {
+		runner("spring.datasource.dqlite.secret=plain").run(
+				(context) -> assertThat(context.getBean(JdbcClient.class).sql("SELECT 7").query(Integer.class).single())
+					.isEqualTo(7));
+	}
+
+	@Test
 	void replacesTheEngineOnMacOs() throws Exception {
 		assertReplacesTheEngine("Mac OS X");
 	}

@@ -35,8 +35,9 @@ public final class AtomicFile {
 
 	public static void write(Path file, byte[] bytes) throws IOException {
 		Path temporary = file.resolveSibling(file.getFileName() + ".new");
-		try (FileChannel channel = FileChannel.open(temporary, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-				StandardOpenOption.TRUNCATE_EXISTING), OwnerOnly.file(temporary))) {
+		try (FileChannel channel = FileChannel.open(temporary,
+				Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
+				OwnerOnly.file(temporary))) {
 			ByteBuffer content = ByteBuffer.wrap(bytes);
 			while (content.hasRemaining()) {
 				channel.write(content);

@@ -74,7 +74,8 @@ public final class OwnerOnly {
 	 */
 	public static void closeDataDirectory(Path directory) {
 		try (Stream<Path> files = Files.list(directory)) {
-			boolean isShared = isPosix(directory) && ((Integer) Files.getAttribute(directory, "unix:mode") & STICKY) != 0;
+			boolean isShared = isPosix(directory)
+					&& ((Integer) Files.getAttribute(directory, "unix:mode") & STICKY) != 0;
 			for (Path file : files.toList()) {
 				if (!OF_NODE.matcher(file.getFileName().toString()).matches()) {
 					isShared |= !file.endsWith("lost+found");

@@ -64,9 +64,11 @@ final class CheckedVersion {
 	}
 
 	void setCurrent(boolean current) {
-		RepeatedWrites.write(this.file,
-				() -> OwnerOnly.close(Files.write(this.file, current ? content() : new byte[0], StandardOpenOption.CREATE,
-						StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, StandardOpenOption.SYNC)));
+		RepeatedWrites
+			.write(this.file,
+					() -> OwnerOnly.close(Files.write(this.file, current ? content() : new byte[0],
+							StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE,
+							StandardOpenOption.SYNC)));
 	}
 
 	private byte[] content() {

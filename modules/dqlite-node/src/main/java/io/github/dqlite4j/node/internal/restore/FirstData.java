@@ -133,7 +133,8 @@ public final class FirstData {
 		}
 		Moment moment = this.source.moment();
 		try {
-			Path work = Files.createDirectory(this.directory.path().resolve(WORK), OwnerOnly.directory(this.directory.path()));
+			Path work = Files.createDirectory(this.directory.path().resolve(WORK),
+					OwnerOnly.directory(this.directory.path()));
 			Replayed replayed = (moment != null) ? replay(moment, work) : null;
 			Seed.write(this.directory.path(), founder.id(), founder.address(),
 					(replayed != null) ? replayed.files() : unpack(work),

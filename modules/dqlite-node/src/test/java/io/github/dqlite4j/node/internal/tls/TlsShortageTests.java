@@ -164,7 +164,8 @@ class TlsShortageTests {
 	void failedThreadStartIsAFailedDial(int start) throws Exception {
 		listen(new AcceptedSocket.Server());
 		this.failingDialerStart.set(start);
-		PeerDialer peers = new PeerDialer((node, hosts) -> this.dialer.dial(node, hosts, Awaiting.DEADLINE, null), true);
+		PeerDialer peers = new PeerDialer((node, hosts) -> this.dialer.dial(node, hosts, Awaiting.DEADLINE, null),
+				true);
 		try (Memory name = new Memory(64); Memory descriptor = new Memory(Integer.BYTES)) {
 			name.setString(0, this.address.toString());
 			assertThat(peers.invoke(null, name, descriptor)).isNotZero();
