@@ -29,6 +29,7 @@ int dqlite_node_admit_own_user(dqlite_node *node, const char *refusal, const cha
 		return DQLITE_MISUSE;
 	}
 	*own = (struct own_user){ .rule = password != NULL ? ADMITS_BY_PASSWORD : ADMITS_BY_OWNER,
+				  .kernel = -1,
 				  .refusal_size = (unsigned)(words * WORD) };
 	const uint64_t head[] = { htole64((words - 1) | (uint64_t)DQLITE_RESPONSE_FAILURE << 32), htole64(SQLITE_AUTH) };
 	memcpy(own->refusal, head, sizeof head);
@@ -62,10 +63,30 @@ static void send_refusal(const struct own_user *own, int descriptor)
 	(void)send(descriptor, own->refusal, own->refusal_size, MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
+static void close_kernel(struct own_user *own)
+{
+	if (own->rule == ADMITS_BY_OWNER && own->kernel >= 0) {
+		close(own->kernel);
+		own->kernel = -1;
+	}
+}
+
+static int find_user(struct own_user *own, int descriptor, uid_t *user)
+{
+	if (own->kernel < 0) {
+		own->kernel = socket_owner_open();
+	}
+	const int error = own->kernel < 0 ? errno : socket_owner_of_peer(own->kernel, descriptor, user);
+	if (error != 0 && error != ENOTCONN) {
+		close_kernel(own);
+	}
+	return error;
+}
+
 static bool admits_by_owner(dqlite_node *node, uv_stream_t *stream, int descriptor)
 {
 	uid_t user = (uid_t)-1;
-	const int error = socket_owner_of_peer(descriptor, &user);
+	const int error = find_user(&node->config.own_user, descriptor, &user);
 	if (error == 0 && (user == 0 || user == geteuid())) {
 		return true;
 	}
@@ -175,6 +196,7 @@ bool own_user_admits(dqlite_node *node, uv_stream_t *stream)
 
 void own_user_close(dqlite_node *node)
 {
+	close_kernel(&node->config.own_user);
 	for (unsigned i = 0; i < MOST_UNPROVEN; i++) {
 		struct unproven_connection *c = &node->config.own_user.unproven[i];
 		if (c->stream != NULL) {

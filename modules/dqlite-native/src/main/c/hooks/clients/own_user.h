@@ -30,6 +30,7 @@ struct unproven_connection {
 
 struct own_user {
 	enum { ADMITS_EVERYBODY, ADMITS_BY_OWNER, ADMITS_BY_PASSWORD } rule;
+	int kernel; /* of socket_owner_open, from the first connection on, so that a later shortage of descriptors can't prevent the question */
 	char password[PASSWORD_SIZE];
 	unsigned refusal_size;
 	uint8_t refusal[REFUSAL_SIZE]; /* a whole response */
@@ -50,7 +51,7 @@ DQLITE_API int dqlite_node_admit_own_user(dqlite_node *node, const char *refusal
 /* Returns whether the caller is to serve a connection that it has accepted. If not, the stream is no longer the caller's. */
 bool own_user_admits(dqlite_node *node, uv_stream_t *stream);
 
-/* Closes the connections that have not yet sent the password. */
+/* Closes the socket to the kernel, and the connections that have not yet sent the password. */
 void own_user_close(dqlite_node *node);
 
 #endif

@@ -17,6 +17,11 @@ union endpoint {
 	struct sockaddr_in6 v6;
 };
 
+int socket_owner_open(void)
+{
+	return socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_SOCK_DIAG);
+}
+
 static void copy_endpoint(const union endpoint *endpoint, __be16 *port, __be32 host[4])
 {
 	if (endpoint->any.sa_family == AF_INET) {
@@ -29,7 +34,7 @@ static void copy_endpoint(const union endpoint *endpoint, __be16 *port, __be32 h
 }
 
 /* Finds the socket at `local` that is connected to `remote`. If there is none, the kernel takes one that listens at `local`. */
-static int find_socket(const union endpoint *local, const union endpoint *remote, struct inet_diag_msg *found)
+static int find_socket(int kernel, const union endpoint *local, const union endpoint *remote, struct inet_diag_msg *found)
 {
 	struct {
 		struct nlmsghdr head;
@@ -44,8 +49,7 @@ static int find_socket(const union endpoint *local, const union endpoint *remote
 	copy_endpoint(local, &question.body.id.idiag_sport, question.body.id.idiag_src);
 	copy_endpoint(remote, &question.body.id.idiag_dport, question.body.id.idiag_dst);
 
-	const int kernel = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_SOCK_DIAG);
-	if (kernel < 0) {
+	if (send(kernel, &question, sizeof question, 0) < 0) {
 		return errno;
 	}
 	/* The attributes that follow the message are cut off. */
@@ -58,13 +62,9 @@ static int find_socket(const union endpoint *local, const union endpoint *remote
 	} answer = { 0 };
 	struct sockaddr_nl sender = { 0 };
 	socklen_t sender_size = sizeof sender;
-	const ssize_t size = send(kernel, &question, sizeof question, 0) < 0
-				     ? -1
-				     : recvfrom(kernel, &answer, sizeof answer, 0, (struct sockaddr *)&sender, &sender_size);
-	const int error = errno;
-	close(kernel);
+	const ssize_t size = recvfrom(kernel, &answer, sizeof answer, 0, (struct sockaddr *)&sender, &sender_size);
 	if (size < 0) {
-		return error;
+		return errno;
 	}
 	if (sender.nl_pid != 0) {
 		return EPROTO;
@@ -86,7 +86,7 @@ static bool is_open_connection(const struct inet_diag_msg *found)
 	return found->idiag_inode != 0 && (state == TCP_ESTABLISHED || state == TCP_FIN_WAIT1 || state == TCP_FIN_WAIT2);
 }
 
-int socket_owner_of_peer(int descriptor, uid_t *user)
+int socket_owner_of_peer(int kernel, int descriptor, uid_t *user)
 {
 	union endpoint own, peer;
 	socklen_t own_size = sizeof own, peer_size = sizeof peer;
@@ -94,7 +94,7 @@ int socket_owner_of_peer(int descriptor, uid_t *user)
 		return errno;
 	}
 	struct inet_diag_msg found = { 0 };
-	const int error = find_socket(&peer, &own, &found);
+	const int error = find_socket(kernel, &peer, &own, &found);
 	if (error != 0 && error != ENOENT) {
 		return error;
 	}
@@ -115,9 +115,15 @@ bool socket_owners_are_known(void)
 	if (listener < 0) {
 		return false;
 	}
+	const int kernel = socket_owner_open();
+	if (kernel < 0) {
+		close(listener);
+		return false;
+	}
 	struct inet_diag_msg found = { 0 };
 	const bool is_found = bind(listener, &own.any, size) == 0 && listen(listener, 1) == 0 &&
-			      getsockname(listener, &own.any, &size) == 0 && find_socket(&own, &nowhere, &found) == 0;
+			      getsockname(listener, &own.any, &size) == 0 && find_socket(kernel, &own, &nowhere, &found) == 0;
+	close(kernel);
 	close(listener);
 	return is_found && found.idiag_inode != 0 && found.idiag_uid == geteuid();
 }
