@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.internal.NodePassword;
 import io.github.dqlite4j.client.net.Deadline;
@@ -44,7 +44,7 @@ final class Admission implements AutoCloseable {
 
 	private final String refusal;
 
-	private final AtomicReference<Deadline> nextWarning = new AtomicReference<>(Deadline.within(Duration.ZERO));
+	private final AtomicLong nextWarningAt = new AtomicLong(System.nanoTime());
 
 	private Admission(OptionalLong user, @Nullable PasswordFile passwordFile, String refusal) {
 		this.user = user;
@@ -122,8 +122,9 @@ final class Admission implements AutoCloseable {
 	}
 
 	private void warn(String reason) {
-		Deadline due = this.nextWarning.get();
-		if (due.isOver() && this.nextWarning.compareAndSet(due, Deadline.after(WARNING_INTERVAL))) {
+		long due = this.nextWarningAt.get();
+		long now = System.nanoTime();
+		if (now - due >= 0 && this.nextWarningAt.compareAndSet(due, now + WARNING_INTERVAL.toNanos())) {
 			logger.warn("The development node has refused a connection {}. It admits only its own user and root: {}."
 					+ " This is logged at most once a minute.", reason, REMEDY);
 		}

@@ -118,7 +118,8 @@ final class DevelopmentNodeStart {
 			}
 		}
 		if (needsTlsForSecret()) {
-			return SecretSetting.PROPERTY + " is set, and a development node does not support TLS.";
+			return "a secret is set (" + SecretSetting.PROPERTY
+					+ " or DQLITE_SECRET), and a development node does not support TLS.";
 		}
 		return (this.settings.tls() != null)
 				? DatabaseSelection.NODE_SSL_BUNDLE + " is set, and a development node does not support TLS."
