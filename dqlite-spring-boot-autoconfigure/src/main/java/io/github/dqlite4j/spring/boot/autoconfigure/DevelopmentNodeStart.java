@@ -107,7 +107,7 @@ final class DevelopmentNodeStart {
 
 	private boolean isOpenToEverybody() {
 		ClusterSecret secret = this.settings.secret();
-		return secret != null && secret.text().equals("plain");
+		return secret != null && secret.isPlain();
 	}
 
 	private String asksForMore() {
