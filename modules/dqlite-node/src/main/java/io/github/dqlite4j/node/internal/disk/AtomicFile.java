@@ -79,9 +79,12 @@ public final class AtomicFile {
 
 	private static void replace(Path file, Path temporary) throws IOException {
 		Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-		// sync the directory, so that the rename survives a power failure
-		try (FileChannel channel = FileChannel.open(file.resolveSibling("."), StandardOpenOption.READ)) {
-			channel.force(true);
+		// sync the directory, so that the rename survives a power failure. Windows,
+		// which only has the development node, opens no directory as a file.
+		if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+			try (FileChannel channel = FileChannel.open(file.resolveSibling("."), StandardOpenOption.READ)) {
+				channel.force(true);
+			}
 		}
 	}
 
