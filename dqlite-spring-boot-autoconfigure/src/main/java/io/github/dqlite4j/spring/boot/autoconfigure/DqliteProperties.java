@@ -151,7 +151,8 @@ public class DqliteProperties {
 
 	/**
 	 * Secret from 'dqlite secret', which closes the cluster with mutual TLS. While the
-	 * cluster changes, a list: the first entry is used to connect, and all are accepted. Defaults to DQLITE_SECRET. The word "plain" leaves a node open to everybody.
+	 * cluster changes, a list: the first entry is used to connect, and all are accepted.
+	 * Defaults to DQLITE_SECRET. The word "plain" leaves a node open to everybody.
 	 */
 	private @Nullable List<String> secret;
 
