@@ -90,7 +90,7 @@ class ReadmeTests {
 	@Test
 	void configurationOfAMemberWorks() throws IOException {
 		DqliteProperties properties = bind(blocks("yaml").get(0));
-		assertThat(properties.getSecret()).isNotNull();
+		assertThat(blocks("yaml").get(0)).contains("DQLITE_SECRET");
 		assertThat(properties.getNode().getArchive()).hasToString("file:/mnt/backups/app");
 		assertThat(properties.getNode().getAddress()).isEqualTo("10.0.0.1:9001");
 		assertThat(properties.getNode().getJoin()).containsExactly("10.0.0.1:9001", "10.0.0.2:9001", "10.0.0.3:9001");

@@ -24,20 +24,22 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TestCertificates;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.test.util.ReflectionTestUtils;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -108,6 +110,11 @@ class SettingsTests {
 				"{key}", certificates.key("node").toString(), "{authority}", certificates.cert("ca").toString(),
 				"{library}", copyOfTheEngine(directory).toString(), "{archive}",
 				"file:" + Files.createDirectory(directory.resolve("archive")));
+		// the flags restore from the archive
+		try (NodeProcess lost = NodeProcess.launch(directory.resolve("lost"), "--archive", values.get("{archive}"))) {
+			Sql.execute("jdbc:dqlite://" + lost.awaitReady().address() + "/app", "CREATE TABLE t (a int)");
+			lost.stop();
+		}
 		List<String> arguments = new ArrayList<>();
 		for (String line : Released.lines("node-flags.txt")) {
 			String[] flag = line.split(" ");

@@ -398,7 +398,7 @@ class OwnUserTests {
 
 		public static void main(String[] args) throws SQLException {
 			Sql.execute(args[0], "INSERT INTO t VALUES (1)");
-			System.out.println("inserted");
+			System.getLogger("client").log(System.Logger.Level.INFO, "inserted");
 		}
 
 	}

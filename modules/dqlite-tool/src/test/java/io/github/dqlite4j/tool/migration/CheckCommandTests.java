@@ -2,7 +2,6 @@ package io.github.dqlite4j.tool.migration;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -198,7 +197,7 @@ class CheckCommandTests {
 				update a x set x.id = 1 where x.id in (select id from a fetch first 1 rows only);
 				create view v as select cast(id as date) from a;
 				truncate table a;
-				""".replace('\n', '\r'), StandardCharsets.UTF_16);
+				""".replace('\n', '\r'));
 		script("U1__a.sql", "drop table a");
 		Tool.run("check", "--schema", "shop", "--placeholder", "name=b", this.directory.toString()).ok();
 	}

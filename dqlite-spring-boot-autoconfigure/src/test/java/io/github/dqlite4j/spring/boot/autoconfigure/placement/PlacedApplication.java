@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.placement;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
@@ -13,13 +14,16 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * An application that prints its health and ends. It has a package of its own, so that no
+ * An application that logs its health and ends. It has a package of its own, so that no
  * other test takes it for its configuration.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration({ DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class,
 		DqliteClusterAutoConfiguration.class, DqliteHealthContributorAutoConfiguration.class })
 public class PlacedApplication {
+
+	protected PlacedApplication() {
+	}
 
 	/**
 	 * Run the application.
@@ -29,7 +33,8 @@ public class PlacedApplication {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(PlacedApplication.class)
 			.web(WebApplicationType.NONE)
 			.run(args)) {
-			System.out.println("health: " + context.getBean("dqliteHealthContributor", HealthIndicator.class).health());
+			LoggerFactory.getLogger(PlacedApplication.class)
+				.info("health: {}", context.getBean("dqliteHealthContributor", HealthIndicator.class).health());
 		}
 	}
 

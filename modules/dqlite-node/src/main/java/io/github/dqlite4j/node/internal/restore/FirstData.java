@@ -215,8 +215,7 @@ public final class FirstData {
 		}
 		if (histories.isEmpty() && this.source.isSet() && !this.source.isFixed()) {
 			throw new NodeStartException(Reason.NOT_RESTORED,
-					"The setting restore is " + this.source + ", but the archive " + archive
-							+ " is empty. No cluster was founded.",
+					"The setting restore is latest, but the archive " + archive + " is empty. No cluster was founded.",
 					"Check the URL, and that its volume is mounted. To begin without data, remove restore for this start.");
 		}
 		return !this.source.isSet();

@@ -164,7 +164,7 @@ class ExportTests {
 	@Test
 	void saysThatAScriptIsNoBackup() throws Exception {
 		exportBackup(Files.writeString(this.file.resolveSibling("old.sql"), "select 1;")).failed(1,
-				"a SQL script. Name a file that dqlite backup has written");
+				"is not a database, so it can't be a backup. Name the main file of a backup");
 	}
 
 	@Test
