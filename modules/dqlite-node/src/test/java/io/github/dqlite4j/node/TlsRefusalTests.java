@@ -9,10 +9,12 @@ import java.util.List;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.tls.NodeCertificates;
+import io.github.dqlite4j.node.internal.transport.RestoreNotice;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +70,14 @@ class TlsRefusalTests {
 	@Test
 	void refusesAClientInPlainText() throws Exception {
 		refuse("127.0.0.1", "", "uses TLS: give the secret", "does not use TLS");
+	}
+
+	@Test
+	void questionOfAJoiningNodeIsNoRefusal() throws Exception {
+		try (DqliteNode node = DqliteNode.builder(this.directory).tls(certificates.options("node", "root")).start()) {
+			assertThat(RestoreNotice.isAt(NodeAddress.parse(node.address()))).isFalse();
+		}
+		assertThat(messages()).doesNotContain("does not use TLS");
 	}
 
 	@Test

@@ -20,6 +20,7 @@ import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
 import io.github.dqlite4j.node.internal.transport.Parallel;
 import io.github.dqlite4j.node.internal.transport.Parallel.Answer;
+import io.github.dqlite4j.node.internal.transport.RestoreNotice;
 import io.github.dqlite4j.node.internal.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;

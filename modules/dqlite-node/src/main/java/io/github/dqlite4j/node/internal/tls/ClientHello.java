@@ -66,6 +66,10 @@ final class ClientHello {
 		return new String(this.bytes, StandardCharsets.ISO_8859_1).contains(ClientTls.MEMBER_PROTOCOL);
 	}
 
+	boolean asksAboutRestore() {
+		return NodeTls.RESTORE_QUESTION.startsWith(new String(this.bytes, StandardCharsets.ISO_8859_1));
+	}
+
 	boolean isPlainText() {
 		return this.bytes[0] == PLAIN_PREAMBLE;
 	}

@@ -123,6 +123,9 @@ final class Handshakes {
 
 	private Secured inTurns(AcceptedSocket socket, boolean direct) throws IOException {
 		ClientHello hello = ClientHello.read(socket);
+		if (hello.asksAboutRestore()) {
+			throw new IOException("it only asks whether this node is restoring");
+		}
 		socket.unread(hello.bytes());
 		try {
 			if (hello.isTls()) {

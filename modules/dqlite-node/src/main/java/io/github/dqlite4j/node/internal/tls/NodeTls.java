@@ -25,6 +25,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeTls implements Closeable {
 
+	/**
+	 * What a joining node asks the others in plain text, also if it has TLS. It is one
+	 * word that is no version of the protocol, so a running node closes the connection.
+	 */
+	public static final String RESTORE_QUESTION = "restore?";
+
 	private static final Logger logger = LoggerFactory.getLogger(NodeTls.class);
 
 	private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);

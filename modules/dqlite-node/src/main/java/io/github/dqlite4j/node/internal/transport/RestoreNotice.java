@@ -1,4 +1,4 @@
-package io.github.dqlite4j.node.internal.membership;
+package io.github.dqlite4j.node.internal.transport;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.internal.transport.TcpAddress;
+import io.github.dqlite4j.node.internal.tls.NodeTls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,10 +21,7 @@ public final class RestoreNotice implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(RestoreNotice.class);
 
-	/**
-	 * One word that is no version of the protocol, so an engine closes the connection.
-	 */
-	private static final byte[] QUESTION = "restore?".getBytes(StandardCharsets.US_ASCII);
+	private static final byte[] QUESTION = NodeTls.RESTORE_QUESTION.getBytes(StandardCharsets.US_ASCII);
 
 	private static final byte[] ANSWER = "restore!".getBytes(StandardCharsets.US_ASCII);
 
