@@ -169,10 +169,10 @@ class CacheDefaultTests {
 			awaitHit(application);
 			try (JavaProcess earlier = JavaProcess.start(Writer.class, named(url, "shop"))) {
 				earlier.awaitLine("connected");
-				Awaiting.until("it is noticed", () -> !isHit(application));
+				Awaiting.until("it is noticed",
+						() -> !isHit(application) && output.toString().contains("which publishes no evictions"));
 				earlier.send("raise");
 				earlier.awaitLine("raised");
-				assertThat(output).contains("which publishes no evictions");
 			}
 			awaitHit(application);
 			assertThat(price(application)).isOne();
