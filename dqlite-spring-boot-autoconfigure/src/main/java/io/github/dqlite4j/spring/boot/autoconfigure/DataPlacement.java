@@ -56,7 +56,7 @@ final class DataPlacement {
 				? VolatileStorage.check(directory, "this is a packaged application on " + platform) : null;
 	}
 
-	private static void refuseWorkingDirectory(DqliteNodeProperties node, Path directory) throws NodeStartException {
+	private void refuseWorkingDirectory(DqliteNodeProperties node, Path directory) throws NodeStartException {
 		try {
 			if (!DataDirectory.isUnused(directory)) {
 				return;
@@ -71,14 +71,18 @@ final class DataPlacement {
 					deployment + ", but " + DatabaseSelection.NODE + ".data-dir is not set. No database was created in "
 							+ directory + ", because a start in another working directory would not find it.",
 					"Set " + DatabaseSelection.NODE + ".data-dir to a directory on a persistent disk, such as"
-							+ " /var/lib/app/dqlite, or to the one that has the data. If the data may be lost, set "
+							+ " /var/lib/app/dqlite, or to the one that has the data. If a file has that setting, activate its profile. If the data may be lost, set "
 							+ DatabaseSelection.NODE + ".disposable=true.");
 		}
 	}
 
-	private static @Nullable String describeDeployment(DqliteNodeProperties node) throws NodeStartException {
+	private @Nullable String describeDeployment(DqliteNodeProperties node) throws NodeStartException {
 		if (node.getJoin().stream().anyMatch(StringUtils::hasText)) {
 			return DatabaseSelection.NODE_JOIN + " is " + String.join(",", node.getJoin());
+		}
+		// the variable stays if the profile with all other settings is forgotten
+		if (this.environment.containsProperty(SecretSetting.VARIABLE) && isPackaged()) {
+			return "This packaged application has " + SecretSetting.VARIABLE;
 		}
 		AdvertisedAddress address = AdvertisedAddress.configured(text(node.getAddress()), text(node.getBind()));
 		return (address != null && address.listensBeyondLoopback()) ? "The dqlite node listens on " + address.bind()

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.placement.PlacedApplication;
 import io.github.dqlite4j.testing.FreePort;
@@ -76,6 +77,16 @@ class DataPlacementTests {
 		assertThat(run(this.directory, NODE + "address=" + address, NODE + "join=" + address))
 			.contains("node.join is " + address, "node.data-dir is not set");
 		assertThat(this.working).isEmptyDirectory();
+	}
+
+	@Test
+	@Tag("slow")
+	void memberThatLacksItsProfileGetsNoDatabaseOfItsOwn() throws IOException {
+		String secret = "--DQLITE_SECRET=" + ClusterSecret.generate().text();
+		assertThat(run(jar(), secret)).contains("has DQLITE_SECRET", "node.data-dir is not set",
+				"activate its profile");
+		assertThat(this.working).isEmptyDirectory();
+		assertThat(run(this.directory, secret)).contains("health: UP");
 	}
 
 	@Test
