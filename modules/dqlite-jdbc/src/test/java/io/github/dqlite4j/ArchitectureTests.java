@@ -38,13 +38,14 @@ class ArchitectureTests {
 	/**
 	 * The packages that all others may use.
 	 */
-	private static final String SHARED = "internal.catalog jdbc.internal";
+	private static final String SHARED = "internal.catalog internal.errors jdbc.internal";
 
 	/**
 	 * The packages of {@code dqlite-sql}, which checks them itself.
 	 */
-	private static final Pattern COMPILER = Pattern.compile(BASE + "\\.(internal\\.catalog|jdbc\\.(sql|internal"
-			+ "(\\.(text|values|syntax|schema|functions|analysis|translation|script|definitions).*)?))");
+	private static final Pattern COMPILER = Pattern
+		.compile(BASE + "\\.(internal\\.(catalog|errors)|jdbc\\.(sql|internal"
+				+ "(\\.(text|values|syntax|schema|functions|analysis|translation|script|definitions).*)?))");
 
 	/**
 	 * The packages and those that each may use.

@@ -47,7 +47,8 @@ class LayerTests {
 	 * All packages, from the lowest to the highest.
 	 */
 	private static final List<String> LAYERS = Stream
-		.of(Stream.of(INTERNAL, INTERNAL + ".text", BASE + "internal.catalog", BASE + "jdbc.type", BASE + "jdbc.sql"),
+		.of(Stream.of(BASE + "internal.errors", INTERNAL, INTERNAL + ".text", BASE + "internal.catalog",
+				BASE + "jdbc.type", BASE + "jdbc.sql"),
 				Stream.of("values", "syntax", "schema", "script", "functions").map((name) -> INTERNAL + "." + name),
 				DEFINITIONS.stream().map((name) -> INTERNAL + ".definitions." + name),
 				Stream.of(INTERNAL + ".definitions", INTERNAL + ".analysis"),

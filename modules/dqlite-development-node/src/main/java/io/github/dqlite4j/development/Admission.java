@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.internal.NodePassword;
-import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.internal.transport.PasswordFile;
@@ -99,11 +99,11 @@ final class Admission implements AutoCloseable {
 		sendRefusal(client);
 		byte[] expected = password.getBytes(StandardCharsets.US_ASCII);
 		byte[] last = new byte[expected.length];
-		Deadline deadline = Deadline.after(PATIENCE);
+		long end = System.nanoTime() + PATIENCE.toNanos();
 		int received = 0;
 		try {
 			while (received < MOST_BYTES && !MessageDigest.isEqual(last, expected)) {
-				client.setSoTimeout((int) Math.max(1, deadline.remainingMillis()));
+				client.setSoTimeout((int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())));
 				int next = client.getInputStream().read();
 				if (next < 0) {
 					break;

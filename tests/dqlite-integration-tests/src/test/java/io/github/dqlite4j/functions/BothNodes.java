@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.github.dqlite4j.development.DevelopmentNode;
-import io.github.dqlite4j.jdbc.internal.QuotedValues;
+import io.github.dqlite4j.internal.errors.QuotedValues;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.testing.RawClient;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 
-import io.github.dqlite4j.jdbc.internal.QuotedValues;
+import io.github.dqlite4j.internal.errors.QuotedValues;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 

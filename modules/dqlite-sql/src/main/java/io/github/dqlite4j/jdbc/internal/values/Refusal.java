@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.values;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 
-import io.github.dqlite4j.jdbc.internal.QuotedValues;
+import io.github.dqlite4j.internal.errors.QuotedValues;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal;
+package io.github.dqlite4j.internal.errors;
 
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
  */
 public final class QuotedValues {
 
-	private static final Set<String> OF_FAILED_CASTS = Set.of(SqlState.INVALID_TEXT_REPRESENTATION,
-			SqlState.INVALID_DATETIME_FORMAT, SqlState.DATETIME_FIELD_OVERFLOW);
+	/**
+	 * An invalid text of a type, an invalid time, and a field of a time out of range.
+	 */
+	private static final Set<String> OF_FAILED_CASTS = Set.of("22P02", "22007", "22008");
 
 	/**
 	 * The engine does not escape the quotes in a text, so that ends at the last one.
