@@ -64,7 +64,7 @@
 	</modules>
 
 	<properties>
-		<maven.compiler.release>17</maven.compiler.release>
+		<maven.compiler.release>25</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 		<!-- modules that are not released set this to true -->
@@ -81,31 +81,25 @@
 		<test.quiet>true</test.quiet>
 		<!-- the JDK on which the tests run -->
 		<test.jdk>${java.home}</test.jdk>
-		<!-- choices among the warnings that JDK 17 does not know -->
-		<newer-lint/>
 		<!-- tests are over before the optimizing compiler pays, verifying classes is a tenth of starting Spring,
 			and a small metaspace grows by full collections; profiles replace this by what they need -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
 
-		<spring-boot.version>4.1.3</spring-boot.version>
+		<spring-boot.version>4.2.1</spring-boot.version>
 		<jna.version>5.19.1</jna.version>
-		<aws-sdk.version>2.59.7</aws-sdk.version>
+		<aws-sdk.version>2.61.10</aws-sdk.version>
 		<picocli.version>4.7.7</picocli.version>
 		<commons-csv.version>1.14.1</commons-csv.version>
 		<jline.version>4.7.1</jline.version>
-		<!-- the newest that runs on Java 17 -->
-		<jooq.version>3.19.40</jooq.version>
 		<db-scheduler.version>16.12.0</db-scheduler.version>
+		<!-- the newest that has a starter for Spring Boot 4 -->
 		<jobrunr.version>8.7.0</jobrunr.version>
-		<shedlock.version>7.10.1</shedlock.version>
+		<shedlock.version>7.12.0</shedlock.version>
 		<archunit.version>1.5.1</archunit.version>
-		<!-- the newest that runs on Java 17 -->
-		<checkstyle.version>12.3.1</checkstyle.version>
+		<checkstyle.version>14.6.0</checkstyle.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
-		<!-- the newest that runs on Java 17 -->
-		<error-prone.version>2.42.0</error-prone.version>
-		<!-- later ones refuse their JSpecify mode on JDK 17.0.15 -->
-		<nullaway.version>0.12.10</nullaway.version>
+		<error-prone.version>2.54.0</error-prone.version>
+		<nullaway.version>0.14.4</nullaway.version>
 	</properties>
 
 	<dependencyManagement>
@@ -161,11 +155,6 @@
 				<version>${jline.version}</version>
 			</dependency>
 			<dependency>
-				<groupId>org.jooq</groupId>
-				<artifactId>jooq</artifactId>
-				<version>${jooq.version}</version>
-			</dependency>
-			<dependency>
 				<groupId>org.jobrunr</groupId>
 				<artifactId>jobrunr</artifactId>
 				<version>${jobrunr.version}</version>
@@ -174,6 +163,13 @@
 				<groupId>org.jobrunr</groupId>
 				<artifactId>jobrunr-spring-boot-4-starter</artifactId>
 				<version>${jobrunr.version}</version>
+			</dependency>
+			<dependency>
+				<!-- the compiler needs it to read the annotations of R2DBC and Reactor -->
+				<groupId>com.google.code.findbugs</groupId>
+				<artifactId>jsr305</artifactId>
+				<version>3.0.2</version>
+				<scope>provided</scope>
 			</dependency>
 			<dependency>
 				<groupId>com.tngtech.archunit</groupId>
@@ -224,12 +220,12 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-install-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-deploy-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -239,22 +235,23 @@
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>exec-maven-plugin</artifactId>
-					<version>3.6.4</version>
+					<version>3.8.1</version>
 				</plugin>
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>versions-maven-plugin</artifactId>
-					<version>2.21.0</version>
+					<version>2.26.1</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-compiler-plugin</artifactId>
-					<version>3.15.0</version>
+					<version>3.16.0</version>
 					<configuration>
 						<parameters>true</parameters>
 						<showWarnings>true</showWarnings>
 						<compilerArgs>
-							<arg>-Xlint:all,-processing,-classfile,-try${newer-lint}</arg>
+							<!-- this-escape: dialects of Hibernate and Liquibase are set up by calling their own methods -->
+							<arg>-Xlint:all,-processing,-classfile,-try,-this-escape</arg>
 							<arg>-Werror</arg>
 						</compilerArgs>
 					</configuration>
@@ -262,7 +259,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-surefire-plugin</artifactId>
-					<version>3.5.6</version>
+					<version>3.7.0</version>
 					<configuration>
 						<trimStackTrace>false</trimStackTrace>
 						<groups>${test.tags}</groups>
@@ -290,8 +287,8 @@
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>build-helper-maven-plugin</artifactId>
-				<!-- the newest that runs on Maven 3.8.7 -->
-				<version>3.6.2</version>
+				<!-- later ones warn in each module that this goal will go -->
+				<version>3.8.0</version>
 				<executions>
 					<execution>
 						<id>prepare</id>
@@ -308,7 +305,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-enforcer-plugin</artifactId>
-				<version>3.6.3</version>
+				<version>3.8.0</version>
 				<executions>
 					<execution>
 						<id>enforce-build-environment</id>
@@ -318,10 +315,10 @@
 						<configuration>
 							<rules>
 								<requireMavenVersion>
-									<version>[3.8.7,)</version>
+									<version>[3.10,)</version>
 								</requireMavenVersion>
 								<requireJavaVersion>
-									<version>[17,)</version>
+									<version>[25,)</version>
 								</requireJavaVersion>
 								<banDuplicatePomDependencyVersions/>
 								<dependencyConvergence/>
@@ -356,20 +353,10 @@
 
 	<profiles>
 		<profile>
-			<id>newer-lint</id>
-			<activation>
-				<jdk>[21,)</jdk>
-			</activation>
-			<properties>
-				<!-- dialects of Hibernate and Liquibase are set up by calling their own methods -->
-				<newer-lint>,-this-escape</newer-lint>
-			</properties>
-		</profile>
-		<profile>
 			<!-- Error Prone uses the compiler's internals (.mvn/jvm.config opens them), so it is left out on JDKs that it does not know -->
 			<id>nullaway</id>
 			<activation>
-				<jdk>[17,26)</jdk>
+				<jdk>[25,26)</jdk>
 				<property>
 					<name>!nullaway.skip</name>
 				</property>
@@ -549,7 +536,7 @@
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-source-plugin</artifactId>
-						<version>3.4.0</version>
+						<version>3.5.0</version>
 						<executions>
 							<execution>
 								<id>attach-sources</id>

@@ -6,7 +6,8 @@
 #        build/arm64-check.sh --java      only prints the path of the emulated java
 set -eu
 cd "$(dirname "$0")/.."
-release=bookworm
+# Debian 12 has no Java 25.
+release=trixie
 emulation="$HOME/.cache/dqlite4j/arm64-$(sha256sum <build/arm64-check.sh | cut -c 1-12)"
 . modules/dqlite-native/src/build/debian.sh
 
@@ -42,7 +43,7 @@ unpack_emulation() (
 	trap 'rm -rf "$draft"' EXIT
 	mirror=$(debian_mirror)
 	unpack amd64 qemu-user-static
-	unpack arm64 openjdk-17-jre-headless
+	unpack arm64 openjdk-25-jre-headless
 	cd "$draft/emulation"
 	mv amd64/usr/bin/qemu-aarch64-static .
 	rm -r amd64
@@ -52,7 +53,7 @@ unpack_emulation() (
 		#!/bin/sh
 		here=$(dirname "$0")
 		exec "$here/qemu-aarch64-static" -cpu neoverse-n1 -L "$here/arm64" \
-		"$here/arm64/usr/lib/jvm/java-17-openjdk-arm64/bin/java" -Djdk.lang.Process.launchMechanism=VFORK "$@"
+		"$here/arm64/usr/lib/jvm/java-25-openjdk-arm64/bin/java" -Djdk.lang.Process.launchMechanism=VFORK "$@"
 	END
 	chmod +x java
 	mv -T "$draft/emulation" "$emulation"

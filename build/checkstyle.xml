@@ -13,10 +13,6 @@
 		<property name="files" value="[\\/](${old-files})\.java$"/>
 	</module>
 	<module name="SuppressionSingleFilter">
-		<property name="id" value="noSynchronized"/>
-		<property name="files" value="[\\/](?=[\w-]+.src.test.java.)(${old-files})\.java$"/>
-	</module>
-	<module name="SuppressionSingleFilter">
 		<!-- public for the neighbouring packages only: documented where the name does not say it -->
 		<property name="checks" value="MissingJavadoc(Type|Method)"/>
 		<property name="files" value="[\\/](?=dqlite-(node|jdbc|sql).src.main.java.io.github.dqlite4j.(node.(directory|transport|internal.(directory|disk|engine|membership|tls|transport))|client.(net|leader)|jdbc.(internal.(execution|session|transaction)|metadata|sql|type))[\\/])(${old-files})\.java$"/>
@@ -55,12 +51,6 @@
 			<property name="scope" value="public"/>
 			<property name="allowMissingPropertyJavadoc" value="true"/>
 			<property name="allowedAnnotations" value="Override, Bean, Test"/>
-		</module>
-		<module name="RegexpSinglelineJava">
-			<property name="id" value="noSynchronized"/>
-			<property name="format" value="\bsynchronized\b"/>
-			<property name="ignoreComments" value="true"/>
-			<property name="message" value="Use ReentrantLock: a monitor pins virtual threads."/>
 		</module>
 		<module name="RegexpSinglelineJava">
 			<property name="id" value="noConsole"/>
@@ -111,7 +101,7 @@
 			<property name="id" value="newCode"/>
 			<property name="format" value="\.getBytes\(\)|new File(Reader|Writer)\([\w.]+\)|new (InputStreamReader|OutputStreamWriter)\([\w.]+(\(\))?\)"/>
 			<property name="ignoreComments" value="true"/>
-			<property name="message" value="Name the charset: on Java 17 the default depends on the machine."/>
+			<property name="message" value="Name the charset: an option of the JVM can change the default."/>
 		</module>
 		<module name="MatchXpath">
 			<property name="id" value="newTests"/>

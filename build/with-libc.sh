@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a command with JAVA_HOME and PATH set to a JDK 17 whose processes have another C library than this machine. For x86-64.
+# Runs a command with JAVA_HOME and PATH set to a JDK 25 whose processes have another C library than this machine. For x86-64.
 #
 # usage: build/with-libc.sh musl|glibc-2.28 COMMAND ...      for example: build/with-libc.sh musl java -jar app.jar
 #
@@ -40,7 +40,7 @@ use_loader() {
 }
 
 make_jdk() (
-	packages=(openjdk=17.0.18 libzlib libstdcxx=16 libgcc=16)
+	packages=(openjdk=25.0.2 libzlib libstdcxx=16 libgcc=16)
 	command -v micromamba >/dev/null || fail "Put micromamba on the path."
 	command -v patchelf >/dev/null || fail "Install the package patchelf."
 	[ "$libc" != musl ] || command -v musl-gcc >/dev/null || fail "Install the package musl-tools."

@@ -3,7 +3,7 @@
 #   export DQLITE_SECRET=$(docker run --rm dqlite4j/dqlite secret)
 #   docker run -e DQLITE_SECRET -v dqlite:/var/lib/dqlite -p 127.0.0.1:9001:9001 dqlite4j/dqlite
 # The node does not start without DQLITE_SECRET or certificates. With DQLITE_SECRET=plain, anyone who reaches the port has all data.
-FROM eclipse-temurin:17-jre-jammy
+FROM eclipse-temurin:25-jre-noble
 
 RUN useradd --system --uid 10001 --home-dir /var/lib/dqlite --create-home dqlite
 

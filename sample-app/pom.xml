@@ -82,7 +82,7 @@
 				<configuration>
 					<archive>
 						<manifestEntries>
-							<!-- the engine is native code, about which Java 24 and later would warn -->
+							<!-- the engine is native code, about which Java would warn -->
 							<Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
 						</manifestEntries>
 					</archive>

@@ -15,9 +15,6 @@ on:
       runner:
         type: string
         default: ubuntu-24.04
-      java:
-        type: number
-        default: 17
 
 permissions:
   contents: read
@@ -36,7 +33,7 @@ jobs:
         run: |
           apt-get -qq update
           DEBIAN_FRONTEND=noninteractive apt-get -qq install --no-install-recommends \
-            ca-certificates curl gcc git libc6-dev maven openjdk-17-jdk-headless procps python3 unzip zstd
+            ca-certificates curl gcc git libc6-dev procps python3 unzip zstd
           git config --system --add safe.directory '*'
       - uses: actions/checkout@v6
         with:
@@ -44,10 +41,13 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
-        if: inputs.java != 17
         with:
           distribution: temurin
-          java-version: ${{ inputs.java }}
+          java-version: 25
+      - name: Install Maven
+        run: |
+          build/install-maven.sh /opt/maven
+          echo /opt/maven/bin >>"$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -14,15 +14,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { runner: ubuntu-24.04, java: 17 }
-          - { runner: ubuntu-24.04, java: 25 }
-          - { runner: ubuntu-24.04-arm, java: 17 }
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
     uses: ./.github/workflows/check.yml
     with:
-      name: all-${{ matrix.runner }}-${{ matrix.java }}
+      name: all-${{ matrix.runner }}
       runner: ${{ matrix.runner }}
-      java: ${{ matrix.java }}
       command: .ci/run --all -D{,dqlite.test.,dqlite.chaos.,archive.,damage.,decimals.,export.,oracle.,statements.}seed=${{ github.run_number }}
 
   chaos:

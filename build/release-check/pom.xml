@@ -5,14 +5,14 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>4.1.3</version>
+		<version>4.2.1</version>
 		<relativePath/>
 	</parent>
 	<groupId>com.example</groupId>
 	<artifactId>shop</artifactId>
 	<version>1</version>
 	<properties>
-		<java.version>17</java.version>
+		<java.version>25</java.version>
 		<!-- dqlite.repository and dqlite.version are set by release-check.sh -->
 	</properties>
 	<repositories>

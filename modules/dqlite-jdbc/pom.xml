@@ -83,24 +83,6 @@
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-compiler-plugin</artifactId>
-				<executions>
-					<execution>
-						<id>default-compile</id>
-						<configuration>
-							<!-- from a class file, JDK 17 would not tell NullAway that the elements of an array or list may be null -->
-							<compilerArgs combine.children="append">
-								<arg>-sourcepath</arg>
-								<arg>${project.basedir}/../dqlite-sql/src/main/java</arg>
-								<arg>-Xprefer:source</arg>
-								<arg>-implicit:none</arg>
-							</compilerArgs>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-resources-plugin</artifactId>
 				<executions>
 					<execution>

@@ -107,12 +107,12 @@
 	<target name="complete" depends="other-platforms, read-lacking" if="lacking">
 		<property name="tasks" location="${project.build.directory}/ant-tasks"/>
 		<mkdir dir="${tasks}"/>
-		<javac srcdir="${basedir}/src/maven" destdir="${tasks}" release="17" includeantruntime="false"/>
+		<javac srcdir="${basedir}/src/maven" destdir="${tasks}" release="25" includeantruntime="false"/>
 		<taskdef name="closing-warning" classname="io.github.dqlite4j.natives.ClosingWarning" classpath="${tasks}"/>
 		<loadresource property="warning">
 			<concat>The jars of this build can't start a dqlite node on:
 ${lacking}On Debian, mvn install builds the engines for all platforms. Elsewhere, run this in the root of the project:
-  docker run --rm -v "$${PWD}:/project:ro" -v "$${HOME}/.m2:/root/.m2" debian:12 sh /project/build/install-in-container.sh</concat>
+  docker run --rm -v "$${PWD}:/project:ro" -v "$${HOME}/.m2:/root/.m2" debian:13 sh /project/build/install-in-container.sh</concat>
 		</loadresource>
 		<!-- also now, because the Maven of an IDE or a daemon does not exit -->
 		<echo level="warning" message="${warning}"/>

@@ -18,7 +18,7 @@
 		<automatic-module-name>io.github.dqlite4j.r2dbc</automatic-module-name>
 		<!-- Boot does not manage these -->
 		<r2dbc-spi-test.version>1.0.0.RELEASE</r2dbc-spi-test.version>
-		<blockhound.version>1.0.13.RELEASE</blockhound.version>
+		<blockhound.version>1.0.19.RELEASE</blockhound.version>
 	</properties>
 
 	<dependencies>
@@ -90,6 +90,10 @@
 			<groupId>ch.qos.logback</groupId>
 			<artifactId>logback-classic</artifactId>
 			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.google.code.findbugs</groupId>
+			<artifactId>jsr305</artifactId>
 		</dependency>
 	</dependencies>
 </project>

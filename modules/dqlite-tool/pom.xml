@@ -154,7 +154,7 @@
 							<addDefaultImplementationEntries>true</addDefaultImplementationEntries>
 						</manifest>
 						<manifestEntries>
-							<!-- the engine and SQLite are native code, about which Java 24 and later would warn -->
+							<!-- the engine and SQLite are native code, about which Java would warn -->
 							<Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
 						</manifestEntries>
 					</archive>

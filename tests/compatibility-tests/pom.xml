@@ -16,7 +16,7 @@
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
-		<japicmp.version>0.27.0</japicmp.version>
+		<japicmp.version>1.1.0</japicmp.version>
 	</properties>
 
 	<dependencies>

@@ -18,11 +18,11 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 
 		<!-- libraries that Boot does not manage -->
-		<datasource-micrometer.version>2.2.1</datasource-micrometer.version>
-		<eclipselink.version>5.0.1</eclipselink.version>
+		<datasource-micrometer.version>2.3.1</datasource-micrometer.version>
+		<eclipselink.version>5.0.2</eclipselink.version>
 		<mybatis-spring-boot.version>4.1.0</mybatis-spring-boot.version>
 		<p6spy-spring-boot.version>2.0.0</p6spy-spring-boot.version>
-		<spring-ai.version>2.0.2</spring-ai.version>
+		<spring-ai.version>2.1.1</spring-ai.version>
 		<spring-modulith.version>2.1.1</spring-modulith.version>
 	</properties>
 

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -22,7 +21,6 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -172,11 +170,6 @@ class ArchitectureTests {
 		.dependOnClassesThat()
 		.resideOutsideOfPackages("io.github.dqlite4j..", "java..", "javax..", "jdk.net..", "org.slf4j..",
 				"org.jspecify..");
-
-	@ArchTest
-	void locksDoNotPinVirtualThreads(JavaClasses classes) {
-		noMethods().should().haveModifier(JavaModifier.SYNCHRONIZED).check(classes);
-	}
 
 	/**
 	 * Excludes the module with shared test classes.

@@ -18,7 +18,7 @@ final class Allocation {
 	 * Return the number of bytes that this thread has allocated since it started.
 	 */
 	static long ofThisThread() {
-		return THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+		return THREADS.getThreadAllocatedBytes(Thread.currentThread().threadId());
 	}
 
 }

@@ -18,7 +18,6 @@ import org.springframework.web.server.ResponseStatusException;
 record Decisions(String action, Map<String, Map<String, Side>> sides) implements ConflictResolver {
 
 	@Override
-	@SuppressWarnings("NullAway") // JDK 17 hides the annotations of a compiled interface
 	public @Nullable Map<String, @Nullable Object> resolve(Conflict conflict) {
 		RowConflict row = RowConflict.of(conflict);
 		Map<String, Side> chosen = this.sides.get(row.id());

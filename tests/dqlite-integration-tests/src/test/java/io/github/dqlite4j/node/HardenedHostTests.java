@@ -72,7 +72,7 @@ public class HardenedHostTests {
 	@Test
 	void runsWithoutTheOptionalModules() throws IOException {
 		// java.naming is for Logback
-		assertThat(run("rw", "rw", "embedded", "--limit-modules=java.sql,java.naming,jdk.crypto.ec"))
+		assertThat(run("rw", "rw", "embedded", "--limit-modules=java.sql,java.naming"))
 			.contains(WORKS, "lacks the module jdk.management")
 			.doesNotContain("NoClassDefFoundError");
 	}

@@ -119,7 +119,7 @@ class BatchRowLockTests {
 			}
 		}
 		assertThat(refused).isEqualTo(3);
-		assertThat(this.repository.getJobInstanceCount(name)).isOne();
+		assertThat(this.repository.countJobInstances(name)).isOne();
 	}
 
 	@Test

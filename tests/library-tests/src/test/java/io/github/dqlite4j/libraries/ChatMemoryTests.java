@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Spring AI: the memory of a chat.
  */
 @LibraryTest({ "libraries=org.springframework.ai", "spring.ai.chat.memory.repository.jdbc.initialize-schema=always" })
+@SuppressWarnings("removal") // its JDBC repository is what this tests
 class ChatMemoryTests {
 
 	@Autowired

@@ -39,7 +39,7 @@ class JooqAnswersTests {
 
 	private static final Table<Record> BOOK = table(name("book"));
 
-	private static final Field<Long> ID = field(name("id"), SQLDataType.BIGINT.identity(true));
+	private static final Field<Long> ID = field(name("id"), SQLDataType.BIGINT.generatedByDefaultAsIdentity());
 
 	private static final Field<String> TITLE = field(name("title"), SQLDataType.VARCHAR(100));
 

@@ -28,7 +28,7 @@ class JooqTests {
 
 	private static final Table<Record> BOOK = table(name("book"));
 
-	private static final Field<Long> ID = field(name("id"), SQLDataType.BIGINT.identity(true));
+	private static final Field<Long> ID = field(name("id"), SQLDataType.BIGINT.generatedByDefaultAsIdentity());
 
 	private static final Field<String> TITLE = field(name("title"), SQLDataType.VARCHAR(100).notNull());
 

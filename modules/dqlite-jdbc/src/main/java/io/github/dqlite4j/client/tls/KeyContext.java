@@ -70,8 +70,8 @@ abstract sealed class KeyContext implements Supplier<SSLContext> permits SecretC
 	}
 
 	static IllegalStateException unsupported(GeneralSecurityException cause) {
-		return new IllegalStateException("A secret needs HMAC-SHA256, Ed25519 and TLS 1.3 of the JDK: use a runtime"
-				+ " with the module jdk.crypto.ec, or use certificates", cause);
+		return new IllegalStateException("A secret needs HMAC-SHA256, Ed25519 and TLS 1.3 of the JDK: allow them"
+				+ " in its security settings, or use certificates", cause);
 	}
 
 	@Override

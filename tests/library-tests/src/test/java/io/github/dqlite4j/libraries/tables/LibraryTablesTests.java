@@ -88,6 +88,7 @@ class LibraryTablesTests {
 	}
 
 	@Test
+	@SuppressWarnings("removal") // Spring AI still has this table
 	void chatGoesOnInTheTableForSqlite() {
 		runScript("org/springframework/ai/chat/memory/repository/jdbc/schema-sqlite.sql");
 		String id = "longer than the table for PostgreSQL allows";

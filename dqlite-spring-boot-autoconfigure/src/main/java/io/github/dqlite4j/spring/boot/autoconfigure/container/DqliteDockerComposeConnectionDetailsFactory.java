@@ -27,6 +27,7 @@ final class DqliteDockerComposeConnectionDetailsFactory
 
 		private final ConnectionOptions connectionOptions;
 
+		@SuppressWarnings("removal") // Boot 4.0 and 4.1 lack getTcp
 		DqliteDockerComposeConnectionDetails(RunningService service) {
 			super(service);
 			this.connectionOptions = ContainerNode.connectionOptions(service.host(),

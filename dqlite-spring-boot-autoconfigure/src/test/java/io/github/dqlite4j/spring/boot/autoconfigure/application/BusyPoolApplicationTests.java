@@ -50,7 +50,7 @@ class BusyPoolApplicationTests {
 	void holderOfTheLockDoesNotWaitForThePool(String properties, @TempDir Path directory) throws Exception {
 		try (ConfigurableApplicationContext context = run(properties, directory);
 				SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor()) {
-			threads.setVirtualThreads(Runtime.version().feature() >= 21);
+			threads.setVirtualThreads(true);
 			List<CompletableFuture<Void>> writers = IntStream.range(0, THREADS)
 				.mapToObj((i) -> threads.submitCompletable(() -> write(context, "outer " + i)))
 				.toList();

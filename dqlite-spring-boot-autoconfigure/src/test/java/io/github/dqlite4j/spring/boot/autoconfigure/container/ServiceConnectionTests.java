@@ -78,6 +78,7 @@ class ServiceConnectionTests {
 	}
 
 	@Test
+	@SuppressWarnings("removal")
 	void dockerComposeProvidesTheDatabase() {
 		RunningService service = mock(RunningService.class);
 		ConnectionPorts ports = mock(ConnectionPorts.class);

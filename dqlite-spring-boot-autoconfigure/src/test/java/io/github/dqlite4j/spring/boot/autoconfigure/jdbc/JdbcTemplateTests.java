@@ -36,6 +36,7 @@ class JdbcTemplateTests {
 	NamedParameterJdbcTemplate named;
 
 	@Test
+	@SuppressWarnings("deprecation") // applications still call the form with a size
 	void batches() {
 		int[] counts = this.jdbc.batchUpdate("INSERT INTO task (title) VALUES (?)",
 				List.of(new Object[] { "a" }, new Object[] { "b" }, new Object[] { "c" }));

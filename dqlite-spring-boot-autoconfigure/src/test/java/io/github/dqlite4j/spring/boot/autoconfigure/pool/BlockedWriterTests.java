@@ -74,7 +74,7 @@ class BlockedWriterTests {
 	@BeforeEach
 	void createTable() throws SQLException {
 		Sql.execute(this.url, "create table note (id integer primary key)");
-		this.threads.setVirtualThreads(Runtime.version().feature() >= 21);
+		this.threads.setVirtualThreads(true);
 		this.threads.setDaemon(true);
 	}
 

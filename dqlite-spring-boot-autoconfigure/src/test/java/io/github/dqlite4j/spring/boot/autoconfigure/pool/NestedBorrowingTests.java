@@ -70,7 +70,7 @@ class NestedBorrowingTests {
 	@BeforeEach
 	void createTable() throws SQLException {
 		execute(this.url, "create table note (depth INTEGER)");
-		this.threads.setVirtualThreads(Runtime.version().feature() >= 21);
+		this.threads.setVirtualThreads(true);
 		this.threads.setDaemon(true);
 	}
 

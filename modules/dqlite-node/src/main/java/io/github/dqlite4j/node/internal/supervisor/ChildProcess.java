@@ -47,8 +47,6 @@ final class ChildProcess {
 
 	private static final List<String> PASSED_PROPERTIES = List.of("dqlite.library.", "jna.", "jdk.net.hosts.file");
 
-	private static final int FIRST_WITH_NATIVE_ACCESS = 22;
-
 	private static final int LAST_LINES = 10;
 
 	private static final int SIGNAL = 128;
@@ -109,9 +107,7 @@ final class ChildProcess {
 			// only the full compiler uses the processor's instructions for AES
 			command.add("-XX:TieredStopAtLevel=1");
 		}
-		if (Runtime.version().feature() >= FIRST_WITH_NATIVE_ACCESS) {
-			command.add("--enable-native-access=ALL-UNNAMED");
-		}
+		command.add("--enable-native-access=ALL-UNNAMED");
 		System.getProperties()
 			.stringPropertyNames()
 			.stream()

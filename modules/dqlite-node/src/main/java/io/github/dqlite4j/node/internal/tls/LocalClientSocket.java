@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -17,16 +16,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * A connection to the engine's local socket that behaves like TCP, as far as the driver
  * uses a {@link Socket}. One thread at a time reads or writes. Any thread can close the
  * socket or its output.
  */
 final class LocalClientSocket extends Socket {
-
-	private static final @Nullable Method IS_VIRTUAL = findIsVirtual();
 
 	/**
 	 * A wait for room does not end when another thread shuts the output down, so the
@@ -144,7 +139,7 @@ final class LocalClientSocket extends Socket {
 	}
 
 	private int receive(byte[] bytes, int offset, int length) throws IOException {
-		while (isVirtualThread() && !this.engine.poll(NativeSocket.POLLIN, 0)) {
+		while (Thread.currentThread().isVirtual() && !this.engine.poll(NativeSocket.POLLIN, 0)) {
 			await(NativeSocket.POLLIN, -1);
 		}
 		return this.engine.input().read(bytes, offset, length);
@@ -188,7 +183,7 @@ final class LocalClientSocket extends Socket {
 	 * them. As with the JDK's sockets, only a virtual thread reacts to an interrupt.
 	 */
 	private void await(int events, int millis) throws IOException {
-		if (!isVirtualThread()) {
+		if (!Thread.currentThread().isVirtual()) {
 			this.engine.poll(events, millis);
 			return;
 		}
@@ -206,25 +201,6 @@ final class LocalClientSocket extends Socket {
 		}
 		catch (ExecutionException ex) {
 			throw new IOException("Waiting for the local socket failed", ex.getCause());
-		}
-	}
-
-	private static @Nullable Method findIsVirtual() {
-		try {
-			return Thread.class.getMethod("isVirtual");
-		}
-		catch (NoSuchMethodException ex) {
-			// Java 17 has no virtual threads
-			return null;
-		}
-	}
-
-	private static boolean isVirtualThread() {
-		try {
-			return IS_VIRTUAL != null && Boolean.TRUE.equals(IS_VIRTUAL.invoke(Thread.currentThread()));
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new IllegalStateException("Thread.isVirtual() can't be called", ex);
 		}
 	}
 

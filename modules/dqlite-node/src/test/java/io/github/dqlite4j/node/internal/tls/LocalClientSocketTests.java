@@ -15,8 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -108,7 +106,6 @@ class LocalClientSocketTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void virtualThreadWaitsWithoutItsCarrier() throws Exception {
 		FutureTask<Integer> read = new FutureTask<>(() -> this.client.getInputStream().read());
 		startVirtualUntilParked(read);
@@ -117,7 +114,6 @@ class LocalClientSocketTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void interruptOfAVirtualThreadClosesTheSocket() throws Exception {
 		FutureTask<Boolean> read = new FutureTask<>(() -> {
 			assertThatThrownBy(() -> this.client.getInputStream().read()).isInstanceOf(SocketException.class);
@@ -128,8 +124,8 @@ class LocalClientSocketTests {
 		assertThat(this.engine.input().read()).isEqualTo(-1);
 	}
 
-	private static Thread startVirtualUntilParked(Runnable task) throws ReflectiveOperationException {
-		Thread thread = (Thread) Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, task);
+	private static Thread startVirtualUntilParked(Runnable task) {
+		Thread thread = Thread.startVirtualThread(task);
 		// a thread that waits in C stays RUNNABLE
 		Awaiting.until("the thread is parked", () -> thread.getState() == Thread.State.WAITING);
 		return thread;

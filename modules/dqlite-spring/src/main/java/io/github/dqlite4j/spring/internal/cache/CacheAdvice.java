@@ -262,7 +262,6 @@ abstract class CacheAdvice {
 		}
 
 		@Override
-		@SuppressWarnings("NullAway") // it misreads the method references on JDK 25
 		MethodInterceptor copy(BeanFactory beans) {
 			DefaultJCacheOperationSource given = (DefaultJCacheOperationSource) this.interceptor
 				.getCacheOperationSource();

@@ -1,5 +1,9 @@
 package io.github.dqlite4j.spring.internal.libraries;
 
+import java.util.Objects;
+
+import javax.sql.DataSource;
+
 import io.github.dqlite4j.client.ConnectionOptions;
 
 import org.springframework.jdbc.core.JdbcOperations;
@@ -34,9 +38,10 @@ public final class BatchTables {
 	 */
 	public static DataFieldMaxValueIncrementer tableOrSequence(JdbcOperations jdbc,
 			AbstractColumnMaxValueIncrementer counter) {
-		String name = counter.getIncrementerName();
-		DataFieldMaxValueIncrementer sequence = new PostgresSequenceMaxValueIncrementer(counter.getDataSource(), name);
-		return new AbstractDataFieldMaxValueIncrementer(counter.getDataSource(), name) {
+		String name = Objects.requireNonNull(counter.getIncrementerName());
+		DataSource source = Objects.requireNonNull(counter.getDataSource());
+		DataFieldMaxValueIncrementer sequence = new PostgresSequenceMaxValueIncrementer(source, name);
+		return new AbstractDataFieldMaxValueIncrementer(source, name) {
 
 			@Override
 			protected long getNextKey() {

@@ -90,8 +90,6 @@ final class PostgreSqlValues {
 		return this.nanoseconds;
 	}
 
-	// JDK 17 does not read the annotations of type arguments from a jar
-	@SuppressWarnings("NullAway")
 	private String array(String json, Kind kind) throws SQLException {
 		List<@Nullable String> spelled = new ArrayList<>();
 		for (String element : ArrayText.parse(json)) {

@@ -189,10 +189,8 @@ final class PsqlScript {
 			.collect(Collectors.joining(", ", "CALL pg_temp.dqlite_" + procedure + "(", ");\n"));
 	}
 
-	// JDK 17 does not read the annotations of type arguments from a jar
-	@SuppressWarnings("NullAway")
 	private static String array(List<String> elements) {
-		return ArrayText.literal(elements);
+		return ArrayText.literal(new ArrayList<@Nullable String>(elements));
 	}
 
 	private static String fields(int count, String type) {

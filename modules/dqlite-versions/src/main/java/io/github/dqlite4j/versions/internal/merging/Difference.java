@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -131,7 +132,7 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 			shared = first.log().newestOf(recent.keySet());
 		}
 		long left = (shared != null) ? first.log().requirePoint(shared) : History.EMPTY;
-		long right = (shared != null) ? recent.get(shared) : History.EMPTY;
+		long right = (shared != null) ? Objects.requireNonNull(recent.get(shared)) : History.EMPTY;
 		Map<String, RowChanges> rows = first.history().changes(from, left, tables);
 		for (RowChanges changes : second.history().changes(right, to, tables).values()) {
 			RowChanges earlier = rows.put(changes.table(), changes);

@@ -209,7 +209,7 @@ final class TableMerge {
 		if (resolved == null) {
 			return null;
 		}
-		Map<String, @Nullable Object> row = new LinkedHashMap<>(
+		Map<String, @Nullable Object> row = new LinkedHashMap<String, @Nullable Object>(
 				Objects.requireNonNullElse(conflict.ours(), Objects.requireNonNullElse(conflict.theirs(), Map.of())));
 		Set<String> unknown = new TreeSet<>(resolved.keySet());
 		unknown.removeAll(row.keySet());

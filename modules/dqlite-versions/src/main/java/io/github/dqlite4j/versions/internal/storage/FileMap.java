@@ -6,6 +6,7 @@ import java.util.AbstractSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -99,7 +100,10 @@ final class FileMap<K, V> extends AbstractMap<K, V> {
 
 			@Override
 			public Iterator<Entry<K, V>> iterator() {
-				return Stream.iterate(head(FileMap.this.first), Objects::nonNull, (head) -> head(head.next()))
+				return Stream
+					.iterate(Optional.ofNullable(head(FileMap.this.first)), Optional::isPresent,
+							(at) -> at.map((head) -> head(head.next())))
+					.map(Optional::orElseThrow)
 					.filter((head) -> head.value() != 0)
 					.map(FileMap.this::entry)
 					.iterator();
