@@ -2,7 +2,7 @@ package io.github.dqlite4j.protocol;
 
 /**
  * Decodes failures. If a query fails while its first rows are produced, as {@code SELECT
- * json('{')} does, the message has the type of a failure but starts with the rows written
+ * json('[')} does, the message has the type of a failure but starts with the rows written
  * so far: the number of columns, their names and complete rows.
  */
 final class FailureDecoder {

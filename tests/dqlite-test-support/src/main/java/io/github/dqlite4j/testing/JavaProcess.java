@@ -83,10 +83,10 @@ public final class JavaProcess implements AutoCloseable {
 	 * @return the command, to which arguments can be added
 	 */
 	public static List<String> command(String... program) {
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx160m",
-						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UnlockDiagnosticVMOptions",
-						"-XX:-BytecodeVerificationRemote", "-XX:MetaspaceSize=256m"));
+		List<String> command = new ArrayList<>(List.of(
+				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx160m",
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UnlockDiagnosticVMOptions",
+				"-XX:-BytecodeVerificationRemote", "-XX:MetaspaceSize=256m", "--enable-native-access=ALL-UNNAMED"));
 		// in a pod of Kubernetes, an application in a jar would count as deployed
 		command.add("-Dspring.main.cloud-platform=none");
 		command.addAll(List.of(program));

@@ -15,8 +15,8 @@ public class DqliteVersionsProperties {
 	private boolean enabled;
 
 	/**
-	 * Author of commits when no user is authenticated, such as "Price import
-	 * <it@example.com>".
+	 * Author of commits when no user is authenticated: a name, which an e-mail address in
+	 * angle brackets may follow.
 	 */
 	private String author = "application";
 
