@@ -15,7 +15,7 @@ properties=()
 begin_jobs() {
 	rm -rf "$jobs"
 	link_other_artifacts "$jobs/repository"
-	link_built_artifacts "$jobs/repository"
+	add_built_artifacts "$jobs/repository"
 	# A job gets a process group of its own. Without one it would ignore SIGINT and SIGQUIT, which tests send.
 	set -m
 	trap 'for group in $(jobs -p); do kill -- "-$group" 2>/dev/null || :; done' EXIT

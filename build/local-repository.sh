@@ -11,16 +11,17 @@ link_other_artifacts() {
 	done
 }
 
-# link_built_artifacts DIRECTORY: adds what this work tree has packaged, as mvn install would after running every plugin again
-link_built_artifacts() {
+# add_built_artifacts DIRECTORY: adds what this work tree has packaged, as mvn install would after running every plugin again.
+# These are copies, because Maven rejects a link to a file in another place.
+add_built_artifacts() {
 	version=$(project_version)
 	for module in . $(modules); do
 		artifact=$(artifact_in "$module")
 		place=$1/io/github/dqlite4j/$artifact/$version
 		mkdir -p "$place"
-		ln -s "$PWD/$module/pom.xml" "$place/$artifact-$version.pom"
-		for jar in "$PWD/$module/target/$artifact-$version"*.jar; do
-			[ ! -e "$jar" ] || ln -s "$jar" "$place"
+		cp "$module/pom.xml" "$place/$artifact-$version.pom"
+		for jar in "$module/target/$artifact-$version"*.jar; do
+			[ ! -e "$jar" ] || cp -p "$jar" "$place"
 		done
 	done
 }

@@ -43,7 +43,7 @@ for port in {8,9}10{1,2,3}; do
 done
 mapfile -t page <docs/tutorial.md
 link_other_artifacts "$work/repository"
-link_built_artifacts "$work/repository"
+add_built_artifacts "$work/repository"
 export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$work/repository" no_proxy=127.0.0.1
 # as for the tests: these JVMs do little more than start
 export JAVA_TOOL_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
