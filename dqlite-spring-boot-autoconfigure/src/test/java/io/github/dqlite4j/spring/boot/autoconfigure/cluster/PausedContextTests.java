@@ -1,5 +1,8 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
 import io.github.dqlite4j.spring.internal.backup.BackupScheduler;
@@ -18,6 +21,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.test.context.TestPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,34 +72,41 @@ class PausedContextTests {
 		return context.getBean(JdbcClient.class);
 	}
 
+	@Retention(RetentionPolicy.RUNTIME)
 	@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE, classes = PausedConfiguration.class,
 			properties = { "spring.datasource.dqlite.node.data-dir=target/nodes/paused-${spring.application.pid}",
 					"spring.datasource.dqlite.backup.directory=target/nodes/backup-${spring.application.pid}",
 					"spring.datasource.dqlite.backup.check=false", "spring.datasource.dqlite.monitor-interval=100ms" })
+	@interface WithNode {
+
+	}
+
+	@WithNode
 	static class First {
 
 	}
 
-	static class FirstAgain extends First {
+	@WithNode
+	static class FirstAgain {
 
 	}
 
 	@DirtiesContext
-	static class FirstAgainAndNoMore extends First {
+	@WithNode
+	static class FirstAgainAndNoMore {
 
 	}
 
-	@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE, classes = PausedConfiguration.class,
-			properties = { "spring.datasource.dqlite.node.data-dir=target/nodes/paused-${spring.application.pid}",
-					"spring.datasource.dqlite.backup.directory=target/nodes/backup-${spring.application.pid}",
-					"spring.datasource.dqlite.backup.check=false", "spring.datasource.dqlite.monitor-interval=100ms",
-					"second=true" })
+	@WithNode
+	@TestPropertySource(properties = "second=true")
 	static class Second {
 
 	}
 
 	@DirtiesContext
-	static class SecondAgainAndNoMore extends Second {
+	@WithNode
+	@TestPropertySource(properties = "second=true")
+	static class SecondAgainAndNoMore {
 
 	}
 
