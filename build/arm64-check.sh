@@ -42,17 +42,18 @@ unpack_emulation() (
 	draft=$(mktemp -d "$emulation.XXXXXX")
 	trap 'rm -rf "$draft"' EXIT
 	mirror=$(debian_mirror)
-	unpack amd64 qemu-user-static
+	unpack amd64 qemu-user
 	unpack arm64 openjdk-25-jre-headless
 	cd "$draft/emulation"
-	mv amd64/usr/bin/qemu-aarch64-static .
+	mv amd64/usr/bin/qemu-aarch64 .
 	rm -r amd64
+	ln -s usr/lib arm64/lib
 	# The processor is that of AWS Graviton 2. QEMU's default has pointer authentication, which is slow to emulate.
 	# Without binfmt, Java's helper for starting processes can't be executed, so vfork takes its place.
 	cat >java <<-'END'
 		#!/bin/sh
 		here=$(dirname "$0")
-		exec "$here/qemu-aarch64-static" -cpu neoverse-n1 -L "$here/arm64" \
+		exec "$here/qemu-aarch64" -cpu neoverse-n1 -L "$here/arm64" \
 		"$here/arm64/usr/lib/jvm/java-25-openjdk-arm64/bin/java" -Djdk.lang.Process.launchMechanism=VFORK "$@"
 	END
 	chmod +x java
