@@ -1,5 +1,6 @@
 package io.github.dqlite4j.flyway;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -235,8 +236,13 @@ class MigrateTests {
 		String elsewhere = database.url().replace("127.0.0.1", "localhost");
 		database.configure().dataSource(elsewhere, null, null).defaultSchema("shop").load().migrate();
 		assertThat(database.query("select x from a")).containsExactly("1");
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> database.execute("drop schema public cascade"))
-			.withMessageContaining("DROP TABLE");
+		// the driver knows Flyway's schema while a connection is open, as in a pool
+		try (Connection _ = database.connect()) {
+			database.configure().defaultSchema("shop").load().migrate();
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> database.execute("drop schema public cascade"))
+				.withMessageContaining("DROP TABLE");
+		}
 		assertThatExceptionOfType(FlywayException.class).isThrownBy(() -> database.flyway().migrate())
 			.withMessageContaining("spring.flyway.default-schema");
 	}
