@@ -7,6 +7,7 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.testing.SharedNode;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.LockModeType;
@@ -33,6 +34,7 @@ import org.springframework.transaction.jta.JtaTransactionManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * EclipseLink works with its platform for PostgreSQL, and the starter advises no other.
@@ -44,7 +46,7 @@ class EclipseLinkTests {
 
 	private static final String POSTGRESQL = "spring.jpa.database=POSTGRESQL";
 
-	private static final String REMOVE_IT = "Remove it: the dialect is detected";
+	private static final String REMOVE_IT = "To use dqlite, remove spring.jpa.database";
 
 	private static final String SET_IT = "Set spring.jpa.database=postgresql";
 
@@ -102,7 +104,8 @@ class EclipseLinkTests {
 
 	@Test
 	void hibernateKeepsItsAdviceBesideEclipseLink(CapturedOutput output) {
-		start(WithHibernate.class, POSTGRESQL).close();
+		assertThatExceptionOfType(DqliteConfigurationException.class)
+			.isThrownBy(() -> start(WithHibernate.class, POSTGRESQL).close());
 		assertThat(output).contains(REMOVE_IT).doesNotContain(SET_IT);
 	}
 

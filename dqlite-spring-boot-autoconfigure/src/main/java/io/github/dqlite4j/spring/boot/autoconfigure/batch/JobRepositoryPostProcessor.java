@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.batch;
 
 import java.util.List;
+import java.util.Objects;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.spring.internal.libraries.BatchTables;
@@ -10,12 +11,14 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.batch.core.repository.JobRepository;
-import org.springframework.batch.core.repository.dao.AbstractJdbcBatchMetadataDao;
+import org.springframework.batch.core.repository.dao.jdbc.JdbcJobInstanceDao;
 import org.springframework.batch.core.repository.support.SimpleJobRepository;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.incrementer.AbstractColumnMaxValueIncrementer;
+import org.springframework.jdbc.support.incrementer.AbstractDataFieldMaxValueIncrementer;
 import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
@@ -46,10 +49,12 @@ final class JobRepositoryPostProcessor implements BeanPostProcessor {
 	}
 
 	private static void fit(Advised proxy, DirectFieldAccessor repository) {
-		if (!(repository.getPropertyValue("jobInstanceDao") instanceof AbstractJdbcBatchMetadataDao)
-				|| !(repository.getPropertyValue("jobInstanceDao.jdbcTemplate") instanceof JdbcOperations jdbc)) {
+		// the incrementer has the data source in all versions of Batch
+		if (!(repository.getPropertyValue("jobInstanceDao") instanceof JdbcJobInstanceDao) || !(repository
+			.getPropertyValue(INCREMENTERS.get(0)) instanceof AbstractDataFieldMaxValueIncrementer ids)) {
 			return;
 		}
+		JdbcOperations jdbc = new JdbcTemplate(Objects.requireNonNull(ids.getDataSource()));
 		ConnectionOptions options = LibraryDatabase.optionsOf(jdbc);
 		if (options == null || options.verbatim()) {
 			return;
