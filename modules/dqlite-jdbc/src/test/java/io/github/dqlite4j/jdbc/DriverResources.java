@@ -2,6 +2,9 @@ package io.github.dqlite4j.jdbc;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -18,6 +21,16 @@ import io.github.dqlite4j.testing.Awaiting;
  * @param sockets the open sockets of the whole process
  */
 record DriverResources(long threads, long sockets) {
+
+	static {
+		// with its first socket, the JDK opens another one that it keeps
+		try {
+			new ServerSocket(0, 1, InetAddress.getLoopbackAddress()).close();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
 
 	/**
 	 * Return the resources after all threads of the driver have ended.
