@@ -52,6 +52,11 @@ public class TlsException extends IOException {
 			return new TlsException("requires a certificate that it accepts (" + alert.group(1)
 					+ "): set sslCert and sslKey, or renew the certificate" + REQUIREMENTS, failure);
 		}
+		if (message.contains("fatal alert: handshake_failure")) {
+			// TLS 1.2 has no other alert for a missing certificate
+			return new TlsException("requires a certificate that it accepts, or other ciphers (handshake_failure): set"
+					+ " sslCert and sslKey, or allow the same ciphers on both sides", failure);
+		}
 		if (message.contains("Empty client certificate chain")) {
 			return new TlsException("sent no certificate: set its sslCert and sslKey", failure);
 		}
