@@ -138,7 +138,10 @@ public final class SharedClasses {
 				"-cp", classPath, LeashedMain.class.getName()));
 		program.addAll(main);
 		program.addAll(List.of("--data-dir", directory.resolve("data").toString(), "--address", FreePort.address()));
-		try (JavaProcess node = JavaProcess.start(directory.resolve("log"), List.of(), program)) {
+		// AddressSanitizer reports the JVM itself while that writes the archive
+		List<String> unsanitized = (System.getenv("ASAN_OPTIONS") != null)
+				? List.of("env", "-u", "LD_PRELOAD", "-u", "JDK_JAVA_OPTIONS") : List.of();
+		try (JavaProcess node = JavaProcess.start(directory.resolve("log"), unsanitized, program)) {
 			// without an engine it ends, and the test that needs one says why
 			Awaiting.until("the node is ready or has ended", () -> !node.isAlive() || node.output().contains("ready "));
 			node.terminate();
