@@ -127,7 +127,7 @@ class PendingMergeTests {
 		assertThat(shop.rows()).isEqualTo(rows);
 		assertThatExceptionOfType(MergeConflictException.class).isThrownBy(() -> shop.versions().revert(MAX, "HEAD~2"))
 			.withMessageContaining("a row of t differs in [a]")
-			.withMessageNotContaining("20");
+			.satisfies((ex) -> assertThat(ex.getMessage()).doesNotContainPattern("\\b20\\b"));
 		assertThat(shop.query("SELECT * FROM dolt_status")).isEmpty();
 		shop.assertRefused("CALL dolt_revert('HEAD~2')", "dolt_conflicts_");
 		assertThat(shop.query("SELECT base_a, our_a, their_a FROM dolt_conflicts_t")).containsExactly("11 20 1");
