@@ -19,6 +19,8 @@ import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Password;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.TestCertificates;
@@ -48,6 +50,31 @@ class OptionsApiTests {
 				given.maxMessageSize(), given.maxBufferedResult(), true, null, null, null, "shop", false, Duration.ZERO,
 				true, true, false, false, false, true))
 			.isEqualTo(DqliteUrl.parse(URL + "?applicationName=shop"));
+	}
+
+	@Test
+	void allowListIsThatOfTheUrl() {
+		assertThat(DqliteUrl.parse(URL + "?allowedNodes=10.0.0.0/8").allowList())
+			.isEqualTo(AllowedNodes.parse(List.of("10.0.0.0/8")));
+	}
+
+	@Test
+	void builderOfTlsSetsThePasswordAndTheCheckOfHosts() {
+		TlsOptions options = TlsOptions.builder()
+			.cert(Path.of("client.pem"))
+			.key(Path.of("client-key.pem"))
+			.keyPassword(new Password("word"))
+			.verifyHostName(false)
+			.build();
+		assertThat(options.keyPassword()).isEqualTo(new Password("word"));
+		assertThat(options.verifyHostName()).isFalse();
+	}
+
+	@Test
+	void optionsOfANodeNameTheirValues() {
+		assertThat(NodeOptions.of(Path.of("/data")).with(NodeKey.VOTERS, "5").toString())
+			.startsWith("data-dir: /data, ")
+			.contains("voters: 5", "standbys: 3");
 	}
 
 	@Test

@@ -52,6 +52,7 @@ class ValuesApiTests {
 			.containsExactly("s", 5L, 3L, 2L, 20L, true);
 		assertThat(state.lastValue()).hasValue(5);
 		assertThat(state.nextValue()).isEqualTo(8);
+		assertThat(state.restartStatement()).isEqualTo("ALTER SEQUENCE \"s\" RESTART WITH 8");
 		assertThat(new SequenceState(definition, OptionalLong.of(20)).nextValue()).isEqualTo(2);
 	}
 
