@@ -23,9 +23,9 @@ class BootVersionCheck implements ApplicationContextInitializer<ConfigurableAppl
 	static void check(@Nullable String version) {
 		if (version != null && version.matches("[1-3]\\..*")) {
 			throw new DqliteConfigurationException(
-					"The dqlite starter supports Spring Boot 4.0 and 4.1, but this application runs on Spring Boot "
+					"The dqlite starter supports Spring Boot 4.0 to 4.2, but this application runs on Spring Boot "
 							+ version + ".",
-					"Upgrade the application to Spring Boot 4.0 or 4.1.");
+					"Upgrade the application to Spring Boot 4.2.");
 		}
 	}
 

@@ -20,7 +20,7 @@ class BootVersionCheckTests {
 	@ValueSource(strings = { "2.7.18", "3.0.0", "3.5.7" })
 	void olderVersionIsToldTheSupportedOnes(String version) {
 		assertThatExceptionOfType(DqliteConfigurationException.class).isThrownBy(() -> BootVersionCheck.check(version))
-			.withMessageContainingAll("supports Spring Boot 4.0 and 4.1", "runs on Spring Boot " + version);
+			.withMessageContainingAll("supports Spring Boot 4.0 to 4.2", "runs on Spring Boot " + version);
 	}
 
 	@ParameterizedTest
