@@ -71,10 +71,11 @@ class Arm64Check {
 		}
 		try (Connection connection = lead(arm)) {
 			assertRows(connection, 1);
+			// a session gets the functions for IDs with its first write
+			insert(connection, 2, 1 + LARGE);
 			Map<String, String> answers = FunctionAnswers.of(connection);
 			expected.forEach((query, answer) -> assertThat(answers.get(query)).as(query).isEqualTo(answer));
 			logger.info("{} queries have the same answers", expected.size());
-			insert(connection, 2, 1 + LARGE);
 			assertRows(connection, 1 + LARGE);
 			assertLeads(arm);
 		}
