@@ -60,6 +60,8 @@ public final class Table {
 
 	private final Map<String, String> collations = new HashMap<>();
 
+	private final Map<String, String> labels = new HashMap<>();
+
 	private @Nullable String rowidAlias;
 
 	/**
@@ -235,6 +237,7 @@ public final class Table {
 				this.collations.put(column.name(), words.get(words.size() - 1).name());
 			}
 		}
+		this.labels.put(column.name(), column.identifier().label());
 		Expression expression = column.defaultValue();
 		String value = (expression != null) ? expression.place().text() : null;
 		return new Column(this.name, column.name(), column.declaredType(), type(column, rowid),
@@ -323,6 +326,14 @@ public final class Table {
 			.filter((column) -> column.name.equalsIgnoreCase(columnName))
 			.findAny()
 			.orElse(null);
+	}
+
+	/**
+	 * Return the name of a column as a result shows it: in lower case, unless it was
+	 * declared in quotes.
+	 */
+	public String label(Column column) {
+		return this.labels.getOrDefault(column.name(), column.name());
 	}
 
 	/**

@@ -3,12 +3,14 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * The labels that PostgreSQL gives result columns without an alias. The engine uses their
- * text.
+ * The labels that PostgreSQL gives result columns. A name without quotes is in lower
+ * case, and a calculated column has the name of its function or type. The engine keeps
+ * capitals, and uses the text of an expression.
  */
 public final class ColumnLabels {
 
@@ -25,6 +27,39 @@ public final class ColumnLabels {
 			"percentile_cont");
 
 	private ColumnLabels() {
+	}
+
+	/**
+	 * Return what PostgreSQL makes of a name without quotes. It leaves letters outside of
+	 * ASCII as they are.
+	 */
+	public static String folded(String name) {
+		char[] letters = null;
+		for (int i = 0; i < name.length(); i++) {
+			char letter = name.charAt(i);
+			if (letter >= 'A' && letter <= 'Z') {
+				letters = (letters != null) ? letters : name.toCharArray();
+				letters[i] = Character.toLowerCase(letter);
+			}
+		}
+		return (letters != null) ? new String(letters) : name;
+	}
+
+	/**
+	 * Return the label for the name with which a text ends, as {@code saleid} for
+	 * {@code 1 AS saleId}.
+	 * @param name that name without its quotes
+	 */
+	static String ofName(String name, Place text) {
+		return ("\"`]'".indexOf(text.sql().charAt(text.end() - 1)) >= 0) ? name : folded(name);
+	}
+
+	/**
+	 * Return the label of a result column that is no star.
+	 */
+	public static String of(Query.Item item) {
+		return (item.name() != null) ? ofName(item.name(), item.place())
+				: of(Objects.requireNonNull(item.expression()));
 	}
 
 	/**
@@ -64,8 +99,7 @@ public final class ColumnLabels {
 	private static String name(Expression expression) {
 		Expression bare = expression.bare();
 		if (bare instanceof Expression.Name name) {
-			return (name.isWord("TRUE") || name.isWord("FALSE")) ? ""
-					: name.isWord(name.name()) ? name.name().toLowerCase(Locale.ROOT) : name.name();
+			return (name.isWord("TRUE") || name.isWord("FALSE")) ? "" : ofName(name.name(), name.place());
 		}
 		if (bare instanceof DialectExpression foreign) {
 			return foreign.label();
@@ -98,7 +132,7 @@ public final class ColumnLabels {
 			return "column1";
 		}
 		Query.Item item = select.items().get(0);
-		return (item.expression() == null) ? NONE : (item.name() != null) ? item.name() : of(item.expression());
+		return (item.expression() == null) ? NONE : of(item);
 	}
 
 }

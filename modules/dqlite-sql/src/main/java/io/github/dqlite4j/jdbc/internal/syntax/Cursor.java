@@ -12,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -358,15 +359,36 @@ final class Cursor {
 	 * Read names in parentheses, if there are any.
 	 */
 	List<String> names() {
+		return inParentheses(this::name);
+	}
+
+	/**
+	 * Read the names in parentheses that a query gives its columns, as a result shows
+	 * them.
+	 */
+	List<String> labels() {
+		return inParentheses(() -> ColumnLabels.ofName(name(), previous()));
+	}
+
+	private List<String> inParentheses(Supplier<String> next) {
 		List<String> names = new ArrayList<>();
 		if (skip('(')) {
 			do {
-				names.add(name());
+				names.add(next.get());
 			}
 			while (skip(','));
 			expect(')');
 		}
 		return names;
+	}
+
+	/**
+	 * Read an alias that can also name a column, as a result shows it.
+	 * @param otherwise what to return if there is none
+	 */
+	String aliasAsLabel(String otherwise) {
+		String alias = alias();
+		return (alias != null) ? ColumnLabels.ofName(alias, previous()) : otherwise;
 	}
 
 	@Nullable String alias() {

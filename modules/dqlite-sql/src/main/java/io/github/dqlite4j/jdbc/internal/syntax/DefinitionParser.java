@@ -218,7 +218,7 @@ final class DefinitionParser {
 	private Statement view(Definition.Head head) throws SQLException {
 		List<String> columns = new TermParser(this.cursor, this.queries.expressions()).list()
 			.stream()
-			.map(Term::name)
+			.map((term) -> Identifier.parse(term.place().text()).label())
 			.toList();
 		int start = this.cursor.start();
 		if (this.cursor.skip("WITH")) {

@@ -19,7 +19,7 @@ public sealed interface DialectExpression extends Expression, Spelling {
 		if (bare instanceof Expression.Call call) {
 			return call.name().toLowerCase(Locale.ROOT);
 		}
-		return (bare instanceof Name name) ? name.name()
+		return (bare instanceof Name name) ? ColumnLabels.ofName(name.name(), name.place())
 				: (bare instanceof DialectExpression foreign) ? foreign.label() : "";
 	}
 

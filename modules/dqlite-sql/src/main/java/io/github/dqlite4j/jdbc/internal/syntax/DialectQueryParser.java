@@ -56,7 +56,7 @@ final class DialectQueryParser {
 	 * Read the names that follow the alias of a query.
 	 */
 	void nameColumns(int start, Query query, String alias) {
-		List<String> names = this.cursor.names();
+		List<String> names = this.cursor.labels();
 		this.cursor.foreign(new DialectClause.NamedColumns(this.cursor.since(start), query, alias, names));
 	}
 
@@ -64,7 +64,7 @@ final class DialectQueryParser {
 	 * Read the name of the column of {@code generate_series} in FROM.
 	 */
 	void series(int start, List<Expression> arguments, String alias) {
-		List<String> names = this.cursor.names();
+		List<String> names = this.cursor.labels();
 		series(start, arguments, alias, names.isEmpty() ? alias : names.get(0));
 	}
 
@@ -75,7 +75,7 @@ final class DialectQueryParser {
 		if (item.expression() instanceof DialectExpression.Series call) {
 			this.cursor.withdraw(call);
 			series(item.place().start(), call.arguments(), null,
-					Objects.requireNonNullElse(item.name(), "generate_series"));
+					(item.name() != null) ? ColumnLabels.of(item) : "generate_series");
 		}
 	}
 
@@ -90,8 +90,8 @@ final class DialectQueryParser {
 	Query.Source unnest(DialectExpressionParser expressions) throws SQLException {
 		int start = this.cursor.start();
 		DialectExpression.Array array = unnested(expressions);
-		String alias = Objects.requireNonNullElse(this.cursor.alias(), "unnest");
-		List<String> names = this.cursor.names();
+		String alias = this.cursor.aliasAsLabel("unnest");
+		List<String> names = this.cursor.labels();
 		Place place = this.cursor.since(start);
 		this.cursor.foreign(new DialectClause.Unnest(place, array, alias, names.isEmpty() ? alias : names.get(0)));
 		return new Query.Source(place, null, alias, null, null, null, null, Query.Join.NONE);
@@ -103,7 +103,7 @@ final class DialectQueryParser {
 	Query.Part selectUnnest(DialectExpressionParser expressions) throws SQLException {
 		int start = this.cursor.start();
 		DialectExpression.Array array = unnested(expressions);
-		String name = Objects.requireNonNullElse(this.cursor.alias(), "unnest");
+		String name = this.cursor.aliasAsLabel("unnest");
 
 		this.cursor.foreign(new DialectClause.Unnest(this.cursor.since(start), array, null, name));
 		return new Query.Values(List.of());
@@ -156,8 +156,8 @@ final class DialectQueryParser {
 			throw Unsupported.of(name + " of several arrays", "Join one for each array by its WITH ORDINALITY");
 		}
 		boolean numbered = this.cursor.skip("WITH", "ORDINALITY");
-		String alias = Objects.requireNonNullElse(this.cursor.alias(), name);
-		List<String> columns = this.cursor.names();
+		String alias = this.cursor.aliasAsLabel(name);
+		List<String> columns = this.cursor.labels();
 		Place place = this.cursor.since(start);
 		this.cursor.foreign(new DialectClause.Members(place, name, arguments.get(0), numbered, alias, columns));
 		return new Query.Source(place, null, alias, null, null, null, null, Query.Join.NONE);
@@ -196,8 +196,8 @@ final class DialectQueryParser {
 			this.cursor.expect(')');
 		}
 		Place rows = this.cursor.since(startOfRows);
-		alias = (alias != null) ? alias : Objects.requireNonNullElse(this.cursor.alias(), unnamed);
-		List<String> columns = this.cursor.names();
+		alias = (alias != null) ? alias : this.cursor.aliasAsLabel(unnamed);
+		List<String> columns = this.cursor.labels();
 		if (join.contains("RIGHT") || join.contains("FULL")) {
 			throw Unsupported.of("LATERAL behind RIGHT JOIN or FULL JOIN",
 					"Write LEFT JOIN, or remove LATERAL if the query uses no earlier table");

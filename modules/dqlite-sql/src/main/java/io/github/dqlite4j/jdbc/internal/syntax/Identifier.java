@@ -35,6 +35,16 @@ public record Identifier(Place place, List<SqlToken> parts) {
 	}
 
 	/**
+	 * Return the name as a result shows it: in lower case, unless it has quotes. The
+	 * backticks around a word that only SQLite reserves are the driver's own.
+	 */
+	public String label() {
+		boolean ownQuotes = this.place.text().endsWith("`") && RESERVED.contains(text().toUpperCase(Locale.ROOT));
+		return (ownQuotes || this.parts.isEmpty()) ? ColumnLabels.folded(text())
+				: ColumnLabels.ofName(text(), this.place);
+	}
+
+	/**
 	 * Return the schema in lower case; empty if there is none.
 	 */
 	public String schema() {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
@@ -146,7 +145,7 @@ final class QueryParser {
 			do {
 				String name = this.cursor.name();
 				this.cursor.note(Role.COMMON_TABLE);
-				List<String> columns = this.cursor.names();
+				List<String> columns = this.cursor.labels();
 				this.cursor.expect("AS");
 				this.cursor.skip("NOT");
 				this.cursor.skip("MATERIALIZED");
@@ -364,7 +363,8 @@ final class QueryParser {
 		Place place = this.cursor.since(start);
 		String alias = (mayBeFunction || this.cursor.is(0, "AS")) ? this.cursor.alias() : null;
 		if (arguments != null && name.equalsIgnoreCase("generate_series")) {
-			this.foreign.series(start, arguments, Objects.requireNonNullElse(alias, name));
+			this.foreign.series(start, arguments,
+					(alias != null) ? ColumnLabels.ofName(alias, this.cursor.previous()) : "generate_series");
 		}
 		if (!this.cursor.skip("NOT", "INDEXED") && this.cursor.skip("INDEXED", "BY")) {
 			this.cursor.name();

@@ -45,7 +45,7 @@ public record WithPart(String name, List<String> columns, String sql, boolean re
 
 	private static WithPart read(Cursor cursor, boolean recursive) {
 		String name = cursor.name();
-		List<String> columns = cursor.names();
+		List<String> columns = cursor.labels();
 		cursor.expect("AS");
 		cursor.skip("NOT");
 		cursor.skip("MATERIALIZED");

@@ -145,7 +145,6 @@ public record Translator(Catalog catalog, Target target) {
 		}
 		Context context = StatementEnvironment.newContext(new UnmarkedViews(this.catalog, this.target), this.target,
 				new Arguments(Translation.kinds(statement.parameterCount(), arguments, earlier), arguments));
-		context.original(statement.sql());
 		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
 		StatementTranslator translator = new StatementTranslator(context, text, new Scope());
 		List<ResultColumn> types = translator.translate(parsed.tree());

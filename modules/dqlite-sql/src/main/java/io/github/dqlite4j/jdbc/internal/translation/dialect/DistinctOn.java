@@ -220,8 +220,8 @@ final class DistinctOn {
 	}
 
 	private static String label(Query.Item item, Expression expression) {
-		String label = Objects.requireNonNullElse(item.name(), DialectExpression.label(expression));
-		return Quoting.identifier(label.isEmpty() ? ColumnLabels.of(expression) : label);
+		String label = (item.name() != null) ? "" : DialectExpression.label(expression);
+		return Quoting.identifier(label.isEmpty() ? ColumnLabels.of(item) : label);
 	}
 
 }

@@ -59,8 +59,6 @@ public final class Context {
 
 	private final List<Query> testedForRows = new ArrayList<>();
 
-	private @Nullable String original;
-
 	private boolean exact;
 
 	private int depth;
@@ -160,17 +158,6 @@ public final class Context {
 		finally {
 			this.exact = before;
 		}
-	}
-
-	/**
-	 * Note the statement as the application wrote it, before any name was quoted.
-	 */
-	public void original(String sql) {
-		this.original = sql;
-	}
-
-	public @Nullable String original() {
-		return this.original;
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
 
@@ -59,9 +58,9 @@ public final class MaterializedCte {
 		List<Relation.Output> columns = new ArrayList<>();
 		for (int i = 0; i < width; i++) {
 			Relation.Output column = results.columns().get(i);
-			String name = (i < names.size()) ? names.get(i) : Objects.requireNonNullElse(column.label(), column.name());
+			String name = (i < names.size()) ? names.get(i) : column.shownName();
 			boolean repeated = columns.stream().anyMatch((other) -> other.name().equalsIgnoreCase(name));
-			columns.add(new Relation.Output(repeated ? name + ":" + i : name, column.value().picked("")));
+			columns.add(new Relation.Output(repeated ? name + ":" + i : name, column.value().picked(""), 1, name));
 		}
 		this.relation = new Relation(columns, true);
 		this.withRowid = withRowid;

@@ -20,8 +20,8 @@ public record Relation(List<Output> columns, boolean complete) {
 	public static final Relation UNKNOWN = new Relation(List.of(), false);
 
 	public static Relation of(@Nullable Table table) {
-		return (table == null || table.columns().isEmpty()) ? UNKNOWN : new Relation(
-				table.columns().stream().map((column) -> new Output(column.name(), Value.of(column))).toList(), true);
+		return (table == null || table.columns().isEmpty()) ? UNKNOWN
+				: new Relation(table.columns().stream().map((column) -> Output.of(table, column)).toList(), true);
 	}
 
 	public @Nullable Value find(String name) {
@@ -74,9 +74,10 @@ public record Relation(List<Output> columns, boolean complete) {
 	 * Give the columns the names of a view or a table of WITH, if it has any.
 	 */
 	public Relation named(List<String> names) {
-		return names.isEmpty() ? this : new Relation(
-				IntStream.range(0, names.size()).mapToObj((i) -> new Output(names.get(i), at(i), copiesAt(i))).toList(),
-				true);
+		return names.isEmpty() ? this
+				: new Relation(IntStream.range(0, names.size())
+					.mapToObj((i) -> new Output(names.get(i), at(i), copiesAt(i), names.get(i)))
+					.toList(), true);
 	}
 
 	/**
@@ -86,8 +87,8 @@ public record Relation(List<Output> columns, boolean complete) {
 	 * @param value its value
 	 * @param copies how often it has one stored column, once the engine has merged the
 	 * queries that it comes from
-	 * @param label what PostgreSQL calls it, if its name is only the text of an
-	 * expression
+	 * @param label what PostgreSQL calls it, unless the engine is sure to call it the
+	 * same
 	 */
 	public record Output(String name, Value value, int copies, @Nullable String label) {
 
@@ -97,6 +98,18 @@ public record Relation(List<Output> columns, boolean complete) {
 
 		public Output(String name, Value value) {
 			this(name, value, 1);
+		}
+
+		static Output of(Table table, Table.Column column) {
+			String label = table.label(column);
+			return new Output(column.name(), Value.of(column), 1, label.equals(column.name()) ? null : label);
+		}
+
+		/**
+		 * Return what PostgreSQL calls it.
+		 */
+		public String shownName() {
+			return (this.label != null) ? this.label : this.name;
 		}
 
 		Output optional() {

@@ -247,6 +247,10 @@ public final class Scope {
 			return relation.columns().get(column.index());
 		}
 		Table.Column stored = column.table().row().fields().get(column.index()).facts().column();
+		Table table = column.table().row().table();
+		if (table != null && stored != null) {
+			return Relation.Output.of(table, stored);
+		}
 		return new Relation.Output(column.name(), (stored != null) ? Value.of(stored) : Value.untyped(""));
 	}
 

@@ -96,7 +96,7 @@ final class LateralQuery {
 			Relation.Output inner = this.rows.relation().columns().get(columns.size());
 			Value value = unpacked(inner.value(), field.facts().collation(), row, columns.size());
 			columns.add(new Relation.Output(field.name(), value, 1,
-					field.name().equals(inner.name()) ? inner.label() : null));
+					field.name().equals(inner.name()) ? inner.label() : field.name()));
 		}
 		return new Relation(columns, true);
 	}

@@ -60,7 +60,7 @@ public final class SelectList {
 			Relation columns = (expression == null) ? scope.star(item.name())
 					: new Relation(List.of(new Relation.Output(name(item, expression),
 							DecimalSql.withAllDigits(this.context, expressions.orArray(expression)), 1,
-							ColumnLabels.implicit(item))), true);
+							ColumnLabels.of(item))), true);
 			// SQLite takes a subscript for an alias
 			if (expression != null && columns.at(0).is(Kind.ARRAY) && item.place().text().endsWith("]")
 					&& item.name() != null) {
@@ -124,8 +124,7 @@ public final class SelectList {
 				changed |= !sql.equals((expression != null) ? expression.place().text() : column.value().sql());
 				boolean needsName = this.named && (expression == null || item.name() == null);
 				// the engine's own name may have a comment, or other parameter numbers
-				changed |= needsName && expression != null && column.label() != null
-						&& this.context.analysis().usesLabels();
+				changed |= needsName && ColumnLabels.implicit(item) != null && this.context.analysis().usesLabels();
 				columns.add(needsName ? sql + " AS " + Quoting.identifier(column.name()) : sql);
 			}
 			if (listed && (!original.complete()

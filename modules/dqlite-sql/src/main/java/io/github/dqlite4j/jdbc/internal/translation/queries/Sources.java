@@ -136,7 +136,7 @@ public final class Sources {
 			else if (value.is(Kind.DECIMAL)) {
 				value = Value.of("", value.type(), Form.STORED).softIf(value.soft());
 			}
-			columns.add(new Relation.Output(column.name(), value, column.copies()));
+			columns.add(new Relation.Output(column.name(), value, column.copies(), column.label()));
 		}
 		return new Relation(columns, relation.complete());
 	}

@@ -157,7 +157,9 @@ public final class UnmarkedViews implements Catalog {
 		columns.setEmptyValue("CREATE VIRTUAL TABLE " + Quoting.name(name) + " USING stored_view");
 		for (Relation.Output output : rows.complete() ? rows.columns() : List.<Relation.Output>of()) {
 			Table.Column column = output.value().column();
-			columns.add(Quoting.name(output.name()) + " " + ((column != null) ? column.declaredType() : ""));
+			columns
+				.add(Quoting.name(output.name().equalsIgnoreCase(output.label()) ? output.shownName() : output.name())
+						+ " " + ((column != null) ? column.declaredType() : ""));
 		}
 		return new Verdict(new Table(columns.toString(), List.of()),
 				"The view " + name + " runs as it is stored, by the rules of SQLite, because those of PostgreSQL "

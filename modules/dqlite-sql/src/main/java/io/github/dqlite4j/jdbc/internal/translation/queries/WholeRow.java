@@ -217,7 +217,7 @@ public final class WholeRow {
 	private String object(boolean sorted) throws SQLException {
 		List<Relation.Output> members = new ArrayList<>();
 		for (Binding.Column column : this.columns) {
-			members.add(new Relation.Output(key(column), this.scope.value(column)));
+			members.add(new Relation.Output(this.scope.output(column).shownName(), this.scope.value(column)));
 		}
 		if (sorted) {
 			members.sort(Comparator.comparing(Relation.Output::name,
@@ -229,36 +229,6 @@ public final class WholeRow {
 				.add(JsonOperators.jsonValue(this.context, member.value(), "A row"));
 		}
 		return object.toString();
-	}
-
-	/**
-	 * PostgreSQL folds {@code userId} to {@code userid}, and SQLite keeps it. So a key
-	 * keeps its case only if the statement or one of its tables has written it in quotes.
-	 */
-	private String key(Binding.Column column) throws SQLException {
-		String key = Objects.requireNonNullElse(this.scope.output(column).label(), column.name());
-		String folded = key.toLowerCase(Locale.ROOT);
-		if (key.equals(folded)
-				|| quotes(Objects.requireNonNullElse(this.context.original(), this.name.place().sql()), key)) {
-			return key;
-		}
-		List<String> sources = new ArrayList<>(this.context.sources());
-		if (this.table.source() != null) {
-			sources.add(this.table.source().name());
-		}
-		for (String source : sources) {
-			Table read = this.context.table(null, source);
-			if (read != null && quotes(read.sql(), key)) {
-				return key;
-			}
-		}
-		return folded;
-	}
-
-	private static boolean quotes(String written, String key) {
-		return SqlTokens.all(written)
-			.stream()
-			.anyMatch((token) -> token.type() == SqlToken.Type.QUOTED_NAME && token.name().equals(key));
 	}
 
 }
