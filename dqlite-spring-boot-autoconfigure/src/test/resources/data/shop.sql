@@ -7,7 +7,7 @@ CREATE TABLE customer (
 	home_town TEXT
 );
 CREATE TABLE purchase_order (
-	id INTEGER PRIMARY KEY,
+	id INTEGER PRIMARY KEY AUTOINCREMENT,
 	customer INTEGER NOT NULL REFERENCES customer,
 	placed TIMESTAMP NOT NULL
 );
@@ -37,13 +37,13 @@ CREATE TABLE seat (
 	holder TEXT NOT NULL,
 	PRIMARY KEY (line, number)
 );
-CREATE TABLE ticket (id INTEGER PRIMARY KEY);
+CREATE TABLE ticket (id INTEGER PRIMARY KEY AUTOINCREMENT);
 CREATE TABLE token (
 	id TEXT NOT NULL PRIMARY KEY DEFAULT (lower(hex(randomblob(8)))),
 	owner TEXT NOT NULL
 );
 CREATE TABLE measurement (
-	id INTEGER PRIMARY KEY,
+	id INTEGER PRIMARY KEY AUTOINCREMENT,
 	day DATE,
 	clock TIME,
 	opening TEXT,

@@ -1,5 +1,5 @@
 CREATE TABLE task (
-	id INTEGER PRIMARY KEY,
+	id INTEGER PRIMARY KEY AUTOINCREMENT,
 	title TEXT NOT NULL UNIQUE,
 	due DATE,
 	created TIMESTAMP DEFAULT (strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')),

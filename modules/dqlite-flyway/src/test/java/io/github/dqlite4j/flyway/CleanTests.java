@@ -33,7 +33,7 @@ class CleanTests {
 	@Test
 	void runsNoActionsOrTriggers(TestDatabase database) throws SQLException {
 		database.script("V1__actions.sql", """
-				create table a(id integer primary key);
+				create table a(id integer primary key autoincrement);
 				create table b(id integer primary key);
 				create table c(a integer references a on delete cascade, b integer references b on delete cascade);
 				create trigger gone after delete on c begin insert into a values (null); end;

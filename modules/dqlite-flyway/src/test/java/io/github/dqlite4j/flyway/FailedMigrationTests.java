@@ -16,7 +16,7 @@ class FailedMigrationTests {
 
 	@Test
 	void rollsBackTheSchema(TestDatabase database) throws SQLException {
-		database.script("V1__people.sql", "create table person(id integer primary key, name text)")
+		database.script("V1__people.sql", "create table person(id integer primary key autoincrement, name text)")
 			.script("V2__half.sql", """
 					insert into person(name) values ('Ada');
 					create table team(id integer primary key);

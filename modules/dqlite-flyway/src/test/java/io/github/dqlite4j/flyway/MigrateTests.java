@@ -30,7 +30,7 @@ class MigrateTests {
 
 	@Test
 	void appliesMigrationsInOrder(TestDatabase database) throws SQLException {
-		database.script("V1__people.sql", "create table person(id integer primary key, name text);")
+		database.script("V1__people.sql", "create table person(id integer primary key autoincrement, name text);")
 			.script("V2__ada.sql", "insert into person(name) values ('Ada'); insert into person(name) values ('Bob');");
 		MigrateResult result = database.flyway().migrate();
 		assertThat(result.migrationsExecuted).isEqualTo(2);
@@ -88,7 +88,7 @@ class MigrateTests {
 
 	@Test
 	void repeatsAChangedRepeatableMigration(TestDatabase database) throws SQLException {
-		database.script("V1__people.sql", "create table person(id integer primary key, name text)")
+		database.script("V1__people.sql", "create table person(id integer primary key autoincrement, name text)")
 			.script("R__names.sql", "drop view if exists names; create view names as select name from person");
 		assertThat(database.flyway().migrate().migrationsExecuted).isEqualTo(2);
 		assertThat(database.flyway().migrate().migrationsExecuted).isZero();

@@ -65,7 +65,7 @@ class ScriptTests {
 	@Test
 	void createsTriggers(TestDatabase database) throws SQLException {
 		database.script("V1__triggers.sql", """
-				create table item(id integer primary key, price integer, kind text);
+				create table item(id integer primary key autoincrement, price integer, kind text);
 				create table log(entry text);
 				create trigger if not exists item_added after insert on item
 				when case when new.price > 10 then 1 else 0 end
@@ -87,7 +87,7 @@ class ScriptTests {
 	void ignoresTransactionStatementsInTransactionalScripts(TestDatabase database) throws SQLException {
 		database.script("V1__dump.sql", """
 				BEGIN TRANSACTION;
-				create table person(id integer primary key, name text);
+				create table person(id integer primary key autoincrement, name text);
 				insert into person(name) values (case when 1 then 'Ada' end);
 				COMMIT;
 				START TRANSACTION;

@@ -72,7 +72,7 @@ class ColumnUpdateTests {
 			price numeric(14,6), total decimal_text, code varchar(99), hits numeric(21,0), due text
 			""")
 	void keepsTheTablesOfReleasesAndScripts(String columns, TestDatabase database) {
-		database.execute("create table rate (id integer not null, zip varchar(255), note text, share real, " + columns
+		database.execute("create table rate (id bigserial not null, zip varchar(255), note text, share real, " + columns
 				+ ", primary key (id))");
 		assertKeepsTheSchema(database, Wide.class);
 	}
@@ -80,7 +80,7 @@ class ColumnUpdateTests {
 	@Test
 	void aLongDecimalLosesItsScaleForADouble(TestDatabase database) {
 		database.execute(
-				"create table rate (id integer primary key, hits bigint, share decimal_text(38,2)); insert into rate values (1, 0, '12345678901234567890.12')");
+				"create table rate (id bigserial primary key, hits bigint, share decimal_text(38,2)); insert into rate values (1, 0, '12345678901234567890.12')");
 		SessionFactory factory = start(database, Wide.class);
 		Wide wide = new Wide();
 		wide.share = 1.23456;
@@ -113,7 +113,7 @@ class ColumnUpdateTests {
 	@Test
 	void validationWarnsOfColumnsThatRoundOrOverflow(TestDatabase database) {
 		database.execute(
-				"create table rate (id integer primary key, zip text, note text, share real, price numeric(10,2), total text, code varchar(5), hits int, due timestamp)");
+				"create table rate (id bigserial primary key, zip text, note text, share real, price numeric(10,2), total text, code varchar(5), hits int, due timestamp)");
 		List<String> remedies = Logged
 			.by("io.github.dqlite4j.hibernate", () -> database.build("validate", Map.of(), Wide.class))
 			.stream()

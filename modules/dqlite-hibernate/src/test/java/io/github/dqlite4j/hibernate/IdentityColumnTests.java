@@ -21,7 +21,7 @@ class IdentityColumnTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			true  | name text
 			false | name text
-			true  | name text, other integer primary key
+			true  | name text, other serial primary key
 			true  | name text, other uuid primary key default gen_random_uuid()
 			""")
 	void idIsTheValueOfItsColumnThoughThatIsNotThePrimaryKey(boolean generatedKeys, String columns,

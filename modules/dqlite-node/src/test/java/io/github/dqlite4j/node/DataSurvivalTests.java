@@ -64,7 +64,7 @@ class DataSurvivalTests {
 
 	private void insert(String address, int rows) throws SQLException {
 		try (Connection connection = connect(address); Statement statement = connection.createStatement()) {
-			statement.execute("CREATE TABLE entry (id INTEGER PRIMARY KEY, text TEXT NOT NULL)");
+			statement.execute("CREATE TABLE entry (id INTEGER PRIMARY KEY AUTOINCREMENT, text TEXT NOT NULL)");
 			try (PreparedStatement insert = connection.prepareStatement("INSERT INTO entry (text) VALUES (?)")) {
 				for (int i = 0; i < rows; i++) {
 					insert.setString(1, "row " + i);

@@ -229,7 +229,8 @@ class LeavingTests {
 
 	private static void write(DqliteNode node) throws Exception {
 		Sql.execute("jdbc:dqlite://" + node.address() + "/leaving",
-				"CREATE TABLE IF NOT EXISTS entry (id INTEGER PRIMARY KEY)", "INSERT INTO entry DEFAULT VALUES");
+				"CREATE TABLE IF NOT EXISTS entry (id INTEGER PRIMARY KEY AUTOINCREMENT)",
+				"INSERT INTO entry DEFAULT VALUES");
 	}
 
 }

@@ -26,7 +26,8 @@ final class Ledger {
 			connection.setAutoCommit(false);
 			// the engine keeps no more old entries than the size of the snapshot
 			Sql.execute(connection, "CREATE TABLE ballast AS SELECT zeroblob(1000000) AS zeros",
-					"CREATE TABLE account AS SELECT 0 AS total", "CREATE TABLE payment (id INTEGER PRIMARY KEY, text)");
+					"CREATE TABLE account AS SELECT 0 AS total",
+					"/* verbatim */ CREATE TABLE payment (id INTEGER PRIMARY KEY, text)");
 			connection.commit();
 		}
 	}

@@ -60,7 +60,7 @@ class MemberLifeTests {
 		DqliteNode founder = start("a");
 		start("b");
 		DqliteNode third = start("c");
-		Sql.execute(url(founder), "CREATE TABLE entry (id INTEGER PRIMARY KEY, text TEXT)");
+		Sql.execute(url(founder), "CREATE TABLE entry (id INTEGER PRIMARY KEY AUTOINCREMENT, text TEXT)");
 		third.close();
 		assertThat(names(third.dataDirectory())).noneMatch((name) -> name.startsWith("snapshot-"));
 		insert(founder, ROWS);

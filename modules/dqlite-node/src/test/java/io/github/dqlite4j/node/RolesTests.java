@@ -244,7 +244,7 @@ class RolesTests {
 		try (Connection connection = DriverManager
 			.getConnection("jdbc:dqlite://" + String.join(",", this.processes.keySet()) + "/roles?leaderTimeout=60s");
 				Statement statement = connection.createStatement()) {
-			statement.execute("CREATE TABLE IF NOT EXISTS entry (id INTEGER PRIMARY KEY)");
+			statement.execute("CREATE TABLE IF NOT EXISTS entry (id INTEGER PRIMARY KEY AUTOINCREMENT)");
 			statement.executeUpdate("INSERT INTO entry DEFAULT VALUES");
 			return true;
 		}

@@ -37,7 +37,8 @@ final class Database implements AutoCloseable {
 
 	Database() {
 		try {
-			Sql.execute(this.url + "?busyTimeout=4m", "create table item (id integer primary key, name text unique)");
+			Sql.execute(this.url + "?busyTimeout=4m",
+					"create table item (id integer primary key autoincrement, name text unique)");
 		}
 		catch (SQLException ex) {
 			throw new IllegalStateException(ex);

@@ -35,7 +35,7 @@ class StoppedLeaderTests {
 			String url = "jdbc:dqlite://" + leader.address() + "," + next.address()
 					+ "/app?busyTimeout=4m&leaderTimeout=4m";
 			java.sql.Connection holder = DriverManager.getConnection(url + "&applicationName=holder");
-			Sql.execute(holder, "CREATE TABLE t (id INTEGER PRIMARY KEY, name TEXT)", "BEGIN IMMEDIATE");
+			Sql.execute(holder, "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, name TEXT)", "BEGIN IMMEDIATE");
 			ConnectionFactory factory = ConnectionFactories.get(url.replace("jdbc:", "r2dbc:"));
 			Future<Long> key = Mono.usingWhen(factory.create(), StoppedLeaderTests::insert, Connection::close)
 				.toFuture();

@@ -77,8 +77,8 @@ class BranchResourceTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void takingIdsKeepsTheLastInsertedOne(boolean autoCommit) throws SQLException {
-		Connection branch = begin("CREATE TABLE parent (id INTEGER PRIMARY KEY)",
-				"CREATE TABLE child (id INTEGER PRIMARY KEY, parent)");
+		Connection branch = begin("/* verbatim */ CREATE TABLE parent (id INTEGER PRIMARY KEY)",
+				"/* verbatim */ CREATE TABLE child (id INTEGER PRIMARY KEY, parent)");
 		branch.setAutoCommit(autoCommit);
 		run(branch, "INSERT INTO parent DEFAULT VALUES", "INSERT INTO child (parent) VALUES (last_insert_rowid())");
 		assertThat(query(branch, "SELECT parent FROM child")).isEqualTo(query(branch, "SELECT id FROM parent"));
@@ -138,8 +138,8 @@ class BranchResourceTests {
 
 	@Test
 	void limitIsASettingAndATableCanLeave() throws SQLException {
-		Connection branch = begin("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b)", "CREATE TABLE small (a, b)",
-				"INSERT INTO t VALUES (1, zeroblob(1200000), 1)");
+		Connection branch = begin("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a, b)",
+				"CREATE TABLE small (a, b)", "INSERT INTO t VALUES (1, zeroblob(1200000), 1)");
 		run(this.main, "INSERT INTO dolt_settings VALUES ('size_limit', '2MB')", "ALTER TABLE t RENAME COLUMN b TO c",
 				"CREATE UNIQUE INDEX c ON t (c)", "ALTER TABLE small DROP COLUMN b",
 				"CALL dolt_commit('-Am', 'names')");
@@ -174,7 +174,7 @@ class BranchResourceTests {
 		String delete = options.isEmpty() ? "DELETE FROM word WHERE rowid = old.id;"
 				: "INSERT INTO word (word, rowid, a) VALUES ('delete', old.id, old.a);";
 		String insert = "INSERT INTO word (rowid, a) VALUES (new.id, new.a);";
-		Connection branch = begin("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b)",
+		Connection branch = begin("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a, b)",
 				"CREATE VIRTUAL TABLE word USING fts5(a" + options + ")",
 				"CREATE TRIGGER i AFTER INSERT ON t BEGIN " + insert + " END",
 				"CREATE TRIGGER d AFTER DELETE ON t BEGIN " + delete + " END",
@@ -194,7 +194,8 @@ class BranchResourceTests {
 
 	@Test
 	void newSearchIndexIsMergedWithItsTable() throws SQLException {
-		Connection branch = begin("CREATE TABLE t (id INTEGER PRIMARY KEY, a)", "INSERT INTO t VALUES (1, 'tea')");
+		Connection branch = begin("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a)",
+				"INSERT INTO t VALUES (1, 'tea')");
 		run(branch, "CREATE VIRTUAL TABLE word USING fts5(a, content=t, content_rowid=id)");
 		merge(branch);
 		assertThat(query(this.main, "SELECT rowid FROM word WHERE word MATCH 'tea'")).containsExactly("1");

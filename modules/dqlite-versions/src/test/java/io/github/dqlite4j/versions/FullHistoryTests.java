@@ -121,7 +121,7 @@ class FullHistoryTests {
 	}
 
 	private static void create(Connection connection, int rows, int width) throws SQLException {
-		run(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER, filling BLOB)", """
+		run(connection, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER, filling BLOB)", """
 				WITH RECURSIVE s (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT %d)
 				INSERT INTO t SELECT i, 0, zeroblob(%d) FROM s""".formatted(rows, width),
 				"CALL dolt_commit('-Am', 'first')");

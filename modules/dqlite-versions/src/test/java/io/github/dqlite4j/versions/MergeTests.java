@@ -168,7 +168,8 @@ class MergeTests {
 
 	@Test
 	void mergeTakesPlaceWhenAllStoredConflictsAreResolved() throws SQLException {
-		begin("CREATE TABLE pet (id INTEGER PRIMARY KEY, name TEXT)", "INSERT INTO pet VALUES (1, 'Rex')");
+		begin("/* verbatim */ CREATE TABLE pet (id INTEGER PRIMARY KEY, name TEXT)",
+				"INSERT INTO pet VALUES (1, 'Rex')");
 		for (Connection side : new Connection[] { this.main, this.branch }) {
 			String version = (side == this.main) ? "our" : "their";
 			run(side, "UPDATE person SET name = name || '" + version + "' WHERE id < 3",
@@ -336,7 +337,7 @@ class MergeTests {
 
 	@Test
 	void constraintsDoNotReplaceRows() throws SQLException {
-		begin("CREATE TABLE pet (id INTEGER PRIMARY KEY, name TEXT UNIQUE ON CONFLICT REPLACE)");
+		begin("/* verbatim */ CREATE TABLE pet (id INTEGER PRIMARY KEY, name TEXT UNIQUE ON CONFLICT REPLACE)");
 		run(this.main, "INSERT INTO pet VALUES (1, 'Rex')");
 		run(this.branch, "INSERT INTO pet VALUES (2, 'Rex')");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(this::merge)
@@ -487,8 +488,8 @@ class MergeTests {
 	void definitionsOfBothSidesAreMerged() throws SQLException {
 		run(this.branch, "ALTER TABLE person ADD COLUMN age INTEGER DEFAULT 18",
 				"ALTER TABLE person RENAME COLUMN mail TO email", "UPDATE person SET age = 36 WHERE id = 1",
-				"CREATE TABLE pet (id INTEGER PRIMARY KEY, name TEXT)", "INSERT INTO pet VALUES (1, 'Rex')",
-				"CREATE VIEW names AS SELECT name FROM person");
+				"/* verbatim */ CREATE TABLE pet (id INTEGER PRIMARY KEY, name TEXT)",
+				"INSERT INTO pet VALUES (1, 'Rex')", "CREATE VIEW names AS SELECT name FROM person");
 		run(this.main, "ALTER TABLE person ADD COLUMN city TEXT", "UPDATE person SET city = 'Oslo' WHERE id = 1",
 				"INSERT INTO person (id, mail, name) VALUES (4, 'd', 'Di')", "CREATE INDEX by_name ON person (name)");
 		merge();

@@ -50,8 +50,9 @@ class NestedTransactionTests {
 	void versionThatTheInnerCommitsLacksTheChangesOfTheOuter() throws SQLException {
 		useTheWholeLock();
 		run(this.inner, "UPDATE person SET name = 'Ann' WHERE id = 1");
-		run(this.outer, "UPDATE person SET name = 'Amy' WHERE id = 1", "INSERT INTO person (name) VALUES ('Dan')");
-		run(this.inner, "INSERT INTO person (name) VALUES ('Eve')", "CALL dolt_commit('-am', 'inner')");
+		run(this.outer, "UPDATE person SET name = 'Amy' WHERE id = 1",
+				"INSERT INTO person (id, name) VALUES (4, 'Dan')");
+		run(this.inner, "INSERT INTO person (id, name) VALUES (5, 'Eve')", "CALL dolt_commit('-am', 'inner')");
 		assertThat(query(this.inner, CHANGES)).containsExactly("Ada Ann", "null Eve");
 		this.outer.commit();
 		run(this.inner, "CALL dolt_commit('-am', 'outer')");

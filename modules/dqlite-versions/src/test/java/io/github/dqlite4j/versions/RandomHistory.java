@@ -54,7 +54,7 @@ final class RandomHistory {
 
 	void run() throws SQLException {
 		Connection main = connection("main");
-		TestNode.run(main, "CREATE TABLE item (id INTEGER PRIMARY KEY, code TEXT UNIQUE, a, b)",
+		TestNode.run(main, "/* verbatim */ CREATE TABLE item (id INTEGER PRIMARY KEY, code TEXT UNIQUE, a, b)",
 				"CREATE TABLE pair (x TEXT, y, v, PRIMARY KEY (x, y)) WITHOUT ROWID");
 		edit(main);
 		commit("main");

@@ -57,7 +57,7 @@ class RandomSchemaMergeTests {
 	private void run() throws SQLException {
 		this.renamed.clear();
 		Connection main = node.connect();
-		TestNode.run(main, "CREATE TABLE item (id INTEGER PRIMARY KEY, a, b, d)",
+		TestNode.run(main, "/* verbatim */ CREATE TABLE item (id INTEGER PRIMARY KEY, a, b, d)",
 				"INSERT INTO item VALUES (1, 0, 0, 0), (2, 0, 0, 0), (3, 0, 0, 0), (4, 0, 0, 0)",
 				"CALL dolt_commit('-Am', 'begin')", "CALL dolt_branch('branch')");
 		Connection branch = node.connect("?branch=branch");

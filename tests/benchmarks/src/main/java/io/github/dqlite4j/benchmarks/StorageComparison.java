@@ -129,7 +129,7 @@ public final class StorageComparison {
 		while (this.clients.size() < 16) {
 			this.clients.add(DriverManager.getConnection("jdbc:dqlite://" + addresses + "/app"));
 		}
-		Sql.execute(this.clients.get(0), "CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER, v BLOB)");
+		Sql.execute(this.clients.get(0), "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER, v BLOB)");
 		for (int i = 0; i < megabytes; i++) {
 			Sql.execute(this.clients.get(0), "WITH RECURSIVE r (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r LIMIT "
 					+ ROWS_PER_MEGABYTE + ") INSERT INTO t (n, v) SELECT 1000, randomblob(390) FROM r");

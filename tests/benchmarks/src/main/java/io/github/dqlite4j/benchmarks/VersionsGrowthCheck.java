@@ -111,7 +111,7 @@ public final class VersionsGrowthCheck {
 	}
 
 	private void readHistory() throws SQLException {
-		execute("CREATE TABLE item (id INTEGER PRIMARY KEY, price INT)");
+		execute("/* verbatim */ CREATE TABLE item (id INTEGER PRIMARY KEY, price INT)");
 		execute("INSERT INTO item VALUES (0, 0), (1, 0), (2, 0)");
 		int commits = (int) (COMMITS * this.scale);
 		this.main.setAutoCommit(false);

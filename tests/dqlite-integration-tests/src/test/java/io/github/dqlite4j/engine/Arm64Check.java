@@ -64,7 +64,7 @@ class Arm64Check {
 
 		Map<String, String> expected;
 		try (Connection connection = lead(x86)) {
-			Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, content TEXT)");
+			Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, content TEXT)");
 			insert(connection, 1, 1);
 			expected = FunctionAnswers.of(connection);
 			assertLeads(x86);

@@ -225,9 +225,9 @@ class EngineEditTests {
 		try (Connection connection = DriverManager.getConnection(url())) {
 			// the trigger copies the row through a temporary table, because the log has a
 			// trigger itself
-			Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, a)", "CREATE TABLE watched (a)",
-					"CREATE TABLE counted (id INTEGER PRIMARY KEY AUTOINCREMENT, a)", "CREATE TABLE log (a)",
-					"CREATE TRIGGER logged BEFORE INSERT ON log BEGIN SELECT 1; END",
+			Sql.execute(connection, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a)",
+					"CREATE TABLE watched (a)", "CREATE TABLE counted (id INTEGER PRIMARY KEY AUTOINCREMENT, a)",
+					"CREATE TABLE log (a)", "CREATE TRIGGER logged BEFORE INSERT ON log BEGIN SELECT 1; END",
 					"CREATE TRIGGER watch AFTER INSERT ON watched "
 							+ "BEGIN INSERT INTO log SELECT a FROM t WHERE id = 1; END");
 			connection.setAutoCommit(false);

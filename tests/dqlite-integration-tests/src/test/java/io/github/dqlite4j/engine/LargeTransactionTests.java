@@ -69,7 +69,7 @@ class LargeTransactionTests {
 	void keepsTheLeaderWhileItChanges150Megabytes() throws Exception {
 		this.cluster.start(this.directory);
 		String url = this.cluster.url("app");
-		Sql.execute(url, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
+		Sql.execute(url, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
 		for (int i = 0; i < 75; i++) {
 			Sql.execute(url, insertOf(2000));
 		}
@@ -109,7 +109,7 @@ class LargeTransactionTests {
 
 	private static void fill(String url) {
 		try {
-			Sql.execute(url, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)", insertOf(100_000));
+			Sql.execute(url, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)", insertOf(100_000));
 		}
 		catch (SQLException ex) {
 			throw new IllegalStateException(ex);

@@ -31,7 +31,8 @@ final class Orders {
 	}
 
 	static void create(Connection connection) throws SQLException {
-		Sql.execute(connection, "CREATE TABLE orders (id INTEGER PRIMARY KEY, customer INTEGER, note TEXT)",
+		Sql.execute(connection,
+				"/* verbatim */ CREATE TABLE orders (id INTEGER PRIMARY KEY, customer INTEGER, note TEXT)",
 				"CREATE INDEX by_customer ON orders (customer)");
 	}
 

@@ -63,7 +63,8 @@ class ReceiptFailoverTests {
 		Awaiting.until("all nodes vote",
 				() -> cluster.administration().members().stream().allMatch((node) -> node.role() == NodeRole.VOTER));
 		this.url = cluster.url("db" + databases++) + "&leaderTimeout=4m";
-		Sql.execute(this.url, "CREATE TABLE t (id INTEGER PRIMARY KEY, v)", "INSERT INTO t VALUES (10, 'old')");
+		Sql.execute(this.url, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, v)",
+				"INSERT INTO t VALUES (10, 'old')");
 		this.leader = cluster.leader();
 	}
 

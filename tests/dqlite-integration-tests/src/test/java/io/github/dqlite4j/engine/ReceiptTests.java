@@ -69,7 +69,7 @@ class ReceiptTests {
 		this.relay = Relay.to(node.address(), this.trap::link);
 		this.url = "jdbc:dqlite://" + this.relay.address() + "/db" + databases++ + "?allowedNodes=";
 		this.connection = DriverManager.getConnection(this.url);
-		Sql.execute(this.connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v CHECK (v <> 'bad'))",
+		Sql.execute(this.connection, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, v CHECK (v <> 'bad'))",
 				"INSERT INTO t VALUES (10, 'old')");
 	}
 

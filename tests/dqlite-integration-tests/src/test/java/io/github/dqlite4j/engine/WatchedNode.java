@@ -42,7 +42,7 @@ final class WatchedNode {
 
 	WatchedNode(NodeProcess node) throws SQLException {
 		this.node = node;
-		Sql.execute(url(), "CREATE TABLE t (id INTEGER PRIMARY KEY, v)", "INSERT INTO t VALUES (1, 0)");
+		Sql.execute(url(), "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, v)", "INSERT INTO t VALUES (1, 0)");
 	}
 
 	/**

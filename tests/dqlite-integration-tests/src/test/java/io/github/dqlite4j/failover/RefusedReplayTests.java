@@ -315,7 +315,7 @@ class RefusedReplayTests extends ReplayCluster {
 
 	@Test
 	void keptKeyReplacesNoRow() throws Exception {
-		meanwhile("CREATE TABLE plain (id INTEGER PRIMARY KEY ON CONFLICT REPLACE, name TEXT)");
+		meanwhile("/* verbatim */ CREATE TABLE plain (id INTEGER PRIMARY KEY ON CONFLICT REPLACE, name TEXT)");
 		run("INSERT INTO plain (name) VALUES ('mine') RETURNING id");
 		changeLeader();
 		meanwhile("INSERT INTO plain (name) VALUES ('other')");

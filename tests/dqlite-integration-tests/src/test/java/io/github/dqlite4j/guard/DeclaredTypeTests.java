@@ -45,7 +45,7 @@ class DeclaredTypeTests {
 	void storesAnyValue(String type, Object value) throws SQLException {
 		node.attempt((connection) -> {
 			try (Statement statement = connection.createStatement()) {
-				statement.executeUpdate("CREATE TABLE t (id INTEGER PRIMARY KEY, a " + type + ")");
+				statement.executeUpdate("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a " + type + ")");
 				statement.executeUpdate("ALTER TABLE t ADD COLUMN b " + type);
 				statement.executeUpdate("CREATE TEMP TABLE u (a " + type + ", b)");
 				statement.executeUpdate("CREATE VIEW v (x, y) AS SELECT a, b FROM (SELECT * FROM t)");

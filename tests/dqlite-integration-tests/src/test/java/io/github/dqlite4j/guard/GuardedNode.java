@@ -41,7 +41,8 @@ public final class GuardedNode implements AfterAllCallback, TestExecutionExcepti
 			this.process.restart();
 		}
 		String database = "db" + this.attempts++;
-		Sql.execute(url(database), "CREATE TABLE witness (id INTEGER PRIMARY KEY)", "INSERT INTO witness VALUES (1)");
+		Sql.execute(url(database), "/* verbatim */ CREATE TABLE witness (id INTEGER PRIMARY KEY)",
+				"INSERT INTO witness VALUES (1)");
 		try (Connection connection = connect(database)) {
 			attempt.run(connection);
 			assertThat(this.process.isAlive()).as("the node is running").isTrue();

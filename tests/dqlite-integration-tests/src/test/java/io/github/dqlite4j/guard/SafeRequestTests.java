@@ -263,7 +263,7 @@ class SafeRequestTests {
 	void updateCountsAndKeysAreOfTheLastStatement() throws SQLException {
 		node.attempt((connection) -> {
 			try (Statement statement = connection.createStatement()) {
-				statement.executeUpdate("CREATE TABLE t (id INTEGER PRIMARY KEY, a)");
+				statement.executeUpdate("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a)");
 				assertThat(statement.executeUpdate("INSERT INTO t (a) VALUES (1), (2), (3)")).isEqualTo(3);
 				assertThat(statement.executeUpdate("CREATE TABLE u (a)")).isZero();
 				assertThat(statement.executeUpdate("PRAGMA user_version = 5")).isZero();
@@ -418,7 +418,7 @@ class SafeRequestTests {
 	void commitsALargeTransaction() throws SQLException {
 		node.attempt((connection) -> {
 			try (Statement statement = connection.createStatement()) {
-				statement.executeUpdate("CREATE TABLE t (id INTEGER PRIMARY KEY, a)");
+				statement.executeUpdate("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a)");
 				connection.setAutoCommit(false);
 				statement.executeUpdate(ROWS.formatted("t"));
 				statement.executeUpdate("UPDATE t SET a = randomblob(1000)");
@@ -435,7 +435,7 @@ class SafeRequestTests {
 	void usesALargeTemporaryTable() throws SQLException {
 		node.attempt((connection) -> {
 			try (Statement statement = connection.createStatement()) {
-				statement.executeUpdate("CREATE TEMP TABLE t (id INTEGER PRIMARY KEY, a)");
+				statement.executeUpdate("/* verbatim */ CREATE TEMP TABLE t (id INTEGER PRIMARY KEY, a)");
 				statement.executeUpdate(ROWS.formatted("t"));
 				statement.executeUpdate("UPDATE t SET a = randomblob(1000)");
 				statement.executeUpdate("CREATE INDEX temp.i ON t (a)");

@@ -95,7 +95,7 @@ class FailedBatchTests {
 	void countsOfTextsShowWhatRemains(boolean autoCommit, String texts, String counts) throws SQLException {
 		try (Connection connection = node.connect("?abortOnError=false");
 				Statement statement = connection.createStatement()) {
-			statement.execute("create table part (id integer primary key, a not null, "
+			statement.execute("create table part (id integer primary key autoincrement, a not null, "
 					+ "parent references part deferrable initially deferred)");
 			connection.setAutoCommit(autoCommit);
 			for (String text : texts.split(", ")) {

@@ -32,8 +32,8 @@ class GeneratedKeysTests {
 	void connect() throws SQLException {
 		this.connection = node.connect();
 		try (Statement statement = this.connection.createStatement()) {
-			statement
-				.execute("create table t (id integer primary key, name text unique, code text default ('c' || 1))");
+			statement.execute(
+					"create table t (id integer primary key autoincrement, name text unique, code text default ('c' || 1))");
 			statement.execute("create table u (id text primary key default (lower(hex(zeroblob(2)))), name text)");
 		}
 	}
@@ -323,7 +323,7 @@ class GeneratedKeysTests {
 
 	@Test
 	void indexCountsInTheTableThatIsWritten() throws SQLException {
-		Sql.execute(this.connection, "create temp table t (name text, id integer primary key)");
+		Sql.execute(this.connection, "create temp table t (name text, id integer primary key autoincrement)");
 		try (Statement statement = this.connection.createStatement()) {
 			statement.executeUpdate("insert into t (name) values ('a')", new int[] { 1 });
 			assertThat(keys(statement)).containsExactly("name=a");

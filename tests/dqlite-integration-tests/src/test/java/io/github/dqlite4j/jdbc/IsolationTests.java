@@ -317,7 +317,7 @@ class IsolationTests {
 		execute(this.first, "CREATE TEMP TABLE mine (a); INSERT INTO mine VALUES (7)");
 		this.first.commit();
 		assertThat(values(this.first, "SELECT a FROM mine")).containsExactly(7);
-		execute(this.first, "INSERT INTO test (value) VALUES (30)");
+		execute(this.first, "INSERT INTO test VALUES (3, 30)");
 		assertThat(values(this.first, "SELECT last_insert_rowid() + a FROM mine")).containsExactly(10);
 		this.first.commit();
 		assertThat(values(this.first, "SELECT last_insert_rowid()")).containsExactly(3);

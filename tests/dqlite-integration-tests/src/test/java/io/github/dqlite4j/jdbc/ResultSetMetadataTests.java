@@ -22,7 +22,7 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 	@BeforeEach
 	void createTables() throws SQLException {
 		execute("""
-				create table Author (id integer primary key, name varchar(80) not null, born date(10),
+				create table Author (id integer primary key autoincrement, name varchar(80) not null, born date(10),
 					rich bool, fee decimal(8,2), photo blob, more)""", """
 				create table book (isbn text not null primary key, author int references author, price double,
 					seen timestamp(9), size int generated always as (length(isbn)) virtual) without rowid""",

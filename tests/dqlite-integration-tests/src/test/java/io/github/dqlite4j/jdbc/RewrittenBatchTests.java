@@ -37,23 +37,24 @@ class RewrittenBatchTests {
 	/**
 	 * Tables with the columns id, a, b and c.
 	 */
-	static final List<List<String>> SCHEMAS = List
-		.of(List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b TEXT, c REAL)"), List
-			.of("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a INT UNIQUE, b TEXT NOT NULL, c DEFAULT 3)"),
-				List.of("CREATE TABLE t (id INT UNIQUE, a INTEGER PRIMARY KEY, b TEXT, c) WITHOUT ROWID"),
-				List.of("CREATE TABLE t (id INTEGER, a INT CHECK (a <> 13), b TEXT, c REAL) STRICT"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT REPLACE, b, c)"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT IGNORE, b NOT NULL, c)"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT FAIL, b, c)"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT ROLLBACK, b, c)"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT REFERENCES t (id), b, c)"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE, b, c)",
-						"CREATE TABLE u (t INT REFERENCES t (a))", "INSERT INTO t VALUES (-1, 5, 5, 5)",
-						"INSERT INTO u VALUES (5)"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE, b, c)", "CREATE TABLE log (rows INT)",
-						"CREATE TRIGGER tr AFTER INSERT ON t BEGIN INSERT INTO log SELECT count(*) FROM t; END"),
-				List.of("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT, b, c)",
-						"CREATE TRIGGER tr BEFORE INSERT ON t WHEN new.a = 7 BEGIN SELECT RAISE(IGNORE); END"));
+	static final List<List<String>> SCHEMAS = List.of(
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a, b TEXT, c REAL)"),
+			List.of("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a INT UNIQUE, b TEXT NOT NULL, c DEFAULT 3)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INT UNIQUE, a INTEGER PRIMARY KEY, b TEXT, c) WITHOUT ROWID"),
+			List.of("CREATE TABLE t (id INTEGER, a INT CHECK (a <> 13), b TEXT, c REAL) STRICT"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT REPLACE, b, c)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT IGNORE, b NOT NULL, c)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT FAIL, b, c)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT ROLLBACK, b, c)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT REFERENCES t (id), b, c)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE, b, c)",
+					"CREATE TABLE u (t INT REFERENCES t (a))", "INSERT INTO t VALUES (-1, 5, 5, 5)",
+					"INSERT INTO u VALUES (5)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE, b, c)",
+					"CREATE TABLE log (rows INT)",
+					"CREATE TRIGGER tr AFTER INSERT ON t BEGIN INSERT INTO log SELECT count(*) FROM t; END"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT, b, c)",
+					"CREATE TRIGGER tr BEFORE INSERT ON t WHEN new.a = 7 BEGIN SELECT RAISE(IGNORE); END"));
 
 	private static final List<String> VERBS = List.of("INSERT", "INSERT", "INSERT", "REPLACE", "INSERT OR IGNORE",
 			"INSERT OR REPLACE", "INSERT OR FAIL", "INSERT OR ABORT", "INSERT OR ROLLBACK");
@@ -257,7 +258,7 @@ class RewrittenBatchTests {
 			"INSERT OR IGNORE INTO [t] (\"id\", `a`) VALUES (? /* ) */, x'00')",
 			"REPLACE INTO T (id, a) VALUES (?, true)" })
 	void combinesSimpleInserts(String sql) throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
 		assertThat(rowsOfLastStatement(sql, 128)).isGreaterThan(1);
 	}
 
@@ -268,28 +269,28 @@ class RewrittenBatchTests {
 			"INSERT OR ROLLBACK INTO t (id) VALUES (?)", "WITH w AS (SELECT 1) INSERT INTO t (id) VALUES (?)",
 			"INSERT INTO t AS n (id) VALUES (?)" })
 	void doesNotCombineOtherInserts(String sql) throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
 		assertThat(rowsOfLastStatement(sql, 128)).isEqualTo(1);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "INSERT INTO t (id, a) VALUES (?1, ?1)", "INSERT INTO t (id, a) VALUES (:id, :id)" })
 	void repeatedParameterHasTheValueOfItsOwnRow(String sql) throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
 		rowsOfLastStatement(sql, 128);
 		assertThat(query(this.rewriting, "SELECT count(*) FROM t WHERE a = id AND id < 128")).containsExactly("128");
 	}
 
 	@Test
 	void doesNotCombineInsertsIntoTablesWithTriggers() throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY)",
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY)",
 				"CREATE TEMP TRIGGER tr AFTER INSERT ON t WHEN new.id < 0 BEGIN SELECT 1; END");
 		assertThat(rowsOfLastStatement("INSERT INTO t VALUES (?)", 128)).isEqualTo(1);
 	}
 
 	@Test
 	void checksForeignKeysAfterEachRow() throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT REFERENCES t)");
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT REFERENCES t)");
 		List<@Nullable Object[]> rows = new ArrayList<>();
 		for (long i = 0; i < 64; i++) {
 			rows.add(new Object[] { i, (i + 1) % 64 });
@@ -302,7 +303,8 @@ class RewrittenBatchTests {
 
 	@Test
 	void countsIgnoredRows() throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a)", "INSERT INTO t VALUES (100, 'before')");
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a)",
+				"INSERT INTO t VALUES (100, 'before')");
 		List<@Nullable Object[]> rows = new ArrayList<>();
 		for (long i = 0; i < 128; i++) {
 			rows.add(new Object[] { i });
@@ -316,8 +318,8 @@ class RewrittenBatchTests {
 
 	@Test
 	void checksReferencesToReplacedRows() throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE)", "CREATE TABLE u (t INT REFERENCES t)",
-				"INSERT INTO t VALUES (-1, 0)", "INSERT INTO u VALUES (-1)");
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE)",
+				"CREATE TABLE u (t INT REFERENCES t)", "INSERT INTO t VALUES (-1, 0)", "INSERT INTO u VALUES (-1)");
 		List<@Nullable Object[]> rows = new ArrayList<>();
 		for (long i = 0; i < 63; i++) {
 			rows.add(new Object[] { i, i });
@@ -331,7 +333,7 @@ class RewrittenBatchTests {
 
 	@Test
 	void returnsAllGeneratedKeys() throws SQLException {
-		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a)");
+		executeOnBoth("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a)");
 		try (PreparedStatement statement = this.rewriting.prepareStatement("INSERT INTO t (a) VALUES (?)",
 				Statement.RETURN_GENERATED_KEYS)) {
 			for (int i = 0; i < 128; i++) {

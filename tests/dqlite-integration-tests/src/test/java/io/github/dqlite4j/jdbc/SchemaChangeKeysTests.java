@@ -34,7 +34,7 @@ class SchemaChangeKeysTests {
 	void connect() throws SQLException {
 		this.connection = node.connect();
 		this.other = node.connect();
-		change("create table t (id integer primary key, name text, code text default 'old')");
+		change("create table t (id integer primary key autoincrement, name text, code text default 'old')");
 		assertThat(insertByName("id")).isEqualTo("id=1");
 	}
 
@@ -48,7 +48,7 @@ class SchemaChangeKeysTests {
 	 * The ID becomes a text, and the row ID gets another name.
 	 */
 	private void recreate() throws SQLException {
-		change("drop table t; create table t (id text default 'new', name text, number integer primary key);"
+		change("drop table t; create table t (id text default 'new', name text, number integer primary key autoincrement);"
 				+ "insert into t (number) values (41)");
 	}
 
@@ -101,7 +101,7 @@ class SchemaChangeKeysTests {
 	void noticesARolledBackChange() throws SQLException {
 		this.connection.setAutoCommit(false);
 		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("drop table t; create table t (key integer primary key, name text)");
+			statement.execute("drop table t; create table t (key integer primary key autoincrement, name text)");
 		}
 		assertThat(insertByName("key")).isEqualTo("key=1");
 		this.connection.rollback();

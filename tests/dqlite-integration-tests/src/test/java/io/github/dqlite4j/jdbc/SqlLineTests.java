@@ -34,10 +34,10 @@ class SqlLineTests {
 
 	private static final String SCRIPT = """
 			-- authors first; they have books
-			create table author (id integer primary key, name varchar(80) not null, books int default 0);
+			create table author (id integer primary key autoincrement, name varchar(80) not null, books int default 0);
 			/* a child; and
 			   its index */
-			create table book (id integer primary key, author integer not null
+			create table book (id integer primary key autoincrement, author integer not null
 			    constraint written_by references author on delete cascade,
 			  title text, price decimal(8,2), size int generated always as (length(title)) virtual);
 			create unique index book_title on book (title) where price > 1;

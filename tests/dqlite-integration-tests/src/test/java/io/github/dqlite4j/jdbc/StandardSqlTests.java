@@ -29,7 +29,7 @@ class StandardSqlTests {
 	@BeforeEach
 	void createTable() throws SQLException {
 		this.connection = node.connect();
-		run("create table t (id integer primary key, name text)");
+		run("create table t (id integer primary key autoincrement, name text)");
 		run("insert into t (name) values ('a'), ('b'), ('c'), ('d')");
 	}
 

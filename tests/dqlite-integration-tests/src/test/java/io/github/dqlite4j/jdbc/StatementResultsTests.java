@@ -33,7 +33,7 @@ class StatementResultsTests extends AbstractMetadataTests {
 	@BeforeEach
 	void createStatement() throws SQLException {
 		this.statement = this.connection.createStatement();
-		this.statement.execute("create table t (id integer primary key, a)");
+		this.statement.execute("create table t (id integer primary key autoincrement, a)");
 	}
 
 	@Test

@@ -32,7 +32,7 @@ class StatementTests {
 	@Test
 	void insertsAndReads() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("create table t (id integer primary key, name text not null unique)");
+			statement.execute("create table t (id integer primary key autoincrement, name text not null unique)");
 			assertThat(statement.executeUpdate("insert into t (name) values ('a'), ('b')")).isEqualTo(2);
 			assertThat(statement.getGeneratedKeys().next()).isFalse();
 			try (ResultSet rows = statement.executeQuery("select id, name from t order by id")) {
@@ -48,7 +48,7 @@ class StatementTests {
 	@Test
 	void preparedStatementReturnsKeysEachTime() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("create table t (id integer primary key, name text)");
+			statement.execute("create table t (id integer primary key autoincrement, name text)");
 		}
 		try (PreparedStatement insert = this.connection.prepareStatement("insert into t (name) values (?)",
 				Statement.RETURN_GENERATED_KEYS)) {
@@ -66,7 +66,7 @@ class StatementTests {
 	@Test
 	void rollsBackATransaction() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("create table t (id integer primary key, name text unique)");
+			statement.execute("create table t (id integer primary key autoincrement, name text unique)");
 			this.connection.setAutoCommit(false);
 			statement.executeUpdate("insert into t (name) values ('x')");
 			assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class)
@@ -127,7 +127,7 @@ class StatementTests {
 	@Test
 	void readingMetadataStartsNoTransaction() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("create table t (id integer primary key)");
+			statement.execute("create table t (id integer primary key autoincrement)");
 			this.connection.setAutoCommit(false);
 			try (ResultSet tables = this.connection.getMetaData().getTables(null, null, "t", null)) {
 				assertThat(tables.next()).isTrue();

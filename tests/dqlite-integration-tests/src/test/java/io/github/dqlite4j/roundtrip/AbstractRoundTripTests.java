@@ -29,7 +29,7 @@ abstract class AbstractRoundTripTests {
 	void connect() throws Exception {
 		this.proxy = new RoundTripProxy(NodeAddress.parse(address()));
 		this.connection = DriverManager.getConnection(url());
-		execute("create table t (id integer primary key, name text)");
+		execute("create table t (id integer primary key autoincrement, name text)");
 		execute("insert into t (name) values ('a'), ('b'), ('c')");
 	}
 

@@ -56,8 +56,9 @@ abstract class NestedConnections {
 		this.outer = DriverManager.getConnection(this.url);
 		this.inner = DriverManager.getConnection(this.url);
 		this.stranger = DriverManager.getConnection(this.url + "&applicationName=stranger");
-		execute(this.inner, "BEGIN; CREATE TABLE audit (id INTEGER PRIMARY KEY AUTOINCREMENT, text TEXT UNIQUE); "
-				+ "CREATE TABLE t (id INTEGER PRIMARY KEY, a); INSERT INTO t VALUES (1, 10), (2, 20); COMMIT");
+		execute(this.inner,
+				"/* verbatim */ BEGIN; CREATE TABLE audit (id INTEGER PRIMARY KEY AUTOINCREMENT, text TEXT UNIQUE); "
+						+ "CREATE TABLE t (id INTEGER PRIMARY KEY, a); INSERT INTO t VALUES (1, 10), (2, 20); COMMIT");
 		this.outer.setAutoCommit(false);
 	}
 

@@ -478,7 +478,7 @@ class NestedWriteTests extends NestedConnections {
 	void everyClockKeepsItsFirstValue(String clock) throws SQLException {
 		String type = clock.matches(".*time(\\(\\))?") ? "time"
 				: clock.startsWith("cur") && clock.contains("date") ? "date" : "timestamptz";
-		execute(this.inner, "CREATE TABLE event (id INTEGER PRIMARY KEY, at " + type + ")");
+		execute(this.inner, "CREATE TABLE event (id INTEGER PRIMARY KEY AUTOINCREMENT, at " + type + ")");
 		execute(this.outer, "INSERT INTO event VALUES (1, " + clock + ")");
 		rows(this.outer, "INSERT INTO event VALUES (2, " + clock + ") RETURNING at");
 		List<String> read = rows(this.outer, "SELECT at FROM event");

@@ -49,7 +49,7 @@ class WriterOrderTests {
 	@BeforeEach
 	void holdLock() throws SQLException {
 		this.holder = connect("billing", "");
-		execute(this.holder, "CREATE TABLE t (id INTEGER PRIMARY KEY, who)", "BEGIN IMMEDIATE",
+		execute(this.holder, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, who)", "BEGIN IMMEDIATE",
 				"DELETE FROM t WHERE who = 'secret'");
 	}
 

@@ -146,7 +146,7 @@ class RoundTripTests {
 	private static void store(List<Object> values, String declared) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
 			statement.executeUpdate("DROP TABLE IF EXISTS t");
-			statement.executeUpdate("CREATE TABLE t (id INTEGER PRIMARY KEY, a " + declared + ")");
+			statement.executeUpdate("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a " + declared + ")");
 		}
 		try (PreparedStatement insert = connection.prepareStatement("INSERT INTO t (a) VALUES (?)")) {
 			for (int i = 0; i < values.size(); i++) {

@@ -44,7 +44,7 @@ class ZeroCharacterTests {
 	@BeforeEach
 	void connect() throws SQLException {
 		this.connection = DriverManager.getConnection(this.url);
-		Sql.execute(this.connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT, at TIMESTAMP)");
+		Sql.execute(this.connection, "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, v TEXT, at TIMESTAMP)");
 	}
 
 	@AfterEach

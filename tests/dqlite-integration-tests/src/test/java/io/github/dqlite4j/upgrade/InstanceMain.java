@@ -114,7 +114,7 @@ public final class InstanceMain {
 	private static void createSchema(HikariDataSource pool) throws SQLException {
 		try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
 			statement.executeUpdate(
-					"CREATE TABLE IF NOT EXISTS entries (id INTEGER PRIMARY KEY, attempt TEXT, content TEXT)");
+					"/* verbatim */ CREATE TABLE IF NOT EXISTS entries (id INTEGER PRIMARY KEY, attempt TEXT, content TEXT)");
 			statement.executeUpdate("CREATE SEQUENCE IF NOT EXISTS ids");
 		}
 	}

@@ -68,7 +68,7 @@ class BatchTests {
 
 	@Test
 	void partitionsWriteInTurns() throws Exception {
-		this.jdbc.sql("create table counted (id integer primary key)").update();
+		this.jdbc.sql("create table counted (id integer primary key autoincrement)").update();
 		JobExecution done = this.jobs.start(this.counting, new JobParameters());
 		assertThat(done.getAllFailureExceptions()).isEmpty();
 		assertThat(done.getStatus()).isEqualTo(BatchStatus.COMPLETED);

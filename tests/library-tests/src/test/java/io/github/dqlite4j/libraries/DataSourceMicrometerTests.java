@@ -33,7 +33,7 @@ class DataSourceMicrometerTests {
 
 	@Test
 	void observesStatements() {
-		this.jdbc.sql("create table item (id integer primary key, name text)").update();
+		this.jdbc.sql("create table item (id integer primary key autoincrement, name text)").update();
 		this.transactions.executeWithoutResult(
 				(status) -> this.jdbc.sql("insert into item (name) values (?)").param("pen").update());
 		assertThat(this.jdbc.sql("select name from item").query(String.class).list()).containsExactly("pen");

@@ -30,7 +30,7 @@ class P6SpyTests {
 
 	@Test
 	void interceptsStatementsWithTheirValues() {
-		this.jdbc.sql("create table item (id integer primary key, name text)").update();
+		this.jdbc.sql("create table item (id integer primary key autoincrement, name text)").update();
 		GeneratedKeyHolder keys = new GeneratedKeyHolder();
 		this.jdbc.sql("insert into item (name) values (?)").param("pen").update(keys);
 		assertThat(keys.getKey()).isEqualTo(1L);

@@ -82,9 +82,12 @@ public final class AnyCaseExtractor extends InformationExtractorJdbcDatabaseMeta
 		if (!table.isPhysicalTable()) {
 			return column;
 		}
-		// an INTEGER PRIMARY KEY has 64 bits
-		String type = (column.getTypeCode() == Types.BIGINT) ? "bigint"
-				: declaredTypes(row.getString("TABLE_NAME")).getOrDefault(row.getString("COLUMN_NAME"), "");
+		// a key of any width is stored as INTEGER
+		String type = switch (column.getTypeCode()) {
+			case Types.BIGINT -> "bigint";
+			case Types.SMALLINT -> "smallint";
+			default -> declaredTypes(row.getString("TABLE_NAME")).getOrDefault(row.getString("COLUMN_NAME"), "");
+		};
 		return new ColumnFit.Declared(column, type);
 	}
 

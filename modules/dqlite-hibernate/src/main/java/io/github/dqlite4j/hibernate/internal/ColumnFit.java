@@ -43,10 +43,13 @@ record ColumnFit(Column column, String mappedName, String storedName) {
 		for (Column column : table.getColumns()) {
 			if (stored
 				.getColumn(Identifier.toIdentifier(column.getName(), column.isQuoted())) instanceof Declared declared
-					&& column.getValue() != null && !column.isIdentity()) {
+					&& column.getValue() != null) {
 				String mapped = typeOf(
 						column.getSqlType(column.getValue().getBuildingContext().getMetadataCollector()));
-				fits.add(new ColumnFit(column, mapped, declared.type));
+				// any other type would end an identity
+				if (!column.isIdentity() || SqlType.declared(mapped).kind() == Kind.INTEGER) {
+					fits.add(new ColumnFit(column, mapped, declared.type));
+				}
 			}
 		}
 		return fits;

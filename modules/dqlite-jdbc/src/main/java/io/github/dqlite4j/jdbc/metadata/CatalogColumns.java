@@ -6,9 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.MetadataQueries;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -27,9 +29,9 @@ public final class CatalogColumns {
 	 * no index: {@code INTEGER
 	 * PRIMARY KEY DESC} and {@code WITHOUT ROWID} tables have one.
 	 */
-	private static final String DECLARED = CatalogQuery.OBJECTS
+	private static final String DECLARED = CatalogQuery.OBJECTS + MetadataQueries.TABLE_TEXTS
 			+ """
-					, declared as (
+					, stored as (
 						select o.name as table_name, o.schema as schema, o.kind as kind, x.cid as cid, x.name as name, trim(x.type) as type,
 							x.dflt_value as default_value, x.pk as pk, x.hidden as hidden, x."notnull" as not_null,
 							upper(x.type) = 'INTEGER' and x.pk > 0 and not exists (
@@ -38,30 +40,49 @@ public final class CatalogColumns {
 						from objects o cross join pragma_table_xinfo(o.name, o.schema) x
 						where o.readable and x.hidden <> 1""";
 
-	private static final String TYPED = """
-			), split as (
-				select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
-						when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
-						when %6$s then '_' || lower(substr(iif(open, substr(type, 1, open - 1), type), %7$d))
-					when instr(type, '%9$s') then 'numeric'
-					when type in ('%10$s', '%8$s%10$s') then 'json' when type in ('%11$s', '%8$s%11$s') then 'jsonb'
-					when type glob '%8$s*' then substr(iif(open, rtrim(substr(type, 1, open - 1)), type), length('%8$s') + 1)
-					when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
-					iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
-				from declared
-			), based as (
-				select *, case when type glob '%1$s*' or type = 'XML_TEXT' then 'TEXT' when type = 'OID_BLOB' then 'BLOB'
-					else upper(replace(type_name, '  ', ' ')) end as base, instr(arguments, ',') as comma from split
-			), typed as (
-				select *, iif(is_rowid, %4$d, %5$s) as jdbc_type,
-					cast(iif(comma, substr(arguments, 1, comma - 1), nullif(arguments, '')) as integer) as size,
-					cast(iif(comma, substr(arguments, comma + 1), null) as integer) as scale
-				from based
-			)
+	/**
+	 * Gives a rowid the type of its {@link DeclaredId}. The engine numbers one that has
+	 * none, or is generated and has no sequence.
+	 */
+	private static final String KEYS = """
+			), marked as (
+				select *, iif(is_rowid, (select substr(sql, instr(sql, '%1$s') + length('%1$s'), 12) from texts t
+					where t.schema = stored.schema and t.name = table_name and instr(sql, '%1$s')), null) as mark
+				from stored
+			), declared as (
+				select table_name, schema, kind, cid, name, ifnull(upper(substr(mark, 1, instr(mark, ' ') - 1)), type) as type,
+					default_value, pk, hidden, not_null, is_rowid, open, is_rowid and mark is null as is_wide,
+					is_rowid and (mark is null or mark not glob '* [*]/*' and default_value is null) as is_numbered
+				from marked
 			"""
-		.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK, CatalogType.BIGINT.jdbcType(),
-				CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY, ArrayType.PREFIX.length() + 1, SqlType.COPIED,
-				WideDecimals.TYPE, JsonColumns.JSON, JsonColumns.JSONB);
+		.formatted(DeclaredId.KEY);
+
+	private static final String TYPED = KEYS
+			+ """
+					), split as (
+						select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
+								when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
+								when %6$s then '_' || lower(substr(iif(open, substr(type, 1, open - 1), type), %7$d))
+							when instr(type, '%9$s') then 'numeric'
+							when type in ('%10$s', '%8$s%10$s') then 'json' when type in ('%11$s', '%8$s%11$s') then 'jsonb'
+							when type glob '%8$s*' then substr(iif(open, rtrim(substr(type, 1, open - 1)), type), length('%8$s') + 1)
+							when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
+							iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
+						from declared
+					), based as (
+						select *, case when type glob '%1$s*' or type = 'XML_TEXT' then 'TEXT' when type = 'OID_BLOB' then 'BLOB'
+							else upper(replace(type_name, '  ', ' ')) end as base, instr(arguments, ',') as comma from split
+					), typed as (
+						select *, iif(is_wide, %4$d, %5$s) as jdbc_type,
+							cast(iif(comma, substr(arguments, 1, comma - 1), nullif(arguments, '')) as integer) as size,
+							cast(iif(comma, substr(arguments, comma + 1), null) as integer) as scale
+						from based
+					)
+					"""
+				.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK,
+						CatalogType.BIGINT.jdbcType(), CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY,
+						ArrayType.PREFIX.length() + 1, SqlType.COPIED, WideDecimals.TYPE, JsonColumns.JSON,
+						JsonColumns.JSONB);
 
 	private static final String WIDE = "instr(typed.type, '" + WideDecimals.TYPE + "')";
 
@@ -83,13 +104,13 @@ public final class CatalogColumns {
 				null as SQL_DATA_TYPE, null as SQL_DATETIME_SUB, iif(%4$s, %1$s, null) as CHAR_OCTET_LENGTH,
 				cid + 1 as ORDINAL_POSITION, iif(not_null or is_rowid, 'NO', 'YES') as IS_NULLABLE,
 				null as SCOPE_CATALOG, null as SCOPE_SCHEMA, null as SCOPE_TABLE, null as SOURCE_DATA_TYPE,
-				iif(is_rowid, 'YES', 'NO') as IS_AUTOINCREMENT, iif(hidden, 'YES', 'NO') as IS_GENERATEDCOLUMN
+				iif(is_numbered, 'YES', 'NO') as IS_AUTOINCREMENT, iif(hidden, 'YES', 'NO') as IS_GENERATEDCOLUMN
 			from typed order by TABLE_NAME, ORDINAL_POSITION""".formatted(SIZE, DIGITS,
 			CatalogTypes.anySql(CatalogType::isNumeric),
 			CatalogTypes.anySql((type) -> type.isCharacter() || type.isBinary()), WIDE);
 
 	private static final String DESCRIPTION = """
-			select table_name, name, jdbc_type, type_name, %s, %s, not (not_null or is_rowid), is_rowid, hidden"""
+			select table_name, name, jdbc_type, type_name, %s, %s, not (not_null or is_rowid), is_numbered, hidden"""
 		.formatted(SIZE, DIGITS);
 
 	private static final String ORIGINS = " from json_each(dqlite_columns(?1)) c left join typed on schema = c.value ->> 0 "

@@ -24,6 +24,7 @@ import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,7 +120,11 @@ public final class SqlExceptions extends SqlErrors {
 		String message = ex.getMessage() + " (" + ex.code() + ")";
 		int code = ex.code();
 		return switch (code) {
-			case 275 -> violation(message, SqlState.CHECK_VIOLATION, code);
+			case 275 -> {
+				String end = DeclaredId.explainEnd(message);
+				yield (end != null) ? new SQLDataException(end, SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED, code)
+						: violation(message, SqlState.CHECK_VIOLATION, code);
+			}
 			case 787 -> violation(message, SqlState.FOREIGN_KEY_VIOLATION, code);
 			case 1299 -> violation(message, SqlState.NOT_NULL_VIOLATION, code);
 			case 1555, 2067, 2579 -> violation(message, SqlState.UNIQUE_VIOLATION, code);

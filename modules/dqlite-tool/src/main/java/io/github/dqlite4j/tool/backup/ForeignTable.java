@@ -48,10 +48,11 @@ record ForeignTable(String name, List<ForeignColumn> columns, List<String> prima
 		for (ForeignColumn column : this.columns) {
 			boolean key = isRowId(column);
 			rowId |= key;
-			parts.add(quote(column.name()) + " "
-					+ (key ? "INTEGER PRIMARY KEY"
-							+ ((column.origin() == ForeignColumn.Origin.COUNTED) ? " AUTOINCREMENT" : "")
-							: column.declaration()));
+			parts.add(
+					quote(column.name()) + " "
+							+ (key ? ((column.origin() == ForeignColumn.Origin.COUNTED)
+									? "INTEGER PRIMARY KEY AUTOINCREMENT" : "BIGINT PRIMARY KEY")
+									: column.declaration()));
 		}
 		if (!this.primaryKey.isEmpty() && !rowId) {
 			parts.add("PRIMARY KEY " + names(this.primaryKey));

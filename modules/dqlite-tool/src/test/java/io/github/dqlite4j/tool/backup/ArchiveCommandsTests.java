@@ -54,7 +54,7 @@ class ArchiveCommandsTests {
 		archive = "file:" + Files.createDirectory(directory.resolve("archive"));
 		try (DqliteNode node = node("lost", NodeKey.ARCHIVE, archive)) {
 			VersionedContent app = new VersionedContent(url(node.address(), "app"));
-			app.run("main", "CREATE TABLE t (id INTEGER PRIMARY KEY, b TEXT)", "CREATE SEQUENCE s",
+			app.run("main", "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, b TEXT)", "CREATE SEQUENCE s",
 					"INSERT INTO t VALUES (nextval('s'), 'first')", "CALL dolt_commit('-Am', 'first')",
 					"CALL dolt_tag('v1')", "CALL dolt_branch('f')", "CALL dolt_branch('gone')",
 					"CALL dolt_branch('-D', 'gone')", "INSERT INTO t VALUES (nextval('s'), 'in no version')");

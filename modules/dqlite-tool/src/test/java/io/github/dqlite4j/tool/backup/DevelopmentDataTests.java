@@ -31,7 +31,8 @@ class DevelopmentDataTests {
 		try (RunningNode development = DevelopmentNode.start(this.directory.resolve("development"));
 				RunningNode engine = DqliteNode.builder(this.directory.resolve("engine")).start()) {
 			try (Connection connection = connect(development, "app")) {
-				Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, a, at TIMESTAMP, done BOOLEAN)");
+				Sql.execute(connection,
+						"CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a, at TIMESTAMP, done BOOLEAN)");
 				Sql.execute(connection,
 						"INSERT INTO t (a, at, done) VALUES ('ä', '2026-11-21', 1), (x'00ff', NULL, NULL), (0.1, '2026-11-22 05:00', 0)");
 				Sql.execute(connection, "CREATE SEQUENCE s");

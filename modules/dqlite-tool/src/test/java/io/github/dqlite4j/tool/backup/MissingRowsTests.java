@@ -101,7 +101,8 @@ class MissingRowsTests {
 			.setting(NodeKey.TRANSACTION_SIZE, "1MB")
 			.start()) {
 			this.url = "jdbc:dqlite://" + small.address() + "/app";
-			Sql.execute(this.url, "CREATE TABLE t (id INTEGER PRIMARY KEY, a BLOB)", "CREATE TABLE filler (a BLOB)");
+			Sql.execute(this.url, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a BLOB)",
+					"CREATE TABLE filler (a BLOB)");
 			Sql.execute(this.url,
 					Collections.nCopies(100, "INSERT INTO t (a) VALUES (randomblob(100000))").toArray(String[]::new));
 			backUp();

@@ -93,7 +93,7 @@ class DriverCheck {
 	@ParameterizedTest
 	@MethodSource("values")
 	void valueAndNullAreReadAndFoundAsTheyWereWritten(String type, Object value) throws SQLException {
-		execute("create table sample (id integer primary key, v " + type + ")");
+		execute("create table sample (id integer primary key autoincrement, v " + type + ")");
 		try (PreparedStatement insert = this.connection.prepareStatement("insert into sample values (1, ?), (2, ?)");
 				PreparedStatement query = this.connection
 					.prepareStatement("select v from sample where v = ? or id = 2 order by id")) {

@@ -176,7 +176,8 @@ class AdvertisedAddressTests {
 	}
 
 	private static void write(String address) throws Exception {
-		Sql.execute("jdbc:dqlite://" + address + "/names", "CREATE TABLE IF NOT EXISTS entry (id INTEGER PRIMARY KEY)",
+		Sql.execute("jdbc:dqlite://" + address + "/names",
+				"CREATE TABLE IF NOT EXISTS entry (id INTEGER PRIMARY KEY AUTOINCREMENT)",
 				"INSERT INTO entry DEFAULT VALUES");
 	}
 

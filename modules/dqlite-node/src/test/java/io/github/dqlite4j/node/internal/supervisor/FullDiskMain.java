@@ -40,7 +40,7 @@ public final class FullDiskMain {
 
 	private static void run(RunningNode node, Path disk, Supplier<@Nullable String> problem) throws Exception {
 		try (node) {
-			Sql.execute(url(node), "CREATE TABLE entry (id INTEGER PRIMARY KEY)");
+			Sql.execute(url(node), "/* verbatim */ CREATE TABLE entry (id INTEGER PRIMARY KEY)");
 			Sql.execute(url(node), "INSERT INTO entry VALUES (1)");
 			Path filler = disk.resolve("filler");
 			fill(filler);

@@ -40,7 +40,7 @@ public record StoredType(String declared, List<String> labels, String collation)
 				.filter((clause) -> clause.kind() == Constraint.Kind.COLLATE)
 				.map((clause) -> " " + clause.main().text())
 				.collect(Collectors.joining());
-			types.put(column.name(), new StoredType((column == rowid) ? "BIGINT" : column.declaredType(),
+			types.put(column.name(), new StoredType(DeclaredId.typeOf(column, column == rowid),
 					(EnumArrayColumn.name(column) != null) ? EnumArrayColumn.labels(column) : EnumColumn.labels(column),
 					collation));
 		}

@@ -62,7 +62,11 @@ public final class Table {
 
 	private final Map<String, String> labels = new HashMap<>();
 
+	private final Set<String> alwaysGenerated = new HashSet<>();
+
 	private @Nullable String rowidAlias;
+
+	private @Nullable String numberedKey;
 
 	/**
 	 * Read the definitions that the database has stored.
@@ -118,6 +122,7 @@ public final class Table {
 		if (!table.isVirtual()) {
 			TableDefinition.Column alias = table.rowidAlias();
 			this.rowidAlias = (alias != null) ? alias.name() : null;
+			this.numberedKey = (DeclaredId.numberedKey(table) != null) ? this.rowidAlias : null;
 			List<String> primary = table.primaryColumns();
 			table.columns().forEach((column) -> this.columns.add(column(column, column == alias, primary, keys)));
 		}
@@ -202,8 +207,21 @@ public final class Table {
 	 * Return the serial or identity column, for which the engine keeps a counter.
 	 */
 	public @Nullable Column counted() {
-		TableDefinition.Column alias = this.definition.hasCounter() ? this.definition.rowidAlias() : null;
-		return (alias != null) ? column(alias.name()) : null;
+		return (this.numberedKey != null && this.definition.hasCounter()) ? column(this.numberedKey) : null;
+	}
+
+	/**
+	 * Return whether the engine numbers the rows that leave out a column.
+	 */
+	public boolean isNumbered(Column column) {
+		return column.name().equals(this.numberedKey);
+	}
+
+	/**
+	 * Return whether a column is GENERATED ALWAYS AS IDENTITY.
+	 */
+	public boolean isAlwaysGenerated(Column column) {
+		return this.alwaysGenerated.contains(column.name());
 	}
 
 	/**
@@ -238,12 +256,18 @@ public final class Table {
 			}
 		}
 		this.labels.put(column.name(), column.identifier().label());
+
+		DeclaredId id = DeclaredId.of(column);
+		if (id != null && id.generation() == DeclaredId.Generation.ALWAYS) {
+			this.alwaysGenerated.add(column.name());
+		}
 		Expression expression = column.defaultValue();
 		String value = (expression != null) ? expression.place().text() : null;
-		return new Column(this.name, column.name(), column.declaredType(), type(column, rowid),
+		return new Column(this.name, column.name(), DeclaredId.typeOf(column, false),
+				(id != null) ? SqlType.declared(id.type()) : type(column, rowid),
 				(value != null) ? Objects.requireNonNullElse(StoredDefault.original(value), value) : null,
-				column.generated() != null, key && !rowid && !column.notNull(), key || column.notNull(), use, leads,
-				EnumColumn.labels(column), EnumColumn.name(column.declaredType()));
+				column.generated() != null, rowid ? id != null : key && !column.notNull(), key || column.notNull(), use,
+				leads, EnumColumn.labels(column), EnumColumn.name(column.declaredType()));
 	}
 
 	/**
@@ -435,8 +459,8 @@ public final class Table {
 	 * @param type its declared type
 	 * @param defaultValue the SQL of its default
 	 * @param generated whether the engine calculates it
-	 * @param nullableKey whether it is a part of the primary key in which the engine
-	 * accepts NULL
+	 * @param nullableKey whether it is a part of the primary key for which the engine
+	 * accepts NULL, and the driver must refuse it
 	 * @param required whether it is NOT NULL or a part of the primary key
 	 * @param use its place in indexes
 	 * @param leads whether an index begins with it

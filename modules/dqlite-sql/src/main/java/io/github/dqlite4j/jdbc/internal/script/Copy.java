@@ -152,7 +152,8 @@ public final class Copy {
 		// without it, a failure would abort the transaction before the line is found
 		statement.execute("SAVEPOINT dqlite_copy");
 		try {
-			statement.execute("INSERT INTO " + this.target + " VALUES " + String.join(", ", values));
+			statement
+				.execute("INSERT INTO " + this.target + " OVERRIDING SYSTEM VALUE VALUES " + String.join(", ", values));
 			statement.execute("RELEASE dqlite_copy");
 		}
 		catch (SQLException ex) {

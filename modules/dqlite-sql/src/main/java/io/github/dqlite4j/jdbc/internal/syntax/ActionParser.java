@@ -314,13 +314,19 @@ final class ActionParser {
 		}
 		Cursor.require(this.cursor.isAny(SEQUENCE_OPTIONS));
 		List<SequenceCommand.Clause> options = new ArrayList<>();
+		Boolean always = null;
 		while (!this.cursor.isAtEnd()) {
-			if (!this.cursor.skip("SET") && !this.cursor.skip("GENERATED", "ALWAYS")
-					&& !this.cursor.skip("GENERATED", "BY", "DEFAULT")) {
+			if (this.cursor.skip("GENERATED", "ALWAYS")) {
+				always = true;
+			}
+			else if (this.cursor.skip("GENERATED", "BY", "DEFAULT")) {
+				always = false;
+			}
+			else if (!this.cursor.skip("SET")) {
 				options.add(new SequenceParser(this.cursor).clause());
 			}
 		}
-		return new TableAction.AlterIdentity(options);
+		return new TableAction.AlterIdentity(always, options);
 	}
 
 	private TableAction.Change definition(Identifier name, boolean keepsNotNull) {

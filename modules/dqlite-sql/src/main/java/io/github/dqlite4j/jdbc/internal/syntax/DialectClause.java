@@ -17,6 +17,18 @@ public sealed interface DialectClause extends Spelling {
 	}
 
 	/**
+	 * OVERRIDING SYSTEM VALUE, which only concerns the driver.
+	 */
+	record Overriding(Place place) implements DialectClause {
+
+		/**
+		 * What takes its place in the spelling of SQLite.
+		 */
+		public static final String COMMENT = "/* overriding system value */";
+
+	}
+
+	/**
 	 * The last token of a result column that has no alias and a foreign expression.
 	 */
 	record Unnamed(Place place, String label) implements DialectClause {

@@ -119,14 +119,16 @@ final class DialectWriteParser {
 	}
 
 	/**
-	 * Read what may stand between the columns of an INSERT and its rows.
+	 * Read OVERRIDING SYSTEM VALUE, or the comment that it was rewritten to.
+	 * @return whether it stands here
 	 */
-	void beforeRows() {
+	boolean overriding() {
 		int start = this.cursor.start();
-		// a given value always takes the place of a generated one
 		if (this.cursor.skip("OVERRIDING", "SYSTEM", "VALUE")) {
-			this.cursor.foreign(new DialectClause.Redundant(this.cursor.since(start)));
+			this.cursor.foreign(new DialectClause.Overriding(this.cursor.since(start)));
+			return true;
 		}
+		return this.cursor.place(this.cursor.previousEnd(), start).text().contains(DialectClause.Overriding.COMMENT);
 	}
 
 	/**

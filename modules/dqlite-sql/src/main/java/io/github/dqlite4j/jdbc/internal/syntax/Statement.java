@@ -26,10 +26,12 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 
 	/**
 	 * An INSERT. The names are the text in its list of columns. Without a query it has
-	 * DEFAULT VALUES, which are at the place of the names.
+	 * DEFAULT VALUES, which are at the place of the names. It overrides if it says
+	 * OVERRIDING SYSTEM VALUE.
 	 */
 	record Insert(List<Query.CommonTable> with, Query.Source target, List<String> columns, @Nullable Place names,
-			@Nullable Query query, List<Upsert> upserts, List<Query.Item> returning) implements Statement {
+			boolean overrides, @Nullable Query query, List<Upsert> upserts,
+			List<Query.Item> returning) implements Statement {
 	}
 
 	/**

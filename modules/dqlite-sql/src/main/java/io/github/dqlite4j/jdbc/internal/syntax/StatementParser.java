@@ -226,13 +226,13 @@ public final class StatementParser {
 		Query.Source target = this.queries.table(false);
 		int start = this.cursor.start();
 		if (this.cursor.skip("DEFAULT", "VALUES")) {
-			return new Statement.Insert(with, target, List.of(), this.cursor.since(start), null, List.of(),
+			return new Statement.Insert(with, target, List.of(), this.cursor.since(start), false, null, List.of(),
 					returning());
 		}
 		List<String> columns = (this.cursor.isAtQuery(1) || this.cursor.is(1, '(')) ? List.of() : this.cursor.names();
 		Place list = this.cursor.since(start);
 		Place names = columns.isEmpty() ? null : new Place(list.sql(), list.start() + 1, list.end() - 1);
-		this.foreign.beforeRows();
+		boolean overrides = this.foreign.overriding();
 		Query query = null;
 		if (this.cursor.skip("SET")) {
 			List<Statement.Assignment> row = assignments();
@@ -247,7 +247,7 @@ public final class StatementParser {
 		if (ignores && !this.cursor.is(0, "ON")) {
 			this.cursor.foreign(new DialectClause.IgnoredDuplicates(this.cursor.previous()));
 		}
-		return new Statement.Insert(with, target, columns, names, query, upserts(target), returning());
+		return new Statement.Insert(with, target, columns, names, overrides, query, upserts(target), returning());
 	}
 
 	private List<Statement.Upsert> upserts(Query.Source target) throws SQLException {

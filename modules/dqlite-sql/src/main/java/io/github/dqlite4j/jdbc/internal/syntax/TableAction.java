@@ -156,9 +156,12 @@ public sealed interface TableAction {
 	}
 
 	/**
-	 * Options for the sequence of an identity.
+	 * Options for an identity.
+	 *
+	 * @param always whether it becomes GENERATED ALWAYS; {@code null} if that stays
+	 * @param options those of its sequence
 	 */
-	record AlterIdentity(List<SequenceCommand.Clause> options) implements Change {
+	record AlterIdentity(@Nullable Boolean always, List<SequenceCommand.Clause> options) implements Change {
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.SQLNonTransientException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.Locale;
@@ -37,7 +38,7 @@ public final class EngineErrors {
 	 * How the engine reports {@link Backend#failure} without its functions.
 	 */
 	private static final Pattern RAISED = Pattern
-		.compile("(?:bad JSON path:|JSON path error near) '!(\\w{5}) ([^']*+)'");
+		.compile("(?:bad JSON path:|JSON path error near) '!(\\w{5}) ((?:[^']|'')*+)'");
 
 	/** How nodes of any release, and the driver, refuse a value for a narrow decimal. */
 	private static final Pattern NARROW = Pattern
@@ -117,7 +118,11 @@ public final class EngineErrors {
 		String message = String.valueOf(failure.getMessage());
 		Matcher raised = RAISED.matcher(message);
 		if (raised.lookingAt() && !(failure instanceof BatchUpdateException)) {
-			return new SQLDataException(raised.group(2), raised.group(1), failure.getErrorCode(), failure.getCause());
+			String text = raised.group(2).replace("''", "'");
+			return raised.group(1).equals(SqlState.NOT_NULL_VIOLATION)
+					? new SQLIntegrityConstraintViolationException(text, raised.group(1), failure.getErrorCode(),
+							failure.getCause())
+					: new SQLDataException(text, raised.group(1), failure.getErrorCode(), failure.getCause());
 		}
 		if (statement.words().indexOf("VACUUM") == 0 && SqlState.DISK_FULL.equals(failure.getSQLState())
 				&& !message.contains("a temporary file in the data directory has failed")) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.IdCounters;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +38,13 @@ final class GeneratedIds {
 	 */
 	static Map<String, Long> last(Database database) throws SQLException {
 		Map<String, Long> last = new TreeMap<>();
-		database.query((row) -> last.put(row.getString(1), 0L),
-				"SELECT name FROM sqlite_schema WHERE type = 'table' AND sql LIKE '%AUTOINCREMENT%'");
+		List<String> narrow = new ArrayList<>();
+		database.query((row) -> {
+			if (!IdCounters.hasRoomForRanges(TableDefinition.parse(row.getString(2)))) {
+				narrow.add(row.getString(1));
+			}
+			return last.put(row.getString(1), 0L);
+		}, "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND sql LIKE '%AUTOINCREMENT%'");
 		// the engine creates this table with the first one that needs it
 		if (last.isEmpty() || !database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")) {
 			last.clear();
@@ -47,6 +53,7 @@ final class GeneratedIds {
 			database.query((row) -> last.put(row.getString(1), row.getLong(2)),
 					"SELECT name, seq FROM sqlite_sequence WHERE name NOT GLOB ?", IdentityGaps.ROW_PREFIX + "*");
 		}
+		narrow.forEach(last::remove);
 		return last;
 	}
 

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.RowChange;
@@ -65,7 +66,7 @@ record DoubledRows(Repository ours, Difference difference, Sides.Recorded record
 			throws SQLException {
 		List<String> given = table.columns()
 			.stream()
-			.filter((column) -> column != table.rowidAlias()
+			.filter((column) -> column != DeclaredId.numberedKey(table)
 					&& (column.defaultValue() == null || column.defaultValue() instanceof Expression.Literal))
 			.map(TableDefinition.Column::name)
 			.filter((name) -> own.columns().contains(name) && theirs.columns().contains(name))

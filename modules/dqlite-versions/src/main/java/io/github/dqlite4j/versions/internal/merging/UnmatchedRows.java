@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.RowChange;
@@ -50,7 +51,7 @@ record UnmatchedRows(String table, MigrationRule.Timeline timeline, MigrationRun
 		}
 		TableDefinition definition = TableDefinition.parse(last.sql());
 		List<String> key = key(definition, last.columns());
-		boolean generated = definition.rowidAlias() != null || definition.columns()
+		boolean generated = DeclaredId.numberedKey(definition) != null || definition.columns()
 			.stream()
 			.anyMatch((column) -> key.contains(column.name()) && column.defaultValue() != null);
 		List<RowChange> undone = lacking(this.prevailing.results(this.table), last, key, generated);

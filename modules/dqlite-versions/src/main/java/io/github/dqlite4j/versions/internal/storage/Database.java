@@ -115,7 +115,7 @@ public final class Database {
 	public void insertTranslated(String table, List<String> columns, List<@Nullable Object> values)
 			throws SQLException {
 		try (PreparedStatement statement = prepareAsWritten("INSERT INTO " + quote(table) + " (" + quote(columns)
-				+ ") VALUES (?" + ", ?".repeat(values.size() - 1) + ")", values.toArray())) {
+				+ ") OVERRIDING SYSTEM VALUE VALUES (?" + ", ?".repeat(values.size() - 1) + ")", values.toArray())) {
 			statement.executeUpdate();
 		}
 	}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
@@ -37,11 +38,19 @@ public record IdCounters(Database database) {
 			.filter((column) -> column.generated() == null)
 			.toList();
 		for (int i = 0; i < columns.size(); i++) {
-			if (columns.get(i) == definition.rowidAlias()) {
+			if (columns.get(i) == DeclaredId.numberedKey(definition) && hasRoomForRanges(definition)) {
 				return new Table(stored.name(), stored.sql(), columns.get(i).name(), i);
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Return whether branches can have ranges of a table's IDs. A single one would pass
+	 * the end of a {@code smallint}.
+	 */
+	public static boolean hasRoomForRanges(TableDefinition table) {
+		return DeclaredId.largestId(table) > Short.MAX_VALUE;
 	}
 
 	/**
@@ -77,8 +86,8 @@ public record IdCounters(Database database) {
 	 */
 	static String keepingCounter(String stored, String definition) {
 		TableDefinition table = TableDefinition.parse(definition);
-		return (stored.contains(MARK) && table.rowidAlias() != null && !table.hasCounter()) ? withCounter(definition)
-				: definition;
+		return (stored.contains(MARK) && DeclaredId.numberedKey(table) != null && !table.hasCounter())
+				? withCounter(definition) : definition;
 	}
 
 	private static String withCounter(String sql) {

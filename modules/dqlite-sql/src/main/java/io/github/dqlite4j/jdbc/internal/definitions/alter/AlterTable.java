@@ -187,6 +187,9 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 			Identities.remove(alteration, column);
 		}
 		else if (change instanceof TableAction.AlterIdentity identity) {
+			if (identity.always() != null) {
+				Identities.setAlways(alteration, column, identity.always());
+			}
 			Identities.alter(alteration, column,
 					identity.options().stream().map((option) -> " " + option.written()).collect(Collectors.joining()));
 		}

@@ -26,6 +26,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
@@ -38,6 +39,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
@@ -297,7 +299,10 @@ final class ColumnActions {
 
 	private static void takeType(TableAlteration alteration, ColumnDraft column, ColumnDraft translated,
 			@Nullable String using) throws SQLException {
-		boolean staysRowid = column == alteration.draft().rowidAlias()
+		DeclaredId id = DeclaredId.ofType(TypeName.parse(translated.type()));
+		boolean isRowid = column == alteration.draft().rowidAlias();
+		// SQLite's own rowid keeps its 64 bits
+		boolean staysRowid = isRowid && (column.declared() == null || id == null)
 				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
 		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type())
 				&& !TypeConversion.keepsValues(column.type(), translated.type());
@@ -312,15 +317,25 @@ final class ColumnActions {
 		if (converts && !column.isGenerated()) {
 			alteration.convert(column, (using != null) ? using : TypeConversion.value(column, translated.type()));
 		}
-		if (!staysRowid) {
-			if (column == alteration.draft().rowidAlias()) {
+		if (staysRowid) {
+			Identities.setType(alteration, column, "bigint");
+			return;
+		}
+		if (id != null && column.declared() != null) {
+			Identities.setType(alteration, column, id.type());
+		}
+		else {
+			if (isRowid) {
 				column.setNotNull();
 			}
 			Identities.drop(alteration, column);
 			column.takeType(translated);
-			dependents.run();
-			alteration.needsNewDefinition();
+			if (id != null && alteration.draft().isWholeKey(column) && alteration.draft().hasRowid()) {
+				column.declare(id);
+			}
 		}
+		dependents.run();
+		alteration.needsNewDefinition();
 	}
 
 	/**
@@ -353,6 +368,10 @@ final class ColumnActions {
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
 			column.set(Kind.GENERATED, translated.clause(Kind.GENERATED));
 			if (definition.identity() != null) {
+				DeclaredId id = translated.declared();
+				if (id != null) {
+					column.declare(id);
+				}
 				Identities.passRows(alteration, column);
 			}
 		}

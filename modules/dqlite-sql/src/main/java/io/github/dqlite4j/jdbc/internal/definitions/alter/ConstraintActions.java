@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
@@ -122,10 +123,8 @@ public final class ConstraintActions {
 			for (String name : key.columns()) {
 				ColumnDraft column = alteration.draft().column(name);
 				column.setNotNull();
-				if (key.columns().size() == 1 && column.type().equalsIgnoreCase("INTEGER")) {
-					// as the alias of the rowid, it would get values that nobody asked
-					// for
-					column.setType("INT");
+				if (key.columns().size() == 1 && column.declared() == null && !column.isGenerated()) {
+					column.declare(DeclaredId.Generation.NONE);
 				}
 			}
 			alteration.draft().constraints().add(key);

@@ -13,11 +13,15 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId.Generation;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
@@ -85,14 +89,20 @@ final class Identities {
 					SqlState.DATATYPE_MISMATCH);
 		}
 		TableDraft draft = alteration.draft();
-		String definition = "BIGINT " + clause;
+		boolean declarable = DeclaredId.ofType(TypeName.parse(column.type())) != null;
+		String definition = (declarable ? draft.typeOf(column) : "BIGINT") + " " + clause;
 		alteration.needsNewDefinition();
 		column.setNotNull();
 		if (draft.primaryKey() == null || ObjectName.areSame(draft.primaryColumns(), List.of(name))) {
 			count(draft, column, alteration.translateColumn(column, definition + " PRIMARY KEY"));
 		}
 		else {
-			column.set(Kind.DEFAULT, alteration.translateColumn(column, definition).clause(Kind.DEFAULT));
+			ColumnDraft translated = alteration.translateColumn(column, definition);
+			DeclaredId id = translated.declared();
+			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
+			if (id != null) {
+				column.declare(id.generation());
+			}
 			passRows(alteration, column);
 		}
 	}
@@ -148,6 +158,40 @@ final class Identities {
 	}
 
 	/**
+	 * Give a column with a {@link DeclaredId} another type of whole numbers. Its own
+	 * sequence follows.
+	 */
+	static void setType(TableAlteration alteration, ColumnDraft column, String type) {
+		DeclaredId id = column.declared();
+		if (id == null || id.type().equals(type)) {
+			return;
+		}
+		column.declare(new DeclaredId(type, id.generation()));
+		alteration.needsNewDefinition();
+		String sequence = sequenceOf(column);
+		if (sequence != null && id.isGenerated()) {
+			alteration
+				.afterwards((session) -> session.execute("ALTER SEQUENCE " + Quoting.name(sequence) + " AS " + type));
+		}
+	}
+
+	/**
+	 * Run SET GENERATED ALWAYS, or BY DEFAULT.
+	 */
+	static void setAlways(TableAlteration alteration, String name, boolean always) throws SQLException {
+		ColumnDraft column = alteration.column(name);
+		DeclaredId id = DeclaredId.ofType(TypeName.parse(alteration.draft().typeOf(column)));
+		if (always || column.declared() != null) {
+			if (id == null) {
+				throw Refusals.unsupported("GENERATED ALWAYS for the type " + column.type() + " of " + name,
+						"change it to smallint, integer or bigint first");
+			}
+			column.declare(id.with(always ? Generation.ALWAYS : Generation.BY_DEFAULT));
+			alteration.needsNewDefinition();
+		}
+	}
+
+	/**
 	 * Change the options of an identity.
 	 * @param options those of ALTER SEQUENCE, behind a space; empty for none
 	 */
@@ -189,23 +233,30 @@ final class Identities {
 				.execute("CREATE SEQUENCE IF NOT EXISTS " + Quoting.name(sequenceName(alteration.name(), column))
 						+ " START WITH " + alteration.catalog().content(alteration.table()).nextId() + " OWNED BY "
 						+ Quoting.name(alteration.name()) + ".rowid");
-			drop(alteration, column);
 		}
+		drop(alteration, column);
 	}
 
 	/**
-	 * Take the engine's counter from a column, if it has one.
+	 * Let a column no longer be an identity, and take the engine's counter from it.
 	 */
 	static void drop(TableAlteration alteration, ColumnDraft column) throws SQLException {
 		Clause key = column.clause(Kind.PRIMARY_KEY);
 		if (key != null && column.isIdentity()) {
-			// an INTEGER key would still get values
-			column.setType("BIGINT");
+			if (column.declared() == null) {
+				// an INTEGER key would still get values
+				column.setType("BIGINT");
+			}
 			column.setNotNull();
 			key.dropCounter();
 			if (key.isProvisional()) {
 				alteration.draft().remove(key);
 			}
+			alteration.needsNewDefinition();
+		}
+		DeclaredId id = column.declared();
+		if (id != null && id.isGenerated()) {
+			column.declare(Generation.NONE);
 			alteration.needsNewDefinition();
 		}
 	}
@@ -222,12 +273,16 @@ final class Identities {
 		ColumnDraft column = alteration.column(name);
 		long next = Math.max(alteration.catalog().content(alteration.table()).nextId(),
 				StoredIdentity.firstId(TableDefinition.parse(alteration.draft().toString())));
+		DeclaredId id = column.declared();
 		drop(alteration, column);
+		if (id != null) {
+			column.declare(id);
+		}
 		add(alteration, column, next);
 	}
 
 	private static void add(TableAlteration alteration, ColumnDraft column, long next) throws SQLException {
-		String definition = "BIGINT GENERATED BY DEFAULT AS IDENTITY";
+		String definition = column.type() + " GENERATED BY DEFAULT AS IDENTITY";
 		column.set(Kind.DEFAULT, alteration.translateColumn(column, definition).clause(Kind.DEFAULT));
 		alteration.session()
 			.execute("ALTER SEQUENCE " + Quoting.name(Objects.requireNonNull(sequenceOf(column))) + " RESTART WITH "

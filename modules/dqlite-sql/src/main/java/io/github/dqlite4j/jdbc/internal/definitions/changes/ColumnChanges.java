@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange.Kind;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -88,16 +87,8 @@ public final class ColumnChanges {
 	}
 
 	private static ColumnChange adding(TableDraft table, ColumnDraft column) {
-		return new ColumnChange(Kind.ADD, column.name(), "", type(table, column),
+		return new ColumnChange(Kind.ADD, column.name(), "", table.typeOf(column),
 				Objects.requireNonNullElse(column.defaultValue(), ""), "");
-	}
-
-	/**
-	 * The alias of the rowid has 64 bits.
-	 */
-	private static String type(TableDraft table, ColumnDraft column) {
-		return (ObjectName.isAmong(column.name(), table.primaryColumns()) && column == table.rowidAlias()) ? "BIGINT"
-				: column.type();
 	}
 
 	private List<ColumnChange> all() {
@@ -140,8 +131,8 @@ public final class ColumnChanges {
 	}
 
 	private Optional<ColumnChange> conversion(ColumnDraft old, ColumnDraft column, List<TableAction.Change> changes) {
-		String from = type(this.before, old);
-		String to = type(this.after, column);
+		String from = this.before.typeOf(old);
+		String to = this.after.typeOf(column);
 		List<TableAction.Change> types = changes.stream().filter(ColumnChanges::setsType).toList();
 		Expression using = (types.size() == 1 && types.get(0) instanceof TableAction.SetType type) ? type.using()
 				: null;
@@ -172,7 +163,7 @@ public final class ColumnChanges {
 	 * Return the definition of a column with all that an expression depends on.
 	 */
 	private String input(ColumnDraft column) {
-		return Quoting.name(column.name()) + " " + type(this.before, column)
+		return Quoting.name(column.name()) + " " + this.before.typeOf(column)
 				+ column.clauses()
 					.stream()
 					.filter((clause) -> clause.isOfEnum() || clause.is(Constraint.Kind.COLLATE))

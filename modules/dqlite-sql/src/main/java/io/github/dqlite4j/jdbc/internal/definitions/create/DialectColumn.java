@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
@@ -65,6 +66,11 @@ final class DialectColumn {
 	private final TypeName type;
 
 	/**
+	 * What it declares, unless it is a stored column that has the comment already.
+	 */
+	private final @Nullable DeclaredId id;
+
+	/**
 	 * The clauses to put at the end.
 	 */
 	private final List<String> added = new ArrayList<>();
@@ -85,12 +91,13 @@ final class DialectColumn {
 		this.edits = new Edits(column.place());
 		this.name = column.name();
 		this.type = column.type();
+		this.id = (DeclaredId.of(column) == null) ? DeclaredId.written(column) : null;
 	}
 
 	String translate() throws SQLException {
 		this.edits.quote(this.column.identifier());
 		if (!this.type.place().isEmpty()) {
-			this.edits.replace(this.type.place(), storedType());
+			this.edits.replace(this.type.place(), withDeclaration(storedType()));
 		}
 		for (Constraint clause : this.column.constraints()) {
 			DialectConstraint.label(clause, this.edits);
@@ -104,11 +111,28 @@ final class DialectColumn {
 		if (this.sequenceOptions != null) {
 			String sequence = this.table.surroundings().freeSequenceName(this.table.name() + "_" + this.name + "_seq");
 			this.table.before()
-				.add("CREATE SEQUENCE " + Quoting.name(sequence) + " " + this.sequenceOptions + " OWNED BY "
-						+ Quoting.name(this.table.name()) + ".rowid");
+				.add("CREATE SEQUENCE " + Quoting.name(sequence) + ((this.id != null) ? " AS " + this.id.type() : "")
+						+ " " + this.sequenceOptions + " OWNED BY " + Quoting.name(this.table.name()) + ".rowid");
 			this.added.add(0, (this.column.notNull() ? "" : "NOT NULL ") + "DEFAULT " + Defaults.nextValue(sequence));
 		}
 		return this.edits.text() + this.added.stream().map((clause) -> " " + clause).collect(Collectors.joining());
+	}
+
+	/**
+	 * Put the {@link DeclaredId} before the type of a key or an identity, and make the
+	 * key the rowid. A key with SQLite's AUTOINCREMENT keeps SQLite's meaning.
+	 */
+	private String withDeclaration(String stored) {
+		if (this.id == null) {
+			return stored;
+		}
+		if (!this.table.isOnlyKey(this.name)) {
+			return this.id.isGenerated() ? this.id.comment(false) + " " + stored : stored;
+		}
+		if (!this.table.allowsRowId() || this.table.hasCounter() || this.column.generated() != null) {
+			return stored;
+		}
+		return this.id.comment(true) + " " + (this.id.isGenerated() ? stored : "INTEGER");
 	}
 
 	private String storedType() throws SQLException {

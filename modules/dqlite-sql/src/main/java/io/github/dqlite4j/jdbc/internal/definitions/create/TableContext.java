@@ -15,12 +15,16 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
  * @param firstId the value of MySQL's {@code AUTO_INCREMENT}; empty without one
  * @param surroundings the rest of the schema
  * @param primaryKey the columns of its primary key
+ * @param allowsRowId whether that key, by its own and the table's options, can be the
+ * rowid
+ * @param hasCounter whether that key says AUTOINCREMENT
  * @param before receives the statements that must run before it is created
  * @param after receives those that must run afterwards
  * @param defaults receives the default values in the spelling of SQLite
  */
 record TableContext(String name, boolean ignoresCase, String firstId, SchemaLookup surroundings,
-		List<String> primaryKey, List<String> before, List<String> after, List<String> defaults) {
+		List<String> primaryKey, boolean allowsRowId, boolean hasCounter, List<String> before, List<String> after,
+		List<String> defaults) {
 
 	static TableContext of(TableDefinition table, SchemaLookup surroundings) {
 		boolean ignoresCase = false;
@@ -32,8 +36,10 @@ record TableContext(String name, boolean ignoresCase, String firstId, SchemaLook
 			}
 			firstId = (option.kind() == TableDefinition.Option.Kind.AUTO_INCREMENT) ? option.value() : firstId;
 		}
-		return new TableContext(table.name(), ignoresCase, firstId, surroundings, table.primaryColumns(),
-				new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+		Constraint key = table.primaryKey();
+		boolean allowsRowId = key != null && !table.withoutRowid() && !key.has(Constraint.Option.Kind.DESCENDING);
+		return new TableContext(table.name(), ignoresCase, firstId, surroundings, table.primaryColumns(), allowsRowId,
+				table.hasCounter(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
 	}
 
 	boolean isOnlyKey(String column) {

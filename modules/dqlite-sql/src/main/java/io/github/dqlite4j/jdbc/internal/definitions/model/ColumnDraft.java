@@ -8,10 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +34,18 @@ public final class ColumnDraft {
 
 	private String type;
 
+	private @Nullable DeclaredId declared;
+
 	public ColumnDraft(TableDefinition.Column column) {
 		this.name = column.name();
 		this.writtenName = column.identifier().place().text();
-		this.comment = column.beforeType().contains("--") ? "" : column.beforeType().strip();
-		this.type = column.declaredType();
-		column.constraints().forEach((constraint) -> this.clauses.add(new Clause(constraint)));
+		this.comment = column.beforeType().contains("--") ? "" : DeclaredId.withoutComment(column.beforeType()).strip();
+		this.declared = DeclaredId.of(column);
+		this.type = DeclaredId.typeOf(column, false);
+		column.constraints()
+			.stream()
+			.filter((constraint) -> !DeclaredId.isEndCheck(constraint))
+			.forEach((constraint) -> this.clauses.add(new Clause(constraint)));
 	}
 
 	public String name() {
@@ -55,6 +63,32 @@ public final class ColumnDraft {
 	public void setType(String newType) {
 		this.type = newType;
 		this.comment = "";
+		this.declared = null;
+	}
+
+	/**
+	 * Return what it has declared as a key or an identity, or {@code null}.
+	 */
+	public @Nullable DeclaredId declared() {
+		return this.declared;
+	}
+
+	/**
+	 * Give it a declaration. It is the rowid whenever it is the whole primary key.
+	 */
+	public void declare(DeclaredId id) {
+		this.declared = id;
+		this.type = id.type();
+	}
+
+	/**
+	 * Declare its type and a generation, if that type allows it.
+	 */
+	public void declare(DeclaredId.Generation generation) {
+		DeclaredId id = DeclaredId.ofType(TypeName.parse(this.type));
+		if (id != null) {
+			declare(id.with(generation));
+		}
 	}
 
 	/**
@@ -63,6 +97,7 @@ public final class ColumnDraft {
 	public void takeType(ColumnDraft other) {
 		this.type = other.type;
 		this.comment = other.comment;
+		this.declared = other.declared;
 		this.clauses.removeIf((clause) -> clause.isOfEnum() || clause.is(Kind.COLLATE));
 		other.clauses.stream().filter((clause) -> clause.isOfEnum() || clause.is(Kind.COLLATE)).forEach(this::add);
 	}
@@ -123,7 +158,8 @@ public final class ColumnDraft {
 	 */
 	public boolean isIdentity() {
 		Clause key = clause(Kind.PRIMARY_KEY);
-		return key != null && key.node().has(Constraint.Option.Kind.AUTOINCREMENT);
+		return key != null && key.node().has(Constraint.Option.Kind.AUTOINCREMENT)
+				&& (this.declared == null || this.declared.isGenerated());
 	}
 
 	/**
@@ -145,8 +181,20 @@ public final class ColumnDraft {
 
 	@Override
 	public String toString() {
-		return Stream
-			.concat(Stream.of(this.writtenName, this.comment, this.type), this.clauses.stream().map(Clause::toString))
+		return definition(has(Kind.PRIMARY_KEY));
+	}
+
+	/**
+	 * Return the text to store.
+	 * @param isKey whether it is the whole primary key
+	 */
+	String definition(boolean isKey) {
+		DeclaredId id = this.declared;
+		Stream<String> typed = (id == null || !isKey && !id.isGenerated()) ? Stream.of(this.comment, this.type)
+				: Stream.of(id.comment(isKey), this.comment, isKey ? "INTEGER" : this.type,
+						isIdentity() ? id.endCheck(this.name) : "");
+		return Stream.of(Stream.of(this.writtenName), typed, this.clauses.stream().map(Clause::toString))
+			.flatMap((parts) -> parts)
 			.filter((part) -> !part.isEmpty())
 			.collect(Collectors.joining(" "));
 	}

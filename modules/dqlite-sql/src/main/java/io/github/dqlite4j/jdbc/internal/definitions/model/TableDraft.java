@@ -104,6 +104,13 @@ public final class TableDraft {
 	}
 
 	/**
+	 * Return whether a column alone is the primary key.
+	 */
+	public boolean isWholeKey(ColumnDraft column) {
+		return ObjectName.areSame(primaryColumns(), List.of(column.name()));
+	}
+
+	/**
 	 * Return whether a constraint or one of some indexes makes columns unique.
 	 */
 	public boolean hasKey(List<String> names, List<SchemaObject> indexes) {
@@ -177,6 +184,13 @@ public final class TableDraft {
 	}
 
 	/**
+	 * Return the type of a column's values. A rowid without a declaration has 64 bits.
+	 */
+	public String typeOf(ColumnDraft column) {
+		return (column.declared() == null && isWholeKey(column) && column == rowidAlias()) ? "BIGINT" : column.type();
+	}
+
+	/**
 	 * Return the CREATE TABLE as it would be stored.
 	 */
 	@Override
@@ -186,8 +200,9 @@ public final class TableDraft {
 		if (this.parsed.withoutRowid() && hasRowid()) {
 			end = this.parsed.has(TableDefinition.Option.Kind.STRICT) ? ") STRICT" : ")";
 		}
-		return Stream.concat(this.columns.stream(), this.constraints.stream())
-			.map(Object::toString)
+		return Stream
+			.concat(this.columns.stream().map((column) -> column.definition(isWholeKey(column))),
+					this.constraints.stream().map(Clause::toString))
 			.collect(Collectors.joining(", ", sql.substring(0, this.parsed.body().start()), end));
 	}
 

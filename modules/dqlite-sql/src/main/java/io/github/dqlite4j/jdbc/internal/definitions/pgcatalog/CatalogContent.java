@@ -238,7 +238,7 @@ final class CatalogContent {
 		}
 		for (ColumnDraft column : draft.columns()) {
 			addColumn(table, column.name(), draft.columns().indexOf(column) + 1,
-					column.isIdentity() ? TYPES_OF_IDS.get(this.reading) : column.type(),
+					(column.isIdentity() && column.declared() == null) ? TYPES_OF_IDS.get(this.reading) : column.type(),
 					column.has(Constraint.Kind.NOT_NULL) || ObjectName.isAmong(column.name(), draft.primaryColumns()),
 					column.isGenerated());
 			if (column.isIdentity()) {

@@ -216,7 +216,7 @@ public final class Rebuild {
 		List<String> values = new ArrayList<>();
 		boolean calculates = !this.conversions.isEmpty();
 		for (ColumnDraft column : storedColumns()) {
-			boolean wide = column == alias
+			boolean wide = column == alias && column.declared() == null
 					|| oldAlias != null && oldAlias.is(column.name()) && !this.conversions.containsKey(column);
 			String type = wide ? "BIGINT" : typeInCopy(column);
 			String name = Quoting.identifier(column.name());
@@ -358,9 +358,11 @@ public final class Rebuild {
 	 */
 	private void requireIds() throws SQLException {
 		ColumnDraft alias = this.draft.rowidAlias();
-		if (alias != null && !alias.isIdentity() && this.old.find(alias.name()) != null && !this.session
-			.rows("SELECT 1 FROM " + copyName() + " WHERE " + Quoting.identifier(alias.name()) + " IS NULL LIMIT 1")
-			.isEmpty()) {
+		if (alias != null && !alias.isIdentity() && (alias.declared() != null || this.old.find(alias.name()) != null)
+				&& !this.session
+					.rows("SELECT 1 FROM " + copyName() + " WHERE " + Quoting.identifier(alias.name())
+							+ " IS NULL LIMIT 1")
+					.isEmpty()) {
 			throw ExistingRowErrors.hasNulls(this.table.name(), alias.name());
 		}
 	}

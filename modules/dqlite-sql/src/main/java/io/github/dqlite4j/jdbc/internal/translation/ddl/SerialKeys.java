@@ -10,6 +10,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -158,7 +159,8 @@ public final class SerialKeys {
 					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
 		this.shortcomings.forEach(logger::warn);
-		String start = text.text(whole.part(whole.start(), type.start())) + StoredIdentity.type(this.firstId);
+		String start = text.text(whole.part(whole.start(), type.start())) + StoredIdentity.type(this.firstId)
+				+ endCheck();
 		int behindKey = key.main().end();
 		if (behindKey <= end) {
 			return start + withoutClause(text, type.end(), behindKey) + " AUTOINCREMENT"
@@ -176,6 +178,11 @@ public final class SerialKeys {
 		return start + withoutClause(text, type.end(), end)
 				+ ((name != null) ? " CONSTRAINT " + Quoting.name(name) : "") + " PRIMARY KEY AUTOINCREMENT"
 				+ text.text(whole.part(end, beforeKey)) + text.text(whole.part(behindKey, whole.end()));
+	}
+
+	private String endCheck() {
+		DeclaredId declared = DeclaredId.of(this.column);
+		return (declared != null) ? (" " + declared.endCheck(this.column.name())).stripTrailing() : "";
 	}
 
 	/**

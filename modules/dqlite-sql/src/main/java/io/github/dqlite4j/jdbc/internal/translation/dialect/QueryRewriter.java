@@ -91,6 +91,9 @@ final class QueryRewriter {
 			return "LIMIT " + ((limit.count() != null) ? this.text.of(limit.count()) : "-1")
 					+ ((limit.offset() != null) ? " OFFSET " + this.text.of(limit.offset()) : "");
 		}
+		if (spelling instanceof DialectClause.Overriding) {
+			return DialectClause.Overriding.COMMENT;
+		}
 		return (spelling instanceof DialectClause.Value) ? "VALUES"
 				: (spelling instanceof DialectClause.Redundant) ? "" : null;
 	}

@@ -106,6 +106,7 @@ public final class InsertRows {
 				addTime(column);
 			}
 		}
+		requireWritable(rows, generated);
 		String added = this.defaults.keySet()
 			.stream()
 			.map((column) -> Quoting.identifier(column.name()))
@@ -127,6 +128,21 @@ public final class InsertRows {
 			select(query);
 		}
 		this.context.sequences().stopNumbering();
+	}
+
+	/**
+	 * Refuse values for an identity that is GENERATED ALWAYS.
+	 * @param rows those of VALUES; none for another query
+	 */
+	private void requireWritable(List<Expression.Group> rows, BitSet generated) throws SQLException {
+		for (int i = 0; !this.insert.overrides() && i < this.names.size(); i++) {
+			int index = i;
+			if (rows.isEmpty() || rows.stream()
+				.map((row) -> without(generated, row.items()))
+				.anyMatch((items) -> index < items.size() && !Assignments.isDefault(items.get(index)))) {
+				this.assignments.requireWritable(column(i), "Leave it out, write OVERRIDING SYSTEM VALUE");
+			}
+		}
 	}
 
 	/**
@@ -178,17 +194,17 @@ public final class InsertRows {
 
 	private void addDefault(Table.Column column) throws SQLException {
 		String written = column.defaultValue();
-		if (written == null && this.assignments.needsValue(column)) {
+		boolean needed = this.assignments.needsValue(column) && this.table != null && !this.table.isNumbered(column);
+		if (written == null && needed) {
 			throw Slot.nullInKey(column.fullName());
 		}
-		if (written == null && this.table != null && this.table.counted() == null) {
-			this.assignments.noteMissingValue(column);
-		}
-		if (written == null || this.context.isStored()) {
+		// the engine ignores the default of the rowid
+		boolean ignored = needed && this.assignments.isRowId(column);
+		if (written == null || this.context.isStored() && !ignored) {
 			generates(column, false);
 			return;
 		}
-		if (SequenceCalls.isIn(written)) {
+		if (ignored || SequenceCalls.isIn(written)) {
 			this.defaults.put(column, FOR_EACH_ROW);
 			generates(column, true);
 			return;
