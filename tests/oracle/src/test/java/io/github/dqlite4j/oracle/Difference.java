@@ -25,6 +25,12 @@ enum Difference {
 	INTEGER_WIDTH,
 
 	/**
+	 * Types that do not fit are accepted where they have only one meaning, as in
+	 * {@code active = 1}. The answer is PostgreSQL's to that meaning.
+	 */
+	SINGLE_MEANING,
+
+	/**
 	 * A {@code Double} of more than 15 digits can differ in the last one.
 	 */
 	DOUBLES,
@@ -41,11 +47,6 @@ enum Difference {
 	BYTES_AS_TEXT,
 
 	/**
-	 * NULL for the ID of a table that Hibernate has generated takes the next ID.
-	 */
-	NULL_ID,
-
-	/**
 	 * An exact half is rounded up. PostgreSQL rounds it down before the year 2000.
 	 */
 	HALF_BEFORE_2000,
@@ -54,6 +55,11 @@ enum Difference {
 	 * Texts sort by code point, as they do in the oracle's database.
 	 */
 	TEXT_ORDER,
+
+	/**
+	 * Two tables can have indexes of one name, as in MySQL.
+	 */
+	INDEX_NAMES,
 
 	/**
 	 * Times keep nanoseconds, unless their column has a precision. Generated ones have

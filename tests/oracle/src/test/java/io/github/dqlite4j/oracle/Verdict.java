@@ -40,11 +40,22 @@ record Verdict(Outcome outcome, String detail) {
 		if (scenario.hql() && hasOperand(statement, "cast(§ as String)", Type.BINARY)) {
 			return meant(Difference.BYTES_AS_TEXT);
 		}
-		if (scenario.hql() && "23502".equals(expected.state())
-				&& statement.describe().matches("insert into u \\(id.*values \\((null|\\?\\{null}).*")) {
-			return meant(Difference.NULL_ID);
-		}
 		return roundsHalfBefore2000(scenario, question) ? meant(Difference.HALF_BEFORE_2000) : verdict;
+	}
+
+	/**
+	 * Judge a step of a {@link Script}, which may be invalid for PostgreSQL.
+	 */
+	static Verdict of(Answer expected, Answer actual) {
+		String state = expected.state();
+		if (!actual.isRefusal()) {
+			return expected.equals(actual) ? new Verdict(Outcome.SAME, "")
+					: new Verdict(Outcome.DIFFERENT, expected.isRefusal() ? "not refused: " + state : "value");
+		}
+		return expected.isRefusal()
+				? new Verdict(Outcome.BOTH_REFUSE,
+						state.equals(actual.state()) ? state : state + " as " + actual.state())
+				: new Verdict(Outcome.REFUSED, actual.state() + " " + general(actual.message()));
 	}
 
 	private static boolean hasOperand(Node statement, String operation, Type type) {
