@@ -33,7 +33,7 @@ class RowLockVersionTests {
 
 	private static final String INSERT = "insert into item (n) values (7) returning id";
 
-	private static final String PRICES = "create table price (id int primary key, code int unique, n int)";
+	private static final String PRICES = "/* verbatim */ create table price (id integer primary key, code int unique, n int)";
 
 	private static final String TRIGGERS = "select sql from sqlite_schema where type = 'trigger' and tbl_name = 'price' order by rowid";
 
@@ -182,15 +182,24 @@ class RowLockVersionTests {
 		assertThat(this.versions.answerTo("select n from price as of 'HEAD' order by id")).isEqualTo("[10, 20]");
 	}
 
-	@Test
-	void newConnectionRenewsTheTriggersOfFormat5() throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "triggers-5.sql", "triggers-6.sql" })
+	void newConnectionRenewsEarlierTriggers(String fixture) throws Exception {
 		changePrices();
-		storeEarlierTriggers();
+		storeTriggers(fixture);
 		Nesting nesting = new Nesting();
-		assertThat(this.versions.answerTo(TRIGGERS)).isEqualTo(fixture("triggers-6.sql").toString());
+		assertThat(this.versions.answerTo(TRIGGERS)).isEqualTo(fixture("triggers-7.sql").toString());
 		assertThat(nesting.run("update price set n = 51 where id = 5", COMMIT)).isEqualTo("done");
 		assertThat(this.versions.answerTo("select n from price as of 'HEAD~1' order by id"))
 			.isEqualTo("[10, 20, 30, 50]");
+	}
+
+	@Test
+	void newConnectionRenewsTheTriggersOfItsBranch() throws Exception {
+		this.versions.runs(PRICES, "insert into price values (1, 1, 10)", COMMIT);
+		storeTriggers("triggers-6.sql");
+		this.versions.runs("select dolt_branch('other')");
+		assertThat(client("branch=other").answerTo(TRIGGERS)).isEqualTo(fixture("triggers-7.sql").toString());
 	}
 
 	@Test
@@ -202,7 +211,7 @@ class RowLockVersionTests {
 		assertThat(client("versions=true").answerTo(TRIGGERS)).isEqualTo(fixture("triggers-5.sql").toString());
 		writer.runs("commit");
 		this.versions.runs(COMMIT);
-		assertThat(this.versions.answerTo(TRIGGERS)).isEqualTo(fixture("triggers-6.sql").toString());
+		assertThat(this.versions.answerTo(TRIGGERS)).isEqualTo(fixture("triggers-7.sql").toString());
 	}
 
 	/**
@@ -232,8 +241,12 @@ class RowLockVersionTests {
 	}
 
 	private void storeEarlierTriggers() throws Exception {
+		storeTriggers("triggers-5.sql");
+	}
+
+	private void storeTriggers(String fixture) throws Exception {
 		try (Connection plain = DriverManager.getConnection(node.url())) {
-			for (String trigger : fixture("triggers-5.sql")) {
+			for (String trigger : fixture(fixture)) {
 				Sql.execute(plain, SqlParser.asStored("drop trigger " + trigger.split(" ")[2]),
 						SqlParser.asStored(trigger));
 			}

@@ -89,8 +89,9 @@ final class VersionedConnection implements StatementHook {
 				hook.past = hook.versions.past(hash, version.at());
 				hook.connection.setReadOnly(true);
 			}
-			else if (hook.versions.branch().equals(Versions.MAIN) && !hook.connection.isReadOnly()) {
-				TriggerUpgrade.attempt(new Branches(databases, hook.database()), new Database(hook.connection));
+			else if (!hook.connection.isReadOnly()) {
+				TriggerUpgrade.attempt(new Branches(databases, hook.database()), hook.versions.branch(),
+						new Database(hook.connection));
 			}
 			return hook.driver().withHook(hook);
 		}

@@ -93,6 +93,9 @@ final class HistoryGuard {
 					+ " could destroy or falsify their history" + REMEDY;
 			case TRIGGER -> "Nothing was changed: the trigger keeps the history of " + table
 					+ ". To give up that history, run CALL dolt_rm('--cached', '" + table + "') with versions=true";
+			case TEMPORARY_TRIGGER ->
+				"Nothing was changed: a temporary trigger AFTER INSERT could falsify the history of " + table
+						+ ". Create it without TEMP, on a connection with versions=true";
 			case ROW_IDS -> "VACUUM would mix up the history of " + tables
 					+ ", which have no primary key: add one, or exclude the tables with dolt_ignore";
 		}, SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
@@ -100,10 +103,12 @@ final class HistoryGuard {
 
 	private List<String> harmedTables(HistoryHazard hazard, Deadline deadline) throws SQLException {
 		List<List<String>> harmed = switch (hazard.subject()) {
-			case TABLE -> rows(deadline, TABLES).stream()
-				.filter((table) -> !table.get(0).equals(EventTable.NAME))
-				.filter((table) -> hazard.namesLasting(table.get(0), table.get(1).equals("1")))
-				.toList();
+			case TABLE,
+					TEMPORARY_TRIGGER ->
+				rows(deadline, TABLES).stream()
+					.filter((table) -> !table.get(0).equals(EventTable.NAME))
+					.filter((table) -> hazard.namesLasting(table.get(0), table.get(1).equals("1")))
+					.toList();
 			case TYPE -> rows(deadline, VersionQueries.COLUMN_TYPES).stream()
 				.filter((column) -> hazard.names(EnumColumn.name(column.get(1))))
 				.toList();

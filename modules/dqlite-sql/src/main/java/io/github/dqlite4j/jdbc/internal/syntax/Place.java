@@ -1,5 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
 /**
  * A part of an SQL text.
  *
@@ -52,6 +57,21 @@ public record Place(String sql, int start, int end) {
 	public static String shown(String text) {
 		String line = text.strip().replaceAll("\\s+", " ");
 		return "'" + ((line.length() > SHOWN) ? line.substring(0, SHOWN) + "…" : line) + "'";
+	}
+
+	/**
+	 * Return the text with {@code live} for {@code item.live}, so that the condition of
+	 * an index also fits where its table has an alias.
+	 */
+	public String withoutQualifiers() {
+		List<SqlToken> tokens = SqlTokens.all(text());
+		StringBuilder text = new StringBuilder(text());
+		for (int i = tokens.size() - 1; i > 0; i--) {
+			if (tokens.get(i).is('.')) {
+				text.delete(tokens.get(i - 1).start(), tokens.get(i).end());
+			}
+		}
+		return text.toString();
 	}
 
 }

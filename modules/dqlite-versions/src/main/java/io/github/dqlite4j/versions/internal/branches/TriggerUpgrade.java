@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.StoredFormat;
@@ -12,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews the triggers of earlier formats on the main branch, before a new connection
- * writes. Each commit does that too, but an inner transaction can't change definitions
- * without failing itself or its outer one.
+ * Renews the triggers of earlier formats on a branch, before a new connection writes.
+ * Each commit does that too, but an inner transaction can't change definitions without
+ * failing itself or its outer one.
  */
 public final class TriggerUpgrade {
 
@@ -32,12 +31,13 @@ public final class TriggerUpgrade {
 	 * Renew the triggers if there are such. If that fails, the connection can still be
 	 * used, and the next one tries again.
 	 * @param branches opens the connection that writes
-	 * @param opened the new connection to the main branch
+	 * @param branch the name of the branch
+	 * @param opened the new connection to it
 	 */
-	public static void attempt(Branches branches, Database opened) {
+	public static void attempt(Branches branches, String branch, Database opened) {
 		try {
 			if (!opened.withoutBeginning(() -> StoredFormat.withEarlierTriggers(opened)).isEmpty()) {
-				renew(branches);
+				renew(branches, branch);
 			}
 		}
 		catch (SQLException ex) {
@@ -46,12 +46,12 @@ public final class TriggerUpgrade {
 		}
 	}
 
-	private static void renew(Branches branches) throws SQLException {
-		try (Connection connection = branches.connectAlone(Versions.MAIN);
+	private static void renew(Branches branches, String branch) throws SQLException {
+		try (Connection connection = branches.connectAlone(branch);
 				Statement statement = connection.createStatement()) {
 			statement.execute("PRAGMA busy_timeout = " + LOCK_WAIT_MILLIS);
-			Database main = new Database(connection);
-			main.atomically(() -> Repository.open(main).schema().detectChanges());
+			Database database = new Database(connection);
+			database.atomically(() -> Repository.open(database).schema().detectChanges());
 		}
 	}
 

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,7 +163,7 @@ record Attachments(Database database) {
 		disconnect(columns.number());
 		columns.loosen(shape);
 		HistoryTable history = columns.sql(table, shape);
-		this.database.define(history.attach(columns.mixedDecimals(history)));
+		this.database.define(history.attach(new DisplacedRows(this.database, table), columns.mixedDecimals(history)));
 		return history;
 	}
 
@@ -188,6 +189,7 @@ record Attachments(Database database) {
 				return history;
 			}
 		}
+		requireOneCollation(table, shape);
 		int number = new OwnTables(this.database).nextHistory();
 		// a client of format 1 leaves these behind when it discards a history
 		this.database.run("DROP TABLE IF EXISTS vc_m_" + number, "DELETE FROM vc_origin WHERE history = " + number);
@@ -195,7 +197,7 @@ record Attachments(Database database) {
 		untyped.removeIf((column) -> !shape.definition(column).endsWith(" "));
 		HistoryTable history = new HistoryTable(number, table.name(), shape, shape.columns(), point, untyped);
 		this.database.define(history.create());
-		this.database.define(history.attach(List.of()));
+		this.database.define(history.attach(new DisplacedRows(this.database, table.name()), List.of()));
 		return history;
 	}
 
@@ -210,6 +212,22 @@ record Attachments(Database database) {
 					"Table '" + table.name() + "' can't be versioned, because its key " + shape.key().keySet()
 							+ " is NULL in some rows: set their keys, or exclude the table with dolt_ignore",
 					SqlState.NOT_NULL_VIOLATION);
+		}
+	}
+
+	/**
+	 * Reject a key such as {@code PRIMARY KEY (n COLLATE NOCASE)}. A reset or a merge
+	 * would look for its rows by the collation of the column, and find the wrong ones.
+	 */
+	private void requireOneCollation(SchemaObject table, TableShape shape) throws SQLException {
+		for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
+			if (shape.hasOwnCollationFor(column)) {
+				throw new SQLException(
+						"Table '" + table.name()
+								+ "' can't be versioned, because its primary key has another collation than the column "
+								+ column.name() + ": declare it for the column, or exclude the table with dolt_ignore",
+						SqlState.NOT_SUPPORTED);
+			}
 		}
 	}
 

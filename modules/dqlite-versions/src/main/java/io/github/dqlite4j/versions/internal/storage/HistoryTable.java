@@ -2,10 +2,10 @@ package io.github.dqlite4j.versions.internal.storage;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -56,10 +56,10 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 				PRIMARY KEY ({key: #}, vc_run, vc_seq, vc_after)) WITHOUT ROWID""";
 
 	/**
-	 * REPLACE fires no triggers for the rows that it displaces, so the triggers look for
-	 * them first, by each unique index in turn: statements without a loop are much faster
-	 * in the engine. <code>{hold}</code> keeps the first image by an upsert, because the
-	 * statement that fires a trigger would override OR IGNORE.
+	 * <code>{keep}</code> stores the {@link DisplacedRows}. <code>{hold}</code> keeps the
+	 * first image by an upsert, because the statement that fires a trigger would override
+	 * OR IGNORE. The new key of a row only counts as new if no row has it, because the
+	 * update may still be skipped.
 	 */
 	private static final List<String> TRIGGERS = List.of("""
 			CREATE TRIGGER vc_{n}_d BEFORE DELETE ON {table} BEGIN
@@ -68,8 +68,8 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) {hold}; END""", """
 			CREATE TRIGGER vc_{n}_v BEFORE UPDATE ON {table} WHEN {moved} BEGIN {keep}
 			INSERT INTO vc_d_{n} (vc_old, {key: #}) SELECT 0, {key: new.#} WHERE NOT ({key and: new.# IS old.#})
-				{hold}; END""", """
-			CREATE TRIGGER vc_{n}_b BEFORE INSERT ON {table} WHEN {displaced} BEGIN {keep} END""", """
+				AND NOT EXISTS (SELECT 1 FROM {table} t WHERE {key and: t.# = new.#}) {hold}; END""", """
+			CREATE TRIGGER vc_{n}_b BEFORE INSERT ON {table} BEGIN {allKeys}{keep} END""", """
 			CREATE TRIGGER vc_{n}_i AFTER INSERT ON {table} BEGIN
 			INSERT INTO vc_d_{n} (vc_old, {key: #}) VALUES (0, {key: new.#}) {hold}; END""");
 
@@ -80,16 +80,19 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	 */
 	static final String HOLD = "ON CONFLICT DO UPDATE SET vc_old = vc_old";
 
-	private static final List<String> DISPLACED = List.of("EXISTS (SELECT 1 FROM {table} WHERE ", ")");
+	/**
+	 * Marks the trigger before an insert that searches all kinds of keys.
+	 */
+	static final String ALL_KEYS = "/* all keys */";
 
 	/**
 	 * Our engine runs a statement with this comment only if the write may use REPLACE. So
 	 * another write does not lock the rows that it merely collides with.
 	 */
-	private static final List<String> KEEP = List.of("""
+	private static final String KEEP = """
 
 			INSERT INTO vc_d_{n} /* dqlite: if displaced */ (vc_old, {all: #})
-				SELECT 1, {all: t.#} FROM {table} t WHERE\s""", " " + HOLD + ";");
+				SELECT 1, {all: t.#} FROM {table} t WHERE\s""";
 
 	/**
 	 * The images that differ from the current row, which a commit moves.
@@ -239,12 +242,21 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	 * views.
 	 * @param decimals the result of {@link HistoryColumns#mixedDecimals}
 	 */
-	List<String> attach(List<String> decimals) {
-		List<String> templates = new ArrayList<>(TRIGGERS);
-		templates.addAll(List.of(WORKING, UNCOMMITTED, IMAGES, PAST_STATES + UNTOUCHED, CHANGES + CURRENT));
+	List<String> attach(DisplacedRows displaced, List<String> decimals) {
+		List<String> templates = new ArrayList<>(
+				List.of(WORKING, UNCOMMITTED, IMAGES, PAST_STATES + UNTOUCHED, CHANGES + CURRENT));
 		SHOWN.forEach(
 				(view) -> templates.add(view.replaceFirst("SELECT", "SELECT" + StoredRows.markDecimals(decimals))));
-		return templates.stream().map(this::fill).toList();
+		return Stream.concat(triggers(displaced), templates.stream().map(this::fill)).toList();
+	}
+
+	private Stream<String> triggers(DisplacedRows displaced) {
+		String store = fill(KEEP);
+		String keep = displaced.searches()
+			.stream()
+			.map((search) -> store + search + " " + HOLD + ";")
+			.collect(Collectors.joining());
+		return TRIGGERS.stream().map((trigger) -> fill(trigger, Map.of("keep", keep, "moved", displaced.keyChanges())));
 	}
 
 	/**
@@ -266,8 +278,8 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	/**
 	 * Return the statements that recreate all triggers.
 	 */
-	List<String> renewTriggers() {
-		return Stream.concat(dropTriggers(this.number).stream(), TRIGGERS.stream().map(this::fill)).toList();
+	List<String> renewTriggers(DisplacedRows displaced) {
+		return Stream.concat(dropTriggers(this.number).stream(), triggers(displaced)).toList();
 	}
 
 	/**
@@ -298,7 +310,13 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	 * Replace the placeholders of a template.
 	 */
 	String fill(String template) {
-		return PLACEHOLDER.matcher(template).replaceAll((match) -> Matcher.quoteReplacement(value(match)));
+		return fill(template, Map.of());
+	}
+
+	private String fill(String template, Map<String, String> given) {
+		return PLACEHOLDER.matcher(template)
+			.replaceAll((match) -> Matcher
+				.quoteReplacement(Objects.requireNonNullElseGet(given.get(match.group(1)), () -> value(match))));
 	}
 
 	private String value(MatchResult match) {
@@ -311,7 +329,7 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 			case "exists" ->
 				this.shape.columns().isEmpty() ? "0" : "(t." + Database.quote(key.iterator().next()) + " IS NOT NULL)";
 			case "definitions" -> this.columns.stream().map(this.shape::definition).collect(Collectors.joining(", "));
-			case "displaced" -> displaced(DISPLACED, " OR ");
+			case "allKeys" -> ALL_KEYS;
 			case "blame" -> blame("t", Long.MAX_VALUE);
 			case "text" -> repeat(key, " || ',' || ", "hex(" + match.group(3) + ")");
 			case "sameTypes" -> repeat(this.untyped, "", " AND typeof(d.#) = typeof(t.#)");
@@ -319,9 +337,6 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 				(this.columns.size() == this.shape.columns().size()) ? "" : " AND NOT (v.vc_from AND v.vc_to"
 						+ repeat(this.shape.columns(), "", " AND v.\"from_@\" IS v.\"to_@\" COLLATE BINARY") + ")";
 			case "hold" -> HOLD;
-			case "keep" -> displaced(KEEP, "");
-			case "moved" -> repeat(this.shape.conditional() ? this.shape.columns() : unique(), " OR ",
-					"new.# IS NOT old.# COLLATE BINARY");
 			case "key" -> repeat(key, match);
 			case "row" -> this.shape.isKeyless() ? "" : ", " + repeat(key, match);
 			case "live" -> repeat(this.shape.columns(), match);
@@ -341,32 +356,6 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 				.matcher(this.shape.columns().contains(column) ? text : text.replaceAll("\\b(t|old)[.]#", "NULL"))
 				.replaceAll((match) -> Matcher.quoteReplacement(
 						match.group().equals("#") ? Database.quote(column) : column.replace("\"", "\"\""))))
-			.collect(Collectors.joining(separator));
-	}
-
-	private Set<String> unique() {
-		Set<String> columns = new LinkedHashSet<>(this.shape.key().keySet());
-		this.shape.unique().forEach((index) -> columns.addAll(index.keySet()));
-		return columns;
-	}
-
-	/**
-	 * Repeat a template for each unique index, with a condition for the row that a new
-	 * one displaces from it.
-	 * @param template the text before and after the condition
-	 */
-	private String displaced(List<String> template, String separator) {
-		List<String> conditions = new ArrayList<>();
-		conditions.add(repeat(this.shape.key().keySet(), " AND ", "# = new.#"));
-		for (Map<String, String> index : this.shape.unique()) {
-			conditions.add(index.entrySet()
-				.stream()
-				.map((column) -> repeat(List.of(column.getKey()), "", "# = new.#" + column.getValue()))
-				.collect(Collectors.joining(" AND ")));
-		}
-		String before = fill(template.get(0));
-		return conditions.stream()
-			.map((condition) -> before + condition + template.get(1))
 			.collect(Collectors.joining(separator));
 	}
 

@@ -80,14 +80,16 @@ public final class StoredFormat {
 
 	/**
 	 * Return the histories with a trigger that does not {@link HistoryTable#HOLD hold}
-	 * its images. A client before format 6 writes these whenever it changes a definition,
-	 * so no number could say that there are none.
+	 * its images, or does not search {@link HistoryTable#ALL_KEYS all keys}. A client
+	 * before format 7 writes these whenever it changes a definition, so no number could
+	 * say that there are none.
 	 */
 	public static List<Integer> withEarlierTriggers(Database database) throws SQLException {
 		return database.query((row) -> row.getInt(1), """
 				SELECT DISTINCT CAST(substr(name, 4) AS INTEGER) FROM sqlite_schema WHERE type = 'trigger'
-				AND name GLOB 'vc_[0-9]*_[duvbi]' AND instr(sql, 'INSERT INTO vc_d_') AND NOT instr(sql, ?)""",
-				HistoryTable.HOLD);
+				AND name GLOB 'vc_[0-9]*_[duvbi]' AND instr(sql, 'INSERT INTO vc_d_')
+				AND (NOT instr(sql, ?) OR name GLOB '*b' AND NOT instr(sql, ?))""", HistoryTable.HOLD,
+				HistoryTable.ALL_KEYS);
 	}
 
 	/**

@@ -5,11 +5,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 
 /**
  * The columns and unique indexes of a table, which its history depends on. The unique
@@ -70,6 +73,14 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 	}
 
 	/**
+	 * Return the statement that the schema has for an existing table.
+	 */
+	public static String storedSql(Database database, String table) throws SQLException {
+		return Objects.requireNonNull(database.value(String.class,
+				"SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE", table));
+	}
+
+	/**
 	 * Return the shape of a table that was dropped or redefined. It contains only the
 	 * types and the key of the stored rows.
 	 */
@@ -113,6 +124,25 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 		String type = this.types.getOrDefault(column, "");
 		return Database.quote(column) + " "
 				+ this.key.getOrDefault(column, SqlType.affinity(type).equals("BLOB") ? "" : type);
+	}
+
+	/**
+	 * Return the name of the collation of a column.
+	 */
+	public static String collation(TableDefinition.Column column) {
+		String name = "BINARY";
+		for (Constraint clause : column.constraints()) {
+			name = (clause.detail() instanceof Constraint.Collation collation) ? collation.name() : name;
+		}
+		return name;
+	}
+
+	/**
+	 * Return whether the key compares a column in another way than a query does.
+	 */
+	boolean hasOwnCollationFor(TableDefinition.Column column) {
+		String[] parts = this.key.getOrDefault(column.name(), "").split(" COLLATE ");
+		return parts.length > 1 && !parts[1].equalsIgnoreCase(collation(column));
 	}
 
 	/**

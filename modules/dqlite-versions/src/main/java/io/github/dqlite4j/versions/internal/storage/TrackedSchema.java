@@ -66,10 +66,15 @@ public final class TrackedSchema {
 		}
 		for (int history : StoredFormat.withEarlierTriggers(this.database)) {
 			for (String table : this.database.strings("SELECT name FROM vc_live WHERE history = ?", history)) {
-				this.database.define(columns(history).sql(table, TableShape.of(this.database, table)).renewTriggers());
+				renewTriggers(table, history);
 			}
 		}
 		return redefined;
+	}
+
+	private void renewTriggers(String table, int history) throws SQLException {
+		this.database.define(columns(history).sql(table, TableShape.of(this.database, table))
+			.renewTriggers(new DisplacedRows(this.database, table)));
 	}
 
 	/**
@@ -329,10 +334,26 @@ public final class TrackedSchema {
 				}
 			}
 		}
+		followIndexes(missing);
 		renewInsertTriggers();
 		Set<String> redefined = redefined();
 		redefined.retainAll(tables);
 		return redefined;
+	}
+
+	/**
+	 * Let the triggers of attached tables search the indexes among some new definitions.
+	 */
+	private void followIndexes(List<SchemaObject> created) throws SQLException {
+		Set<String> indexed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		created.stream()
+			.filter((object) -> object.type().equals("index"))
+			.forEach((index) -> indexed.add(index.table()));
+		for (SchemaObject table : indexed.isEmpty() ? Set.<SchemaObject>of() : live()) {
+			if (table.history() != 0 && indexed.contains(table.name())) {
+				renewTriggers(table.name(), table.history());
+			}
+		}
 	}
 
 	/**
@@ -348,8 +369,7 @@ public final class TrackedSchema {
 				|| !next.name().equals(table.name()) || !this.history.columns(former.name(), point).equals(columns)) {
 			return false;
 		}
-		String stored = Objects.requireNonNull(this.database.value(String.class,
-				"SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND name = ?", table.name()));
+		String stored = TableShape.storedSql(this.database, table.name());
 		TableEdit edit = TableEdit.of(this.database.statements(), table.name(), stored,
 				IdCounters.keepingCounter(stored, next.sql()));
 		try {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <li>DROP and ALTER take rows or values away without firing them. An ALTER that only
  * adds or renames does not.
  * <li>With a new unique key, REPLACE deletes rows that they don't look for.
- * <li>A new trigger fires before them, so its UPDATE makes a new row seem old.
+ * <li>A new trigger fires before them, so its UPDATE makes a new row seem old. A
+ * temporary one does so even if they are created again.
  * <li>VACUUM changes the row IDs by which they know rows without a key.
  * </ul>
  * This reads tokens, because a verbatim statement need not have a tree.
@@ -63,12 +64,18 @@ public record HistoryHazard(Subject subject, List<Name> objects) {
 
 	private static @Nullable HistoryHazard ofCreate(SqlTokens tokens) {
 		tokens.skip("OR", "REPLACE");
+		boolean temporary = tokens.skipAny(Set.of("TEMP", "TEMPORARY"));
 		if (!tokens.skipAny(Set.of("UNIQUE", "TRIGGER"))) {
+			return null;
+		}
+		tokens.skip("IF", "NOT", "EXISTS");
+		temporary |= !tokens.isAt("ON") && takeNames(tokens).getFirst().schema().equalsIgnoreCase("temp");
+		if (temporary && !tokens.isAt("AFTER", "INSERT")) {
 			return null;
 		}
 		tokens.skipTo(Set.of("ON"));
 		tokens.skip("ON");
-		return new HistoryHazard(Subject.TABLE, takeNames(tokens));
+		return new HistoryHazard(temporary ? Subject.TEMPORARY_TRIGGER : Subject.TABLE, takeNames(tokens));
 	}
 
 	private static List<Name> takeNames(SqlTokens tokens) {
@@ -138,6 +145,9 @@ public record HistoryHazard(Subject subject, List<Name> objects) {
 
 		/** A trigger that is dropped. */
 		TRIGGER,
+
+		/** The table of a temporary trigger that fires after an insert. */
+		TEMPORARY_TRIGGER,
 
 		/** The row IDs of all tables. */
 		ROW_IDS

@@ -182,7 +182,7 @@ final class UniqueIgnoringCase {
 			equal.add("(" + String.join(" OR ", changes) + ")");
 			equal.add(otherRow(written, columns.get(0), old));
 		}
-		String partial = (index.where() != null) ? "(" + index.where().place().text() + ") AND " : "";
+		String partial = (index.where() != null) ? "(" + index.where().place().withoutQualifiers() + ") AND " : "";
 		String stored = " FROM " + Quoting.identifier(written.name()) + " AS dqlite_old WHERE " + partial;
 		String twin = "EXISTS (SELECT 1" + stored + String.join(" AND ", equal) + ")";
 		if (this.context.target().rowLocks()) {
