@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param table the table
  * @param type {@code unique index}, {@code foreign key}, {@code not null},
- * {@code check constraint}, {@code migration} for a change that a script has missed, or
- * {@code conversion} for a row that a migration of the other side can't be applied to
+ * {@code check constraint}, {@code trigger} for a change at which one raises an error,
+ * {@code migration} for a change that a script has missed, or {@code conversion} for a
+ * row that a migration of the other side can't be applied to
  * @param row the values by column
  * @param description which constraint it is
  */

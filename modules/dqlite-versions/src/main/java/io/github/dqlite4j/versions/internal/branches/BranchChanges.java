@@ -180,8 +180,7 @@ public record BranchChanges(Branches branches, String branch) {
 			try (States states = new States(this.branches, theirs, ours)) {
 				MergedHistory.reset(ours, new BranchMerge(ours, theirs, states, hash).base());
 				new VirtualTables(ours.database()).addIndexesOf(new VirtualTables(theirs.database()));
-				return new BranchMerge(ours, theirs, states, hash).run(hash, this.branch,
-						MergeOptions.DEFAULT.asForced(), resetDraft());
+				return new BranchMerge(ours, theirs, states, hash).reach(this.branch, resetDraft());
 			}
 		});
 	}
@@ -295,14 +294,16 @@ public record BranchChanges(Branches branches, String branch) {
 			boolean withOthers) throws SQLException {
 		Difference difference;
 		Merge.Outcome outcome;
+		TriggerCheck triggers;
 		RewrittenRows rewritten = new RewrittenRows(repository);
 		try (States states = new States(this.branches, repository)) {
 			Incoming incoming = new Incoming(states, step.from(), step.to());
 			difference = incoming.difference();
 			repository.commitBefore(step.draft(), incoming.affected(repository));
-			outcome = Merge.apply(repository, difference,
-					incoming.checkedInto(repository, this.branch, step.merge().operation(), step.merge().options()),
-					resolver);
+			Sides sides = incoming.checkedInto(repository, this.branch, step.merge().operation(),
+					step.merge().options());
+			triggers = new TriggerCheck(repository, incoming, sides, step.merge().operation());
+			outcome = Merge.apply(repository, difference, sides, resolver);
 			if (outcome.changed().isEmpty()) {
 				return outcome;
 			}
@@ -317,6 +318,7 @@ public record BranchChanges(Branches branches, String branch) {
 		}
 		requireConstraints(repository, rewritten, Set.of());
 		repository.add(step.draft().noting(Merges.describe(outcome.discarded())));
+		triggers.require(Set.of());
 		if (step.merge().operation() == Operation.CHERRY_PICK) {
 			try (States states = new States(this.branches, repository)) {
 				new MergedHistory(repository, states).afterPick(step.to(), difference);

@@ -97,6 +97,19 @@ final class BranchMerge {
 	}
 
 	MergeResult run(String name, String target, MergeOptions options, Draft draft) throws SQLException {
+		return run(name, target, options, draft, true);
+	}
+
+	/**
+	 * Go forward to the commit for a reset, which neither a migration nor a trigger
+	 * stops.
+	 */
+	MergeResult reach(String target, Draft draft) throws SQLException {
+		return run(this.commit, target, MergeOptions.DEFAULT.asForced(), draft, false);
+	}
+
+	private MergeResult run(String name, String target, MergeOptions options, Draft draft, boolean obeysTriggers)
+			throws SQLException {
 		if (this.bases.isEmpty()) {
 			throw new SQLException("The branch '" + name + "' has no common commit with this one",
 					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
@@ -105,7 +118,6 @@ final class BranchMerge {
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.UP_TO_DATE);
 		}
 		Incoming incoming = Incoming.since(this.states, this.graph, this.bases, this.commit);
-		Difference difference = incoming.difference();
 		boolean changed = this.ours.commitBefore(draft, incoming.affected(this.ours));
 		boolean fastForward = !changed && options.fastForward() && kind() == MergeResult.Kind.FAST_FORWARD;
 		if (options.fastForwardOnly() && !fastForward) {
@@ -115,6 +127,17 @@ final class BranchMerge {
 					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		Sides sides = incoming.checkedInto(this.ours, target, Operation.MERGE, options);
+		TriggerCheck triggers = new TriggerCheck(this.ours, incoming, sides, Operation.MERGE);
+		MergeResult result = apply(incoming, sides, fastForward, options, draft);
+		if (obeysTriggers) {
+			triggers.require(this.uncommitted);
+		}
+		return result;
+	}
+
+	private MergeResult apply(Incoming incoming, Sides sides, boolean fastForward, MergeOptions options, Draft draft)
+			throws SQLException {
+		Difference difference = incoming.difference();
 		Set<String> missing = this.graph.ancestors(this.commit);
 		missing.removeAll(this.graph.ancestors(this.ourGraph.head()));
 		if (!options.squash()) {

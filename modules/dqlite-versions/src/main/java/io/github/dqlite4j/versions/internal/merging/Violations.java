@@ -157,6 +157,14 @@ public final class Violations {
 		return refusal("the result would be invalid", failure, violations, "Correct this on one of the branches");
 	}
 
+	/**
+	 * Return the refusal for changes at which a trigger raises an error.
+	 */
+	static ConstraintViolationException forbidden(SQLException failure, List<ConstraintViolation> violations) {
+		return refusal("a trigger forbids a change of " + violations.getFirst().table(), failure, violations,
+				"Take back the changes of these rows, or drop the trigger");
+	}
+
 	private static ConstraintViolationException refusal(String why, SQLException failure,
 			List<ConstraintViolation> violations, String remedy) {
 		String rows = violations.stream()
