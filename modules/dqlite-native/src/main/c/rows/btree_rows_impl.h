@@ -5,6 +5,7 @@
 
 #include "btree_rows.h"
 
+#include "btree_ids_impl.h"
 #include "btree_keys_impl.h"
 #include "btree_locks_impl.h"
 #include "btree_redo_impl.h"

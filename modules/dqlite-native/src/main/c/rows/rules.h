@@ -18,6 +18,7 @@
  *    whole database runs only beside its family.
  * 9. Pending commits have rising numbers, and the trace of each is kept until it is durable or lost. No answer leaves the node before the
  *    commits on which it depends are durable.
+ * 10. A counter of IDs (given_ids.h) knows how many of its restarts may still be undone. Its ceiling does not fall while there is one.
  *
  * A release keeps an assertion if it costs next to nothing, no request can make it fail, and going on could commit a wrong row or index.
  * It ends the process, which loses only open transactions. The others are only in checked builds.

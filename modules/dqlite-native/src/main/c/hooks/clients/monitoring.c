@@ -24,7 +24,8 @@ enum {
 	FEATURE_RESERVATIONS = 4,
 	FEATURE_RECEIPTS = 8,
 	FEATURE_SECOND_FUNCTIONS = 16,
-	FEATURE_ROW_LOCKS = 32
+	FEATURE_ROW_LOCKS = 32,
+	FEATURE_ID_CEILINGS = 64
 };
 
 /* Returns NULL unless the connection has a database. */
@@ -221,7 +222,7 @@ int handle_introduce(struct gateway *g, struct handle *req)
 	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {
 		g->client.lock_wait = UINT64_MAX;
 	}
-	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS | FEATURE_RECEIPTS | FEATURE_SECOND_FUNCTIONS |
+	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS | FEATURE_RECEIPTS | FEATURE_SECOND_FUNCTIONS | FEATURE_ID_CEILINGS |
 				  (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT | FEATURE_ROW_LOCKS : 0));
 	return 0;
 }

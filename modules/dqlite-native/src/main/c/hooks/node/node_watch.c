@@ -5,6 +5,7 @@
 #include "base/freed_pages.h"
 #include "hooks/clients/hang_up.h"
 #include "hooks/clients/streamed_dump.h"
+#include "hooks/commits/id_ceilings.h"
 #include "hooks/commits/large_commit.h"
 #include "hooks/members/catch_up.h"
 #include "hooks/members/patience.h"
@@ -276,6 +277,7 @@ void node_watch_start(struct dqlite_node *node)
 	temporary_room_of(&node->vfs)->directory = node->config.raft_dir;
 	disk_room_watch(node);
 	workspace_divide(node);
+	id_ceilings_start(node);
 	uv_timer_init(&node->loop, &node->watch.timer);
 	uv_timer_start(&node->watch.timer, look, INTERVAL_MILLISECONDS, INTERVAL_MILLISECONDS);
 }
@@ -283,4 +285,5 @@ void node_watch_start(struct dqlite_node *node)
 void node_watch_close(struct dqlite_node *node)
 {
 	uv_close((uv_handle_t *)&node->watch.timer, NULL);
+	uv_close((uv_handle_t *)&node->config.id_ceilings.timer, NULL);
 }

@@ -55,6 +55,10 @@ bool temporary_tables_report(struct gateway *g, struct handle *req, int status)
 	if (status != RAFT_ERROR || g->client.temporary_megabytes == 0 || sqlite3_extended_errcode(g->leader->conn) != SQLITE_FULL) {
 		return false;
 	}
+	/* The end of a counter has that code too, and a message with its SQLState. */
+	if (sqlite3_errmsg(g->leader->conn)[0] == '[') {
+		return false;
+	}
 	char text[CLIENT_TEXT_SIZE];
 	snprintf(text, sizeof text,
 		 "database or disk is full. The temporary tables of a connection may take %" PRId64 " MB."

@@ -40,6 +40,8 @@ final class Session implements AutoCloseable {
 
 	private final SchemaMark mark;
 
+	private final GivenIds ids;
+
 	private final List<@Nullable SqliteStatement> prepared = new ArrayList<>();
 
 	private final ReentrantLock closing = new ReentrantLock();
@@ -57,6 +59,7 @@ final class Session implements AutoCloseable {
 		this.lastInsertId = new SqliteStatement(this.connection, "SELECT last_insert_rowid()");
 		this.functions = new SqlFunctions(this.connection);
 		this.mark = new SchemaMark(this.connection);
+		this.ids = new GivenIds(this.connection);
 		ProgressHandler.setHandler(this.connection, STEPS, new ProgressHandler() {
 
 			@Override
@@ -169,6 +172,7 @@ final class Session implements AutoCloseable {
 		this.client.runs(statement.sql());
 		if (statement.isWriting()) {
 			this.writeLock.acquire(this.client);
+			this.ids.beforeWrite();
 		}
 		else if (!this.writeLock.isHeldBy(this.client) && !this.reserves) {
 			this.client.holds("read");
@@ -189,8 +193,15 @@ final class Session implements AutoCloseable {
 		statement.reset();
 		if (isInTransaction()) {
 			this.client.is("idle in transaction");
+			if (this.writeLock.isHeldBy(this.client)) {
+				this.ids.ran(statement.sql(), statement.isWriting(), this.reserves);
+			}
+			return;
 		}
-		else {
+		try {
+			this.ids.ended(statement.sql());
+		}
+		finally {
 			this.writeLock.release(this.client);
 			showIdle();
 		}
@@ -302,9 +313,12 @@ final class Session implements AutoCloseable {
 	@Override
 	public void close() throws SQLException {
 		this.closing.lock();
-		try {
+		try (this.connection) {
 			this.closed = true;
-			this.connection.close();
+			if (this.writeLock.isHeldBy(this.client) && isInTransaction()) {
+				this.connection.getDatabase()._exec("ROLLBACK");
+			}
+			this.ids.ended("ROLLBACK");
 		}
 		finally {
 			this.closing.unlock();

@@ -117,7 +117,7 @@ public final class DatabaseDump implements Closeable {
 	}
 
 	/**
-	 * Return the names of all databases. They include the driver's own, but not that of
+	 * Return the names of all databases. They include the driver's own, but not those of
 	 * the nodes, and may include empty ones.
 	 * @return the names; empty if the leader runs an engine that can't list them
 	 * @throws IOException if the node rejects the request or the connection breaks
@@ -129,7 +129,7 @@ public final class DatabaseDump implements Closeable {
 			while (rows.next()) {
 				names.add(rows.getText(0));
 			}
-			names.remove(Request.CLUSTER_DATABASE);
+			names.removeAll(List.of(Request.CLUSTER_DATABASE, Request.IDS_DATABASE));
 			return Optional.of(names);
 		}
 		catch (EngineException ex) {

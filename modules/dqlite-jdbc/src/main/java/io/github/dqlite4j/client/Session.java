@@ -163,6 +163,14 @@ public final class Session implements Closeable {
 	}
 
 	/**
+	 * Return whether the node gives no generated ID twice, nor does a later leader that
+	 * can say the same.
+	 */
+	public boolean knowsGivenIds() {
+		return this.offered.knowsGivenIds();
+	}
+
+	/**
 	 * Say how the next statements lock. A node without row locks is not told.
 	 */
 	public void lockAs(LockMode mode, Deadline deadline) throws UnsentException, EngineException {

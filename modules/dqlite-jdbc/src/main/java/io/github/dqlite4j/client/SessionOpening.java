@@ -72,6 +72,11 @@ final class SessionOpening {
 	 */
 	private static final long ROW_LOCKS = 32;
 
+	/**
+	 * The bit for a node that gives no ID twice.
+	 */
+	private static final long GIVEN_IDS = 64;
+
 	private static final SecureRandom random = new SecureRandom();
 
 	private SessionOpening() {
@@ -145,7 +150,7 @@ final class SessionOpening {
 				? SessionIdentity.read(id, named) : null;
 		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(),
 				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) == FUNCTIONS, (offered & RESERVATIONS) != 0,
-				(offered & ROW_LOCKS) != 0, identity);
+				(offered & ROW_LOCKS) != 0, (offered & GIVEN_IDS) != 0, identity);
 	}
 
 	/**
@@ -168,10 +173,11 @@ final class SessionOpening {
 	 * checks the version of their schema
 	 * @param reservesLock whether it can reserve the write lock for inner transactions
 	 * @param hasRowLocks whether it can park transactions
+	 * @param knowsGivenIds whether it remembers the IDs that it has given
 	 * @param identity the identity of the session, if its commits get receipts
 	 */
 	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions, boolean reservesLock,
-			boolean hasRowLocks, @Nullable SessionIdentity identity) {
+			boolean hasRowLocks, boolean knowsGivenIds, @Nullable SessionIdentity identity) {
 	}
 
 }

@@ -20,6 +20,11 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	 */
 	public static final String CLUSTER_DATABASE = ".cluster";
 
+	/**
+	 * The database in which the engine reserves generated IDs.
+	 */
+	public static final String IDS_DATABASE = ".ids";
+
 	private static final int FORMAT_WITH_ROLES = 1;
 
 	private Request(int type, Consumer<FrameWriter> body) {
@@ -179,6 +184,15 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	 */
 	public static Request databases() {
 		return new Request(106, (writer) -> writer.putLong(0));
+	}
+
+	/**
+	 * Make the leader give up the IDs that it has reserved, so that the next one skips
+	 * none. Only the bundled engine knows this request. The padding of its
+	 * {@link Response.Empty} is 1 while that is not committed.
+	 */
+	public static Request returnIds() {
+		return new Request(113, (writer) -> writer.putLong(0));
 	}
 
 	/**

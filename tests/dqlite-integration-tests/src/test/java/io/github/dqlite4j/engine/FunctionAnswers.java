@@ -65,7 +65,7 @@ final class FunctionAnswers {
 			hex(dqlite_last_spelling(#, 'upper'))
 			hex(dqlite_glob(#, 'é'))
 			dqlite_md5(#)
-			dqlite_last_id(#), dqlite_parked_id(#)
+			dqlite_last_id(#), dqlite_parked_id(#), dqlite_given_id(#)
 			dqlite_hash_key(#), dqlite_hash_key(#, -7)
 			hex(dqlite_sha256(#))
 			hex(dqlite_regexp_match(#, @))

@@ -301,15 +301,11 @@ class RefusedReplayTests extends ReplayCluster {
 		assertRefused(Refusal.SECOND_FAILURE, () -> run(WRITE));
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void keyIsNotGivenTwiceAlthoughItsRowIsDeleted(boolean byNextval) throws Exception {
-		begin("rowLocks=false");
-		run(WRITE);
-		assertThat(byNextval ? Sql.number(this.connection, "SELECT nextval('item_id_seq')") : insertItem("mine"))
-			.isOne();
-		cutConnections();
-		meanwhile("INSERT INTO item (name) VALUES ('other')", "DELETE FROM item");
+	@Test
+	void keyIsNotKeptIfItsCounterWasRestartedAndHasGivenItAgain() throws Exception {
+		run("INSERT INTO item (name) VALUES ('a'), ('b') RETURNING id");
+		changeLeader();
+		meanwhile("ALTER SEQUENCE item_id_seq RESTART", "INSERT INTO item (name) VALUES ('other')", "DELETE FROM item");
 		assertCommitRefused(Refusal.DIFFERENT_RESULT);
 	}
 

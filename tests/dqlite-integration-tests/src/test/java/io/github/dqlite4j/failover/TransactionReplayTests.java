@@ -14,9 +14,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.dqlite4j.client.Session;
-import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -219,7 +216,8 @@ class TransactionReplayTests extends ReplayCluster {
 		changeLeader();
 		meanwhile("INSERT INTO item (name) VALUES ('other')");
 		this.connection.commit();
-		assertThat(stored("SELECT * FROM item WHERE id <> 1001 ORDER BY id")).isNotEmpty().isEqualTo(told);
+		assertThat(stored("SELECT * FROM item WHERE name IS DISTINCT FROM 'other' ORDER BY id")).isNotEmpty()
+			.isEqualTo(told);
 	}
 
 	@Test
@@ -343,7 +341,7 @@ class TransactionReplayTests extends ReplayCluster {
 		meanwhile("INSERT INTO s VALUES (nextval('s_id_seq'), 'other')", "DELETE FROM s");
 		run("INSERT INTO s (name) VALUES ('next')");
 		this.connection.commit();
-		assertThat(stored("SELECT id FROM s ORDER BY id")).containsExactly("1", "1003");
+		assertThat(stored("SELECT id FROM s ORDER BY id")).containsExactly("1", "35");
 	}
 
 	@Test
@@ -353,8 +351,8 @@ class TransactionReplayTests extends ReplayCluster {
 		meanwhile("INSERT INTO item (name) VALUES ('other')");
 		this.connection.commit();
 		assertThat(stored("SELECT name FROM item ORDER BY id")).containsExactly("other", "a", "b");
-		assertThat(Sql.number(this.connection, "SELECT lastval()")).isEqualTo(3);
-		assertThat(Sql.number(this.connection, "SELECT last_insert_rowid()")).isEqualTo(3);
+		assertThat(Sql.number(this.connection, "SELECT lastval()")).isEqualTo(5);
+		assertThat(Sql.number(this.connection, "SELECT last_insert_rowid()")).isEqualTo(5);
 	}
 
 	@ParameterizedTest
@@ -371,7 +369,7 @@ class TransactionReplayTests extends ReplayCluster {
 		if (stepsAside) {
 			Sql.execute(inner(), "INSERT INTO part (name) VALUES ('inner')");
 		}
-		assertSmallHasSmallIds(1003);
+		assertSmallHasSmallIds(100);
 	}
 
 	@Test
@@ -379,7 +377,7 @@ class TransactionReplayTests extends ReplayCluster {
 		begin("rowLocks=false");
 		updateSmallAfterAnInsertIntoBig("SMALLSERIAL");
 		Sql.execute(inner(), "INSERT INTO part (name) VALUES ('inner')");
-		assertSmallHasSmallIds(3);
+		assertSmallHasSmallIds(4);
 	}
 
 	private void updateSmallAfterAnInsertIntoBig(String type) throws Exception {
@@ -411,58 +409,16 @@ class TransactionReplayTests extends ReplayCluster {
 		assertThat(stored(mine)).isEqualTo(told);
 	}
 
-	@Test
-	void gapIsMadeOnceAndOnlyInTablesThatAreInUse() throws Exception {
-		meanwhile("CREATE TABLE idle (id SMALLSERIAL PRIMARY KEY)", "INSERT INTO idle VALUES (5)");
-		changeLeader();
-		meanwhile("INSERT INTO item (name) VALUES ('other')");
-		assertThat(insertItem("mine")).isEqualTo(1002);
-		this.connection.commit();
-		meanwhile("CREATE TABLE later (id SERIAL PRIMARY KEY)", "INSERT INTO later DEFAULT VALUES");
-		assertThat(stored("SELECT seq FROM sqlite_sequence WHERE name IN ('idle', 'later') ORDER BY name"))
-			.containsExactly("5", "1");
-		assertThat(stored("SELECT name || '=' || seq FROM sqlite_sequence WHERE name LIKE 'dqlite%'")).singleElement()
-			.asString()
-			.matches("dqlite4j gap 1 [0-9]+ item=0");
-	}
-
-	@Test
-	void gapIsMadeAlthoughTheOldLeaderAnswersLast() throws Exception {
-		assertThat(insertItem("mine")).isOne();
-		try (Session late = client().openSession(Deadline.after(Awaiting.DEADLINE))) {
-			changeLeader();
-			Connection neighbour = connect("replay=true");
-			// as when the answer of a paused leader reaches a connection of the pool
-			IdentityGaps.of(client()).sessionOpened(client(), late);
-			String insert = "INSERT INTO item (name) VALUES ('other') RETURNING id";
-			assertThat(onOtherThread(() -> Sql.number(neighbour, insert))).isEqualTo(1001);
-		}
-		this.connection.commit();
-		assertThat(stored("SELECT id FROM item ORDER BY id")).containsExactly("1", "1001");
-	}
-
-	@Test
-	void gapOfFormat1IsForgottenInALaterTerm() throws Exception {
-		meanwhile("INSERT INTO sqlite_sequence VALUES ('item', 1006), ('dqlite4j gap 1 1 item', 6)");
-		changeLeader();
-		assertThat(insertItem("mine")).isEqualTo(2007);
-		assertThat(Sql.rows(this.connection, "SELECT seq FROM sqlite_sequence WHERE name LIKE 'dqlite%'"))
-			.containsExactly("1006");
-	}
-
 	@ParameterizedTest
-	@CsvSource({ "id < 1000, 1", "id > 0 AND id <> parent, 1001", "parent < 1000, 1001" })
-	void gapViolatesNoCheck(String check, long next) throws Exception {
-		meanwhile("CREATE TABLE port (id SERIAL PRIMARY KEY, parent INT, CHECK (" + check + "))");
-		changeLeader();
-		assertThat(Sql.number(this.connection, "INSERT INTO port DEFAULT VALUES RETURNING id")).isEqualTo(next);
-	}
-
-	@Test
-	void thereIsNoGapWithoutReplay() throws Exception {
-		begin("replay=false");
-		changeLeader();
-		assertThat(insertItem("mine")).isOne();
+	@ValueSource(booleans = { true, false })
+	void keyIsKeptIfOnlyTheConnectionBreaks(boolean byNextval) throws Exception {
+		begin("rowLocks=false");
+		meanwhile("CREATE TABLE s (id BIGSERIAL PRIMARY KEY, name TEXT)");
+		run("INSERT INTO s VALUES (" + (byNextval ? "nextval('s_id_seq')" : "DEFAULT") + ", 'mine') RETURNING id");
+		cutConnections();
+		meanwhile("INSERT INTO s (name) VALUES ('other')");
+		this.connection.commit();
+		assertThat(stored("SELECT * FROM s ORDER BY id")).containsExactly("1|mine", "2|other");
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
@@ -102,27 +103,41 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	}
 
 	/**
-	 * Return the id after which a table continues.
+	 * Return the highest id that a table has stored, in a row or in its counter.
 	 */
-	public long last(String schema, String table) throws SQLException {
-		String query = "SELECT " + lastId(schema, table);
+	private long last(String schema, String table) throws SQLException {
+		String query = "SELECT " + lastId(schema, table, false);
 		return asBookkeeping(schema, table, () -> Objects.requireNonNullElse(number(query), 0L));
+	}
+
+	/**
+	 * Take ids in the open transaction.
+	 * @return the first one
+	 */
+	public long take(Counter counter, long count) throws SQLException {
+		String schema = counter.schema();
+		String table = counter.table();
+		boolean knowsGivenIds = this.executor.transaction().betweenStatements().knowsGivenIds();
+		return asBookkeeping(schema, table, () -> {
+			long last = Objects.requireNonNullElse(number("SELECT " + lastId(schema, table, knowsGivenIds)), 0L);
+			run(CounterQueries.take(schema, table, last + count));
+			return last + 1;
+		});
 	}
 
 	/**
 	 * Run work on a counter. Bookkeeping takes the whole lock, and a temporary table of a
 	 * transaction with row locks needs none: that neither steps aside nor is replayed.
 	 */
-	public <T> T asBookkeeping(String schema, String table, Bookkeeping.Work<T> work) throws SQLException {
+	private <T> T asBookkeeping(String schema, String table, Bookkeeping.Work<T> work) throws SQLException {
 		Transaction transaction = this.executor.transaction();
 		return (schema.equals("temp") && transaction.rowLocks().isParkable()) ? work.run()
 				: transaction.betweenStatements().asBookkeeping(table, work);
 	}
 
-	private static String lastId(String schema, String table) {
-		return "max(ifnull((SELECT max(_rowid_) FROM " + schema + "." + Quoting.name(table)
-				+ "), 0), ifnull((SELECT seq FROM " + schema + ".sqlite_sequence WHERE name = " + Quoting.literal(table)
-				+ " COLLATE NOCASE), 0))";
+	private static String lastId(String schema, String table, boolean withGivenIds) {
+		return "max(ifnull((SELECT max(_rowid_) FROM " + schema + "." + Quoting.name(table) + "), 0), "
+				+ CounterQueries.last(schema, table, withGivenIds) + ")";
 	}
 
 	/**
@@ -138,10 +153,10 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 		return this.executor.transaction().briefWrites().tryToCommit((exchanges) -> {
 			long first = 1 + Long.parseLong(
 					exchanges
-						.column("SELECT max(" + lastId("main", table) + ", ifnull(dqlite_parked_id("
-								+ Quoting.literal(table) + "), 0))")
+						.column("SELECT max(" + lastId("main", table, exchanges.session().knowsGivenIds())
+								+ ", ifnull(dqlite_parked_id(" + Quoting.literal(table) + "), 0))")
 						.get(0));
-			exchanges.run(setting("main", table, first + count));
+			exchanges.run(CounterQueries.take("main", table, first + count - 1));
 			return first;
 		}, this.deadline);
 	}
@@ -165,15 +180,15 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	}
 
 	private void set(String schema, String table, long next) throws SQLException {
-		for (SqlStatement statement : SqlParser.parse(SqlParser.verbatim(setting(schema, table, next)))) {
-			this.executor.execute(statement, Parameters.NONE, this.deadline);
-		}
+		run(CounterQueries.restart(schema, table));
+		run(List.of("INSERT INTO " + schema + ".sqlite_sequence VALUES (" + Quoting.literal(table) + ", " + (next - 1)
+				+ ")"));
 	}
 
-	private static String setting(String schema, String table, long next) {
-		String script = "DELETE FROM %1$s.sqlite_sequence WHERE name = %2$s; "
-				+ "INSERT INTO %1$s.sqlite_sequence VALUES (%2$s, %3$s)";
-		return script.formatted(schema, Quoting.literal(table), next - 1);
+	private void run(List<String> script) throws SQLException {
+		for (SqlStatement statement : SqlParser.parse(SqlParser.verbatim(String.join("; ", script)))) {
+			this.executor.execute(statement, Parameters.NONE, this.deadline);
+		}
 	}
 
 	private @Nullable Long number(String query) throws SQLException {

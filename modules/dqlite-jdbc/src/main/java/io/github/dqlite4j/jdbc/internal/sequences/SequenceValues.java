@@ -314,7 +314,6 @@ public final class SequenceValues {
 	private Block nextIds(String name, long count, Deadline deadline) throws SQLException {
 		IdentityCounters identities = new IdentityCounters(this.executor, deadline);
 		IdentityCounters.Counter counter = counter(identities, name);
-		actions().takingIds(key(counter));
 		this.executor.requireWritable(WRITE);
 		Long first = identities.tryToTake(counter, count);
 		if (first != null) {
@@ -333,11 +332,7 @@ public final class SequenceValues {
 	private long takeInTransaction(IdentityCounters identities, IdentityCounters.Counter counter, long count)
 			throws SQLException {
 		return Atomically.writing(this.executor, WRITE, counter.schema().equals("main"), identities.deadline(), () -> {
-			long next = identities.asBookkeeping(counter.schema(), counter.table(), () -> {
-				long id = identities.last(counter.schema(), counter.table()) + 1;
-				identities.restart(counter, id + count);
-				return id;
-			});
+			long next = identities.take(counter, count);
 			actions().idsTaken(next, next + count - 1);
 			return next;
 		});
@@ -462,9 +457,6 @@ public final class SequenceValues {
 					: null;
 			given(table, known);
 			this.lastInsert = known;
-			if (result == null) {
-				actions().takingIds(table);
-			}
 		}
 	}
 

@@ -67,7 +67,6 @@ public final class BriefWrites {
 	private Session open(Deadline deadline) throws IOException {
 		Session opened = this.sessions.cluster().openSession(this.sessions.timeouts().ofLeaderSearch(deadline));
 		this.session = opened;
-		this.sessions.identityGaps().sessionOpened(this.sessions.cluster(), opened);
 		if (this.sessions.isClosed()) {
 			close();
 		}
@@ -77,9 +76,7 @@ public final class BriefWrites {
 	private <T> T commit(Session own, LockMode mode, Work<T> work, Deadline deadline)
 			throws IOException, EngineException, NotRepeatableException {
 		Timeouts timeouts = this.sessions.timeouts();
-		Deadline busy = timeouts.ofLockWait(deadline);
-		this.transaction.failover().makeGaps(own, busy, deadline);
-		own.limitLockWait(busy, timeouts.ofExchange(deadline));
+		own.limitLockWait(timeouts.ofLockWait(deadline), timeouts.ofExchange(deadline));
 		own.lockAs(mode, timeouts.ofExchange(deadline));
 		own.begin("BEGIN IMMEDIATE", timeouts.ofExchange(deadline));
 		T result = work.run(new Exchanges(own, () -> timeouts.ofExchange(deadline)));

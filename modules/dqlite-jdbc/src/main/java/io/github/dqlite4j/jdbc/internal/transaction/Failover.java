@@ -16,7 +16,6 @@ import io.github.dqlite4j.jdbc.internal.replay.Exchanges;
 import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.replay.Recording;
 import io.github.dqlite4j.jdbc.internal.replay.failover.FailoverReplay;
-import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
 import io.github.dqlite4j.jdbc.internal.session.Backoff;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.protocol.Parameters;
@@ -80,24 +79,6 @@ final class Failover {
 		this.needsRoom = false;
 		this.refusal = null;
 		this.sessions.threadUse().reset();
-	}
-
-	/**
-	 * Make the {@link IdentityGaps} before a session first writes or takes its snapshot.
-	 */
-	void makeGaps(Session writer, Deadline busy, Deadline deadline) {
-		IdentityGaps gaps = this.sessions.identityGaps();
-		try {
-			// the reservation of an outer transaction would keep the gaps out
-			while (gaps.areDue(writer) && !this.sessions.hasToken() && !this.transaction.rowLocks().isInner()
-					&& !this.sessions.isCancelled() && !this.sessions.isClosed() && !busy.earlier(deadline).isOver()) {
-				gaps.make(this.sessions.cluster(), busy.earlier(deadline),
-						this.sessions.timeouts().ofLeaderSearch(deadline));
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
 	}
 
 	/**
@@ -286,7 +267,7 @@ final class Failover {
 			throw new NotRepeatableException(Refusal.DDL, "its session has deferred foreign keys");
 		}
 		FailoverReplay replay = new FailoverReplay(this.transaction.recording(),
-				this.transaction.rowLocks().isParkable() ? lost.term() : Long.MAX_VALUE);
+				this.transaction.rowLocks().isParkable(), lost.knowsGivenIds());
 		// last, so that the option is only advised where it would help
 		if (mayHaveLocked && this.transaction.recording().hasExplicitLock() && !options.replayLocked()) {
 			throw new NotRepeatableException(Refusal.LOCK, "it has taken a lock, which was free in between. "
@@ -379,9 +360,6 @@ final class Failover {
 			next.fence(Objects.requireNonNull(this.session), this.sessions.timeouts().ofExchange(deadline));
 		}
 		this.session = next;
-		if (this.transaction.mayWrite()) {
-			makeGaps(next, busy, deadline);
-		}
 		while (true) {
 			try {
 				next.limitLockWait(busy, this.sessions.timeouts().ofExchange(deadline));

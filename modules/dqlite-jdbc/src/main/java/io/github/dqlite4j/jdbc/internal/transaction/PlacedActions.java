@@ -113,8 +113,9 @@ public final class PlacedActions implements TransactionActions {
 	}
 
 	@Override
-	public void takingIds(String table) {
-		this.sessions.identityGaps().inserting(table);
+	public boolean knowsGivenIds() {
+		Session session = this.sessions.current();
+		return session != null && session.knowsGivenIds();
 	}
 
 	@Override

@@ -107,9 +107,6 @@ public final class Retry {
 					waits = 0;
 					busy = this.sessions.timeouts().beginLockWait();
 				}
-				if (!inside && (commits || this.transaction.mayWrite())) {
-					this.transaction.failover().makeGaps(session, busy, deadline);
-				}
 				session.limitLockWait(busy, this.sessions.timeouts().ofExchange(deadline));
 				if (commits || this.transaction.hasPermit()) {
 					this.transaction.rowLocks().present(session, deadline);

@@ -76,9 +76,10 @@ public interface TransactionActions {
 	void idsTaken(long first, long last);
 
 	/**
-	 * Note that a statement is about to take IDs from the counter of a table.
+	 * Return whether the node of the open transaction remembers the IDs that it has
+	 * given.
 	 */
-	void takingIds(String table);
+	boolean knowsGivenIds();
 
 	/**
 	 * Set who is told when a replay generates other IDs.

@@ -14,11 +14,13 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.node.internal.transport.NodeSession.RefusedException;
 import io.github.dqlite4j.node.internal.transport.Transport;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,6 +115,22 @@ public final class Handover {
 	private void raiseFence() {
 		if (this.fence == null && leads()) {
 			this.fence = new WriteFence(this.endpoint, this.databases, FENCE_TIMEOUT);
+			returnIds();
+		}
+	}
+
+	/**
+	 * If this fails, the next leader only skips some IDs.
+	 */
+	private void returnIds() {
+		Deadline deadline = Deadline.within(FENCE_TIMEOUT);
+		try (NodeSession session = new NodeSession(this.endpoint, ANSWER_TIMEOUT)) {
+			while (session.ask(Request.returnIds(), Response.Empty.class).padding() != 0 && !deadline.isOver()) {
+				LockSupport.parkNanos(PAUSE.toNanos());
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("The dqlite node at {} keeps the IDs that it has reserved", this.identity.address(), ex);
 		}
 	}
 

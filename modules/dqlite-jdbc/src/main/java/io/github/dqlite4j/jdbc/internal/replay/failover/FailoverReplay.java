@@ -40,7 +40,9 @@ public final class FailoverReplay {
 
 	private final Recording recording;
 
-	private final long parkedInTerm;
+	private final boolean hasRowLocks;
+
+	private final boolean idsWereReserved;
 
 	/**
 	 * The lookups by their queries and their inserts.
@@ -55,12 +57,15 @@ public final class FailoverReplay {
 
 	/**
 	 * Prepare the replay. This sends nothing.
-	 * @param parkedInTerm the term in which others may have committed higher IDs than
-	 * this transaction has got, or {@code Long.MAX_VALUE}
+	 * @param hasRowLocks whether other transactions write beside it
+	 * @param idsWereReserved whether its last leader has kept its IDs from being given
+	 * again
 	 * @throws NotRepeatableException if the record shows that it would be unsound
 	 */
-	public FailoverReplay(Recording recording, long parkedInTerm) throws NotRepeatableException {
-		this.parkedInTerm = parkedInTerm;
+	public FailoverReplay(Recording recording, boolean hasRowLocks, boolean idsWereReserved)
+			throws NotRepeatableException {
+		this.hasRowLocks = hasRowLocks;
+		this.idsWereReserved = idsWereReserved;
 		this.steps = recording.stepsToReplay();
 		this.countersRead = recording.areCountersRead();
 		this.recording = recording;
@@ -122,7 +127,7 @@ public final class FailoverReplay {
 		KeyOrder order = new KeyOrder(this.steps, this.recording.isIsolated(), exchanges);
 		order.requireHarmless(this.recording, this.steps, exchanges);
 		ReplayedKeys keys = new ReplayedKeys(exchanges, order, this.lookups,
-				exchanges.session().term() > this.parkedInTerm);
+				this.idsWereReserved && exchanges.session().knowsGivenIds());
 		Map<Step, Response.Result> moved = new LinkedHashMap<>();
 		for (int i = 0; i < this.steps.size(); i++) {
 			Step step = this.steps.get(i);
@@ -160,9 +165,8 @@ public final class FailoverReplay {
 		if (this.countersRead && keys.hasUnknownIds(step, table)) {
 			throw new NotRepeatableException(step, "may generate another ID than currval has returned");
 		}
-		// no gap protects a hidden rowid, and an open transaction may have taken it
-		boolean hasRowLocks = this.parkedInTerm != Long.MAX_VALUE;
-		keys.keep(step, table, !hasRowLocks || isKeyRead(step) || step.rows() != null);
+		// a hidden rowid is not reserved, and an open transaction may have taken it
+		keys.keep(step, table, !this.hasRowLocks || isKeyRead(step) || step.rows() != null);
 	}
 
 	private boolean isKeyRead(Step step) {

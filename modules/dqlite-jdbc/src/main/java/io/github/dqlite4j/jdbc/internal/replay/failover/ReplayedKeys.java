@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.replay.Exchanges;
@@ -25,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the inserts of a {@link FailoverReplay} keep the keys that the application was
- * told. An ID is only taken if nobody else has had it, which {@link IdentityGaps} makes
- * likely.
+ * told. An ID is only taken if nobody else has had it: the last leader has reserved it,
+ * or the counter has not reached it.
  * <p>
  * The ID of an upsert is doubtful. If it has updated its row, the engine has reported the
- * last ID of the session, which may be of another table. So it only keeps an ID in the
- * gap, which moves no counter. Without a gap, the counter generates the same ID anyway.
+ * last ID of the session, which may be of another table. So it only keeps a reserved ID,
+ * which moves no counter. Otherwise the counter generates the same ID anyway.
  */
 final class ReplayedKeys {
 
@@ -54,12 +55,12 @@ final class ReplayedKeys {
 	private final Map<Step, KeyLookup> lookups;
 
 	/**
-	 * Whether the last leader may have let others pass its IDs. Those lie below the gap.
+	 * Whether the last leader has reserved the IDs, and the present one respects that.
 	 */
-	private final boolean mayBePassed;
+	private final boolean reserves;
 
-	ReplayedKeys(Exchanges exchanges, KeyOrder order, Map<Step, KeyLookup> lookups, boolean mayBePassed) {
-		this.mayBePassed = mayBePassed;
+	ReplayedKeys(Exchanges exchanges, KeyOrder order, Map<Step, KeyLookup> lookups, boolean reserves) {
+		this.reserves = reserves;
 		this.order = order;
 		this.lookups = lookups;
 		this.exchanges = exchanges;
@@ -80,7 +81,7 @@ final class ReplayedKeys {
 		Long first = (keepsHidden || target.columns().contains(table.columns().get(0))) ? firstId(step, table) : null;
 		boolean doubtful = step.result() != null && InsertText.mayUpdate(sql);
 		if (first != null && InsertText.hasFixedRows(sql, step.rows() != null || step.isKeyRead())
-				&& (!doubtful || isInGap(table, first)) && areFree(table, first, first + step.count() - 1)) {
+				&& (!doubtful || isReserved(table, first)) && areFree(table, first, first + step.count() - 1)) {
 			values.put(table.columns().get(0), InsertText.unlessGiven("row_number() OVER () - 1 + " + first));
 			step.replayedKey(first + step.count() - 1);
 			if (doubtful) {
@@ -146,9 +147,8 @@ final class ReplayedKeys {
 			throws IOException, EngineException, NotRepeatableException {
 		String name = table.id().name();
 		String neverGiven = (table.rowid() != Table.Rowid.COUNTED) ? "1"
-				: IdentityGaps.isAhead(name, first) + " OR "
-						+ (this.mayBePassed ? IdentityGaps.areBelowEnd(name, last, this.exchanges.session().term())
-								: IdentityGaps.areSkipped(name, first, last, this.exchanges.session().term()));
+				: CounterQueries.last("main", name, this.exchanges.session().knowsGivenIds()) + " < " + first + " OR "
+						+ reserved(name, last);
 		long end = this.order.matters(name) ? Long.MAX_VALUE
 				: Math.max(last, this.highestDoubtful.getOrDefault(table.id(), last));
 		Long above = this.newIdsAbove.get(table.id());
@@ -157,9 +157,15 @@ final class ReplayedKeys {
 				+ ((above != null) ? noRow + " > " + Math.max(above, last) + ")" : ""));
 	}
 
-	private boolean isInGap(Table table, long id) throws IOException, EngineException, NotRepeatableException {
-		return table.rowid() == Table.Rowid.COUNTED
-				&& holds(IdentityGaps.areSkipped(table.id().name(), id, id, this.exchanges.session().term()));
+	private boolean isReserved(Table table, long id) throws IOException, EngineException, NotRepeatableException {
+		return table.rowid() == Table.Rowid.COUNTED && holds(reserved(table.id().name(), id));
+	}
+
+	/**
+	 * Return a condition that holds unless the counter was restarted since.
+	 */
+	private String reserved(String table, long id) {
+		return this.reserves ? CounterQueries.givenId(table) + " >= " + id : "0";
 	}
 
 	/**
@@ -171,7 +177,7 @@ final class ReplayedKeys {
 			throw new NotRepeatableException(
 					"it can't keep its IDs of " + taking.table() + ", into which another transaction has inserted");
 		}
-		if (holds(IdentityGaps.isAhead(target.table().id().name(), taking.firstId()))) {
+		if (holds(CounterQueries.stored("main", target.table().id().name()) + " < " + taking.firstId())) {
 			taking.repeat(this.exchanges);
 		}
 		else {

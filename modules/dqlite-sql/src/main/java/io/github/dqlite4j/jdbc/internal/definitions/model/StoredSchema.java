@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
@@ -16,7 +17,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,11 +144,18 @@ public record StoredSchema(SchemaSession session) {
 		return !this.session.rows("SELECT 1 FROM " + table.qualified() + " LIMIT 1").isEmpty();
 	}
 
+	/**
+	 * Return the expression for the last ID that the counter of a table has given, or 0.
+	 */
+	public String lastId(String schema, String table) throws SQLException {
+		return CounterQueries.last(schema, table, !this.session.rows(CounterQueries.KNOWS_GIVEN_IDS).isEmpty());
+	}
+
 	public Content content(StoredTable table) throws SQLException {
-		String last = table.definition().hasCounter() ? "(SELECT min(seq, " + (Long.MAX_VALUE - 1) + ") FROM "
-				+ table.schema() + ".sqlite_sequence WHERE name = " + Quoting.literal(table.name()) + ")" : "0";
+		String last = table.definition().hasCounter()
+				? "min(" + lastId(table.schema(), table.name()) + ", " + (Long.MAX_VALUE - 1) + ")" : "0";
 		List<String> row = this.session
-			.rows("SELECT EXISTS (SELECT 1 FROM " + table.qualified() + "), coalesce(" + last + ", 0) + 1")
+			.rows("SELECT EXISTS (SELECT 1 FROM " + table.qualified() + "), " + last + " + 1")
 			.get(0);
 		return new Content(row.get(0).equals("1"), Long.parseLong(row.get(1)));
 	}

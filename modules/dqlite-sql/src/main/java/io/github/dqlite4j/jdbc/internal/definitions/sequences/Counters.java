@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions.sequences;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
@@ -38,8 +39,7 @@ public final class Counters {
 	public static void reset(SchemaSession session, StoredTable table) throws SQLException {
 		TableDefinition definition = table.definition();
 		if (definition.hasCounter()) {
-			session.executeStored(List.of("DELETE FROM " + table.schema() + ".sqlite_sequence WHERE name = "
-					+ Quoting.literal(table.name())));
+			session.executeStored(CounterQueries.restart(table.schema(), table.name()));
 			raise(session, table, StoredIdentity.firstId(definition));
 		}
 		for (String sequence : OwnedSequences.ownedBy(session, table.name())) {

@@ -125,8 +125,8 @@ public final class OwnedSequences {
 	 */
 	public static void replaceCounter(SchemaSession session, String table, String column, String sequence, long start)
 			throws SQLException {
-		List<String> last = session.texts("SELECT seq FROM main.sqlite_sequence WHERE name = ? AND seq >= ?", table,
-				start);
+		List<String> last = session.texts("SELECT id FROM (SELECT " + new StoredSchema(session).lastId("main", table)
+				+ " AS id) WHERE id >= max(?, 1)", start);
 		session.executeWithoutRules("CREATE SEQUENCE " + Quoting.name(sequence) + " START WITH " + start
 				+ (last.isEmpty() ? "" : " RESTART AFTER " + last.get(0)));
 		own(session, sequence, table);
