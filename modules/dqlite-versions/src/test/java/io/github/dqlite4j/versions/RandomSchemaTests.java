@@ -208,7 +208,7 @@ class RandomSchemaTests {
 		}
 		catch (SQLException ex) {
 			assertThat(ex.getMessage()).containsAnyOf("PRIMARY KEY", "UNIQUE", "the last column", "after drop column",
-					"NOT NULL");
+					"needs it", "NOT NULL");
 		}
 	}
 

@@ -66,20 +66,8 @@ class DoubtTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			textBlock = """
-					create table u (cost money check (cost / 4 > 2))                                           | u.cost
-					create table u (a int, b int generated always as (~a + 1))                                 | order of operators
-					create table u (doc jsonb unique)                                                          | A key compares the text
-					create table u (bits bit(8))                                                               | leading zeros
 					create table u (a int, b int, foreign key (a, b) references t match full)                  | MATCH FULL
 					create table u (a int not null, b int not null, foreign key (a, b) references t match full) |
-					create unique index quarter on t ((cost / 4))                                              | t.cost
-					alter table t add check (doc <> '[1]')                                                     | the texts of JSON
-					create trigger g after insert on t begin delete from t where name like new.name; end       | write GLOB
-					create view v as select later from t                                                       | no such column: later
-					create view v as select 1; create view w as select * from v; drop view v                   | w selects from it
-					alter table t add check (p * 2 > 1); alter table t alter p type numeric(9,4)               |
-					alter table t add check (p % 2 > 1); alter table t alter p type numeric(9,4)               | rules of the old type
-					alter table t add h numeric(9,2) as (p / 3); alter table t alter h type numeric(9,4)       | no longer rounds to 2
 					update t set gone = false                                                                  | gone IN (0, 'f')
 					create schema shop; set search_path = shop; delete from t                                  | public.t SET SCHEMA shop
 					""")

@@ -5,6 +5,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.MetadataQueries;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
@@ -13,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
+import io.github.dqlite4j.jdbc.internal.schema.KnownTypes;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,7 @@ public final class CatalogColumns {
 					), split as (
 						select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
 								when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
+								when rtrim(type, '(0123456789)') in (%12$s) then substr(type, 1, instr(type, '%13$s') - 1)
 								when %6$s then '_' || lower(substr(iif(open, substr(type, 1, open - 1), type), %7$d))
 							when instr(type, '%9$s') then 'numeric'
 							when type in ('%10$s', '%8$s%10$s') then 'json' when type in ('%11$s', '%8$s%11$s') then 'jsonb'
@@ -71,6 +74,7 @@ public final class CatalogColumns {
 						from declared
 					), based as (
 						select *, case when type glob '%1$s*' or type = 'XML_TEXT' then 'TEXT' when type = 'OID_BLOB' then 'BLOB'
+							when rtrim(type, '(0123456789)') in (%12$s) and type_name <> 'BIT' then 'ANY'
 							else upper(replace(type_name, '  ', ' ')) end as base, instr(arguments, ',') as comma from split
 					), typed as (
 						select *, iif(is_wide, %4$d, %5$s) as jdbc_type,
@@ -82,7 +86,11 @@ public final class CatalogColumns {
 				.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK,
 						CatalogType.BIGINT.jdbcType(), CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY,
 						ArrayType.PREFIX.length() + 1, SqlType.COPIED, WideDecimals.TYPE, JsonColumns.JSON,
-						JsonColumns.JSONB);
+						JsonColumns.JSONB,
+						KnownTypes.KEPT.stream()
+							.map((name) -> "'" + name + KnownTypes.UNCONVERTED + "'")
+							.collect(Collectors.joining(", ")),
+						KnownTypes.UNCONVERTED);
 
 	private static final String WIDE = "instr(typed.type, '" + WideDecimals.TYPE + "')";
 

@@ -191,7 +191,7 @@ final class DatabaseConversion {
 			String name = ForeignTable.quote(view.getKey());
 			String refusal = attempt("CREATE VIEW " + name + " AS " + view.getValue());
 			if (refusal == null) {
-				// the driver only warns of a table that is missing
+				// what the driver lacks is only refused when the view is read
 				refusal = attempt("SELECT * FROM " + name + " LIMIT 0");
 				if (refusal != null) {
 					execute("DROP VIEW " + name);

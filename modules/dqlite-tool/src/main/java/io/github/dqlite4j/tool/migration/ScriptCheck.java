@@ -11,13 +11,10 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
@@ -49,15 +46,6 @@ final class ScriptCheck {
 	 */
 	private static final Set<String> FOREIGN_CONSTRAINTS = Set.of("KEY", "INDEX", "FULLTEXT", "SPATIAL", "EXCLUDE",
 			"LIKE");
-
-	private static final Pattern KNOWN_TYPE = Pattern
-		.compile("^(|ANY|UUID|JSONB?|BYTEA|RAW|OID)$|^JSON_ARRAY_OF_|INT|CHAR|CLOB|TEXT|BLOB"
-				+ "|REAL|FLOA|DOUB|NUM|DEC|BOOL|BIT|DATE|TIME|YEAR|SERIAL|BINARY|IDENTITY|NATIONAL|LONG");
-
-	private static final String UNKNOWN = " is unknown, so the engine converts"
-			+ " text that looks like a number: '007' becomes 7. Use TEXT";
-
-	private static final String TYPES = "SELECT c.type FROM sqlite_schema t, pragma_table_xinfo(t.name) c WHERE t.type = 'table'";
 
 	private static final String MISSING_PARENTS = """
 			SELECT DISTINCT t.name || ' refers to ' || k."table" FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
@@ -160,8 +148,6 @@ final class ScriptCheck {
 		}
 		List<String> words = statement.words();
 		boolean creates = words.indexOf("CREATE") == 0;
-		boolean alters = words.indexOf("ALTER") == 0 && words.contains("TABLE");
-		List<String> unknown = alters ? unknownTypes() : List.of();
 		this.blocking.beginStatement();
 		SQLException failure = attempt(sql, true);
 		String work = (failure == null) ? this.blocking.of(statement) : "";
@@ -174,7 +160,7 @@ final class ScriptCheck {
 			checkTable(place, failure);
 		}
 		else if (creates && words.contains("VIEW") && failure == null) {
-			// the driver only warns of a table that is missing
+			// what the driver lacks is only refused when the view is read
 			for (String view : texts(
 					"SELECT name FROM sqlite_schema WHERE type = 'view' ORDER BY rowid DESC LIMIT 1")) {
 				report(place, attempt("SELECT * FROM " + Quoting.name(view) + " LIMIT 0", true));
@@ -183,27 +169,9 @@ final class ScriptCheck {
 		else {
 			report(place, failure);
 		}
-		if (alters) {
-			List<String> added = unknownTypes();
-			unknown.forEach(added::remove);
-			added.forEach((type) -> report(place, "The type " + type + UNKNOWN));
-		}
 		if (words.contains("TABLE")) {
 			checkParents(place);
 		}
-	}
-
-	/**
-	 * Return the type of each column whose type is unknown.
-	 */
-	private List<String> unknownTypes() throws SQLException {
-		List<String> types = texts(TYPES);
-		types.removeIf((type) -> !isUnknown(type));
-		return types;
-	}
-
-	private static boolean isUnknown(String type) {
-		return !KNOWN_TYPE.matcher(type.toUpperCase(Locale.ROOT)).find() || SqlType.isUnknown(type);
 	}
 
 	private void checkParents(Place place) throws SQLException {
@@ -219,20 +187,6 @@ final class ScriptCheck {
 			createInParts(place, table);
 			if (this.problems.size() == before) {
 				report(place, failure);
-			}
-		}
-		List<String> unknown = new ArrayList<>();
-		for (String stored : texts("SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = "
-				+ Quoting.literal(table.name()) + " COLLATE NOCASE")) {
-			TableDefinition.parse(stored)
-				.columns()
-				.stream()
-				.filter((column) -> isUnknown(column.declaredType()))
-				.forEach((column) -> unknown.add(column.name()));
-		}
-		for (TableDefinition.Item item : table.items()) {
-			if (item.column() != null && unknown.contains(item.column().name())) {
-				report(place.of(item), "The type" + UNKNOWN);
 			}
 		}
 	}

@@ -16,7 +16,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Selection;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.internal.execution.Translated;
+import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
@@ -26,6 +26,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.ddl.ViewDefinitions;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -314,13 +315,9 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
-	public String translateOrRefuse(String definition) throws SQLException {
-		Translated translated = this.runner.translations().ofCurrentSchema(SchemaNames.parse(definition).get(0));
-		Doubt doubt = translated.translation().doubt();
-		if (doubt != null) {
-			throw doubt.refusal();
-		}
-		return translated.statement().sql();
+	public String editView(String definition, NameChange change) throws SQLException {
+		this.runner.translations().checkSchema(this.deadline);
+		return ViewDefinitions.after(change, definition, this.runner.translations().catalog(this.deadline));
 	}
 
 	@Override

@@ -6,11 +6,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
-import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,21 +21,12 @@ final class SqlLog {
 
 	private static final int MOST = 1000;
 
-	private static final int LONGEST = 500;
-
 	private static final List<String> OF_ACCESS = List.of("GRANT", "REVOKE", "CREATE USER", "CREATE ROLE", "ALTER USER",
 			"ALTER ROLE");
 
 	private static final Set<String> logged = ConcurrentHashMap.newKeySet();
 
 	private SqlLog() {
-	}
-
-	static String warning(Doubt doubt, SqlStatement statement) {
-		String sql = SqlTokens.withoutValues(statement.sql());
-		return doubt.problem() + ". " + DialectAdvice.sentence(doubt.remedy())
-				+ ". This definition follows the rules of SQLite: "
-				+ ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);
 	}
 
 	static void translated(String original, String sent) {

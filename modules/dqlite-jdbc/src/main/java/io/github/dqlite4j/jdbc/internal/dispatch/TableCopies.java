@@ -1,15 +1,15 @@
 package io.github.dqlite4j.jdbc.internal.dispatch;
 
 import java.sql.SQLException;
-import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 
 /**
- * Runs the steps of a {@link CreateTableAs}: both, or none.
+ * Runs the steps of a {@link CreateTableAs}: all, or none.
  */
 final class TableCopies {
 
@@ -31,10 +31,12 @@ final class TableCopies {
 			Parameters parameters = runner.sequenceValues()
 				.bind(new Translated(translated.translation(), statement, false, -1, null), call.arguments(),
 						call.deadline());
-			session.executeStored(List.of(copy.definition()));
+			// this only replaces the names of types that the engine would misread
+			session.executeWithoutRules(SqlParser.verbatim(copy.definition()));
 			SqlStatement insert = copy.insert(translated.statement());
 			runner.sending(insert);
 			runner.executor().execute(insert, parameters, call.deadline());
+			session.executeStored(copy.afterInsert());
 		}, call.deadline());
 		return Result.NO_CHANGES;
 	}

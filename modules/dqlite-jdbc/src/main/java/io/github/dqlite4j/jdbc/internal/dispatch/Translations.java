@@ -205,18 +205,10 @@ final class Translations {
 			Translated translated = null;
 			try {
 				translated = translation.run();
-				T result = execution.run(translated);
-				SqlLog.once(translated.warning());
-				return result;
+				return execution.run(translated);
 			}
 			catch (SQLException ex) {
 				if (!recover(ex, translated, attempts)) {
-					Doubt doubt = (translated != null) ? translated.translation().doubt() : null;
-					String message = String.valueOf(ex.getMessage());
-					if (doubt != null && (message.startsWith("no such column: " + doubt.place().text() + " ")
-							|| message.startsWith("near \"*\"") && doubt.place().text().endsWith("*"))) {
-						throw doubt.refusal();
-					}
 					SQLException ofTrigger = LockingTriggers.explain(ex, statement, this.executor);
 					throw (ofTrigger != null) ? ofTrigger : EngineErrors.explain(ex, statement);
 				}
@@ -283,10 +275,8 @@ final class Translations {
 	String ofPart(TableDefinition part, Map<String, String> others) throws SQLException {
 		SqlStatement written = new SqlStatement(part.place().text(), StatementKind.DEFINITION, List.of("ALTER"), null,
 				0, Set.of());
-		Translated translated = accept(translator((schema, name) -> null).translate(written, part, others), written,
-				-1);
-		SqlLog.once(translated.warning());
-		return translated.statement().sql();
+		return accept(translator((schema, name) -> null).translate(written, part, others), written, -1).statement()
+			.sql();
 	}
 
 	private void refresh(Deadline deadline) throws SQLException {
@@ -355,19 +345,17 @@ final class Translations {
 	}
 
 	/**
-	 * Refuse a translation with a doubt. A definition only gets a warning: a release has
-	 * accepted it, and an applied script can't be edited.
+	 * Refuse a translation with a doubt.
 	 */
 	private Translated accept(Translation translation, SqlStatement original, int schemaVersion) throws SQLException {
 		Doubt doubt = translation.doubt();
-		if (doubt != null && !Translator.isStored(original)) {
+		if (doubt != null) {
 			throw doubt.refusal();
 		}
 		SqlStatement sent = translation.statement();
 		SqlLog.translated(original.sql(), sent.sql());
 
-		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion,
-				(doubt != null) ? SqlLog.warning(doubt, original) : null);
+		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion, null);
 	}
 
 	/**

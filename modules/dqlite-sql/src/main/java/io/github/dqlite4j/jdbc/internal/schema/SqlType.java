@@ -1,6 +1,5 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -46,12 +45,6 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	private static final Pattern SIZE = Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,4})\\s*+)?\\)");
 
 	private static final Pattern WHOLE = Pattern.compile("\\b(TINY|SMALL|MEDIUM|BIG)?INT(EGER)?\\b");
-
-	/**
-	 * The names of types that are no mistakes, although {@link CatalogType} lacks them.
-	 */
-	private static final Pattern UNLISTED = Pattern
-		.compile("NUM|(SMALL)?MONEY|DECIMAL\\d+|SERIAL\\d|IDENTITY|VARBIT|(UN)?SIGNED");
 
 	private static final Pattern TEXT = Pattern.compile("CHAR|CLOB|TEXT");
 
@@ -121,18 +114,6 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 			return "BLOB";
 		}
 		return (upper.contains("REAL") || upper.contains("FLOA") || upper.contains("DOUB")) ? "REAL" : "NUMERIC";
-	}
-
-	/**
-	 * Return whether SQLite turns texts into numbers for a declared type only because it
-	 * does not know the name, as for {@code VARCHR(20)} or {@code STRING}.
-	 */
-	public static boolean isUnknown(String declaration) {
-		List<String> words = List.of(declaration.toUpperCase(Locale.ROOT).split("\\W+"));
-		return affinity(declaration).equals("NUMERIC") && ArrayType.declared(declaration) == null
-				&& (words.contains("STRING") || words.stream()
-					.noneMatch((word) -> UNLISTED.matcher(word).matches()
-							|| !word.isEmpty() && CatalogType.named(word) != null));
 	}
 
 	/**

@@ -20,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -134,15 +133,8 @@ public final class Table {
 	}
 
 	private static Statement.@Nullable Derived view(String definition) throws SQLException {
-		if (!(StatementParser.parse(definition) instanceof Statement.Derived stored)) {
-			return null;
-		}
-		Statement.Derived view = WrittenView.restore(definition, stored);
-		int note = definition.indexOf("/* means (");
-		if (view == stored && note >= 0) {
-			Difference.RENAMED_VIEW.appliesTo(definition.substring(0, note).strip());
-		}
-		return view;
+		return (StatementParser.parse(definition) instanceof Statement.Derived stored)
+				? WrittenView.restore(definition, stored) : null;
 	}
 
 	private void noteKey(Constraint key) {

@@ -39,7 +39,7 @@ final class MissingSyntax {
 					(§ FETCH|FETCH §) .*WITH TIES => This use of WITH TIES => select rank() OVER (ORDER BY …) in a subquery, and compare that
 					§ FETCH|FETCH §|§ OFFSET|OFFSET § => This form of FETCH or OFFSET => write LIMIT count OFFSET start
 					§ USING [<>] => ORDER BY with USING => write ASC or DESC
-					§ INTO => SELECT INTO => write CREATE TABLE, and INSERT … SELECT
+					§ INTO => SELECT INTO => write CREATE TABLE name AS SELECT …
 					§ TABLE => TABLE as a query => write SELECT * FROM
 					SELECT § (FROM|UNION|INTERSECT|EXCEPT|\\)) => A SELECT without columns => select a column or 1
 					EXPLAIN § => EXPLAIN with options => write EXPLAIN QUERY PLAN

@@ -7,12 +7,13 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the query of a view as it was meant, in a comment before the one that any SQLite
  * runs. Only the former has the zone of the application, exact decimals and locks. A
- * checksum tells whether the engine has changed the latter since, as it does for a new
- * name.
+ * checksum tells whether the latter has changed alone, as by a rename in verbatim SQL or
+ * in an earlier release.
  */
 public final class WrittenView {
 
@@ -59,6 +60,26 @@ public final class WrittenView {
 	public static String of(String meant, String portable) {
 		return "/* means (" + checksum(portable) + ") "
 				+ meant.replace("\\", "\\\\").replace("*/", "*\\/").replace("/*", "/\\*") + " */ " + portable;
+	}
+
+	/**
+	 * Return a stored definition with other texts for its queries.
+	 * @param meant the original, or {@code null} to leave any comment as it is
+	 */
+	public static String with(Statement.Derived stored, @Nullable String meant, String portable) {
+		Place query = stored.query().place();
+		String head = query.sql().substring(0, query.start());
+		return ((meant != null) ? COMMENT.matcher(head).replaceFirst("") + of(meant, portable) : head + portable)
+				+ query.sql().substring(query.end());
+	}
+
+	/**
+	 * Return whether the result of {@link #restore} has an original that no longer
+	 * applies.
+	 */
+	public static boolean isOutdated(Statement.Derived view) {
+		Place query = view.query().place();
+		return COMMENT.matcher(query.sql()).region(0, query.start()).find();
 	}
 
 	/**

@@ -2,12 +2,9 @@ package io.github.dqlite4j.jdbc.internal.definitions.alter;
 
 import java.sql.SQLException;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
@@ -19,7 +16,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Runs the actions of an ALTER TABLE.
@@ -56,7 +52,6 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 			session.executeWithoutRules(this.sql);
 		}
 		else {
-			Map<String, List<String>> views = Views.columnsOfViews(session, table.name());
 			TableAlteration alteration = new TableAlteration(catalog, table);
 			for (TableAction action : this.tree.actions()
 				.stream()
@@ -65,13 +60,6 @@ public record AlterTable(Definition.AlterTable tree, String sql) implements Sche
 				run(action, alteration);
 			}
 			alteration.finish();
-			if (!views.isEmpty()) {
-				Views.columnsOfViews(session, alteration.name()).forEach((view, columns) -> {
-					if (!columns.equals(views.get(view))) {
-						Difference.VIEW_COLUMNS.appliesTo(view);
-					}
-				});
-			}
 		}
 	}
 

@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.definitions.alter;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -13,9 +12,10 @@ import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
-import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
+import io.github.dqlite4j.jdbc.internal.definitions.create.DependentViews;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
@@ -34,9 +34,6 @@ import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
-import io.github.dqlite4j.jdbc.internal.syntax.Statement;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
@@ -73,6 +70,7 @@ final class ColumnActions {
 			ConstraintActions.requireNoPrimaryKey(alteration);
 			Identities.moveToSequence(alteration);
 		}
+		keepViews(alteration, List.of(name));
 		ColumnDraft column = alteration.translateColumn(action.item(), null);
 		TableDraft draft = alteration.draft();
 		draft.add((action.position() != null) ? index(action.position(), draft) : draft.columns().size(), column);
@@ -92,6 +90,10 @@ final class ColumnActions {
 			alteration.needsNewDefinition();
 		}
 		checkKeys(alteration, column, hasValue(column));
+	}
+
+	private static void keepViews(TableAlteration alteration, List<String> columns) throws SQLException {
+		new DependentViews(alteration.catalog(), alteration.table()).keep(columns);
 	}
 
 	private static boolean hasValue(ColumnDraft column) {
@@ -152,8 +154,8 @@ final class ColumnActions {
 		}
 		alteration.apply();
 		dropTimeTriggers(alteration, name, true);
+		keepViews(alteration, List.of(name));
 		dropItself(alteration, column, cascade);
-		dropViewsThatQuote(alteration, column.name(), cascade);
 		Identities.dropSequence(alteration, column);
 	}
 
@@ -184,47 +186,22 @@ final class ColumnActions {
 			if (view == null) {
 				throw ex;
 			}
-			dropView(alteration, view, cascade, ex);
+			dropView(alteration, view, column, cascade);
 			dropItself(alteration, column, true);
 		}
 	}
 
-	private static void dropView(TableAlteration alteration, SchemaObject view, boolean cascade, SQLException failure)
+	private static void dropView(TableAlteration alteration, SchemaObject view, ColumnDraft column, boolean cascade)
 			throws SQLException {
 		if (!cascade) {
-			throw new SQLSyntaxErrorException(failure.getMessage() + ". Drop the view first, or add CASCADE",
-					SqlState.DEPENDENT_OBJECTS_STILL_EXIST, failure);
+			throw SqlErrors.syntax(
+					"The column " + alteration.name() + "." + column.name() + " can't be dropped, because the view "
+							+ view.name() + " needs it. Drop the view first, or add CASCADE",
+					SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 		}
 		Set<SchemaObject> views = alteration.catalog().viewsOf(view.name());
 		views.add(view);
 		alteration.session().executeStored(views.stream().map(SchemaObject::drop).toList());
-	}
-
-	/**
-	 * A view may have the name of a dropped column in double quotes, as after RENAME
-	 * COLUMN. The engine accepts that, and takes it for a text from then on.
-	 */
-	private static void dropViewsThatQuote(TableAlteration alteration, String column, boolean cascade)
-			throws SQLException {
-		for (SchemaObject view : alteration.catalog().viewsOf(alteration.name())) {
-			if (view.sql().toLowerCase(Locale.ROOT).contains(Quoting.name(column).toLowerCase(Locale.ROOT))
-					&& alteration.catalog().named(new ObjectName(view.schema(), view.name())) != null
-					&& StatementParser.parse(view.sql()) instanceof Statement.Derived tree) {
-				try {
-					alteration.session()
-						.rows("SELECT 1 FROM (" + Placeholders.numbered(tree.query().place().text(), true)
-								+ ") WHERE 0");
-				}
-				catch (SQLSyntaxErrorException ex) {
-					if (String.valueOf(ex.getMessage())
-						.toLowerCase(Locale.ROOT)
-						.startsWith("no such column: " + column.toLowerCase(Locale.ROOT) + " ")) {
-						dropView(alteration, view, cascade,
-								new SQLException("The view " + view.name() + " needs the column " + column, ex));
-					}
-				}
-			}
-		}
 	}
 
 	/**
@@ -382,6 +359,7 @@ final class ColumnActions {
 		translated.clauses().stream().filter((clause) -> isNew(clause, draft)).forEach(column::add);
 		checkKeys(alteration, translated, true);
 		if (change.position() != null) {
+			keepViews(alteration, List.of());
 			draft.columns().remove(column);
 			draft.columns().add(index(change.position(), draft), column);
 		}
@@ -400,9 +378,8 @@ final class ColumnActions {
 	static void setDefault(TableAlteration alteration, String name, @Nullable Expression value) throws SQLException {
 		ColumnDraft column = alteration.column(name);
 		Identities.release(alteration, column);
-		SchemaLookup.of(alteration.session())
-			.warnOfLabel(column.name(), value,
-					EnumColumn.labels(Objects.requireNonNull(TableDefinition.Item.parse(column.toString()).column())));
+		Defaults.requireLabel(column.name(), value,
+				EnumColumn.labels(Objects.requireNonNull(TableDefinition.Item.parse(column.toString()).column())));
 		Clause clause = (value == null) ? null
 				: alteration
 					.translateColumn(column, TypeConversion.plainType(column) + " DEFAULT " + value.place().text())

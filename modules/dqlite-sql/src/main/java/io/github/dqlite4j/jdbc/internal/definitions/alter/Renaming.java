@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.create.DependentViews;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
@@ -53,8 +54,9 @@ public final class Renaming {
 		alteration.apply();
 		String oldName = alteration.name();
 		List<String> names = names(alteration);
-		rename(alteration, "RENAME TO " + Quoting.name(newName), "there is already another table or index",
-				SqlState.DUPLICATE_TABLE);
+		new DependentViews(alteration.catalog(), alteration.table()).rename(List.of(), newName,
+				(session) -> rename(alteration, "RENAME TO " + Quoting.name(newName),
+						"there is already another table or index", SqlState.DUPLICATE_TABLE));
 		alteration.renamed(newName);
 		OwnedSequences.tableRenamed(alteration.session(), oldName, newName);
 		keep(alteration, names);
@@ -88,8 +90,10 @@ public final class Renaming {
 		ColumnDraft column = alteration.column(name);
 		if (!column.name().equals(newName)) {
 			List<String> names = names(alteration);
-			rename(alteration, "RENAME COLUMN " + Quoting.name(name) + " TO " + Quoting.name(newName),
-					"duplicate column name", SqlState.DUPLICATE_COLUMN);
+			new DependentViews(alteration.catalog(), alteration.table()).rename(List.of(name), newName,
+					(session) -> rename(alteration,
+							"RENAME COLUMN " + Quoting.name(name) + " TO " + Quoting.name(newName),
+							"duplicate column name", SqlState.DUPLICATE_COLUMN));
 			keep(alteration, names);
 		}
 	}

@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.StoredCalculations;
 import io.github.dqlite4j.jdbc.internal.definitions.create.Views;
@@ -22,9 +24,9 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
-import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredRounding;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -41,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * as {@code round((price) * (2), 2)}, which would go on rounding to two digits.
  * <p>
  * The written text is not stored. {@link StoredCalculations} guesses it, and the guess is
- * only used if the old types translate it to what is stored. Otherwise the definition
- * stays, with a warning.
+ * only used if the old types translate it to what is stored. Otherwise the change is
+ * refused.
  */
 final class Retranslation {
 
@@ -142,7 +144,7 @@ final class Retranslation {
 	 * @param stores whether it may round a value only to store it in the column
 	 */
 	private @Nullable String written(String name, String stored, boolean stores, Rule rule) throws SQLException {
-		String plain = StoredCalculations.plainDecimals(StoredCalculations.plainTimes(stored));
+		String plain = StoredCalculations.plainDecimals(StoredCalculations.plainTimes(StoredRounding.unmarked(stored)));
 		boolean isDate = this.old.kind() == SqlType.Kind.DATE;
 		if (!isDate || !StoredCalculations.hasAny(plain, CUTS_TIME)) {
 			for (String guess : stores ? List.of(StoredCalculations.withoutRounding(plain, this.old.scale()), plain)
@@ -156,7 +158,7 @@ final class Retranslation {
 		boolean wide = (this.changesWidth || this.old.isWide()) && (!stored.startsWith("CREATE TRIGGER")
 				|| ColumnChange.mentions(stored, this.column.name()) || ColumnChange.mentions(stored, "INSERT"));
 		if (!stores && !wide || StoredCalculations.hasAny(stored, isDate ? CUTS_TIME : ROUNDS)) {
-			warn(name, "that may keep the rules of the old type: drop it, and define it again");
+			throw refusal(name, "which is stored for the old type");
 		}
 		// as it is stored, it would compare texts with numbers
 		return wide ? StoredCalculations.withoutDecimalTexts(stored) : null;
@@ -178,9 +180,9 @@ final class Retranslation {
 	void run() throws SQLException {
 		for (Map.Entry<Clause, String> each : this.clauses.entrySet()) {
 			Clause clause = each.getKey();
-			String sql = translate(clause, each.getValue());
+			String sql = StoredRounding.following(clause.expression(), translate(clause, each.getValue()));
 			if (this.column.clauses().contains(clause)) {
-				warnOfRounding(describe(clause), clause.expression(), sql);
+				requireSameRounding(describe(clause), clause.expression(), sql);
 			}
 			clause.setExpression(sql);
 		}
@@ -200,9 +202,10 @@ final class Retranslation {
 		List<String> tables = new ArrayList<>();
 		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
 			String written = this.triggers.get(trigger.name());
-			String sql = (written != null) ? this.session.translate(written) : trigger.sql();
+			String sql = (written != null) ? StoredRounding.following(trigger.sql(), this.session.translate(written))
+					: trigger.sql();
 			if (!Table.signature(sql).equals(Table.signature(trigger.sql()))) {
-				warnOfRounding("trigger " + trigger.name(), trigger.sql(), sql);
+				requireSameRounding("trigger " + trigger.name(), trigger.sql(), sql);
 				tables.add(trigger.table());
 			}
 			if (ObjectName.isAmong(trigger.table(), tables) && !trigger.isOfVersions()) {
@@ -215,12 +218,12 @@ final class Retranslation {
 
 	/**
 	 * For a column with two digits, {@code round(a * b, 2)} and {@code a * b} are stored
-	 * alike.
+	 * alike, but for their {@link StoredRounding}. Earlier releases have not written
+	 * that.
 	 */
-	private void warnOfRounding(String name, String before, String after) {
-		if (roundsToOldScale(before) && !roundsToOldScale(after)) {
-			warn(name, "that no longer rounds to " + this.old.scale()
-					+ " digits: if it was written with round, drop it and define it again");
+	private void requireSameRounding(String name, String before, String after) throws SQLException {
+		if (roundsToOldScale(before) && !roundsToOldScale(after) && !StoredRounding.isByColumns(before)) {
+			throw refusal(name, "which may or may not have been written to round to " + this.old.scale() + " digits");
 		}
 	}
 
@@ -249,9 +252,11 @@ final class Retranslation {
 				: "generated column " + clause.columns().get(0);
 	}
 
-	private void warn(String name, String remedy) {
-		Refusals.warn("Changing the type of " + this.alteration.name() + "." + this.column.name() + " while the " + name
-				+ " uses it", remedy);
+	private SQLException refusal(String name, String reason) {
+		return SqlErrors.state(
+				"The type of " + this.alteration.name() + "." + this.column.name() + " can't be changed beside the "
+						+ name + ", " + reason + ". Drop that first, and define it again afterwards",
+				SqlState.NOT_SUPPORTED);
 	}
 
 	@FunctionalInterface

@@ -1,10 +1,14 @@
 package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
@@ -38,6 +42,21 @@ public final class Defaults {
 	private static final Set<String> LITERAL_TYPES = Set.of("DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID");
 
 	private Defaults() {
+	}
+
+	/**
+	 * Refuse a default that is a text, but none of the labels of its column.
+	 * @param labels those of its enum; none for another type
+	 */
+	public static void requireLabel(String column, @Nullable Expression value, List<String> labels)
+			throws SQLException {
+		String label = (value != null) ? text(value) : null;
+		if (label != null && !labels.isEmpty() && !labels.contains(label)) {
+			throw SqlErrors.data(
+					"The default " + Quoting.literal(label) + " of " + column + " is no label of its enum. Use one of "
+							+ labels.stream().map(Quoting::literal).collect(Collectors.joining(", ")),
+					SqlState.INVALID_TEXT_REPRESENTATION);
+		}
 	}
 
 	/**

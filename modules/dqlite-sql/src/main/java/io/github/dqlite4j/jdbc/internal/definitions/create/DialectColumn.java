@@ -5,12 +5,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.CurrentTime;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
@@ -22,7 +24,7 @@ import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.KnownTypes;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -43,12 +45,6 @@ import org.jspecify.annotations.Nullable;
  * {@code tags text[]} becomes {@code tags JSON_ARRAY_OF_TEXT}.
  */
 final class DialectColumn {
-
-	/**
-	 * Types that hold any text. SQLite must see TEXT or BLOB in their names, or it stores
-	 * {@code '007'} as 7.
-	 */
-	private static final Map<String, String> STORED_NAMES = Map.of("OID", "OID_BLOB", "XML", "XML_TEXT");
 
 	private static final Set<String> IGNORING_CASE = Set.of("CITEXT", "VARCHAR_IGNORECASE");
 
@@ -149,18 +145,23 @@ final class DialectColumn {
 		String custom = customName();
 		List<String> labels = (custom != null) ? this.table.surroundings().labels(custom) : this.type.labels();
 		if (labels != null && (custom != null || !labels.isEmpty())) {
-			this.table.surroundings().warnOfLabel(this.name, this.column.defaultValue(), labels);
+			Defaults.requireLabel(this.name, this.column.defaultValue(), labels);
 			this.added.add(EnumColumn.check((custom != null) ? custom : this.name, this.name, labels));
 			return EnumColumn.type(custom);
 		}
 		if (this.type.isUnsigned() && !this.table.isOnlyKey(this.name)) {
 			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
 		}
+		String stored = KnownTypes.stored(this.type);
+		if (stored != null) {
+			return stored;
+		}
 		String plain = plainType();
-		if (SqlType.isUnknown(plain)) {
-			this.table.surroundings()
-				.tolerate("The unknown type " + plain + " of " + this.name,
-						"a text that looks like a number is stored as one, so '007' becomes 7: correct the name, or declare TEXT");
+		if (KnownTypes.isUnknown(plain) && this.table.surroundings().createsTable()) {
+			throw SqlErrors.syntax(
+					"The type " + plain + " of " + this.table.name() + "." + this.name
+							+ " is unknown. Correct its name, create it before with CREATE TYPE, or declare TEXT",
+					SqlState.UNDEFINED_OBJECT);
 		}
 		String json = JsonColumns.keepingText(plain);
 		if (!json.equals(plain)) {
@@ -203,7 +204,7 @@ final class DialectColumn {
 		}
 		String element = EnumArrayColumn.elementName(this.type.place().text());
 		List<String> labels = elementLabels();
-		if (element != null && this.table.surroundings() instanceof SchemaLookup.Unknown) {
+		if (element != null && !this.table.surroundings().createsTable()) {
 			// the table is translated again once the enums can be looked up
 			return ArrayType.ofEnum(labels).declaration();
 		}
@@ -246,19 +247,13 @@ final class DialectColumn {
 			throw Refusals.unsupported("The type " + Place.shown(written),
 					"an interval has no fields: declare INTERVAL, or keep a number of seconds");
 		}
-		if (this.type.name().matches("VARBIT|BIT VARYING")
-				|| this.type.name().equals("BIT") && SqlType.declared(written).size() > 1) {
-			this.table.surroundings()
-				.tolerate("The type " + written + " of " + this.name,
-						"bits would be stored as a decimal number, without leading zeros: declare VARCHAR or BIGINT");
-		}
 		List<String> arguments = this.type.arguments().stream().map(Place::text).toList();
 		List<String> sizes = arguments.stream()
 			.filter((size) -> !size.equalsIgnoreCase("MAX"))
 			.map(DialectColumn::size)
 			.toList();
 		if (!this.type.irregular() && sizes.equals(arguments)) {
-			return STORED_NAMES.getOrDefault(written.toUpperCase(Locale.ROOT), written);
+			return written;
 		}
 		return this.type.wordsWithoutSign().stream().map(SqlToken::text).collect(Collectors.joining(" "))
 				+ ((this.type.isUnsigned() && this.type.name().contains("INT")) ? " unsigned" : "")
@@ -389,9 +384,9 @@ final class DialectColumn {
 	private void translateKey(Constraint clause, Constraint.Key key) {
 		if (key.nullsEqual()) {
 			this.table.after()
-				.add("CREATE UNIQUE INDEX " + Quoting.name(this.table.name() + "_" + this.name + "_key") + " ON "
-						+ Quoting.name(this.table.name()) + " (" + Quoting.identifier(this.name)
-						+ ") NULLS NOT DISTINCT");
+				.add("CREATE UNIQUE INDEX " + Quoting.name(this.table.name() + "_" + this.name + "_key")
+						+ SchemaObject.CONSTRAINT + " ON " + Quoting.name(this.table.name()) + " ("
+						+ Quoting.identifier(this.name) + ") NULLS NOT DISTINCT");
 			this.edits.remove(clause.main());
 		}
 		else if (key.foreign()) {

@@ -2,15 +2,10 @@ package io.github.dqlite4j.jdbc.internal.definitions.create;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
-import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.types.EnumTypes;
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,23 +29,11 @@ public interface SchemaLookup {
 	boolean widensDecimals();
 
 	/**
-	 * Warn of a construct when the statement runs.
+	 * Return whether this translation is the one to store. Only that may refuse a name,
+	 * so that {@code IF NOT EXISTS} skips a table with any types.
 	 */
-	default void tolerate(String construct, String remedy) {
-		Refusals.warn(construct, remedy);
-	}
-
-	/**
-	 * Warn of a default that is a text, but none of the labels of its column.
-	 * @param labels those of its enum; none for another type
-	 */
-	default void warnOfLabel(String column, @Nullable Expression value, List<String> labels) {
-		String label = (value != null) ? Defaults.text(value) : null;
-		if (label != null && !labels.isEmpty() && !labels.contains(label)) {
-			tolerate("The default " + Quoting.literal(label) + " of " + column,
-					"it is no label of the enum, so an insert that needs it fails: use one of "
-							+ labels.stream().map(Quoting::literal).collect(Collectors.joining(", ")));
-		}
+	default boolean createsTable() {
+		return true;
 	}
 
 	static SchemaLookup of(SchemaSession session) {
@@ -86,8 +69,9 @@ public interface SchemaLookup {
 		}
 
 		@Override
-		public void tolerate(String construct, String remedy) {
+		public boolean createsTable() {
 			this.asked = true;
+			return false;
 		}
 
 		@Override

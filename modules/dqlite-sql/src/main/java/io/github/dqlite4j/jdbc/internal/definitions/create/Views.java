@@ -3,47 +3,42 @@ package io.github.dqlite4j.jdbc.internal.definitions.create;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.StoredCalculations;
+import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
-import io.github.dqlite4j.jdbc.internal.definitions.pgcatalog.CatalogViews;
-import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
-import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
-import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs CREATE VIEW, CREATE TABLE … AS and DROP VIEW.
  * <p>
- * {@code CREATE OR REPLACE VIEW v AS …} becomes {@code DROP VIEW IF EXISTS "v"} and
- * {@code CREATE VIEW v AS …}, with its {@linkplain WrittenView#marked mark}. Then
- * {@code SELECT * FROM `v` LIMIT 0} checks its names, which SQLite would only do on first
- * use.
+ * {@code CREATE VIEW v AS SELECT * FROM t} is stored with its
+ * {@linkplain WrittenView#marked mark}, and with the present columns of {@code t} in
+ * place of the star. Then {@code SELECT * FROM "v" LIMIT 0} checks its names, which
+ * SQLite would only do on first use.
  */
 public final class Views {
 
-	private static final Logger logger = LoggerFactory.getLogger(Views.class);
+	private static final Pattern PLAIN_NAME = Pattern.compile("(?i)(?!(null|true|false)$)[\\p{L}_][\\p{L}\\d_]*+");
 
 	private static final String DROP = "DROP VIEW";
 
@@ -63,54 +58,116 @@ public final class Views {
 		edits.replace(written.selection(),
 				(written.lacksAs() ? "AS " : "") + (written.empty() ? "SELECT * FROM (" + query + ") WHERE 0" : query));
 		String create = edits.text();
-		String name = written.head().name().text();
-		if (written.head().replaces()) {
-			return (session) -> replace(session, name, create);
-		}
 		if (derived.view()) {
-			return (session) -> {
-				session.executeWithoutRules(WrittenView.marked(create));
-				requireRunnable(session, name);
-			};
+			return (session) -> create(new StoredSchema(session), written.head(), WrittenView.marked(create));
 		}
 		return create.equals(sql) ? null : (session) -> session.executeWithoutRules(create);
 	}
 
-	/**
-	 * SQLite does not look at a new view. Applied scripts may create one before its
-	 * tables and columns, or with SQL that only PostgreSQL's rules refuse. The statements
-	 * that use such a view fail.
-	 */
-	private static void requireRunnable(SchemaSession session, String name) throws SQLException {
-		try {
-			session.query("SELECT * FROM " + Quoting.name(name) + " LIMIT 0");
+	private static void create(StoredSchema catalog, Definition.Head head, String create) throws SQLException {
+		SchemaSession session = catalog.session();
+		ObjectName name = new ObjectName(head.temporary() ? "temp" : "main", head.name().text());
+		StoredTable old = (head.replaces() || head.conditional()) ? catalog.find(name) : null;
+		if (old != null && !head.replaces()) {
+			return;
 		}
-		catch (SQLSyntaxErrorException ex) {
-			String reason = String.valueOf(ex.getMessage());
-			String message = "The view " + name + " can't run: " + reason;
-			boolean comesLater = (reason.startsWith("no such table") || reason.startsWith("no such column"))
-					&& !DialectAdvice.isIn(reason) && !CatalogViews.mayBeAsked(reason);
-			SchemaObject view = new StoredSchema(session).named(new ObjectName("", name));
-			if (!comesLater && !(view != null && new StoredSchema(session).isReadable(view))) {
-				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);
-			}
-			logger.warn("{}. It is created all the same", message);
+		if (old != null && !old.object().is("view")) {
+			throw SqlErrors.syntax(name.text() + " is a table, and no view. Drop it first, or choose another name",
+					SqlState.WRONG_OBJECT_TYPE);
+		}
+		String definition = session.editView(session.translate(create), NameChange.NONE);
+		if (old != null) {
+			replace(catalog, old, definition);
+		}
+		else {
+			session.executeStored(List.of(definition));
+			requireRunnable(catalog, name);
 		}
 	}
 
 	/**
-	 * The triggers of a view would go with it. SQLite does not look at a new view, so a
-	 * wrong one would take the place of the working one.
+	 * SQLite does not look at a new view.
+	 * @return the names of its columns
 	 */
-	private static void replace(SchemaSession session, String name, String create) throws SQLException {
-		List<SchemaObject> triggers = new StoredSchema(session)
-			.objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE", name);
-		session.executeWithoutRules("DROP VIEW IF EXISTS " + Quoting.name(name));
-		session.executeWithoutRules(WrittenView.marked(create));
-		session.rows("SELECT 1 FROM pragma_table_info(?)", name);
-		requireRunnable(session, name);
-		session.executeStored(triggers.stream().map(SchemaObject::sql).toList());
-		translateWritable(session);
+	private static List<String> requireRunnable(StoredSchema catalog, ObjectName name) throws SQLException {
+		SchemaObject view = catalog.get(name).object();
+		try {
+			catalog.session().query("SELECT * FROM " + Quoting.name(view.name()) + " LIMIT 0");
+		}
+		catch (SQLSyntaxErrorException ex) {
+			String reason = String.valueOf(ex.getMessage());
+			// PostgreSQL may run it, so only the statements that use it are refused
+			boolean unsupported = SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.equals(ex.getSQLState());
+			if (!unsupported || !catalog.isReadable(view)) {
+				throw new SQLSyntaxErrorException("The view " + view.name() + " can't run: " + reason,
+						reason.startsWith("no such table") ? SqlState.UNDEFINED_TABLE : ex.getSQLState(),
+						ex.getErrorCode(), ex);
+			}
+		}
+		List<String> columns = columns(catalog, view);
+		for (String column : columns) {
+			// the engine calls the second id id:1
+			String first = column.replaceFirst(":\\d+$", "");
+			if (!first.equals(column) && ObjectName.isAmong(first, columns)) {
+				throw SqlErrors.syntax("The view " + view.name() + " would have the column " + first
+						+ " twice. List its columns, and give one of them an alias", SqlState.DUPLICATE_COLUMN);
+			}
+		}
+		return columns;
+	}
+
+	static List<String> columns(StoredSchema catalog, SchemaObject view) throws SQLException {
+		return catalog.session().texts("SELECT name FROM pragma_table_info(?, ?)", view.name(), view.schema());
+	}
+
+	/**
+	 * Give a view another query. It keeps its triggers, and the views on it their
+	 * columns.
+	 */
+	private static void replace(StoredSchema catalog, StoredTable old, String definition) throws SQLException {
+		SchemaObject view = old.object();
+		List<String> before = catalog.isReadable(view) ? columns(catalog, view) : List.of();
+		DependentViews dependents = new DependentViews(catalog, old);
+		List<SchemaObject> working = dependents.working();
+		DependentViews.replace(catalog, view, definition);
+		List<String> after = requireRunnable(catalog, old.fullName());
+		// one without the mark may have followed its table, and has other columns by now
+		if (StatementParser.parse(view.sql()) instanceof Statement.Derived tree && WrittenView.isMarked(tree)) {
+			requireColumns(view.name(), before, after);
+		}
+		List<String> added = after.stream().filter((column) -> !ObjectName.isAmong(column, before)).toList();
+		if (!working.isEmpty() && !added.isEmpty()) {
+			// only the old query tells what their names mean
+			DependentViews.replace(catalog, catalog.get(old.fullName()).object(), view.create());
+			dependents.keep(added);
+			DependentViews.replace(catalog, view, definition);
+		}
+		for (SchemaObject dependent : working) {
+			if (!catalog.isReadable(dependent)) {
+				throw SqlErrors.syntax(
+						"The view " + dependent.name() + " needs a column that " + view.name()
+								+ " would lose. Keep the column, or drop that view first",
+						SqlState.INVALID_TABLE_DEFINITION);
+			}
+		}
+		translateWritable(catalog.session());
+	}
+
+	/**
+	 * Refuse to drop, rename or move a column. The name of a calculated one without an
+	 * alias is its text here, which may change.
+	 */
+	private static void requireColumns(String view, List<String> before, List<String> after) throws SQLException {
+		for (int i = 0; i < before.size(); i++) {
+			boolean stays = i < after.size() && (before.get(i).equalsIgnoreCase(after.get(i))
+					|| !PLAIN_NAME.matcher(before.get(i)).matches() || !PLAIN_NAME.matcher(after.get(i)).matches());
+			if (!stays) {
+				throw SqlErrors.syntax(
+						"The view " + view + " would lose its column " + before.get(i) + " at position " + (i + 1)
+								+ ". CREATE OR REPLACE VIEW can only add columns at the end: write DROP VIEW before it",
+						SqlState.INVALID_TABLE_DEFINITION);
+			}
+		}
 	}
 
 	/**
@@ -139,17 +196,13 @@ public final class Views {
 				// it compares no wide decimals, or no longer
 				sql = written.equals(view.sql()) ? written : session.translate(written);
 			}
-			if (!sql.equals(view.sql())) {
-				List<SchemaObject> triggers = catalog.get(new ObjectName(view.schema(), view.name())).triggers();
-				session.executeStored(List.of(view.drop(), view.withSql(sql).create()));
-				session.executeStored(triggers.stream().map(SchemaObject::create).toList());
-			}
+			DependentViews.replace(catalog, view, view.withSql(sql).create());
 		}
 	}
 
 	/**
-	 * Undo {@link #translateWritable}. After a rename, only the stored query has the new
-	 * names.
+	 * Undo {@link #translateWritable}. After a verbatim rename, only the stored query has
+	 * the new names.
 	 */
 	private static String written(String sql) throws SQLException {
 		if (!sql.contains(WrittenView.FOR_TRIGGERS)
@@ -161,45 +214,24 @@ public final class Views {
 	}
 
 	/**
-	 * Return the steps of DROP VIEW. In its plain form, SQLite lets other views wait for
-	 * a new one of the name.
+	 * Return the steps of DROP VIEW. A script that has suspended foreign keys, as a dump
+	 * of MySQL does, drops and creates its views in any order.
 	 */
 	public static SchemaChange planDrop(Definition.Drop drop) {
-		if (!drop.foreign()) {
-			return (session) -> {
-				Identifier name = drop.names().get(0);
-				List<String> before = List.copyOf(columnsOfViews(session, name.text()).keySet());
-				session.executeWithoutRules(DROP + (drop.conditional() ? " IF EXISTS " : " ") + name.place().text());
-				if (!before.isEmpty() && columnsOfViews(session, name.text()).size() < before.size()) {
-					Refusals.warn("Dropping the view " + name.text() + " while " + before.get(0) + " selects from it",
-							"that view fails until this one is created again");
-				}
-			};
-		}
 		return (session) -> {
 			Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-			for (String name : drop.texts()) {
-				if (!new StoredSchema(session).objects("name = ? COLLATE NOCASE", name).isEmpty()) {
-					names.add(name);
+			for (ObjectName name : ObjectName.droppedBy(drop)) {
+				if (new StoredSchema(session).find(name) != null) {
+					names.add(name.text());
 				}
-				session.executeWithoutRules(DROP + (drop.conditional() ? " IF EXISTS " : " ") + Quoting.name(name));
+				session.executeWithoutRules(DROP + (drop.conditional() ? " IF EXISTS " : " ")
+						+ (name.schema().isEmpty() ? "" : name.schema() + ".") + Quoting.name(name.text()));
 			}
-			dropDependents(session, names, drop.cascades());
+			ForeignKeyChecks checks = ForeignKeyChecks.of(session);
+			if (drop.cascades() || checks.enforced() && !checks.deferred()) {
+				dropDependents(session, names, drop.cascades());
+			}
 		};
-	}
-
-	/**
-	 * Return the columns of the working views that select from a table or view.
-	 */
-	public static Map<String, List<String>> columnsOfViews(SchemaSession session, String name) throws SQLException {
-		Map<String, List<String>> columns = new TreeMap<>();
-		for (SchemaObject view : new StoredSchema(session).viewsOf(name)) {
-			if (!view.name().startsWith("dolt_") && !view.name().startsWith("vc_")
-					&& !view.name().equalsIgnoreCase(name) && new StoredSchema(session).isReadable(view)) {
-				columns.put(view.name(), session.texts("SELECT name FROM pragma_table_info(?)", view.name()));
-			}
-		}
-		return columns;
 	}
 
 	/**
@@ -232,7 +264,6 @@ public final class Views {
 		SchemaSession session = catalog.session();
 		try {
 			session.executeStored(List.of("ALTER TABLE " + table.qualified() + " " + action));
-			translateWritable(session);
 		}
 		catch (SQLSyntaxErrorException ex) {
 			String message = String.valueOf(ex.getMessage());

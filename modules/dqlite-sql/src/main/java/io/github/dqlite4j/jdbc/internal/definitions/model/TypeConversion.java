@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
+import io.github.dqlite4j.jdbc.internal.schema.KnownTypes;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
@@ -37,6 +38,10 @@ public final class TypeConversion {
 	 */
 	public static String plainType(ColumnDraft column) {
 		TypeName type = TypeName.parse(column.type());
+		if (KnownTypes.isUnknown(column.type())) {
+			// an earlier release or verbatim SQL has accepted it
+			return isText(column.type()) ? "TEXT" : "ANY";
+		}
 		return type.name().startsWith(EnumColumn.TYPE) ? "TEXT" : type.name().contains("SERIAL") ? "BIGINT"
 				: JsonColumns.asStored(WideDecimals.notWidened(column.type()));
 	}

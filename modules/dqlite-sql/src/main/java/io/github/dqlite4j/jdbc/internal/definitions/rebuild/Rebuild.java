@@ -22,7 +22,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.Counters;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -218,7 +217,7 @@ public final class Rebuild {
 		for (ColumnDraft column : storedColumns()) {
 			boolean wide = column == alias && column.declared() == null
 					|| oldAlias != null && oldAlias.is(column.name()) && !this.conversions.containsKey(column);
-			String type = wide ? "BIGINT" : typeInCopy(column);
+			String type = wide ? "BIGINT" : column.type().equalsIgnoreCase("ANY") ? "" : column.type();
 			String name = Quoting.identifier(column.name());
 			if (this.old.find(column.name()) != null) {
 				definitions.add(name + " " + type);
@@ -238,42 +237,6 @@ public final class Rebuild {
 		fill("INSERT INTO " + copyName() + " (" + String.join(", ", targets) + ") SELECT " + String.join(", ", values)
 				+ " FROM " + Quoting.name(this.table.name()) + ((rowid != null) ? " ORDER BY " + rowid : ""),
 				calculates);
-		for (ColumnDraft column : storedColumns()) {
-			if (getsUnknownType(column)) {
-				requireSameTexts(column);
-			}
-		}
-	}
-
-	private boolean getsUnknownType(ColumnDraft column) {
-		return this.conversions.containsKey(column) && SqlType.isUnknown(column.type());
-	}
-
-	/**
-	 * The texts for an unknown type stay as they are until they have been looked at.
-	 */
-	private String typeInCopy(ColumnDraft column) {
-		if (getsUnknownType(column)) {
-			return TypeConversion.isText(column.type()) ? column.type().replaceFirst("(?i)STRING", "VARCHAR") : "";
-		}
-		return column.type().equalsIgnoreCase("ANY") ? "" : column.type();
-	}
-
-	/**
-	 * Refuse a type that would turn a text into a number with another spelling. A text
-	 * only equals its cast if all of it is a number.
-	 */
-	private void requireSameTexts(ColumnDraft column) throws SQLException {
-		if (!this.session.rows("""
-				SELECT 1 FROM %3$s
-				WHERE typeof(%1$s) = 'text' AND %1$s = %2$s AND %1$s <> CAST(%2$s AS TEXT) LIMIT 1""".formatted(
-				Quoting.identifier(column.name()), "CAST(" + Quoting.identifier(column.name()) + " AS NUMERIC)",
-				copyName()))
-			.isEmpty()) {
-			throw SqlErrors.syntax("The type " + column.type() + " of " + this.table.name() + "." + column.name()
-					+ " is unknown, so some of its texts would change, as '007' would become 7. Nothing was changed. Correct the name, or declare TEXT",
-					SqlState.UNDEFINED_OBJECT);
-		}
 	}
 
 	private void fill(String insert, boolean calculates) throws SQLException {

@@ -278,7 +278,7 @@ final class RaisingTrigger {
 		for (String column : columns) {
 			new TableDraft(this.table.object()).column(column);
 		}
-		String sql = session.translateOrRefuse("CREATE TRIGGER "
+		String sql = session.translate("CREATE TRIGGER "
 				+ Quoting.name(new StoredSchema(session).freeName(this.table.name() + "." + this.origin.name()))
 				+ (this.trigger.events().before() ? " BEFORE " : " AFTER ") + (truncates ? "DELETE" : this.verb)
 				+ (columns.isEmpty() ? "" : " OF " + ObjectName.list(columns)) + " ON " + name + " BEGIN "

@@ -42,12 +42,9 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 	 * {@code public} keeps that meaning.
 	 */
 	public void create(Definition.CreateSchema create) throws SQLException {
-		String remedy = "main means every schema, and temp the temporary tables: choose another name";
-		if (create.name().equals("temp")) {
-			throw Refusals.unsupported("A schema temp", remedy);
-		}
-		if (create.name().equals("main")) {
-			Refusals.warn("A schema main", remedy);
+		if (Set.of("main", "temp").contains(create.name())) {
+			throw Refusals.unsupported("A schema " + create.name(),
+					"main means every schema, and temp the temporary tables: choose another name");
 		}
 		String name = create.name();
 		create(name);

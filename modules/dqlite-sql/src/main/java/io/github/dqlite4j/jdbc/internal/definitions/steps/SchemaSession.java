@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -34,14 +35,15 @@ public interface SchemaSession extends StoredStatements {
 	String translate(TableDefinition part, Map<String, String> others) throws SQLException;
 
 	/**
-	 * Return the text to store for a trigger.
+	 * Return the text to store for a trigger or view.
 	 */
 	String translate(String definition) throws SQLException;
 
 	/**
-	 * Like {@link #translate(String)}, but refuse what may not give PostgreSQL's answer.
+	 * Return the stored definition with which a view keeps its columns and its meaning
+	 * through a change that has not happened yet.
 	 */
-	String translateOrRefuse(String definition) throws SQLException;
+	String editView(String definition, NameChange change) throws SQLException;
 
 	/**
 	 * Return whether the node has the functions whose names begin with {@code dqlite_}.

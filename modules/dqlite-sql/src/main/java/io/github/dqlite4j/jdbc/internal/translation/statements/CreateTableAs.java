@@ -1,13 +1,19 @@
 package io.github.dqlite4j.jdbc.internal.translation.statements;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -16,18 +22,18 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
-import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
-import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -35,65 +41,54 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two steps of a {@code CREATE TABLE … AS} that keeps its types. SQLite would declare
- * only affinities, such as {@code NUM} for decimals, times and booleans.
+ * The steps of a {@code CREATE TABLE … AS}, which gives the copy the types of its query.
+ * SQLite would declare only affinities, such as {@code NUM} for decimals and times.
  * <p>
  * {@code CREATE TABLE c AS SELECT price FROM t} becomes
- * {@code CREATE TABLE c ("price" COPIED_NUMERIC(9,2))} and
+ * {@code CREATE TABLE c ("price" NUMERIC(9,2))} and
  * {@code INSERT INTO main."c" SELECT price FROM t}.
  *
  * @param schema {@code main} or {@code temp}
  * @param name the name of the new table
- * @param definition the statement that creates it without rows
+ * @param columns the types of its columns by their names, in their order
+ * @param hidesSource whether it has the name of a table that the query reads
  * @param queryStart where the query begins in the translated statement
- * @param wide the positions of the columns that are wide decimals
  */
-public record CreateTableAs(String schema, String name, String definition, int queryStart, Set<Integer> wide) {
-
-	private static final Pattern KEPT_BY_SQLITE = Pattern.compile("(?i)|INT|TEXT|REAL|NUM|BLOB");
-
-	private static final String MAX_PRECISION = "1000";
+public record CreateTableAs(String schema, String name, List<Map.Entry<String, StoredType>> columns,
+		boolean hidesSource, int queryStart) {
 
 	/**
-	 * Return the steps, or {@code null} if SQLite's own statement must do.
+	 * The name of a copy while it is filled, if its own would hide the source.
+	 */
+	private static final String UNFINISHED = "dqlite_copy";
+
+	/**
+	 * Return the steps, or {@code null} if not all columns are known.
 	 */
 	static @Nullable CreateTableAs of(Context context, Statement.Derived table, TranslatedQuery rows)
 			throws SQLException {
-		Place name = table.written().head().name().place();
-		String plainName = table.written().head().name().text();
-		// a temporary table would hide the table of the same name that fills it
-		if (!rows.relation().complete() || context.sources().stream().anyMatch(plainName::equalsIgnoreCase)) {
+		if (!rows.relation().complete()) {
 			return null;
 		}
-		String head = name.sql().substring(0, name.end());
-		StringJoiner definition = new StringJoiner(", ", head + " (", ")");
+		Place head = table.written().head().name().place();
+		String name = table.written().head().name().text();
+		List<Map.Entry<String, StoredType>> columns = new ArrayList<>();
 		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-		boolean needed = false;
-		Set<Integer> wide = new TreeSet<>();
 		for (Relation.Output output : rows.relation().columns()) {
-			Value value = rows.firstValues().get(names.size());
-			if (!names.add(output.name())) {
-				return null;
+			if (!names.add(output.shownName())) {
+				throw SqlErrors.syntax("The table " + name + " would have the column " + output.shownName()
+						+ " twice. List its columns, and give one of them an alias", SqlState.DUPLICATE_COLUMN);
 			}
-			Expression aliased = aliased(table.query(), output.name());
-			StoredType source = type(context, value, rows.hasOnePart() ? aliased : null);
-			boolean widens = context.checksOnNode() && WideDecimals.isNarrow(source.declared());
-			StoredType type = withoutLimit(widens ? StoredType.of(WideDecimals.widened(source.declared())) : source,
-					value, plainName);
-			if (context.backend().hasExactDecimals() && SqlType.declared(type.declared()).isWide()) {
-				wide.add(names.size() - 1);
-			}
-			Table.Column column = value.column();
-			definition.add(
-					type.definition((aliased == null && column != null && column.name().equalsIgnoreCase(output.name()))
-							? column.name() : output.name())
-						.strip());
-			needed |= !KEPT_BY_SQLITE.matcher(SqlType.withoutCopied(type.declared()) + type.collation()).matches()
-					&& (column != null || !value.is(Kind.INTEGER));
+			Value value = rows.firstValues().get(columns.size());
+			StoredType type = type(context, value, rows.hasOnePart());
+			boolean widens = context.checksOnNode() && WideDecimals.isNarrow(type.declared());
+			columns.add(Map.entry(output.shownName(),
+					widens ? StoredType.of(WideDecimals.widened(type.declared())) : type));
 		}
-		return needed
-				? new CreateTableAs(schema(head), plainName, definition.toString(), table.query().place().start(), wide)
-				: null;
+		String schema = schema(head.sql().substring(0, head.end()));
+		return new CreateTableAs(schema, name, columns,
+				schema.equals("temp") && context.sources().stream().anyMatch(name::equalsIgnoreCase),
+				table.query().place().start());
 	}
 
 	private static String schema(String head) {
@@ -102,69 +97,47 @@ public record CreateTableAs(String schema, String name, String definition, int q
 				? "temp" : "main";
 	}
 
-	private static @Nullable Expression aliased(Query query, String alias) {
-		for (Query.Item item : (query.parts().get(0) instanceof Query.Select select) ? select.items()
-				: List.<Query.Item>of()) {
-			if (alias.equals(item.name()) && item.expression() != null) {
-				return item.expression().bare();
-			}
-		}
-		return null;
-	}
-
-	private static StoredType type(Context context, Value value, @Nullable Expression expression) throws SQLException {
-		Table.Column column = value.column();
+	/**
+	 * Return the type of a result.
+	 * @param alone whether no other part of a UNION has values for it
+	 */
+	private static StoredType type(Context context, Value value, boolean alone) throws SQLException {
 		if (value.is(Kind.ARRAY)) {
-			return StoredType.of(ArrayValues.type(value).declaration());
+			ArrayType array = ArrayValues.type(value);
+			return new StoredType(array.declaration(), array.labels(), "");
 		}
-		String cast = (expression != null) ? expression.castType() : null;
-		if (cast != null && value.is(Kind.DECIMAL) && SqlType.declared(cast).scale() >= 0) {
-			return StoredType.of(cast);
-		}
-		if (cast != null && value.kind().isTemporal() && SqlType.declared(cast).size() >= 0) {
-			return StoredType.of(calculated(value) + "(" + SqlType.declared(cast).size() + ")");
-		}
+		Expression node = value.origin().node();
+		String cast = (alone && node != null) ? node.bare().castType() : null;
+		Table.Column column = (cast == null) ? value.column() : null;
 		String declared = (cast != null) ? cast : (column != null) ? column.declaredType() : "";
 		String json = JsonColumns.keepingText(SqlType.withoutCopied(declared));
 		if (JsonColumns.writtenName(json) != null) {
 			return StoredType.of(json);
 		}
-		if (column == null || cast != null) {
-			return StoredType.of(calculated(value));
+		EnumOrder order = EnumOrder.forSorting(value);
+		if (column == null && order != null) {
+			return new StoredType(
+					EnumColumn.type((cast != null) ? TypeName.parse(cast).words().getLast().name() : "of a copy"),
+					order.labels(), "");
 		}
-		if (value.is(Kind.INTEGER) && value.type().size() >= Integer.SIZE) {
-			return StoredType.of(value.isInt() ? "INT" : "BIGINT");
+		SqlType type = SqlType.declared(declared);
+		if (value.is(Kind.INTEGER)) {
+			int bits = (type.kind() == Kind.INTEGER && cast != null) ? type.size() : value.type().size();
+			return StoredType.of((bits == Short.SIZE && !declared.isEmpty()) ? "SMALLINT"
+					: (bits > 0 && bits <= Integer.SIZE) ? "INT" : "BIGINT");
 		}
-		// outside of a STRICT table, ANY makes numbers of texts
-		return new StoredType(column.declaredType().equalsIgnoreCase("ANY") ? "" : column.declaredType(),
-				column.labels(), context.collation(column));
-	}
-
-	/**
-	 * The copies of earlier releases had no limits, and checked only columns that came
-	 * from an integer or a double. An applied script may rely on that, and must still set
-	 * up a new database.
-	 */
-	private static StoredType withoutLimit(StoredType stored, Value value, String table) {
-		SqlType type = SqlType.declared(stored.declared());
-		String copied = SqlType.COPIED + SqlType.withoutCopied(stored.declared()).replaceAll("[\"'`]", "");
-		boolean checked = value.column() != null && !value.type().copied();
-		String declared = switch (type.kind()) {
-			case TEXT -> (type.size() >= 0 || !stored.labels().isEmpty()) ? "TEXT" : stored.declared();
-			case INTEGER -> !checked ? copied : (type.size() < Integer.SIZE) ? "INT" : stored.declared();
-			case DOUBLE -> checked ? stored.declared() : copied;
-			case DECIMAL -> type.keepsText() ? copied.replaceFirst("\\d+", MAX_PRECISION)
-					: copied.replaceFirst("[^(]+", SqlType.COPIED + "NUMERIC");
-			case BOOLEAN, UUID, JSON, DATE, TIME, TIMESTAMP, INSTANT -> copied;
-			default -> stored.declared();
-		};
-		if (declared.equals(stored.declared())) {
-			return stored;
+		if (column != null && !type.copied()) {
+			// outside of a STRICT table, ANY makes numbers of texts
+			return new StoredType(declared.equalsIgnoreCase("ANY") ? "" : declared, column.labels(),
+					context.collation(column));
 		}
-		if (value.column() != null || !value.is(Kind.INTEGER) && !value.is(Kind.DOUBLE)) {
-			Difference.COPY.appliesTo(table);
+		if (cast != null && type.kind() == value.kind() && CatalogType.named(TypeName.parse(cast).name()) != null
+				&& (value.is(Kind.TEXT) || value.is(Kind.DOUBLE) || value.is(Kind.DECIMAL))
+				&& SqlType.affinity(cast).equals(SqlType.affinity(calculated(value)))) {
+			return StoredType.of(cast);
 		}
-		return new StoredType(declared, List.of(), stored.collation());
+		boolean precise = cast != null && value.kind().isTemporal() && type.size() >= 0;
+		return StoredType.of(calculated(value) + (precise ? "(" + type.size() + ")" : ""));
 	}
 
 	/**
@@ -172,17 +145,25 @@ public record CreateTableAs(String schema, String name, String definition, int q
 	 */
 	private static String calculated(Value value) {
 		return value.is(Form.UNTYPED) ? "" : switch (value.kind()) {
-			case INTEGER -> "BIGINT";
-			case DOUBLE -> "REAL";
+			case DOUBLE -> "DOUBLE PRECISION";
 			case TEXT -> "TEXT";
-			case DECIMAL -> (value.is(Form.DIGITS) && (value.column() != null || value.known() != null))
-					? "DECIMAL_TEXT" : "NUMERIC";
+			case DECIMAL -> "NUMERIC";
 			case BOOLEAN, DATE, TIME, TIMESTAMP, UUID, BYTEA -> value.kind().name();
 			case MOMENT -> "TIMESTAMP";
 			case INSTANT -> "TIMESTAMPTZ";
-			case JSON -> "JSON_TEXT";
+			case JSON -> JsonColumns.JSONB;
 			default -> "";
 		};
+	}
+
+	/**
+	 * Return the statement that creates the table without rows.
+	 */
+	public String definition() {
+		return this.columns.stream()
+			.map((column) -> column.getValue().definition(column.getKey()).strip())
+			.collect(Collectors.joining(", ",
+					"CREATE " + (this.schema.equals("temp") ? "TEMP " : "") + "TABLE " + filled() + " (", ")"));
 	}
 
 	/**
@@ -191,26 +172,46 @@ public record CreateTableAs(String schema, String name, String definition, int q
 	 */
 	public SqlStatement insert(SqlStatement translated) {
 		return SqlParser
-			.parse("INSERT INTO " + this.schema + "." + Quoting.name(this.name) + " "
-					+ translated.sql().substring(this.queryStart))
+			.parse("INSERT INTO " + this.schema + "." + filled() + " " + translated.sql().substring(this.queryStart))
 			.get(0);
 	}
 
 	/**
-	 * Return the SQL that fills a column.
+	 * Return the statements that follow it.
 	 */
-	String stored(Context context, int index, Value value) throws SQLException {
-		return this.wide.contains(index) ? CopiedValues.ifValid(value, DecimalSql.digits(context, value).sql())
-				: DecimalSql.loose(context, value);
+	public List<String> afterInsert() {
+		return this.hidesSource ? List.of("ALTER TABLE temp." + filled() + " RENAME TO " + Quoting.name(this.name))
+				: List.of();
+	}
+
+	private String filled() {
+		return Quoting.name(this.hidesSource ? UNFINISHED : this.name);
 	}
 
 	/**
-	 * Return the SQL that fills a column whose type SQLite chooses. It would declare a
-	 * wide decimal as TEXT, so that becomes a number, or is refused.
+	 * Return the SQL that fills a column, as in an INSERT.
+	 */
+	String stored(Context context, int index, Value value) throws SQLException {
+		Map.Entry<String, StoredType> column = this.columns.get(index);
+		return value.is(Kind.ARRAY) ? value.sql() : ArrayValues.stored(context, value,
+				SqlType.declared(column.getValue().declared()), this.name + "." + column.getKey());
+	}
+
+	/**
+	 * Return the SQL that fills a column whose type SQLite chooses, which only suits one
+	 * without limits and checks.
 	 */
 	static String untyped(Context context, Value value) throws SQLException {
-		return !value.isWide() ? DecimalSql.loose(context, value) : "CAST("
-				+ DecimalSql.fit(context, value, SqlType.decimal(-1), "exact", "the copy").sql() + " AS NUMERIC)";
+		boolean plain = switch (value.kind()) {
+			case UNKNOWN, NULL, INTEGER, DOUBLE, BINARY -> true;
+			case TEXT -> value.type().size() < 0 && value.labels() == null;
+			default -> false;
+		};
+		if (!plain) {
+			throw Unsupported.of("CREATE TABLE … AS with a * whose columns are not known",
+					"Check the name of the table, or list the columns");
+		}
+		return DecimalSql.loose(context, value);
 	}
 
 }

@@ -1,0 +1,56 @@
+package io.github.dqlite4j.jdbc.internal.schema;
+
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * The comments that tell why a generated column or a trigger rounds what it stores. For a
+ * column with two digits, {@code a / 3} and {@code round(a / 3, 2)} are the same SQL, but
+ * only the first may follow when the column gets four.
+ */
+public final class StoredRounding {
+
+	private static final String BY_COLUMN = "/* to its scale */ ";
+
+	private static final String AS_WRITTEN = "/* as written */ ";
+
+	private StoredRounding() {
+	}
+
+	/**
+	 * Return SQL with the comment behind its first parenthesis, where edits of the table
+	 * keep it.
+	 * @param written whether the application has asked for the rounding
+	 */
+	public static String marked(String sql, boolean written) {
+		return SqlTokens.all(sql)
+			.stream()
+			.filter((token) -> token.is('('))
+			.findFirst()
+			.map((open) -> sql.substring(0, open.end()) + (written ? AS_WRITTEN : BY_COLUMN)
+					+ sql.substring(open.end()))
+			.orElse(sql);
+	}
+
+	/**
+	 * Return whether stored SQL is known to round only for its columns.
+	 */
+	public static boolean isByColumns(String stored) {
+		return stored.contains(BY_COLUMN) && !stored.contains(AS_WRITTEN);
+	}
+
+	/**
+	 * Return a new translation of stored SQL with the comments of the old one. It was
+	 * made from a text in which each rounding looks written.
+	 */
+	public static String following(String before, String after) {
+		return isByColumns(before) ? after.replace(AS_WRITTEN, BY_COLUMN) : after;
+	}
+
+	/**
+	 * Return stored SQL without the comments.
+	 */
+	public static String unmarked(String stored) {
+		return stored.replace(BY_COLUMN, "").replace(AS_WRITTEN, "");
+	}
+
+}
