@@ -9,17 +9,33 @@ import java.util.List;
  */
 final class GeneratedStatements {
 
-	private static final List<String> EXECUTORS = List.of("org.hibernate.sql.", "org.hibernate.persister.",
-			"org.hibernate.engine.jdbc.batch.", "org.hibernate.query.sqm.");
+	private static final List<String> GENERATORS = List.of("org.hibernate.event.", "org.hibernate.loader.",
+			"org.hibernate.persister.", "org.hibernate.engine.jdbc.batch.", "org.hibernate.query.sqm.");
+
+	/**
+	 * This package also runs native queries.
+	 */
+	private static final String SHARED = "org.hibernate.sql.";
+
+	private static final String NATIVE = "org.hibernate.query.sql.";
 
 	private GeneratedStatements() {
 	}
 
+	/**
+	 * The innermost caller decides, because a native query may flush or load entities.
+	 */
 	static boolean isOneRunning() {
 		List<String> callers = StackWalker.getInstance()
-			.walk((frames) -> frames.map(StackWalker.StackFrame::getClassName).toList());
-		return callers.stream().anyMatch((caller) -> EXECUTORS.stream().anyMatch(caller::startsWith))
-				&& callers.stream().noneMatch((caller) -> caller.startsWith("org.hibernate.query.sql."));
+			.walk((frames) -> frames.map(StackWalker.StackFrame::getClassName)
+				.filter((caller) -> caller.startsWith("org.hibernate."))
+				.toList());
+		for (String caller : callers) {
+			if (caller.startsWith(NATIVE) || GENERATORS.stream().anyMatch(caller::startsWith)) {
+				return !caller.startsWith(NATIVE);
+			}
+		}
+		return callers.stream().anyMatch((caller) -> caller.startsWith(SHARED));
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TimeZone;
 import java.util.UUID;
 
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -172,6 +173,8 @@ class ReleasedTableTests {
 	private String plan(SessionFactory factory, Object... values) {
 		String sql = "explain query plan " + this.statements.get(this.statements.size() - 1);
 		return factory.fromSession((session) -> session.doReturningWork((connection) -> {
+			// the driver accepts its operands only from Hibernate
+			GeneratedSql.recognizeWith(() -> true);
 			try (PreparedStatement statement = connection.prepareStatement(sql)) {
 				for (int i = 0; i < values.length; i++) {
 					statement.setObject(i + 1, values[i]);
@@ -183,6 +186,9 @@ class ReleasedTableTests {
 					}
 				}
 				return plan.toString();
+			}
+			finally {
+				GeneratedSql.recognizeWith(GeneratedStatements::isOneRunning);
 			}
 		}));
 	}

@@ -42,7 +42,8 @@ public final class TemporalExtraction {
 	}
 
 	private static String seconds(String text) {
-		return "cast(substr(" + text + ",instr(" + text + ",':')+4) as real)";
+		// unlike a cast, the addition ignores what follows the digits
+		return "cast(substr(" + text + ",instr(" + text + ",':')+4)+0 as real)";
 	}
 
 	private static String offset(String sql) {

@@ -147,7 +147,7 @@ public final class TemporalSql {
 	 * @return SQL for an integer
 	 */
 	public static String epochSecond(String sql) {
-		return "cast(strftime('%s'," + wholeSeconds(sql) + ") as integer)";
+		return "cast(strftime('%s'," + wholeSeconds(sql) + ") as bigint)";
 	}
 
 	/**

@@ -34,13 +34,20 @@ public class SqlErrors {
 	}
 
 	/**
-	 * Give an unknown column the SQLState that it has in PostgreSQL.
+	 * Give an unknown or ambiguous column and a misplaced aggregate the SQLState that
+	 * they have in PostgreSQL.
 	 * @param ex an error of the engine
 	 * @return the error to report
 	 */
 	public static SQLSyntaxErrorException precise(SQLSyntaxErrorException ex) {
-		return String.valueOf(ex.getMessage()).contains("no such column") ? new SQLSyntaxErrorException(ex.getMessage(),
-				SqlState.UNDEFINED_COLUMN, ex.getErrorCode(), ex.getCause()) : ex;
+		String message = String.valueOf(ex.getMessage());
+		String state = message.contains("no such column") ? SqlState.UNDEFINED_COLUMN
+				: message.contains("ambiguous column name") ? SqlState.AMBIGUOUS_COLUMN
+						: message.contains("misuse of aggregate")
+								|| message.contains("aggregate functions are not allowed") ? SqlState.GROUPING_ERROR
+										: null;
+		return (state != null) ? new SQLSyntaxErrorException(ex.getMessage(), state, ex.getErrorCode(), ex.getCause())
+				: ex;
 	}
 
 	/**

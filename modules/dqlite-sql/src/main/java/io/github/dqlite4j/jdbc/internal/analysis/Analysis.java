@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -36,6 +38,15 @@ public final class Analysis {
 
 	private final ZonedSeries series = new ZonedSeries(this);
 
+	private final RangeCheck ranges = new RangeCheck(this);
+
+	private final Map<String, String> errorsOfViews = new TreeMap<>();
+
+	/**
+	 * The stored view whose query is being analyzed.
+	 */
+	private @Nullable String view;
+
 	private boolean checked = true;
 
 	private boolean usesLabels;
@@ -49,21 +60,76 @@ public final class Analysis {
 	}
 
 	/**
-	 * Analyze a query or a write, with the views that it reads.
+	 * Analyze a query or a write, with the views that it reads. Nothing happens if it is
+	 * known already.
 	 * @param outer has the rows of a trigger, and is otherwise empty
 	 */
 	public void add(Statement statement, Namespace outer) throws SQLException {
-		this.queries.statement(statement, outer);
+		if (!this.clauses.containsKey(statement)) {
+			this.queries.statement(statement, outer);
+		}
 	}
 
 	/**
-	 * Analyze an expression from outside the statement, such as a default or a CHECK.
-	 * Nothing happens if it is known already.
+	 * Analyze an expression from outside the statement, such as a default or a CHECK. It
+	 * is stored already, so it is not checked. Nothing happens if it is known already.
 	 */
 	public void add(Expression expression, Namespace names) throws SQLException {
 		if (!this.facts.containsKey(expression)) {
+			boolean before = this.checked;
+			this.checked = false;
 			this.queries.expressions().analyze(expression, names);
+			this.checked = before;
 		}
+	}
+
+	/**
+	 * Analyze a condition of a new definition.
+	 */
+	public void addCondition(Expression condition, Namespace names) throws SQLException {
+		this.queries.expressions().condition(condition, names);
+	}
+
+	/**
+	 * Analyze an expression of a new definition.
+	 * @param column the column that gets its value, if any
+	 */
+	public void addValue(Expression value, Table.@Nullable Column column, Namespace names) throws SQLException {
+		this.queries.expressions().analyze(value, names);
+		this.types.store(column, ResultTerm.of(value));
+	}
+
+	/**
+	 * Analyze the query of a stored view. It must stay readable, so its errors are only
+	 * {@linkplain #errorsOfViews() noted}.
+	 */
+	public OfQuery addStoredView(String name, Query query) throws SQLException {
+		String outer = this.view;
+		this.view = name;
+		OfQuery result = this.queries.query(query, Namespace.empty());
+		this.view = outer;
+		return result;
+	}
+
+	/**
+	 * Return the message of the first error in each stored view that has one, by its
+	 * name.
+	 */
+	public Map<String, String> errorsOfViews() {
+		return this.errorsOfViews;
+	}
+
+	/**
+	 * Report what PostgreSQL would refuse.
+	 */
+	void refuse(SQLException error) throws SQLException {
+		if (!isChecked()) {
+			return;
+		}
+		if (this.view == null) {
+			throw error;
+		}
+		this.errorsOfViews.putIfAbsent(this.view, String.valueOf(error.getMessage()));
 	}
 
 	/**
@@ -128,7 +194,7 @@ public final class Analysis {
 	}
 
 	/**
-	 * Return what was found of ill-typed operands.
+	 * Return the check of the operands.
 	 */
 	public TypeCheck types() {
 		return this.types;
@@ -154,6 +220,10 @@ public final class Analysis {
 	 */
 	public boolean usesLabels() {
 		return this.usesLabels;
+	}
+
+	RangeCheck ranges() {
+		return this.ranges;
 	}
 
 	void noteLabel() {

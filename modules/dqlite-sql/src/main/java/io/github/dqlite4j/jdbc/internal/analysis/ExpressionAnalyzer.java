@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.Operand;
@@ -11,7 +12,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,7 @@ final class ExpressionAnalyzer {
 		return facts;
 	}
 
-	private Facts keep(Expression expression, Facts facts) {
+	private Facts keep(Expression expression, Facts facts) throws SQLException {
 		this.analysis.put(expression, facts);
 		this.visited.add(expression);
 		this.analysis.types().node(expression);
@@ -102,11 +102,11 @@ final class ExpressionAnalyzer {
 	}
 
 	private Facts name(Expression.Name name, Namespace names) throws SQLException {
-		Binding binding = names.resolve(name);
+		Binding binding = names.resolve(name, this.analysis);
 		this.analysis.bind(name, binding);
 		if (binding instanceof Binding.Column column) {
 			if (this.analysis.isChecked() && column.table().row().repeats(column.name())) {
-				Difference.AMBIGUOUS.appliesTo(name.name());
+				this.analysis.refuse(JoinedTables.ambiguousLabel(name));
 			}
 			return column.facts();
 		}
@@ -132,6 +132,7 @@ final class ExpressionAnalyzer {
 			return Facts.of(subquery.exists() ? SqlType.of(Kind.BOOLEAN) : single)
 				.with(rows.traits())
 				.with(rows.row().at(0).doubleText())
+				.orAs(subquery.exists() ? Set.of() : rows.row().at(0).otherKinds())
 				.byCodePointIf(rows.row().at(0).byCodePoint());
 		}
 		Facts facts = NodeTypes.of(expression, operands);
@@ -153,7 +154,8 @@ final class ExpressionAnalyzer {
 		}
 		List<Facts> sources = (expression instanceof Expression.Case choice)
 				? choice.results().stream().map(this.analysis::of).toList() : operands;
-		facts = facts.with(DoubleText.of(expression, facts, sources));
+		facts = facts.with(DoubleText.of(expression, facts, sources))
+			.orAs(OtherKinds.of(expression, facts.type(), sources));
 		for (Facts source : sources) {
 			facts = facts.byCodePointIf(source.byCodePoint());
 		}
@@ -198,8 +200,9 @@ final class ExpressionAnalyzer {
 			terms.addAll(call.window().order());
 
 		}
-		for (Facts term : analyze(terms, names)) {
-			facts = facts.with(term.traits());
+		for (Expression term : terms) {
+			facts = facts.with(analyze(term, names).traits());
+			this.analysis.ranges().key("Sorting or grouping by", term);
 		}
 		return facts;
 	}

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param byCodePoint whether it has the collation {@code "C"} by the rules of PostgreSQL,
  * where {@code lower(a)} keeps the collation of the column {@code a}
  * @param doubleText whether it may be SQLite's text of a double
+ * @param otherKinds what it may {@linkplain OtherKinds also stand for}
  */
 public record Facts(Operand operand, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits,
-		boolean byCodePoint, DoubleText doubleText) {
+		boolean byCodePoint, DoubleText doubleText, Set<SqlType.Kind> otherKinds) {
 
 	static final Facts UNKNOWN = of(SqlType.UNKNOWN);
 
@@ -34,13 +35,13 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	}
 
 	static Facts of(Operand operand) {
-		return new Facts(operand, null, null, Set.of(), false, DoubleText.of(operand, null));
+		return new Facts(operand, null, null, Set.of(), false, DoubleText.of(operand, null), OtherKinds.of(operand));
 	}
 
 	static Facts of(Table table, Table.Column column) {
 		Operand operand = Operand.of(column.type());
 		return new Facts(operand, column, table.collation(column), Set.of(), isByCodePoint(table.collation(column)),
-				DoubleText.of(operand, column));
+				DoubleText.of(operand, column), OtherKinds.of(operand));
 	}
 
 	/**
@@ -67,12 +68,13 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 		}
 		Set<Trait> all = EnumSet.copyOf(more);
 		all.addAll(this.traits);
-		return new Facts(this.operand, this.column, this.collation, all, this.byCodePoint, this.doubleText);
+		return new Facts(this.operand, this.column, this.collation, all, this.byCodePoint, this.doubleText,
+				this.otherKinds);
 	}
 
 	Facts with(DoubleText text) {
-		return (text == this.doubleText) ? this
-				: new Facts(this.operand, this.column, this.collation, this.traits, this.byCodePoint, text);
+		return (text == this.doubleText) ? this : new Facts(this.operand, this.column, this.collation, this.traits,
+				this.byCodePoint, text, this.otherKinds);
 	}
 
 	/**
@@ -90,8 +92,14 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 				: this;
 	}
 
+	Facts orAs(Set<SqlType.Kind> kinds) {
+		return kinds.isEmpty() ? this : new Facts(this.operand, this.column, this.collation, this.traits,
+				this.byCodePoint, this.doubleText, kinds);
+	}
+
 	Facts collated(@Nullable String name) {
-		return new Facts(this.operand, this.column, name, this.traits, this.byCodePoint, this.doubleText);
+		return new Facts(this.operand, this.column, name, this.traits, this.byCodePoint, this.doubleText,
+				this.otherKinds);
 	}
 
 	/**
@@ -105,8 +113,8 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	Facts byCodePointIf(boolean condition) {
 		boolean text = type().kind() == SqlType.Kind.TEXT || type().kind() == SqlType.Kind.UNKNOWN
 				|| type().kind() == SqlType.Kind.ARRAY;
-		return (condition && text)
-				? new Facts(this.operand, this.column, this.collation, this.traits, true, this.doubleText) : this;
+		return (condition && text) ? new Facts(this.operand, this.column, this.collation, this.traits, true,
+				this.doubleText, this.otherKinds) : this;
 	}
 
 	/**
@@ -123,7 +131,7 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	 */
 	Facts fromOutside() {
 		return new Facts(Operand.of(type()), this.column, this.collation, lastingTraits(), this.byCodePoint,
-				this.doubleText);
+				this.doubleText, this.otherKinds);
 	}
 
 	/**

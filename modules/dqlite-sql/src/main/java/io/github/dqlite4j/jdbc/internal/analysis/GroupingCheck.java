@@ -1,24 +1,27 @@
 package io.github.dqlite4j.jdbc.internal.analysis;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of a column outside of GROUP BY, as in
- * {@code SELECT team, name FROM employee GROUP BY team}. SQLite takes it from any row of
- * the group. That is right if all of them agree, so the statement still runs.
+ * Refuses a column that has no single value in a group, as {@code name} in
+ * {@code SELECT team, name FROM employee GROUP BY team}. SQLite would take it from any
+ * row. The same goes for ORDER BY behind DISTINCT, whose result columns are the keys.
  * <p>
- * As in PostgreSQL, a column may stand in an aggregate, in an expression that GROUP BY
- * lists, or beside the grouped primary key of its table.
+ * As in PostgreSQL, a column may stand in an aggregate, in an expression that is a key,
+ * or beside the primary key of its table.
  */
 final class GroupingCheck {
 
@@ -28,9 +31,9 @@ final class GroupingCheck {
 
 	private final Namespace names;
 
-	private final List<Binding.Column> groupedColumns = new ArrayList<>();
+	private final List<Binding.Column> keyColumns = new ArrayList<>();
 
-	private final List<Expression> groupedExpressions = new ArrayList<>();
+	private final List<ResultTerm> keyExpressions = new ArrayList<>();
 
 	GroupingCheck(Analysis analysis, Query.Select select, Namespace names) {
 		this.analysis = analysis;
@@ -39,46 +42,100 @@ final class GroupingCheck {
 	}
 
 	/**
-	 * Check the SELECT.
-	 * @param nodes its expressions outside of FROM, with those of subqueries, each after
+	 * Check GROUP BY.
+	 * @param nodes the expressions outside of FROM, with those of subqueries, each after
 	 * its operands
-	 * @return the names among them that are neither grouped nor aggregated
+	 * @return the names among them that are neither grouped nor aggregated, if they are
+	 * not refused
 	 */
-	List<Expression> check(List<Expression> order, List<Expression> nodes) {
-		if (!isGrouped(order) || !this.select.groups().stream().allMatch(this::addKey)) {
+	List<Expression> checkGroups(List<Expression> order, List<Expression> nodes) throws SQLException {
+		if (!isGrouped(order) || !this.select.groups().stream().allMatch((term) -> addKey(ResultTerm.of(term)))) {
 			return List.of();
 		}
-		List<Expression> ungrouped = new ArrayList<>();
+		checkRanges("Grouping by");
+		List<Binding.Column> columns = new ArrayList<>();
 		for (Query.Item item : this.select.items()) {
 			if (item.expression() == null) {
-				this.names.star(item.name()).columns().forEach(this::check);
+				columns.addAll(this.names.star(item.name()).columns());
 			}
 		}
+		List<Expression> ungrouped = undetermined(nodes, true);
+		ungrouped.forEach((name) -> columns.addAll(columnsOf(name)));
+		for (Binding.Column column : columns) {
+			if (!isDetermined(column)) {
+				this.analysis.refuse(SqlErrors.syntax("The column " + shown(column)
+						+ " is neither in GROUP BY nor in an aggregate. Add it to GROUP BY, or use an aggregate such as min",
+						SqlState.GROUPING_ERROR));
+			}
+		}
+		return ungrouped;
+	}
+
+	/**
+	 * Check DISTINCT.
+	 * @param nodes the expressions of ORDER BY, each after its operands
+	 */
+	void checkDistinct(List<Expression> nodes) throws SQLException {
+		List<ResultTerm> results = ResultTerm.of(this.select, this.names);
+		if (results.isEmpty() || !results.stream().allMatch(this::addKey)) {
+			return;
+		}
+		checkRanges("DISTINCT with");
+		for (Expression node : undetermined(nodes, false)) {
+			this.analysis.refuse(SqlErrors.syntax(
+					"SELECT DISTINCT can't sort by " + Place.shown(node.place().text())
+							+ ", which it does not select. Select it, or write GROUP BY and sort by its min or max",
+					SqlState.INVALID_COLUMN_REFERENCE));
+		}
+	}
+
+	/**
+	 * A range does not decide between rows if the primary key of its table does.
+	 */
+	private void checkRanges(String use) throws SQLException {
+		for (Binding.Column key : this.keyColumns) {
+			Table.Column stored = key.facts().column();
+			if (stored != null && RangeCheck.isRange(stored) && !hasPrimaryKeyOf(key)) {
+				this.analysis.refuse(RangeCheck.refusal(use, stored));
+			}
+		}
+	}
+
+	/**
+	 * Return the nodes whose values the keys leave open.
+	 * @param aggregates whether an aggregate has one value for the keys
+	 */
+	private List<Expression> undetermined(List<Expression> nodes, boolean aggregates) {
+		List<Expression> found = new ArrayList<>();
 		Place allowed = new Place("", 0, 0);
-		for (int i = nodes.size() - 1; i >= 0; i--) {
-			Expression node = nodes.get(i);
+		for (Expression node : nodes.reversed()) {
 			Place place = node.place();
 			// the nodes of a view have another text
 			if (!place.sql().equals(this.select.behindFrom().sql())
 					|| place.start() >= allowed.start() && place.end() <= allowed.end()) {
 				continue;
 			}
-			if (node == this.select.where() || isAggregate(node)
-					|| this.groupedExpressions.stream().anyMatch((key) -> isSame(key, node))) {
+			if (node == this.select.where() || aggregates && isAggregate(node)
+					|| this.keyExpressions.stream().anyMatch((key) -> key.isSame(this.analysis, ResultTerm.of(node)))) {
 				allowed = place;
 			}
-			else if (this.analysis.binding(node) instanceof Binding.Column column
-					&& this.names.tables().contains(column)) {
-				if (!check(column)) {
-					ungrouped.add(node);
-				}
-			}
-			else if (node instanceof Expression.Name name
-					&& this.analysis.binding(node) == Binding.Unresolved.WHOLE_ROW) {
-				this.names.star(name.isStar() ? name.qualifier() : name.name()).columns().forEach(this::check);
+			else if (!columnsOf(node).stream().allMatch(this::isDetermined)) {
+				found.addFirst(node);
 			}
 		}
-		return ungrouped;
+		return found;
+	}
+
+	/**
+	 * Return the columns of this SELECT that a name stands for.
+	 */
+	private List<Binding.Column> columnsOf(Expression node) {
+		Binding binding = this.analysis.binding(node);
+		if (binding == Binding.Unresolved.WHOLE_ROW && node instanceof Expression.Name name) {
+			return this.names.star(name.isStar() ? name.qualifier() : name.name()).columns();
+		}
+		return (binding instanceof Binding.Column column && this.names.tables().contains(column)) ? List.of(column)
+				: List.of();
 	}
 
 	private boolean isGrouped(List<Expression> order) {
@@ -93,36 +150,42 @@ final class GroupingCheck {
 	}
 
 	/**
-	 * Add a term of GROUP BY, and return whether its meaning is known.
+	 * Add a key, and return whether its meaning is known.
 	 */
-	private boolean addKey(Expression term) {
-		Binding binding = this.analysis.binding(term.bare());
+	private boolean addKey(ResultTerm key) {
+		Binding.Column column = key.plainColumn(this.analysis);
+		if (column != null) {
+			this.keyColumns.add(column);
+			addPartners(column);
+			return true;
+		}
+		Expression term = Objects.requireNonNull(key.expression()).bare();
+		if (term instanceof Expression.Group row) {
+			return row.items().stream().allMatch((item) -> addKey(ResultTerm.of(item)));
+		}
+		Binding binding = this.analysis.binding(term);
 		if (binding instanceof Binding.ResultColumn result && result.query() == this.names) {
-			return addResult(result.index());
+			List<ResultTerm> results = ResultTerm.of(this.select, this.names);
+			return result.index() < results.size() && addKey(results.get(result.index()));
 		}
-		if (binding instanceof Binding.Column column) {
-			this.groupedColumns.add(column);
-		}
-		else {
-			this.groupedExpressions.add(term);
-		}
+		this.keyExpressions.add(key);
 		return binding != Binding.Unresolved.UNCERTAIN;
 	}
 
-	private boolean addResult(int index) {
-		int rest = index;
-		for (Query.Item item : this.select.items()) {
-			Expression expression = item.expression();
-			List<Binding.Column> star = (expression == null) ? this.names.star(item.name()).columns() : List.of();
-			if (expression != null && rest-- == 0) {
-				return addKey(expression);
+	/**
+	 * Add the columns that USING makes equal to a key. The shared name is bound to the
+	 * left one, but in PostgreSQL it may mean the right one.
+	 */
+	private void addPartners(Binding.Column key) {
+		for (Query.Source source : this.select.from().tables().toList()) {
+			boolean keepsLeft = source.join().words().contains("LEFT") || source.join().words().contains("FULL");
+			for (JoinedTables.Shared shared : keepsLeft ? List.<JoinedTables.Shared>of()
+					: this.analysis.of(source).join().shared()) {
+				if (key.isSame(shared.left().get(0)) || key.isSame(shared.right())) {
+					this.keyColumns.addAll(List.of(shared.left().get(0), shared.right()));
+				}
 			}
-			if (rest < star.size()) {
-				return this.groupedColumns.add(star.get(rest));
-			}
-			rest -= star.size();
 		}
-		return false;
 	}
 
 	private static boolean isAggregate(Expression node) {
@@ -130,70 +193,22 @@ final class GroupingCheck {
 				&& Signatures.isAggregate(call.name(), call.arguments().size());
 	}
 
-	/**
-	 * Check a column, and return whether it has one value in each group.
-	 */
-	private boolean check(Binding.Column column) {
+	private boolean isDetermined(Binding.Column column) {
+		return isKey(column) || hasPrimaryKeyOf(column);
+	}
+
+	private boolean hasPrimaryKeyOf(Binding.Column column) {
 		Table table = column.table().row().table();
 		List<String> key = (table != null) ? table.key(null) : List.of();
-		boolean grouped = isKey(column)
-				|| !key.isEmpty() && key.stream().allMatch((name) -> isKey(column.table().find(name)));
-		if (!grouped && this.analysis.isChecked()) {
-			Table.Column stored = column.facts().column();
-			Difference.UNGROUPED.appliesTo((stored != null) ? stored.fullName() : "A calculated column");
-		}
-		return grouped;
+		return !key.isEmpty() && key.stream().allMatch((name) -> isKey(column.table().find(name)));
 	}
 
 	private boolean isKey(Binding.@Nullable Column column) {
-		return column != null && this.groupedColumns.stream().anyMatch(column::isSame);
+		return column != null && this.keyColumns.stream().anyMatch(column::isSame);
 	}
 
-	/**
-	 * Return whether two trees calculate the same, as {@code (t.a) + 1} and {@code A+1}
-	 * do.
-	 */
-	private boolean isSame(Expression one, Expression other) {
-		Expression first = one.bare();
-		Expression second = other.bare();
-		if (this.analysis.binding(first) instanceof Binding.Column column) {
-			return this.analysis.binding(second) instanceof Binding.Column partner && column.isSame(partner);
-		}
-		List<Expression> left = Expression.operands(first);
-		List<Expression> right = Expression.operands(second);
-		if (isCast(first) && isCast(second)) {
-			return this.analysis.of(first).type().equals(this.analysis.of(second).type())
-					&& isSame(left.get(0), right.get(0));
-		}
-		boolean same = first.getClass() == second.getClass() && left.size() == right.size()
-				&& symbol(first).equals(symbol(second));
-		for (int i = left.size() - 1; same && i >= 0; i--) {
-			boolean unit = i == 0 && symbol(first).equals("EXTRACT");
-			same = unit ? symbol(left.get(i)).equalsIgnoreCase(symbol(right.get(i)))
-					: isSame(left.get(i), right.get(i));
-		}
-		return same;
-	}
-
-	private static boolean isCast(Expression node) {
-		return node.castType() != null
-				|| node instanceof Expression.Call call && call.name().equals("DATE") && call.arguments().size() == 1;
-	}
-
-	/**
-	 * Return what tells a node from others of its class with the same operands.
-	 */
-	private static String symbol(Expression node) {
-		if (node instanceof Expression.Call call) {
-			return call.name();
-		}
-		if (node instanceof Expression.Binary binary) {
-			return binary.operator();
-		}
-		if (node instanceof Expression.Unary unary) {
-			return unary.operator();
-		}
-		return Expression.operands(node).isEmpty() ? Table.signature(node) : "";
+	private static String shown(Binding.Column column) {
+		return column.table().name().isEmpty() ? column.name() : column.table().name() + "." + column.name();
 	}
 
 }

@@ -18,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -361,10 +360,9 @@ public final class JoinedTables {
 
 	/**
 	 * Report an ambiguous name that the engine would miss, because it does not see the
-	 * columns of LATERAL and {@code unnest}. Releases have run the latter, so it only
-	 * warns.
+	 * columns of LATERAL and {@code unnest}. A stored view may have the latter.
 	 */
-	void checkAmbiguity(Expression.Name name) throws SQLException {
+	void checkAmbiguity(Expression.Name name, Analysis analysis) throws SQLException {
 		List<Column> found = this.withJsonEach ? candidates(name) : List.of();
 		if (found.size() < 2) {
 			return;
@@ -375,7 +373,7 @@ public final class JoinedTables {
 				throw ambiguous(name);
 			}
 			if (column.table().isSetReturning()) {
-				Difference.AMBIGUOUS.appliesTo(name.name());
+				analysis.refuse(ambiguous(name));
 			}
 		}
 	}

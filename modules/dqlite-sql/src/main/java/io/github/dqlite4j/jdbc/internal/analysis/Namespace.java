@@ -150,7 +150,7 @@ public final class Namespace {
 		return (table != null || this.outer == null) ? table : this.outer.table(name);
 	}
 
-	Binding resolve(Expression.Name name) throws SQLException {
+	Binding resolve(Expression.Name name, Analysis analysis) throws SQLException {
 		if (name.isStar()) {
 			return Binding.Unresolved.WHOLE_ROW;
 		}
@@ -159,7 +159,7 @@ public final class Namespace {
 		Binding missing = Binding.Unresolved.MISSING;
 		boolean shadowed = false;
 		for (Namespace level = this; level != null && found == null; level = level.outer) {
-			level.tables.checkAmbiguity(name);
+			level.tables.checkAmbiguity(name, analysis);
 			shadowed |= level.tables.hides(name);
 			lateral |= level.tables.hasLateralQuery(name.qualifier());
 			found = shadowed ? level.tables.findQualified(name) : level.tables.find(name);

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
@@ -50,7 +51,9 @@ public final class NodeTypes {
 			case TEXT -> Operand.literal(SqlType.of(Kind.TEXT), literal.value());
 			case BYTES -> Operand.literal(SqlType.of(Kind.BINARY), null);
 			case NUMBER -> Operand.literal(ofNumber(literal.place().text()), null);
-		});
+		})
+			.orAs(literal.place().text().equals("0") || literal.place().text().equals("1") ? Set.of(Kind.BOOLEAN)
+					: Set.of());
 	}
 
 	/**
@@ -60,7 +63,7 @@ public final class NodeTypes {
 	static Facts ofWord(Expression.Name name, boolean free) {
 		String word = name.name().toUpperCase(Locale.ROOT);
 		if (name.isWord("TRUE") || name.isWord("FALSE")) {
-			return Facts.of(SqlType.of(Kind.BOOLEAN));
+			return Facts.of(SqlType.of(Kind.BOOLEAN)).orAs(Set.of(Kind.INTEGER));
 		}
 		boolean reserved = word.matches("CURRENT_DATE|(CURRENT_|LOCAL)TIME(STAMP)?");
 		boolean call = name.isWord(word) ? (free || reserved) && SystemValue.named(word, false) != null

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
@@ -29,6 +30,11 @@ final class QueryAnalyzer {
 	 * The traits that were met in the current query.
 	 */
 	private Set<Facts.Trait> traits = EnumSet.noneOf(Facts.Trait.class);
+
+	/**
+	 * The VALUES of an INSERT, whose rows need no common types.
+	 */
+	private @Nullable Query insertedRows;
 
 	QueryAnalyzer(Analysis analysis) {
 		this.analysis = analysis;
@@ -66,6 +72,7 @@ final class QueryAnalyzer {
 		RowType row = row(insert.target());
 		Analysis.OfWrite write = write(insert, insert.target(), row, outer);
 		if (insert.query() != null) {
+			this.insertedRows = (insert.query().parts().getLast() instanceof Query.Values) ? insert.query() : null;
 			query(insert.query(), outer);
 			this.analysis.types().insert(insert, insert.query(), row.table());
 		}
@@ -143,13 +150,16 @@ final class QueryAnalyzer {
 				}
 			}
 			if (part == query.parts().get(0)) {
-				afterFirst.accept(combine(parts.subList(0, 1)));
+				afterFirst.accept(combine(query, parts.subList(0, 1)));
 			}
 		}
-		this.expressions.analyze(query.limit(), names);
+		for (Expression count : query.limit()) {
+			this.expressions.analyze(count, names);
+			this.analysis.types().limit(count);
+		}
 		this.traits.remove(Facts.Trait.AGGREGATE);
 		this.traits.remove(Facts.Trait.WINDOW);
-		RowType row = combine(parts);
+		RowType row = combine(query, parts);
 		Analysis.OfQuery result = new Analysis.OfQuery(names,
 				query.removesDuplicates() ? row.map(Facts::respelled) : row, this.traits);
 		this.analysis.putClause(query, result);
@@ -158,6 +168,9 @@ final class QueryAnalyzer {
 					? byLabel(name, result.row(), Namespace.empty()) : null;
 			if (labelled != null) {
 				this.analysis.bind(term, labelled);
+			}
+			if (term instanceof Expression.Name name && row.repeats(name.name())) {
+				this.analysis.refuse(JoinedTables.ambiguousLabel(name));
 			}
 		}
 		around.addAll(this.traits);
@@ -186,21 +199,27 @@ final class QueryAnalyzer {
 		RowType row = results(select.items(), names);
 		this.expressions.condition(select.where(), names);
 		for (Expression term : select.groups()) {
-			term(term, row, names, false);
+			term(term, select, row, names, false);
 		}
 		this.expressions.condition(select.having(), names);
 		for (Expression.Window window : select.windows()) {
 			this.expressions.analyze(window.partition(), names);
 			this.expressions.analyze(window.order(), names);
 		}
+		List<Expression> visited = this.expressions.visited();
+		int firstOfOrder = visited.size();
 		for (Expression term : order) {
 			if (!bindToSelected(term, select, names)) {
-				term(term, row, names, true);
+				term(term, select, row, names, true);
 			}
+			this.analysis.ranges().key("Sorting by", term);
 		}
-		List<Expression> visited = this.expressions.visited();
+		if (this.analysis.isChecked() && select.distinct()) {
+			new GroupingCheck(this.analysis, select, names)
+				.checkDistinct(visited.subList(firstOfOrder, visited.size()));
+		}
 		if (this.analysis.isChecked() || setReturning != null) {
-			List<Expression> ungrouped = new GroupingCheck(this.analysis, select, names).check(order,
+			List<Expression> ungrouped = new GroupingCheck(this.analysis, select, names).checkGroups(order,
 					visited.subList(first, visited.size()));
 			if (setReturning != null && ungrouped.stream()
 				.map((name) -> name.place().start())
@@ -228,6 +247,7 @@ final class QueryAnalyzer {
 				}
 				fields.add(new RowType.Field(this.analysis.environment().nameOf(item),
 						this.expressions.analyze(expression, names), ColumnLabels.implicit(item)));
+				new OrderCheck(this.analysis).distinctOn(item);
 			}
 			if (fields.size() > Limits.COLUMNS) {
 				throw Limits.exceeded("has a result with more than " + Limits.COLUMNS + " columns");
@@ -241,12 +261,16 @@ final class QueryAnalyzer {
 	 * Analyze a term that may name a result column. In {@code SELECT -a AS a},
 	 * {@code ORDER BY a} means the result, and {@code GROUP BY a} the table's column.
 	 */
-	private void term(Expression term, RowType row, Namespace names, boolean aliasFirst) throws SQLException {
+	private void term(Expression term, Query.Select select, RowType row, Namespace names, boolean aliasFirst)
+			throws SQLException {
 		int position = Query.position(term);
 		Binding.ResultColumn result = (row.complete() && position >= 0 && position < row.fields().size())
 				? new Binding.ResultColumn(names, position) : null;
 		if (term instanceof Expression.Name name && name.qualifier() == null
 				&& (aliasFirst || !names.tables().hasColumn(name.name()) && names.tables().findByLabel(name) == null)) {
+			if (this.analysis.isChecked() && row.repeats(name.name())) {
+				new OrderCheck(this.analysis).alias(name, row, ResultTerm.of(select, names));
+			}
 			result = names.alias(name.name());
 			result = (result != null) ? result : byLabel(name, row, names);
 		}
@@ -320,7 +344,7 @@ final class QueryAnalyzer {
 	/**
 	 * Give each column one type in all parts of a UNION or rows of VALUES.
 	 */
-	private RowType combine(List<RowType> parts) throws SQLException {
+	private RowType combine(Query query, List<RowType> parts) throws SQLException {
 		RowType first = parts.get(0);
 		List<RowType.Field> fields = new ArrayList<>();
 		for (RowType.Field field : first.fields()) {
@@ -328,8 +352,17 @@ final class QueryAnalyzer {
 			Facts facts = field.facts();
 			if (parts.size() > 1) {
 				List<Facts> column = parts.stream().map((part) -> part.at(index)).toList();
-				this.analysis.types().common("A column of UNION or VALUES", column);
-				facts = NodeTypes.common(column).collated(facts.collation()).with(DoubleText.ofAny(column));
+				if (query != this.insertedRows) {
+					this.analysis.types().common("A column of UNION or VALUES", column);
+				}
+				Table.Column stored = facts.column();
+				if (query.comparesRows() && stored != null && RangeCheck.isRange(stored)) {
+					this.analysis.refuse(RangeCheck.refusal("UNION, INTERSECT or EXCEPT with", stored));
+				}
+				facts = NodeTypes.common(column)
+					.collated(facts.collation())
+					.with(DoubleText.ofAny(column))
+					.orAs(OtherKinds.ofAll(column));
 				if (column.stream().anyMatch((each) -> each.has(Facts.Trait.SERIES))) {
 					facts = facts.with(Facts.Trait.SERIES);
 				}

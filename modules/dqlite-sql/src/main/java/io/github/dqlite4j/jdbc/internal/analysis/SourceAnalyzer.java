@@ -134,7 +134,7 @@ final class SourceAnalyzer {
 		if (view == null || !this.openViews.add(source.name())) {
 			return RowType.of(table);
 		}
-		RowType row = this.queries.query(view.query(), Namespace.empty()).row();
+		RowType row = this.analysis.addStoredView(source.name(), view.query()).row();
 		this.openViews.remove(source.name());
 		this.analysis.setChecked(checked);
 		return row.named(view.columns());

@@ -1,155 +1,150 @@
 package io.github.dqlite4j.jdbc.internal.analysis;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.function.Function;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.functions.Operand;
+import io.github.dqlite4j.jdbc.internal.functions.Resolution;
 import io.github.dqlite4j.jdbc.internal.functions.Resolution.Match;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
-import io.github.dqlite4j.jdbc.internal.functions.TypePattern;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the operands of one statement whose types PostgreSQL would refuse. Each gets a
- * warning, and none is refused for its type alone: a column of timestamps may hold
- * epochs, a text may hold digits, and a script must still run on empty tables.
- * <p>
- * Where an operand is used as a number, its value decides. Such a node gets a
- * {@link Guard}, so {@code made > 1900000000} and {@code avg(made)} fail at the first row
- * that has a real timestamp.
+ * Refuses the operands of one statement whose types PostgreSQL would refuse, with its
+ * SQLState. Operands also fit if they have a single meaning: with one of their
+ * {@link OtherKinds}, or as a {@link ConvertedString}.
  */
 public final class TypeCheck {
 
-	private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=", "IS", "IS NOT");
+	private static final SqlType BOOLEAN = SqlType.of(Kind.BOOLEAN);
 
-	private static final Operand INTEGER = Operand.of(SqlType.INTEGER);
+	private static final Operand WORD = new Operand(SqlType.of(Kind.TEXT), Operand.Origin.PARAMETER, "word");
 
-	private static final Operand BOOLEAN = Operand.of(SqlType.of(Kind.BOOLEAN));
+	private static final Resolver COMMON = (operands) -> Signatures.common(operands).match();
 
-	private static final Operand STRING = Operand.parameter(SqlType.of(Kind.TEXT));
-
-	private static final Operand WORD = new Operand(STRING.type(), Operand.Origin.PARAMETER, "word");
+	/**
+	 * For these, PostgreSQL misses a common type and not a function.
+	 */
+	private static final Set<String> CHOICES = Set.of("COALESCE", "GREATEST", "LEAST", "PG_ARRAY");
 
 	private final Analysis analysis;
 
-	private final Map<Expression, Guard> guards = new IdentityHashMap<>(0);
-
 	/**
-	 * A statement with {@code typeof} knows that a column has values of several types.
+	 * The numbers of the {@code String} parameters.
 	 */
-	private boolean asksForTypes;
+	private final Map<Operand, Integer> strings = new IdentityHashMap<>(0);
+
+	private final Map<Integer, ConvertedString> converted = new TreeMap<>();
 
 	TypeCheck(Analysis analysis) {
 		this.analysis = analysis;
 	}
 
 	/**
-	 * Return what must be checked when the statement runs, by the expression that should
-	 * then fail.
+	 * Return the {@code String} parameters that must be something else.
 	 */
-	public Map<Expression, Guard> guards() {
-		return this.asksForTypes ? Map.of() : this.guards;
-	}
-
-	private boolean isOn() {
-		return this.analysis.isChecked();
+	public List<ConvertedString> convertedStrings() {
+		return List.copyOf(this.converted.values());
 	}
 
 	/**
 	 * Check a node whose operands were analyzed.
 	 */
-	void node(Expression node) {
-		if (!isOn()) {
+	void node(Expression node) throws SQLException {
+		if (!this.analysis.isChecked()) {
 			return;
 		}
-		if (node instanceof Expression.Binary binary) {
-			operator(node, binary.operator());
-		}
-		else if (node instanceof Expression.Unary unary && !unary.operator().equals("IN")) {
-			operator(node, unary.operator());
-		}
-		else if (node instanceof Expression.Like like) {
-			operator(node, like.operator());
-		}
-		else if (node instanceof Expression.Between) {
-			comparison(node, "BETWEEN", Expression.operands(node), null);
-		}
-		else if (node instanceof Expression.In in) {
-			comparison(node, "IN", Expression.operands(node),
+		this.analysis.ranges().node(node);
+		switch (node) {
+			case Expression.Parameter parameter when this.analysis.of(node).type().kind() == Kind.TEXT ->
+				this.strings.put(this.analysis.of(node).operand(), parameter.number());
+			case Expression.Binary binary when binary.isComparison() ->
+				comparison(binary.operator(), Expression.operands(node), null);
+			case Expression.Binary binary -> operator(node, binary.operator());
+			case Expression.Unary unary when !unary.operator().equals("IN") -> operator(node, unary.operator());
+			case Expression.Like like -> operator(node, like.operator());
+			case Expression.Between _ -> comparison("BETWEEN", Expression.operands(node), null);
+			case Expression.In in -> comparison("IN", Expression.operands(node),
 					(in.query() != null) ? this.analysis.of(in.query()).row() : null);
-		}
-		else if (node instanceof Expression.Call call) {
-			call(call);
-		}
-		else if (node instanceof Expression.Cast cast) {
-			cast(cast.operand(), cast.type().text());
-		}
-		else if (node instanceof Expression.Case choice) {
-			choice(choice);
+			case Expression.Call call -> call(call);
+			case Expression.Cast cast -> cast(cast.operand(), cast.type().text());
+			case Expression.Case choice -> choice(choice);
+			default -> {
+				// it has no operands, or only passes them on
+			}
 		}
 	}
 
 	/**
-	 * Check a condition. The engine takes it for a number, so the text {@code 'true'} is
-	 * false.
+	 * Check a condition. The engine takes it for a number, so the text {@code 'true'}
+	 * would be false.
 	 */
-	void condition(Expression condition) {
-		Facts facts = this.analysis.of(condition);
-		Kind kind = isOn() ? asBoolean(facts.operand()).kind() : Kind.UNKNOWN;
-		if (kind != Kind.BOOLEAN && kind != Kind.UNKNOWN && kind != Kind.NULL && !isLiteral(condition, "0")
-				&& !isLiteral(condition, "1")) {
-			String subject = warn("A condition", List.of(facts));
-			if (kind == Kind.TEXT || kind == Kind.JSON) {
-				this.guards.put(condition, new Guard(condition, null, false, SqlState.DATATYPE_MISMATCH,
-						subject + " got a text. Compare it, or cast it to boolean"));
-			}
+	void condition(Expression condition) throws SQLException {
+		if (!this.analysis.isChecked()) {
+			return;
+		}
+		Facts value = this.analysis.of(condition);
+		Integer parameter = this.strings.get(value.operand());
+		if (parameter != null) {
+			this.converted.put(parameter, new ConvertedString(parameter, true, "parameter " + parameter));
+		}
+		else if (value.operand().literal() instanceof String word && !word.matches("[01]")) {
+			boolean valid = Conversions.convert(word, "boolean", -1, null) instanceof Long;
+			this.analysis.refuse(SqlErrors.syntax(
+					"The condition '" + SqlErrors.shorten(word) + "' is a text. Write true or false, without quotes",
+					valid ? SqlState.DATATYPE_MISMATCH : SqlState.INVALID_TEXT_REPRESENTATION));
+		}
+		else if (fitting(List.of(value), (operands) -> Signatures.assignment(operands.get(0), BOOLEAN)) == null
+				&& !GeneratedSql.isRunning()) {
+			this.analysis.refuse(SqlErrors.syntax(
+					TypeErrors.subject("A condition", List.of(value))
+							+ " is no boolean. Compare it with a value, or cast it to boolean",
+					SqlState.DATATYPE_MISMATCH));
 		}
 	}
 
 	/**
 	 * Check the count of LIMIT or OFFSET.
 	 */
-	public void limit(Expression count) {
-		List<Facts> values = List.of(this.analysis.of(count));
-		if (isOn() && !fit(values, (operands) -> Signatures.assignment(operands.get(0), SqlType.BIGINT))) {
-			warn("LIMIT or OFFSET", values);
-		}
+	void limit(Expression count) throws SQLException {
+		require("LIMIT or OFFSET", List.of(this.analysis.of(count)),
+				(operands) -> Signatures.assignment(operands.get(0), SqlType.BIGINT), SqlState.DATATYPE_MISMATCH);
 	}
 
 	/**
 	 * Check values that need a common type, such as a column of a UNION.
 	 */
-	void common(String construct, List<Facts> values) {
-		if (isOn() && !fit(values, (operands) -> Signatures.common(operands).match())) {
-			warn(construct, values);
-		}
+	void common(String construct, List<Facts> values) throws SQLException {
+		require(construct, values, COMMON, SqlState.DATATYPE_MISMATCH);
 	}
 
 	/**
 	 * Check the values of an INSERT.
 	 */
-	void insert(Statement.Insert insert, Query query, @Nullable Table table) {
+	void insert(Statement.Insert insert, Query query, @Nullable Table table) throws SQLException {
 		// ALTER TABLE converts a column by inserting it into a table of the driver
-		if (isOn() && table != null && !table.name().startsWith("dqlite_")) {
+		if (this.analysis.isChecked() && table != null && !table.name().startsWith("dqlite_")) {
 			List<String> columns = !insert.columns().isEmpty() ? insert.columns()
 					: table.columns().stream().filter((column) -> !column.generated()).map(Table.Column::name).toList();
 			store(table, columns, query);
@@ -159,132 +154,133 @@ public final class TypeCheck {
 	/**
 	 * Check an assignment of SET.
 	 */
-	void assignment(Statement.Assignment assignment, @Nullable Table table) {
-		if (isOn() && table != null) {
+	void assignment(Statement.Assignment assignment, @Nullable Table table) throws SQLException {
+		if (this.analysis.isChecked() && table != null) {
 			if (assignment.value() instanceof Expression.Subquery subquery) {
 				store(table, assignment.columns(), subquery.query());
 			}
 			else {
-				store(table, assignment.columns(), facts(fields(assignment.value())));
+				store(table, assignment.columns(), fields(assignment.value()));
 			}
 		}
 	}
 
-	private void store(Table table, List<String> columns, Query query) {
+	private void store(Table table, List<String> columns, Query query) throws SQLException {
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Values values) {
-				values.rows().forEach((row) -> store(table, columns, facts(row.items())));
+				for (Expression.Group row : values.rows()) {
+					store(table, columns, row.items());
+				}
 			}
-			else {
-				// in the row of a query, a literal has become a text
-				List<Query.Item> items = ((Query.Select) part).items();
-				List<Expression> listed = items.stream().map(Query.Item::expression).filter(Objects::nonNull).toList();
-				store(table, columns, (listed.size() == items.size()) ? facts(listed)
-						: this.analysis.of(query).row().fields().stream().map(RowType.Field::facts).toList());
-			}
-		}
-	}
-
-	/**
-	 * These need no guard, because the driver checks each value that it stores.
-	 */
-	private void store(Table table, List<String> columns, List<Facts> values) {
-		for (int i = 0; i < values.size() && values.size() == columns.size(); i++) {
-			Operand value = values.get(i).operand();
-			Table.Column column = value.isUntyped() ? null : table.column(columns.get(i));
-			if (column != null && !fit(List.of(values.get(i)),
-					(operands) -> Signatures.assignment(operands.get(0), column.type()))) {
-				warn("Setting " + column.fullName(), List.of(values.get(i)));
-			}
-		}
-	}
-
-	private void operator(Expression node, String operator) {
-		List<Expression> terms = Expression.operands(node);
-		if (COMPARISONS.contains(operator)) {
-			comparison(node, operator, terms, null);
-		}
-		else if (operator.equals("AND") || operator.equals("OR") || operator.equals("NOT")) {
-			terms.forEach(this::condition);
-		}
-		else {
-			List<Facts> values = facts(terms);
-			Resolver resolver = (operands) -> Signatures.operator(operator, operands).match();
-			if (!fit(values, resolver)) {
-				String subject = warn("The operator " + operator, values);
-				if (!(node instanceof Expression.Binary binary && isLeftToArithmetic(binary, values))) {
-					guardNumbers(subject, terms, resolver);
+			else if (part instanceof Query.Select select) {
+				List<ResultTerm> results = ResultTerm.of(select, this.analysis.of(select).names());
+				for (int i = 0; i < results.size() && results.size() == columns.size(); i++) {
+					store(table.column(columns.get(i)), results.get(i));
 				}
 			}
 		}
 	}
 
-	/**
-	 * The rules for times have their own guards. And {@code code + 0}, {@code code * 1}
-	 * and {@code substr(code, 3) - 1} are how programs for SQLite cast a text.
-	 */
-	private static boolean isLeftToArithmetic(Expression.Binary binary, List<Facts> values) {
-		return "+-*/%".contains(binary.operator())
-				&& (values.stream().anyMatch((value) -> value.type().kind().isTemporal()) || Expression.operands(binary)
-					.stream()
-					.anyMatch((term) -> term instanceof Expression.Call
-							|| isLiteral(term, binary.operator().equals("*") ? "1" : "0")));
+	private void store(Table table, List<String> columns, List<Expression> values) throws SQLException {
+		for (int i = 0; i < values.size() && values.size() == columns.size(); i++) {
+			store(table.column(columns.get(i)), ResultTerm.of(values.get(i)));
+		}
 	}
 
-	private void call(Expression.Call call) {
+	/**
+	 * Check a value for a column, or its default. The column itself checks what came
+	 * without a type: a parameter, a literal in quotes, and the result of a function that
+	 * only SQLite has.
+	 */
+	void store(Table.@Nullable Column column, ResultTerm term) throws SQLException {
+		Facts value = term.facts(this.analysis);
+		boolean ofSqlite = term.expression() != null && term.expression().bare() instanceof Expression.Call call
+				&& (call.name().equals("STRFTIME") || Signatures.has(call.name(), SqlFunction.Trait.SQLITE));
+		if (column != null && !ofSqlite && value.operand().origin() != Operand.Origin.PARAMETER
+				&& !value.otherKinds().contains(Kind.TEXT)
+				&& fitting(List.of(value), (operands) -> Signatures.assignment(operands.get(0), column.type())) == null
+				&& !GeneratedSql.isRunning()) {
+			this.analysis.refuse(SqlErrors.syntax(
+					TypeErrors.subject("Setting " + column.fullName(), List.of(value))
+							+ " has the wrong type. Cast the value to the type of the column",
+					SqlState.DATATYPE_MISMATCH));
+		}
+	}
+
+	private void operator(Expression node, String operator) throws SQLException {
+		List<Expression> terms = Expression.operands(node);
+		if (operator.equals("AND") || operator.equals("OR") || operator.equals("NOT")) {
+			for (Expression term : terms) {
+				condition(term);
+			}
+			return;
+		}
+		List<Facts> values = facts(terms);
+		if (operator.equals("%") && values.stream().allMatch((value) -> value.type().kind() == Kind.TEXT)) {
+			this.analysis.refuse(TypeErrors.trigrams(values));
+		}
+		if (terms.get(0) instanceof Expression.Call part && part.name().matches("SUBSTR|STRFTIME")
+				&& part.place().text().contains(JdbcEscapes.LOCAL_TIME)) {
+			// the SQL of an escape such as {fn quarter(made)} calculates with digits
+			return;
+		}
+		if (node.isArithmetic() && values.stream().anyMatch((value) -> value.type().kind().isNumber())
+				&& values.stream().anyMatch((value) -> value.operand().isUntyped())) {
+			// a literal has the type of the number, and is no date or interval
+			require("The operator " + operator, values, COMMON, SqlState.UNDEFINED_FUNCTION);
+		}
+		require("The operator " + operator, values, (operands) -> Signatures.operator(operator, operands).match(),
+				SqlState.UNDEFINED_FUNCTION);
+		convertStrings("the operator " + operator, values, (operands) -> Signatures.operator(operator, operands));
+	}
+
+	private void call(Expression.Call call) throws SQLException {
 		String name = call.name();
-		this.asksForTypes |= name.equals("TYPEOF");
 		if (call.filter() != null) {
 			condition(call.filter());
 		}
-		List<Facts> values = facts(call.arguments());
 		String type = call.castType();
 		if (type != null) {
 			cast(call.arguments().get(0), type);
 			return;
 		}
+		List<Facts> values = facts(call.arguments());
 		SqlFunction function = Signatures.function(name);
-		Resolver resolver = (operands) -> Signatures.call(name, operands).match();
-		if (function != null && takesStringAsNumber(call, values) && !GeneratedSql.isRunning()) {
-			Difference.TEXT_AS_NUMBER.appliesTo("The function " + name.toLowerCase(Locale.ROOT));
-		}
-		if (function == null || fit(values, resolver) || values.size() < function.least()
-				|| values.size() > function.most()) {
+		if (function == null || values.size() < function.least() || values.size() > function.most()) {
+			// the rule or the engine reports it
 			return;
 		}
-		String subject = warn("The function " + name.toLowerCase(Locale.ROOT).replaceFirst("^pg_", ""), values);
-		// coalesce(name, 0) passes the text on, and does not calculate with it
-		if (function.signatures().stream().noneMatch((each) -> each.parameters().contains(TypePattern.SAME))) {
-			guardNumbers(subject, call.arguments(), resolver);
+		String shown = TypeErrors.function(name);
+		require("The " + shown, values, (operands) -> Signatures.call(name, operands).match(),
+				CHOICES.contains(name) ? SqlState.DATATYPE_MISMATCH : SqlState.UNDEFINED_FUNCTION);
+		convertStrings("the " + shown, values, (operands) -> Signatures.call(name, operands));
+		if (name.matches("BOOL_(AND|OR)|EVERY")) {
+			condition(call.arguments().get(0));
 		}
 	}
 
 	/**
-	 * Return whether a call such as {@code sum(?)} fits only if its String holds a
-	 * number.
+	 * A literal is checked when it is converted.
 	 */
-	private static boolean takesStringAsNumber(Expression.Call call, List<Facts> values) {
-		List<Operand> operands = NodeTypes.operands(values);
-		if (!Collections.replaceAll(operands, STRING, WORD)) {
-			return false;
-		}
-		return !Signatures.call(call.name(), operands).equals(Signatures.call(call.name(), NodeTypes.operands(values)));
-	}
-
-	private void cast(Expression operand, String type) {
+	private void cast(Expression operand, String type) throws SQLException {
 		List<Facts> values = List.of(this.analysis.of(operand));
-		Resolver resolver = (operands) -> Signatures.cast(operands.get(0), type).match();
-		if (!fit(values, resolver)) {
-			warn("A cast to " + type, values);
+		boolean toInteger = Signatures.cast(WORD, type).type().kind() == Kind.INTEGER;
+		if (fitting(values, (operands) -> Signatures.cast(operands.get(0), toInteger ? "int" : type).match()) == null
+				&& !GeneratedSql.isRunning()) {
+			this.analysis.refuse(SqlErrors.syntax(TypeErrors.subject("A cast to " + type, values)
+					+ " does not exist. Convert the value with a function, such as extract or to_timestamp, "
+					+ "or cast it to text first", SqlState.CANNOT_COERCE));
 		}
 	}
 
-	private void choice(Expression.Case choice) {
+	private void choice(Expression.Case choice) throws SQLException {
 		if (choice.subject() != null) {
-			comparison(choice, "CASE", Expression.operands(choice).subList(0, choice.conditions().size() + 1), null);
+			comparison("CASE", Expression.operands(choice).subList(0, choice.conditions().size() + 1), null);
 		}
 		else {
-			choice.conditions().forEach(this::condition);
+			for (Expression condition : choice.conditions()) {
+				condition(condition);
+			}
 		}
 		common("CASE", facts(choice.results()));
 	}
@@ -293,30 +289,49 @@ public final class TypeCheck {
 	 * Check a comparison of values, or of rows field by field.
 	 * @param query the columns of the query behind IN
 	 */
-	private void comparison(Expression node, String operator, List<Expression> sides, @Nullable RowType query) {
+	private void comparison(String operator, List<Expression> sides, @Nullable RowType query) throws SQLException {
+		String construct = "The comparison " + operator;
 		int width = fields(sides.get(0)).size();
 		for (int i = 0; i < width; i++) {
-			List<Expression> terms = new ArrayList<>(sides.size());
+			List<Facts> values = new ArrayList<>(sides.size() + 1);
 			for (Expression side : sides) {
 				if (fields(side).size() == width) {
-					terms.add(fields(side).get(i));
+					values.add(this.analysis.of(fields(side).get(i)));
 				}
 			}
-			List<Facts> values = facts(terms);
 			if (query != null) {
 				values.add(query.at(i));
 			}
-			if (!fit(values, (operands) -> Signatures.common(operands).match())) {
-				guardTime(node, warn("The comparison " + operator, values), terms, values);
+			if (comparesTextWithNumber(values) || operator.matches("[<>]=?|BETWEEN") && mixesEnums(values)) {
+				this.analysis.refuse(TypeErrors.mismatch(construct, values, SqlState.UNDEFINED_FUNCTION));
 			}
-			else if (mixesEnums(values)) {
-				warn("The comparison " + operator + " of an enum", values);
+			require(construct, values, COMMON, SqlState.UNDEFINED_FUNCTION);
+			if (values.stream().anyMatch((value) -> value.type().kind().isNumber()) && values.stream()
+				.anyMatch((value) -> value.operand().literal() instanceof String text
+						&& text.matches("(?i)\\s*-inf.*"))) {
+				// like any text, it would be above all numbers
+				this.analysis.refuse(Unsupported.of("The number '-Infinity'", "Leave the bound out"));
 			}
 		}
 	}
 
 	/**
-	 * An enum has the kind of a text, but PostgreSQL compares it only with its own type.
+	 * Return whether a column that holds texts meets an integer or a double. Not even
+	 * {@link GeneratedSql} does that on purpose: the mapping does not fit the table.
+	 */
+	private static boolean comparesTextWithNumber(List<Facts> values) {
+		boolean text = false;
+		boolean number = false;
+		for (Facts value : values) {
+			Kind kind = value.type().kind();
+			text |= value.column() != null && (kind == Kind.TEXT || kind == Kind.UUID || kind.isTemporal());
+			number |= (kind == Kind.INTEGER || kind == Kind.DOUBLE) && !value.otherKinds().contains(Kind.UNKNOWN);
+		}
+		return text && number;
+	}
+
+	/**
+	 * An enum has the kind of a text, but the order of its labels.
 	 */
 	private static boolean mixesEnums(List<Facts> values) {
 		return values.get(0).type().kind() == Kind.TEXT && values.stream()
@@ -329,68 +344,98 @@ public final class TypeCheck {
 	}
 
 	/**
-	 * The text of a time is above all numbers. That is right only for 0, which some
-	 * programs store for "never".
+	 * Refuse values that do not fit.
+	 * @param state the SQLState, unless only a literal is at fault
 	 */
-	private void guardTime(Expression node, String subject, List<Expression> terms, List<Facts> values) {
-		boolean leads = values.get(0).type().kind().isTemporal();
-		for (int i = 1; i < (leads ? values.size() : terms.size()); i++) {
-			int time = leads ? 0 : i;
-			int number = leads ? i : 0;
-			Expression other = (number < terms.size()) ? terms.get(number) : null;
-			if (values.get(time).type().kind().isTemporal() && values.get(number).type().kind().isNumber()
-					&& !isLiteral(other, "0")) {
-				Guard guard = new Guard(terms.get(time), other, node instanceof Expression.Binary,
-						SqlState.UNDEFINED_FUNCTION,
-						subject + " got a time and a number. Convert an epoch with to_timestamp, or the time with extract");
-				this.guards.put(node, guard);
-				if (other != null) {
-					this.guards.put(other, guard);
-				}
-				return;
+	private void require(String construct, List<Facts> values, Resolver resolver, String state) throws SQLException {
+		if (!this.analysis.isChecked()) {
+			return;
+		}
+		List<Operand> fitting = fitting(values, resolver);
+		if (fitting == null && !GeneratedSql.isRunning()) {
+			this.analysis.refuse(error(construct, values, resolver, state));
+		}
+		else if (fitting != null && !this.strings.isEmpty()) {
+			List<Operand> words = fitting.stream().map((each) -> this.strings.containsKey(each) ? WORD : each).toList();
+			if ((resolver == COMMON || values.size() == 1) && resolver.match(words) == Match.NONE) {
+				fitting.forEach((operand) -> convert(operand, TypeErrors.subject(construct, values)));
 			}
 		}
 	}
 
-	/**
-	 * Guard the operands in whose place a number would fit: {@code code} in
-	 * {@code substr(name, code)}, and both in {@code name * code}.
-	 */
-	private void guardNumbers(String subject, List<Expression> terms, Resolver resolver) {
-		List<Expression> suspects = terms.stream().filter((term) -> switch (this.analysis.of(term).type().kind()) {
-			case TEXT, JSON, UUID, BYTEA, DATE, TIME, TIMESTAMP, INSTANT ->
-				this.analysis.of(term).operand().origin() == Operand.Origin.EXPRESSION;
-			default -> false;
-		}).toList();
-		Stream.concat(suspects.stream().map(List::of), Stream.of(suspects))
-			.filter((numbers) -> resolver.match(terms.stream()
-				.map((term) -> numbers.contains(term) ? INTEGER : this.analysis.of(term).operand())
-				.toList()) != Match.NONE)
-			.findFirst()
-			.orElse(List.of())
-			.forEach((term) -> this.guards.put(term, new Guard(term, null, false, SqlState.UNDEFINED_FUNCTION,
-					subject + " got a value that is no number. Leave out such rows, or convert a time with extract")));
-	}
-
-	private static boolean fit(List<Facts> values, Resolver resolver) {
-		List<Operand> operands = NodeTypes.operands(values);
-		if (resolver.match(operands) != Match.NONE) {
-			return true;
+	private static SQLException error(String construct, List<Facts> values, Resolver resolver, String state) {
+		List<Facts> rest = new ArrayList<>(values);
+		if (values.stream()
+			.allMatch((value) -> value.operand().literal() instanceof String text && Decimals.isNumeric(text))
+				&& state.equals(SqlState.UNDEFINED_FUNCTION)) {
+			return TypeErrors.mismatch(construct, values, SqlState.AMBIGUOUS_FUNCTION);
 		}
-		operands.replaceAll(TypeCheck::asBoolean);
-		return resolver.match(operands) != Match.NONE;
+		for (int i = 0; i < rest.size(); i++) {
+			if (rest.get(i).operand().literal() instanceof String literal && !literal.startsWith("{")) {
+				rest.set(i, Facts.of(Operand.literal(SqlType.of(Kind.TEXT), "0")));
+				if (fitting(rest, resolver) != null) {
+					return TypeErrors.noNumber(construct, values, literal);
+				}
+			}
+		}
+		return TypeErrors.mismatch(construct, values, state);
 	}
 
 	/**
-	 * {@code setBoolean} binds an integer.
+	 * Note the {@code String} parameters of an operation that has its meaning only if
+	 * they hold numbers, as {@code qty * ?} and {@code left(name, ?)} do.
 	 */
-	private static Operand asBoolean(Operand operand) {
-		return (operand.origin() == Operand.Origin.PARAMETER && operand.kind() == Kind.INTEGER) ? BOOLEAN : operand;
+	private void convertStrings(String construct, List<Facts> values, Function<List<Operand>, Resolution> resolver) {
+		List<Operand> operands = NodeTypes.operands(values);
+		if (operands.stream().noneMatch(this.strings::containsKey)) {
+			return;
+		}
+		List<Operand> fitting = fitting(values, (tried) -> resolver.apply(tried).match());
+		if (fitting == null) {
+			return;
+		}
+		Resolution meant = resolver.apply(fitting);
+		List<Operand> words = new ArrayList<>(fitting);
+		words.replaceAll((operand) -> this.strings.containsKey(operand) ? WORD : operand);
+		boolean needsNumber = !resolver.apply(words).equals(meant);
+		for (int i = 0; needsNumber && i < fitting.size(); i++) {
+			List<Operand> withWord = new ArrayList<>(fitting);
+			if (this.strings.containsKey(withWord.set(i, WORD)) && !resolver.apply(withWord).equals(meant)) {
+				convert(fitting.get(i), TypeErrors.subject(construct, values));
+			}
+		}
 	}
 
-	private static boolean isLiteral(@Nullable Expression term, String number) {
-		return term != null && term.bare() instanceof Expression.Literal literal
-				&& literal.place().text().equals(number);
+	private void convert(Operand operand, String subject) {
+		Integer parameter = this.strings.get(operand);
+		if (parameter != null) {
+			this.converted.put(parameter, new ConvertedString(parameter, false,
+					"parameter " + parameter + " (" + subject.replaceFirst("^The ", "the ") + ")"));
+		}
+	}
+
+	/**
+	 * Return the operands in the kinds in which they fit, or {@code null}. The width of
+	 * an integer never decides, because every key has 64 bits in an older table.
+	 */
+	private static @Nullable List<Operand> fitting(List<Facts> values, Resolver resolver) {
+		List<Operand> operands = NodeTypes.operands(values);
+		operands.replaceAll((operand) -> (operand.kind() == Kind.INTEGER) ? Operand.of(SqlType.INTEGER) : operand);
+		if (resolver.match(operands) != Match.NONE) {
+			return operands;
+		}
+		for (Kind kind : Kind.values()) {
+			List<Operand> others = new ArrayList<>(operands);
+			for (int i = 0; i < others.size(); i++) {
+				if (values.get(i).otherKinds().contains(kind) && !others.get(i).isUntyped()) {
+					others.set(i, Operand.of(SqlType.of(kind)));
+				}
+			}
+			if (!others.equals(operands) && resolver.match(others) != Match.NONE) {
+				return others;
+			}
+		}
+		return null;
 	}
 
 	private static List<Expression> fields(Expression expression) {
@@ -399,50 +444,7 @@ public final class TypeCheck {
 	}
 
 	private List<Facts> facts(List<Expression> terms) {
-		List<Facts> facts = new ArrayList<>(terms.size() + 1);
-		for (Expression term : terms) {
-			facts.add(this.analysis.of(term));
-		}
-		return facts;
-	}
-
-	/**
-	 * Log the warning, and return its subject:
-	 * {@code The function avg with item.made (timestamp)}.
-	 */
-	private static String warn(String construct, List<Facts> values) {
-		String subject = values.stream()
-			.map(TypeCheck::describe)
-			.distinct()
-			.collect(Collectors.joining(" and ", construct + " with ", ""));
-		if (!GeneratedSql.isRunning()) {
-			Difference.OPERAND_TYPES.appliesTo(subject);
-		}
-		return subject;
-	}
-
-	private static String describe(Facts value) {
-		String type = switch (value.type().kind()) {
-			case INTEGER -> (value.type().size() == Long.SIZE) ? "bigint" : "integer";
-			case INSTANT -> "timestamptz";
-			case MOMENT -> "timestamp";
-			default -> value.type().kind().name().toLowerCase(Locale.ROOT);
-		};
-		Table.Column column = value.column();
-		return (column != null) ? column.fullName() + " (" + type + ")" : type;
-	}
-
-	/**
-	 * An operand that must be a number when the statement runs.
-	 *
-	 * @param operand the guarded expression itself, or the time in a guarded comparison
-	 * @param beside the number in that comparison, unless a query has it
-	 * @param allowsZero whether that is the only number, so that all is right if it is 0
-	 * @param state the SQLState of the failure
-	 * @param message its message
-	 */
-	public record Guard(Expression operand, @Nullable Expression beside, boolean allowsZero, String state,
-			String message) {
+		return terms.stream().map(this.analysis::of).toList();
 	}
 
 	@FunctionalInterface

@@ -5,8 +5,8 @@
  * clauses in the order in which SQL makes names visible: WITH, FROM, the result columns,
  * and the rest. {@code SourceAnalyzer} puts the tables into a {@link Namespace}.
  * {@code ExpressionAnalyzer} gives each name its {@link Binding} and each expression its
- * {@link Facts}. {@link TypeCheck} and {@code GroupingCheck} report what PostgreSQL would
- * refuse.
+ * {@link Facts}. {@link TypeCheck}, {@code GroupingCheck} and {@code OrderCheck} refuse
+ * what PostgreSQL would, and {@link RangeCheck} what needs the meaning of a range.
  * <p>
  * {@code AnalysisTests} are beside this package. The answers are tested in
  * {@code tests/dqlite-integration-tests} under {@code types}, and in

@@ -66,8 +66,8 @@ final class FunctionTable {
 		add("LOWER UPPER INITCAP", "text -> text");
 		add("TRIM LTRIM RTRIM", "text text? -> text | bytea bytea -> bytea");
 		add("BTRIM", "text text? -> text | bytea bytea -> bytea", (args) -> "trim(" + String.join(", ", args) + ")");
-		add("SUBSTR SUBSTRING", "text int int? -> text | bytea int int? -> bytea");
-		add("PG_SUBSTRING", "text int int? -> text | bytea int int? -> bytea | text text -> text");
+		add("SUBSTR", "text int int? -> text | bytea int int? -> bytea");
+		add("SUBSTRING PG_SUBSTRING", "text int int? -> text | bytea int int? -> bytea | text text text? -> text");
 		add("REPLACE TRANSLATE", "text text text -> text");
 		add("CONCAT", "any any* -> text");
 		add("CONCAT_WS", "text any any* -> text");
@@ -111,7 +111,8 @@ final class FunctionTable {
 		add("AGE", "timestamptz timestamptz? -> interval", Trait.STABLE);
 		add("MAKE_DATE", "int int int -> date");
 		add("TIMEZONE", "text timestamptz -> timestamp | text timestamp -> timestamptz");
-		add("TO_CHAR", "timestamptz text -> text | time text -> text | numeric text -> text");
+		add("TO_CHAR",
+				"timestamptz text -> text | time text -> text | numeric text -> text | float text -> text | interval text -> text");
 		add("TO_DATE", "text text -> date");
 		add("TO_TIMESTAMP", "float -> timestamptz | text text -> timestamptz");
 		add("PARSEDATETIME", "text text -> timestamptz", Trait.EXTENSION);
@@ -166,7 +167,7 @@ final class FunctionTable {
 				Trait.AGGREGATE_OF_ONE);
 		add("BOOL_AND BOOL_OR EVERY", "bool -> bool", Trait.AGGREGATE);
 		add("BIT_AND BIT_OR BIT_XOR", "whole -> whole", Trait.AGGREGATE);
-		add("STRING_AGG", "text text -> text", Trait.AGGREGATE);
+		add("STRING_AGG", "text text -> text | bytea bytea -> bytea", Trait.AGGREGATE);
 		add("GROUP_CONCAT", "any any? -> text", Trait.AGGREGATE, Trait.EXTENSION);
 		add("ARRAY_AGG", "same -> array", Trait.AGGREGATE, Trait.NEEDS_TYPE);
 		add("JSON_AGG JSONB_AGG", "any -> json", Trait.AGGREGATE, Trait.NEEDS_TYPE);

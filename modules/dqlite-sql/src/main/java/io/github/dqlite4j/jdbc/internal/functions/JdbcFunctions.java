@@ -27,7 +27,7 @@ final class JdbcFunctions {
 	/**
 	 * JDBC does not count trailing blanks.
 	 */
-	private static final String TRIMMED = "iif(typeof(#1) = 'blob', #1, rtrim(#1))";
+	private static final String TRIMMED = "iif(typeof(#1) = 'blob', #1, rtrim(#1, ' '))";
 
 	static final JdbcFunctions NUMERIC = new JdbcFunctions()
 		.same("ABS", "ACOS", "ASIN", "ATAN", "COS", "DEGREES", "EXP", "FLOOR", "LOG10", "RADIANS", "SIGN", "SIN",
@@ -140,10 +140,11 @@ final class JdbcFunctions {
 		List<String> places = new ArrayList<>();
 		for (TypePattern argument : function.signatures().get(0).parameters()) {
 			String place = "#" + (places.size() + 1);
+			// the SQL of the table takes times apart as texts
 			places.add(switch (argument) {
 				// the engine would round the last half millisecond to the next day
-				case DATE -> "date(substr(" + JdbcEscapes.LOCAL_TIME + place + "), 1, 10))";
-				case TIME -> "datetime(" + JdbcEscapes.LOCAL_TIME + place + "))";
+				case DATE -> "(date(substr(" + JdbcEscapes.LOCAL_TIME + place + ") || '', 1, 10)) || '')";
+				case TIME -> "(datetime(" + JdbcEscapes.LOCAL_TIME + place + ")) || '')";
 				default -> place;
 			});
 			if (places.size() >= function.least()) {

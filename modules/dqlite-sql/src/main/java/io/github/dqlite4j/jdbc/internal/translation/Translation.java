@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
@@ -55,6 +56,8 @@ public final class Translation {
 
 	private final List<OtherSpellings.Assumption> assumptions;
 
+	private final List<ConvertedString> converted;
+
 	Translation(SqlStatement statement, List<Slot> slots, List<ResultColumn> results, Context context,
 			@Nullable CreateTableAs copy, @Nullable KeyLookups keyLookups) throws SQLException {
 		this.statement = statement;
@@ -69,6 +72,7 @@ public final class Translation {
 		this.copy = copy;
 		this.keyLookups = keyLookups;
 		this.assumptions = context.arguments().assumptions();
+		this.converted = context.arguments().converted();
 	}
 
 	/**
@@ -91,6 +95,7 @@ public final class Translation {
 		this.keyLookups = null;
 		this.doubt = doubt;
 		this.assumptions = List.of();
+		this.converted = List.of();
 	}
 
 	/**
@@ -212,22 +217,37 @@ public final class Translation {
 	/**
 	 * Return whether this translation is right for the types of some values, and for the
 	 * present zone of the JVM. NULL has every type.
-	 * @param arguments values of the engine or {@link TypedText}s
+	 * @param given values of the engine or {@link TypedText}s
 	 * @return whether it can be used
 	 */
-	public boolean fits(@Nullable Object[] arguments) {
-		for (int i = 0; i < this.kinds.length && i < arguments.length; i++) {
-			if (this.kinds[i] != null && arguments[i] != null && this.kinds[i] != TypedText.kindOf(arguments[i])) {
-				return false;
-			}
-		}
-		return fitsSpellings(arguments) && (this.zone == null || this.zone.equals(ZoneId.systemDefault()));
+	public boolean fits(@Nullable Object[] given) {
+		return fits(given, true) && (this.zone == null || this.zone.equals(ZoneId.systemDefault()));
 	}
 
 	/**
-	 * Return whether this translation is right for the spellings of some values.
+	 * Return whether this translation is right for one execution of a batch. It was made
+	 * for the widest types among them, which only stand for others of their family.
 	 */
-	public boolean fitsSpellings(@Nullable Object[] arguments) {
+	public boolean fitsSpellings(@Nullable Object[] given) {
+		return fits(given, false);
+	}
+
+	private boolean fits(@Nullable Object[] given, boolean exactly) {
+		@Nullable Object[] arguments;
+		try {
+			arguments = ConvertedString.convert(this.converted, given);
+		}
+		catch (SQLException _) {
+			// the next translation reports it
+			return false;
+		}
+		for (int i = 0; i < this.kinds.length && i < arguments.length; i++) {
+			Kind kind = (this.kinds[i] != null && arguments[i] != null) ? TypedText.kindOf(arguments[i])
+					: this.kinds[i];
+			if (kind != this.kinds[i] && (exactly || !areAlike(kind, this.kinds[i]) || given[i] != arguments[i])) {
+				return false;
+			}
+		}
 		for (int i = 0; i < this.assumptions.size(); i++) {
 			if (!this.assumptions.get(i).holds(arguments)) {
 				return false;
@@ -236,11 +256,17 @@ public final class Translation {
 		return true;
 	}
 
+	private static boolean areAlike(@Nullable Kind one, @Nullable Kind other) {
+		return one != null && other != null
+				&& (one.isNumber() && other.isNumber() || one.isTemporal() && other.isTemporal());
+	}
+
 	/**
 	 * Return the values for the engine.
 	 * @param clock is asked first, and only if the statement uses the time
 	 */
-	public @Nullable Object[] bind(@Nullable Object[] arguments, Clock clock) throws SQLException {
+	public @Nullable Object[] bind(@Nullable Object[] given, Clock clock) throws SQLException {
+		@Nullable Object[] arguments = ConvertedString.convert(this.converted, given);
 		@Nullable Object[] values = new Object[this.slots.length];
 		for (int i = 0; this.usesClock && i < values.length; i++) {
 			if (isClock(this.slots[i])) {

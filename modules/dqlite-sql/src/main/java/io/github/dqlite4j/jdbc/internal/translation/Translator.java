@@ -7,9 +7,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.ColumnNames;
+import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
@@ -143,8 +145,8 @@ public record Translator(Catalog catalog, Target target) {
 		if (parsed.tree() instanceof Statement.Unknown unknown) {
 			return new Translation(unchanged(statement), Translation.slots(arguments.length), unknown.doubt());
 		}
-		Context context = StatementEnvironment.newContext(new UnmarkedViews(this.catalog, this.target), this.target,
-				new Arguments(Translation.kinds(statement.parameterCount(), arguments, earlier), arguments));
+		Context context = analyzed(parsed.tree(), statement.parameterCount(), arguments, earlier, List.of());
+		context.analysis().errorsOfViews().forEach(UnmarkedViews::warnOfError);
 		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
 		StatementTranslator translator = new StatementTranslator(context, text, new Scope());
 		List<ResultColumn> types = translator.translate(parsed.tree());
@@ -170,6 +172,22 @@ public record Translator(Catalog catalog, Target target) {
 		return new Translation(
 				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(), traits, wait),
 				slots, types, context, translator.copy(), translator.keyLookups());
+	}
+
+	/**
+	 * Analyze a statement, and do so again with the values of those {@code String}
+	 * parameters that must be numbers or booleans.
+	 * @param strings those that were found so far
+	 */
+	private Context analyzed(Statement tree, int count, @Nullable Object[] arguments, @Nullable Translation earlier,
+			List<ConvertedString> strings) throws SQLException {
+		@Nullable Object[] values = ConvertedString.convert(strings, arguments);
+		Context context = StatementEnvironment.newContext(new UnmarkedViews(this.catalog, this.target), this.target,
+				new Arguments(Translation.kinds(count, values, earlier), values, strings));
+		context.analysis().add(tree, Namespace.empty());
+		List<ConvertedString> found = context.analysis().types().convertedStrings();
+		return strings.containsAll(found) ? context
+				: analyzed(tree, count, arguments, earlier, Stream.concat(strings.stream(), found.stream()).toList());
 	}
 
 	/**

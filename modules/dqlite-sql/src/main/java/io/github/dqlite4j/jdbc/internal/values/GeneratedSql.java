@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Tells the SQL that our Hibernate dialect writes from that of the application. The
  * dialect knows how values are stored, and writes {@code active = 1} and
- * {@code substr(made, 1, 10)} on purpose. A warning of that would hide the first one that
- * the application can act on.
+ * {@code substr(made, 1, 10)} on purpose. Hibernate has checked the types of its query
+ * against the mapping, so the driver does not refuse such operands.
  */
 public final class GeneratedSql {
 
@@ -16,7 +16,7 @@ public final class GeneratedSql {
 	}
 
 	/**
-	 * Set what answers {@link #isRunning()}. It is only asked before a warning.
+	 * Set what answers {@link #isRunning()}. It is only asked before a refusal.
 	 */
 	public static void recognizeWith(BooleanSupplier test) {
 		recognizer = test;

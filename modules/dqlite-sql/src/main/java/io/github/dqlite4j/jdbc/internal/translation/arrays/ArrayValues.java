@@ -84,16 +84,31 @@ public final class ArrayValues {
 	}
 
 	/**
-	 * Return a text that sorts as an array of integers does: element by element, with
-	 * NULL last. Each element becomes its sign and 16 hex digits, so <code>{1,10}</code>
-	 * follows <code>{1,9}</code>.
+	 * Return a text that sorts as an array does: element by element, with NULL last. An
+	 * integer becomes its sign and 16 hex digits, so <code>{1,10}</code> follows
+	 * <code>{1,9}</code>. Texts are compared by code point.
 	 */
-	static String sortKey(Value array) throws SQLException {
-		if (type(array).elements().kind() != Kind.INTEGER) {
-			throw refusal("Sorting by an array of anything but integers");
+	public static String sortKey(Value array) throws SQLException {
+		ArrayType type = type(array);
+		if (!isPlain(type) || !type.labels().isEmpty()) {
+			throw refusal("Sorting by an array of the type " + type);
 		}
+		String element = (type.elements().kind() == Kind.INTEGER) ? "ifnull(atom >= 0, 2) || printf('%016x', atom)"
+				: "iif(atom ISNULL, '2', '1' || hex(atom) || '00')";
 		return overElements(array, "NULL",
-				"SELECT ifnull(group_concat(ifnull(atom >= 0, 2) || printf('%016x', atom), ''), '') FROM json_each(dqlite_left)");
+				"SELECT ifnull(group_concat(" + element + ", ''), '') FROM json_each(dqlite_left)");
+	}
+
+	/**
+	 * Return an array as PostgreSQL casts it to a text: <code>{a,"b c",NULL}</code>.
+	 */
+	private static Value asText(Context context, Value array) throws SQLException {
+		String element = text(context, element(type(array), "member.atom"));
+		String quoted = "iif(text = '' OR upper(text) = 'NULL' OR text GLOB '*[{},\"\\ ' || char(9, 10, 11, 12, 13) || ']*', "
+				+ "'\"' || replace(replace(text, '\\', '\\\\'), '\"', '\\\"') || '\"', text)";
+		return Value.of(overElements(array, "NULL", "SELECT '{' || ifnull(group_concat(ifnull(" + quoted
+				+ ", 'NULL')), '') || '}' FROM (SELECT " + element + " AS text FROM json_each(dqlite_left) AS member)"),
+				Kind.TEXT);
 	}
 
 	public static ArrayType type(Value value) throws SQLException {
@@ -179,8 +194,8 @@ public final class ArrayValues {
 
 	public static Value cast(Context context, Value value, String declared) throws SQLException {
 		if (!ArrayType.isWritten(declared)) {
-			if (SqlType.declared(declared).kind() == Kind.TEXT && TextualArrays.is(context, value)) {
-				return Casts.exactCast(context, TextualArrays.cast(context, value), declared);
+			if (SqlType.declared(declared).kind() == Kind.TEXT && value.known() == null) {
+				return Casts.exactCast(context, asText(context, value), declared);
 			}
 			throw refusal("The cast of an array to " + Place.shown(declared));
 		}

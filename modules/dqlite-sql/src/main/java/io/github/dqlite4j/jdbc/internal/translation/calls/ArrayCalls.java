@@ -20,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
@@ -56,7 +55,6 @@ public final class ArrayCalls {
 
 	/**
 	 * Translate a call, or return {@code null} if it has nothing to do with arrays.
-	 * @param arguments its arguments, of which those are replaced that count as texts
 	 */
 	@Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text, SqlType type,
 			@Nullable IndexConditions searches) throws SQLException {
@@ -93,12 +91,6 @@ public final class ArrayCalls {
 			return Value.of(ofDimension ? "nullif(" + length + ", 0)" : length, type, Form.STORED);
 		}
 
-		for (int i = 0; i < arguments.size(); i++) {
-			arguments.set(i, TextualArrays.asText(this.context, arguments.get(i)));
-		}
-		if (!ArrayValues.occurIn(arguments)) {
-			return null;
-		}
 		throw ArrayValues
 			.refusal("The function " + name.toLowerCase(Locale.ROOT).replaceFirst("^pg_", "") + " with an array");
 	}

@@ -85,6 +85,22 @@ public final class Casts {
 	}
 
 	/**
+	 * Return whether {@code CAST} must be translated like {@code ::} to give the same
+	 * answer. SQLite's own would take the leading digits of a text, even of an IP
+	 * address, and cut a fraction off. A definition keeps its bytes, and a value that
+	 * only SQLite has, such as a {@code julianday}, keeps SQLite's cast.
+	 */
+	public static boolean needsExactCast(Context context, Value value, String declared) {
+		SqlType type = SqlType.declared(declared);
+		boolean ofSqlite = value.is(Kind.UNKNOWN) && !value.is(Form.UNTYPED);
+		return !context.isDefinition() && !ofSqlite && switch (type.kind()) {
+			case INTEGER -> !value.is(Kind.INTEGER) || type.size() < Long.SIZE;
+			case DOUBLE -> !value.isNumber();
+			default -> declared.matches("(?i)char(acter)?") || IpAddresses.isType(declared) && value.is(Kind.TEXT);
+		};
+	}
+
+	/**
 	 * Translate a cast that is written with {@code ::}, which refuses invalid values.
 	 */
 	public static Value exactCast(Context context, Value given, String declared) throws SQLException {

@@ -185,9 +185,6 @@ public record SemanticDifferences(Context context) {
 				&& dropsFraction(binary, left, right)) {
 			Difference.STORED_DIVISION.appliesTo("A division with floor, ceil, trunc, sign or nullif");
 		}
-		if (binary.isArithmetic()) {
-			textBesideNumber(List.of(left, right));
-		}
 		boolean jsonText = Stream.of(left, right).anyMatch((value) -> String.valueOf(value.text()).startsWith("\""));
 		if ((left.is(Kind.JSON) || right.is(Kind.JSON))
 				&& (binary.isArithmetic() || binary.operator().equals("||") && jsonText)) {
@@ -232,7 +229,6 @@ public record SemanticDifferences(Context context) {
 	 */
 	public void compared(List<Expression> terms, List<Value> values, boolean orders) {
 		terms.forEach(PaddedTexts::noteCast);
-		textBesideNumber(values);
 		for (int i = 0; i < values.size(); i++) {
 			Table.Column column = values.get(i).column();
 			if (orders) {
@@ -243,17 +239,6 @@ public record SemanticDifferences(Context context) {
 				differs("A literal beside the type " + column.declaredType(), terms.get(i).place(),
 						"cast the column to a time, a boolean or a text");
 			}
-		}
-	}
-
-	private void textBesideNumber(List<Value> operands) {
-		if (this.context.isQueryOrWrite() && operands.stream()
-			.anyMatch((value) -> value.is(Kind.TEXT) && value.known() != null && value.known().parameter() > 0)) {
-			operands.stream()
-				.filter(Value::isNumber)
-				.findFirst()
-				.ifPresent((number) -> Difference.TEXT_AS_NUMBER
-					.appliesTo((number.column() != null) ? number.column().fullName() : "A number"));
 		}
 	}
 
@@ -272,7 +257,7 @@ public record SemanticDifferences(Context context) {
 		String remedy = switch (call.name()) {
 			case "FORMAT" -> formatsAlike(arguments) ? null
 					: "join the parts with || or concat, or call printf for the formats of SQLite";
-			case "SUBSTRING" -> (arguments.size() > 1 && arguments.get(1).text() != null)
+			case "SUBSTRING" -> (arguments.size() > 1 && arguments.get(1).is(Kind.TEXT))
 					? "give positions as numbers, or write substring(text from pattern)" : null;
 			case "JSONB_INSERT", "JSONB_SET" -> (arguments.size() > 1 && String.valueOf(arguments.get(1).text())
 				.startsWith("{") && (arguments.size() > 4 || call.name().equals("JSONB_INSERT")))

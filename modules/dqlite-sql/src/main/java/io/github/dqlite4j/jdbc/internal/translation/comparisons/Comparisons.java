@@ -18,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.json.BareNumbers;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
@@ -229,7 +228,7 @@ public final class Comparisons {
 			return new TextOrder(context).apply(collation, group(context, value));
 		}
 		if (value.is(Kind.ARRAY)) {
-			return TextualArrays.sortKey(context, value);
+			return ArrayValues.sortKey(value);
 		}
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation.model;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
@@ -20,14 +21,18 @@ public final class Arguments {
 
 	private final @Nullable Object[] values;
 
+	private final List<ConvertedString> converted;
+
 	private final List<OtherSpellings.Assumption> assumptions = new ArrayList<>();
 
 	/**
 	 * Create the arguments of a statement.
 	 * @param kinds the type of each parameter
 	 * @param values the values, of which there may be fewer
+	 * @param converted the parameters whose values were made of texts
 	 */
-	public Arguments(Kind[] kinds, @Nullable Object[] values) {
+	public Arguments(Kind[] kinds, @Nullable Object[] values, List<ConvertedString> converted) {
+		this.converted = converted;
 		this.kinds = kinds;
 		this.usedKinds = new Kind[kinds.length];
 		this.values = values;
@@ -37,7 +42,11 @@ public final class Arguments {
 	 * Return the arguments of SQL without parameters.
 	 */
 	public static Arguments none() {
-		return new Arguments(new Kind[0], new Object[0]);
+		return new Arguments(new Kind[0], new Object[0], List.of());
+	}
+
+	public List<ConvertedString> converted() {
+		return this.converted;
 	}
 
 	public int count() {

@@ -25,14 +25,12 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.arrays.TextualArrays;
 import io.github.dqlite4j.jdbc.internal.translation.calls.Calls;
 import io.github.dqlite4j.jdbc.internal.translation.calls.Operators;
 import io.github.dqlite4j.jdbc.internal.translation.calls.SequenceCalls;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.checks.OverflowGuards;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
-import io.github.dqlite4j.jdbc.internal.translation.checks.TypeGuards;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.NullOrder;
@@ -54,7 +52,6 @@ import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
-import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +71,6 @@ public final class Expressions {
 
 	private final IndexedExpressions indexed;
 
-	private final TypeGuards guards;
-
 	private final OverflowGuards overflows;
 
 	private final NestedDocuments documents;
@@ -89,7 +84,6 @@ public final class Expressions {
 		this.textOrder = new TextOrder(context);
 		this.operands = new RepeatedOperands(context);
 		this.indexed = new IndexedExpressions(context, scope);
-		this.guards = new TypeGuards(context);
 		this.overflows = new OverflowGuards(context);
 		this.documents = new NestedDocuments(context);
 	}
@@ -98,7 +92,7 @@ public final class Expressions {
 	 * Translate an expression for a rule that knows nothing of arrays.
 	 */
 	public Value of(Expression expression) throws SQLException {
-		Value value = TextualArrays.asText(this.context, orArray(expression));
+		Value value = orArray(expression);
 		if (value.is(Kind.ARRAY)) {
 			throw ArrayValues.refusal("This use of the array " + Place.shown(expression.place().text()));
 		}
@@ -174,8 +168,8 @@ public final class Expressions {
 				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.PADDED_COLLATION));
 		Value own = inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
-		return this.documents.apply(expression, this.scope.orDeferred(expression,
-				this.guards.apply(expression, this.indexed.withKey(expression, own))));
+		return this.documents.apply(expression,
+				this.scope.orDeferred(expression, this.indexed.withKey(expression, own)));
 	}
 
 	public Context context() {
@@ -318,8 +312,7 @@ public final class Expressions {
 		if (value.is(Kind.ARRAY) || ArrayType.isWritten(declared)) {
 			return ArrayValues.cast(this.context, value, declared);
 		}
-		if (IpAddresses.isType(declared) && value.is(Kind.TEXT) && !this.context.isDefinition()) {
-			// the engine would make the number 10 of 10.0.0.1
+		if (Casts.needsExactCast(this.context, value, declared)) {
 			return Casts.exactCast(this.context, value, declared);
 		}
 		return Casts.isOfOtherDatabase(declared, type) ? Casts.unchanged(this.context, value, declared) : Casts

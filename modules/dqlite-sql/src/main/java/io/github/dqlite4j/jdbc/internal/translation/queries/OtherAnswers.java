@@ -41,7 +41,7 @@ final class OtherAnswers {
 		OtherAnswers found = new OtherAnswers(translated.analysis());
 		found.note(translated.findings().has(Feature.NULL_ORDER), "NULL is sorted above all values");
 		found.note(translated.findings().has(Feature.SINGLE_ROW), "a subquery with several rows fails as a value");
-		found.note(!found.analysis.types().guards().isEmpty(), "operands whose types do not fit may fail");
+		found.note(!found.analysis.errorsOfViews().isEmpty(), "a new view with its query is refused");
 		found.analysis.clauses(Query.class).forEach(found::inQuery);
 		found.analysis.clauses(Query.Select.class).forEach(found::inSelect);
 		for (Expression expression : found.analysis.expressions()) {

@@ -54,7 +54,7 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 	 */
 	String sql(Scope scope, boolean hidden) throws SQLException {
 		Value count = new Expressions(this.context, scope).of(this.term);
-		this.context.analysis().types().limit(this.term);
+
 		if (this.context.isDefinition()) {
 			if (this.context.isTrigger() && mayBeNegative()) {
 				Difference.STORED_LIMIT.appliesTo("A calculated LIMIT or OFFSET");

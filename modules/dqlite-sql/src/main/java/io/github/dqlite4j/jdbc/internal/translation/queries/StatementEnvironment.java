@@ -111,7 +111,7 @@ public final class StatementEnvironment implements Environment {
 
 	@Override
 	public boolean checksStatement() {
-		return this.context.isQueryOrWrite() || this.context.failsClosed();
+		return !this.context.isDefinition();
 	}
 
 	private record TableName(@Nullable String schema, String name) {

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -86,10 +85,24 @@ public final class UnmarkedViews implements Catalog {
 	public @Nullable Table table(@Nullable String schema, String name) throws SQLException {
 		Verdict verdict = find(schema, name);
 		String notice = verdict.notice();
-		if (notice != null && warned.add(notice)) {
-			logger.warn("{}. This is logged once", notice);
+		if (notice != null) {
+			warn(notice);
 		}
 		return verdict.table();
+	}
+
+	/**
+	 * Warn of a stored view, with or without the mark, whose query would now be refused.
+	 */
+	public static void warnOfError(String view, String error) {
+		warn("The view " + view + " has an error, and may give wrong rows (" + error
+				+ "). Correct it, and create it again with CREATE OR REPLACE VIEW");
+	}
+
+	private static void warn(String notice) {
+		if (warned.add(notice)) {
+			logger.warn("{}. This is logged once", notice);
+		}
 	}
 
 	@Override
@@ -121,7 +134,7 @@ public final class UnmarkedViews implements Catalog {
 		String name = view.written().head().name().text();
 		Context context = StatementEnvironment.newContext(this.trial, this.target, Arguments.none());
 		try {
-			context.analysis().add(view.query(), Namespace.empty());
+			context.analysis().addStoredView(name, view.query());
 			TranslatedQuery rows = TranslatedQuery.of(context, view.query(), new Scope().ofView(name));
 			rows.writeAsTable((index, value) -> value.sql());
 			Doubt doubt = context.findings().firstDoubt();
