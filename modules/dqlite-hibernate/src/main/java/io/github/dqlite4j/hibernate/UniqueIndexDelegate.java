@@ -2,6 +2,7 @@ package io.github.dqlite4j.hibernate;
 
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.SqlStringGenerationContext;
 import org.hibernate.dialect.Dialect;
@@ -14,7 +15,8 @@ import org.hibernate.mapping.UniqueKey;
  * Creates a named unique index for every unique key.
  * <p>
  * It has the effect of a constraint, also for foreign keys and {@code on conflict}, and
- * is added and dropped without rebuilding the table.
+ * is added and dropped without rebuilding the table. Its mark lets a later script drop it
+ * as a constraint.
  */
 final class UniqueIndexDelegate implements UniqueDelegate {
 
@@ -41,8 +43,9 @@ final class UniqueIndexDelegate implements UniqueDelegate {
 		// On PostgreSQL, only an update keeps the name that Hibernate has made up. The
 		// driver reports such a name if it has quotes.
 		boolean kept = context.isMigration() && name.matches("UK\\w+");
-		return "create unique index " + (kept ? this.dialect.toQuotedIdentifier(name) : name) + " on "
-				+ context.format(uniqueKey.getTable().getQualifiedTableName()) + " (" + columns(uniqueKey) + ")";
+		return "create unique index " + (kept ? this.dialect.toQuotedIdentifier(name) : name) + SchemaObject.CONSTRAINT
+				+ " ON " + context.format(uniqueKey.getTable().getQualifiedTableName()) + " (" + columns(uniqueKey)
+				+ ")";
 	}
 
 	@Override

@@ -62,8 +62,9 @@ class SchemaScriptTests {
 	@Test
 	void createsUniqueKeysAsNamedIndexes() {
 		assertThat(SchemaScript.create(Parent.class, Child.class))
-			.contains("create unique index uk_name_in_parent on child (parent_id, name)")
-			.anySatisfy((line) -> assertThat(line).matches("create unique index UK\\w+ on parent \\(code\\)"));
+			.contains("create unique index uk_name_in_parent /* constraint */ ON child (parent_id, name)")
+			.anySatisfy((line) -> assertThat(line)
+				.matches("create unique index UK\\w+ /\\* constraint \\*/ ON parent \\(code\\)"));
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import liquibase.sqlgenerator.core.InsertGenerator;
 import liquibase.statement.core.AddUniqueConstraintStatement;
 import liquibase.statement.core.CreateViewStatement;
@@ -52,14 +53,14 @@ final class Statements {
 	}
 
 	/**
-	 * Create a unique index, which is equivalent to a unique constraint.
+	 * Create a unique index, with the mark of a unique constraint.
 	 */
 	static List<String> addUniqueConstraint(AddUniqueConstraintStatement statement, List<String> standard,
 			DqliteDatabase database) {
 		String name = Objects.requireNonNullElseGet(statement.getConstraintName(),
 				() -> "uc_" + statement.getTableName() + "_" + statement.getColumnNames().replaceAll("\\W+", "_"));
-		return List.of("CREATE UNIQUE INDEX " + database.escapeIndexName(null, null, name) + " ON "
-				+ database.escapeTableName(null, statement.getSchemaName(), statement.getTableName()) + " ("
+		return List.of("CREATE UNIQUE INDEX " + database.escapeIndexName(null, null, name) + SchemaObject.CONSTRAINT
+				+ " ON " + database.escapeTableName(null, statement.getSchemaName(), statement.getTableName()) + " ("
 				+ database.escapeColumnNameList(statement.getColumnNames()) + ")");
 	}
 

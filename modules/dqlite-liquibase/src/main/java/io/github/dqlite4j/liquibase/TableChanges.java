@@ -110,8 +110,8 @@ final class TableChanges {
 					() -> database.escapeTableName(null, null, key.getReferencedTableName()) + " ("
 							+ database.escapeColumnNameList(key.getReferencedColumnNames()) + ")");
 			return " CONSTRAINT " + database.escapeConstraintName(key.getForeignKeyName()) + " REFERENCES " + parent
-					+ (key.isDeleteCascade() ? " ON DELETE CASCADE" : "")
-					+ (key.isInitiallyDeferred() ? " DEFERRABLE INITIALLY DEFERRED" : "");
+					+ (key.isDeleteCascade() ? " ON DELETE CASCADE" : "") + (key.isInitiallyDeferred()
+							? " DEFERRABLE INITIALLY DEFERRED" : key.isDeferrable() ? " DEFERRABLE" : "");
 		}
 
 	}

@@ -199,4 +199,11 @@ class TableChangeTests {
 			.containsExactly("customer|friend_id", "region|home_id", "region|region_id");
 	}
 
+	@Test
+	void uniqueConstraintIsOneForLaterScripts() throws Exception {
+		this.database.apply("- addUniqueConstraint: {tableName: customer, columnNames: credit, constraintName: one}");
+		this.database.execute("alter table customer drop constraint if exists one", "update customer set credit = 1");
+		assertThat(this.database.query("select name from sqlite_schema where name = 'one'")).isEmpty();
+	}
+
 }

@@ -60,7 +60,13 @@ class DefinitionScriptTests {
 			assertThatExceptionOfType(SQLException.class).as(failure[0])
 				.isThrownBy(() -> Sql.execute(connection, failure[0]))
 				.withMessageContainingAll(failure[1].split(" … "));
-			assertThat(Sql.rows(connection, SCHEMA)).as(failure[0]).isEqualTo(schema);
+			try {
+				assertThat(Sql.rows(connection, SCHEMA)).as(failure[0]).isEqualTo(schema);
+			}
+			catch (SQLException ex) {
+				// the script has to roll back its transaction
+				assertThat(ex.getSQLState()).as(failure[0]).isEqualTo("25P02");
+			}
 		}
 		else {
 			assertThatCode(() -> Sql.execute(connection, step)).as(step).doesNotThrowAnyException();

@@ -37,14 +37,14 @@ class WholeLockTests {
 
 	@BeforeEach
 	void createTables() throws Exception {
-		Sql.execute(node.url(), "create table note (id bigint primary key, parent bigint references note)");
+		Sql.execute(node.url(), "create table note (id bigint primary key, parent bigint references note deferrable)");
 		this.client = new SteppedClient(node, OPTIONS);
 		this.other = new SteppedClient(node, OPTIONS);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "set constraints all deferred", "set constraints all immediate",
-			"pragma defer_foreign_keys = on", "set foreign_key_checks = 0", "set datestyle = 'German'",
+			"pragma defer_foreign_keys = on", "set foreign_key_checks = 0",
 			"do $$ declare n int; begin select count(*) into n from note; insert into note values (n + 10); end $$",
 			"do $$ begin create temp table own (n int); create index on own (n); drop table own; end $$",
 			"set local lock_timeout = '5min'; comment on table note is 'x'; insert into note values (9)",

@@ -66,8 +66,6 @@ class DoubtTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			textBlock = """
-					create table u (a int, b int, foreign key (a, b) references t match full)                  | MATCH FULL
-					create table u (a int not null, b int not null, foreign key (a, b) references t match full) |
 					update t set gone = false                                                                  | gone IN (0, 'f')
 					create schema shop; set search_path = shop; delete from t                                  | public.t SET SCHEMA shop
 					""")

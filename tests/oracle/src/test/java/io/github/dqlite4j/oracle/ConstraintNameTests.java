@@ -191,7 +191,8 @@ class ConstraintNameTests {
 	void keyThatTheTransactionHasDeferredHasItsName() throws SQLException {
 		try (Connection connection = connect("")) {
 			connection.setAutoCommit(false);
-			Sql.execute(connection, "delete from orphan", "set constraints all deferred", "update u set team = 9");
+			Sql.execute(connection, "alter table u alter constraint fk_team deferrable", "set constraints all deferred",
+					"update u set team = 9");
 			assertThatThrownBy(connection::commit).hasMessageContaining("\"fk_team\"");
 		}
 	}

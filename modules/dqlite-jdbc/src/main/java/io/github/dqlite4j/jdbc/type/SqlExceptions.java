@@ -25,6 +25,7 @@ import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,7 +124,10 @@ public final class SqlExceptions extends SqlErrors {
 			case 275 -> {
 				String end = DeclaredId.explainEnd(message);
 				yield (end != null) ? new SQLDataException(end, SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED, code)
-						: violation(message, SqlState.CHECK_VIOLATION, code);
+						: violation(message,
+								String.valueOf(ex.getMessage()).endsWith(": " + Constraint.Reference.FULL_MATCH)
+										? SqlState.FOREIGN_KEY_VIOLATION : SqlState.CHECK_VIOLATION,
+								code);
 			}
 			case 787 -> violation(message, SqlState.FOREIGN_KEY_VIOLATION, code);
 			case 1299 -> violation(message, SqlState.NOT_NULL_VIOLATION, code);

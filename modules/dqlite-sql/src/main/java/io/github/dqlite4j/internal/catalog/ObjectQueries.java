@@ -43,10 +43,13 @@ public final class ObjectQueries {
 	/**
 	 * Selects the version of the schema, with schema, type and definition of the table of
 	 * the parameter and of its indexes and triggers. Without such a table, one row has
-	 * only the version. Its higher bits are left out, because they count statistics.
+	 * only the version. Its higher bits are left out, because they count statistics. The
+	 * last column tells whether any table has a foreign key with old orphans.
 	 */
 	public static final String TABLE_WITH_VERSION = """
-			SELECT schema_version & 32767, place, type, sql FROM pragma_schema_version LEFT JOIN (
+			SELECT schema_version & 32767, place, type, sql,
+			EXISTS (SELECT 1 FROM sqlite_schema WHERE type = 'table' AND instr(sql, ' /* not valid */'))
+			FROM pragma_schema_version LEFT JOIN (
 			SELECT 'main' AS place, * FROM sqlite_schema UNION ALL SELECT 'temp', * FROM sqlite_temp_schema)
 			ON tbl_name = ? COLLATE NOCASE AND (type <> 'trigger' OR name NOT GLOB 'vc_[0-9]*') AND sql IS NOT NULL""";
 

@@ -22,6 +22,12 @@ public record SchemaObject(String schema, String type, String name, String table
 	 */
 	public static final String CONSTRAINT = " /* constraint */";
 
+	/**
+	 * Follows the name of a unique index that could be taken for a constraint, and is
+	 * none. Verbatim SQL and earlier releases store both without a mark.
+	 */
+	public static final String NO_CONSTRAINT = " /* index */";
+
 	private static final Pattern OF_VERSIONS = Pattern.compile("vc_\\d+_\\w+");
 
 	/**
@@ -89,10 +95,25 @@ public record SchemaObject(String schema, String type, String name, String table
 	}
 
 	/**
-	 * Return whether it is an index that ADD CONSTRAINT has created.
+	 * Return whether it is an index that is known to stand for a unique constraint.
 	 */
 	public boolean isConstraint() {
-		return this.sql.contains(CONSTRAINT + " ON ");
+		return mark().equals(CONSTRAINT);
+	}
+
+	/**
+	 * Return {@link #CONSTRAINT}, {@link #NO_CONSTRAINT} or an empty text.
+	 */
+	public String mark() {
+		return markIn(this.sql);
+	}
+
+	/**
+	 * Return the {@link #mark()} of a CREATE INDEX.
+	 */
+	public static String markIn(String definition) {
+		return definition.contains(CONSTRAINT + " ON ") ? CONSTRAINT
+				: definition.contains(NO_CONSTRAINT + " ON ") ? NO_CONSTRAINT : "";
 	}
 
 	/**

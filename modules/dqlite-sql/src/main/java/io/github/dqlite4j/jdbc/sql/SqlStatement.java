@@ -143,8 +143,21 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		 * Is a translation that names all rows and keys that it locks, so it does not
 		 * need the whole lock for them.
 		 */
-		NAMES_LOCKS
+		NAMES_LOCKS,
 
+		/**
+		 * Is a translated DELETE whose foreign keys may delete or change some of its rows
+		 * before it comes to them.
+		 */
+		CASCADES_TO_OWN_ROWS
+
+	}
+
+	/**
+	 * Return the name in a SAVEPOINT, RELEASE or ROLLBACK TO.
+	 */
+	public String savepointName() {
+		return SqlTokens.all(this.sql).getLast().name();
 	}
 
 	public boolean has(Trait trait) {

@@ -225,7 +225,9 @@ final class ForeignSchema {
 					+ ForeignTable.names(key.stream().map((row) -> row[2]).toList()) + rule(" ON DELETE ", first[4])
 					+ rule(" ON UPDATE ", first[5])
 					+ (first[6].equals(String.valueOf(DatabaseMetaData.importedKeyInitiallyDeferred))
-							? " DEFERRABLE INITIALLY DEFERRED" : "");
+							? " DEFERRABLE INITIALLY DEFERRED"
+							: first[6].equals(String.valueOf(DatabaseMetaData.importedKeyInitiallyImmediate))
+									? " DEFERRABLE" : "");
 		}).toList();
 	}
 

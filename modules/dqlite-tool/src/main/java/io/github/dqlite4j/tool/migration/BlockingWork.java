@@ -163,8 +163,7 @@ final class BlockingWork {
 			return added.item()
 				.constraints()
 				.stream()
-				.anyMatch((each) -> each.kind() == Constraint.Kind.CHECK
-						|| each.kind() == Constraint.Kind.FOREIGN_KEY && !each.has(Constraint.Option.Kind.NOT_VALID));
+				.anyMatch((each) -> each.kind() == Constraint.Kind.CHECK || each.kind() == Constraint.Kind.FOREIGN_KEY);
 		}
 		if (action instanceof TableAction.AddColumn added) {
 			TableDefinition.Column column = added.item().column();

@@ -110,11 +110,10 @@ class BlockingWorkTests {
 	}
 
 	@Test
-	void namesAForeignKeyThatIsNotValidOnlyWhenItIsValidated() throws IOException {
+	void namesAForeignKeyAlsoIfItIsNotValid() throws IOException {
 		String add = "alter table log add constraint f foreign key (id) references customer not valid;";
-		assertThat(notes(add)).isEmpty();
-		assertThat(notes(add + "alter table log validate constraint f"))
-			.containsExactly("goes through all rows of log");
+		assertThat(notes(add + "alter table log validate constraint f")).containsExactly("goes through all rows of log",
+				"goes through all rows of log");
 	}
 
 	@Test

@@ -36,6 +36,11 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 		return new Call(this.origin, values, this.keys, this.deadline, this.hook, this.cursors);
 	}
 
+	Call until(Deadline end) {
+		return (end == this.deadline) ? this
+				: new Call(this.origin, this.arguments, this.keys, end, this.hook, this.cursors);
+	}
+
 	Call withoutKeys() {
 		return new Call(this.origin, this.arguments, GeneratedKeys.none(), this.deadline, this.hook, this.cursors);
 	}

@@ -11,7 +11,6 @@ import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.session.TransactionEnds.Outcome;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -161,8 +160,7 @@ public final class CaughtErrors {
 		if (this.failure == null || statement.kind() != StatementKind.SAVEPOINT) {
 			return;
 		}
-		List<SqlToken> tokens = SqlTokens.all(statement.sql());
-		String name = tokens.get(tokens.size() - 1).name().toLowerCase(Locale.ROOT);
+		String name = statement.savepointName().toLowerCase(Locale.ROOT);
 		int index = this.laterSavepoints.lastIndexOf(name);
 		switch (statement.words().get(0)) {
 			case "SAVEPOINT" -> this.laterSavepoints.add(name);

@@ -49,6 +49,7 @@ public final class JoinedBatches {
 	public static boolean accepts(SqlStatement statement, @Nullable HookedStatements hook) {
 		return statement.kind().countsRows() && !statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)
 				&& !statement.has(SqlStatement.Trait.MAY_ROLL_BACK)
+				&& !statement.has(SqlStatement.Trait.CASCADES_TO_OWN_ROWS)
 				&& !statement.has(SqlStatement.Trait.ASKS_CONNECTION) && (hook == null || !hook.concerns(statement));
 	}
 
@@ -62,9 +63,10 @@ public final class JoinedBatches {
 		return this.runner.errors().run(this.parts.get(0).statement, true, () -> runTogether(deadline));
 	}
 
-	private List<long[]> runTogether(Deadline deadline) throws SQLException {
-		if (this.parts.stream().mapToInt((part) -> part.executions.size()).sum() < 2
-				|| Atomically.isAlone(this.runner.executor()) || !translate(deadline)) {
+	private List<long[]> runTogether(Deadline whole) throws SQLException {
+		int executions = this.parts.stream().mapToInt((part) -> part.executions.size()).sum();
+		Deadline deadline = this.runner.sessions().timeouts().ofStatements(whole, executions);
+		if (executions < 2 || Atomically.isAlone(this.runner.executor()) || !translate(deadline)) {
 			return List.of();
 		}
 		SqlStatement all = this.parts.get(0).statement
@@ -107,7 +109,8 @@ public final class JoinedBatches {
 					// a second run would take other values from a sequence
 					if (!accepts(translated.statement(), null)
 							|| !translated.translation().generation().steps().isEmpty()
-							|| !known.neverRollsBack(translated, deadline)) {
+							|| !known.neverRollsBack(translated, deadline)
+							|| this.runner.keyChecks().concern(translated.statement(), deadline)) {
 						return false;
 					}
 					this.translations.add(translated);

@@ -78,6 +78,8 @@ final class KnownTables {
 
 	private @Nullable Boolean rollsBack;
 
+	private boolean oldOrphans;
+
 	private long generation;
 
 	private long ownChanges;
@@ -101,6 +103,13 @@ final class KnownTables {
 
 	long version() {
 		return this.version;
+	}
+
+	/**
+	 * Return whether any foreign key had old orphans when a table was last looked up.
+	 */
+	boolean hasOldOrphans() {
+		return this.oldOrphans;
 	}
 
 	private void forget() {
@@ -258,6 +267,7 @@ final class KnownTables {
 		Map<String, Table> found = (others != null && usable) ? others.tables.get(key) : null;
 		if (others != null && found != null) {
 			this.version = others.version;
+			this.oldOrphans = others.oldOrphans;
 		}
 		return found;
 	}
@@ -267,7 +277,7 @@ final class KnownTables {
 			Shared others = this.shared.get().tables();
 			if (others == null || others.version != this.version || others.changesInJvm != this.changesInJvm
 					|| others.tables.size() > MAX_TABLES) {
-				others = new Shared(this.version, this.changesInJvm, new ConcurrentHashMap<>(),
+				others = new Shared(this.version, this.changesInJvm, this.oldOrphans, new ConcurrentHashMap<>(),
 						ConcurrentHashMap.newKeySet());
 				this.shared.get().setTables(others);
 			}
@@ -297,6 +307,7 @@ final class KnownTables {
 			while (rows.next()) {
 				RowBatch row = rows.row();
 				number = row.getLong(0) & Integer.MAX_VALUE;
+				this.oldOrphans = row.getLong(4) != 0;
 				if (row.type(1) != ValueType.NULL
 						&& (row.getText(2).equals("index") || row.getText(2).equals("trigger"))) {
 					indexes.computeIfAbsent(row.getText(1), (schema) -> new ArrayList<>()).add(row.getText(3));
@@ -321,7 +332,7 @@ final class KnownTables {
 		return found;
 	}
 
-	record Shared(long version, long changesInJvm, Map<String, Map<String, Table>> tables,
+	record Shared(long version, long changesInJvm, boolean oldOrphans, Map<String, Map<String, Table>> tables,
 			Set<String> checkedDefinitions) {
 	}
 

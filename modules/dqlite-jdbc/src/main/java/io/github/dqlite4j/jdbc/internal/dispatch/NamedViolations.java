@@ -2,22 +2,14 @@ package io.github.dqlite4j.jdbc.internal.dispatch;
 
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.Set;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ViolatedConstraints;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ViolatedForeignKeys;
-import io.github.dqlite4j.jdbc.internal.definitions.constraints.ViolatedForeignKeys.Change;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.replay.TrialWrite;
-import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.syntax.Statement;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.transaction.Transaction;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -74,33 +66,16 @@ record NamedViolations(Runner runner, Deadline deadline) {
 
 	private @Nullable String describe(SQLException failure, SqlStatement sent, Parameters parameters)
 			throws SQLException {
-		Statement tree = StatementParser.read(sent.sql()).tree();
-		Query.Source target = (tree instanceof Statement.Insert insert) ? insert.target()
-				: (tree instanceof Statement.Change change) ? change.target() : null;
-		if (target == null) {
+		WriteReach write = WriteReach.of(sent);
+		if (write == null) {
 			return null;
 		}
 		String message = String.valueOf(failure.getMessage());
 		if (!message.startsWith(SqlExceptions.FOREIGN_KEY_FAILED)) {
-			return new ViolatedConstraints(session()).describe(message, target.name());
+			return new ViolatedConstraints(session()).describe(message, write.table().text());
 		}
-		Set<Change> changes = changes(tree, sent);
-		boolean removes = changes.contains(Change.REMOVES);
-		ViolatedForeignKeys keys = new ViolatedForeignKeys(session());
-		keys.suspect(Objects.toString(target.schema(), "").toLowerCase(Locale.ROOT), target.name(), changes);
-		for (String table : SideEffects.of(session(), target.name(), removes, removes)) {
-			keys.suspect("", table, EnumSet.allOf(Change.class));
-		}
-		return keys.describe((before, query, last) -> tryOut(new TrialWrite(before, sent, parameters, query, last)));
-	}
-
-	private static Set<Change> changes(Statement tree, SqlStatement sent) {
-		if (tree instanceof Statement.Insert insert && insert.upserts().isEmpty()
-				&& !sent.words().contains("REPLACE")) {
-			return EnumSet.of(Change.ADDS);
-		}
-		return (tree instanceof Statement.Change change && change.assignments().isEmpty()) ? EnumSet.of(Change.REMOVES)
-				: EnumSet.allOf(Change.class);
+		return new ViolatedForeignKeys(session()).describe(write.keys(session()).suspects(),
+				(before, query, last) -> tryOut(new TrialWrite(before, sent, parameters, query, last)));
 	}
 
 	private List<String> tryOut(TrialWrite trial) throws SQLException {

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
@@ -81,9 +82,10 @@ final class PreparedBatch {
 	private long[] bindAndRun(Translated translated, List<@Nullable Object[]> executions, Deadline deadline)
 			throws SQLException {
 		GeneratedValues generation = translated.translation().generation();
-		if (generation.asksDatabase()
+		if (generation.asksDatabase() || translated.statement().has(SqlStatement.Trait.CASCADES_TO_OWN_ROWS)
+				|| this.runner.keyChecks().concern(translated.statement(), deadline)
 				|| executions.size() > 1 && !executions.stream().allMatch(translated.translation()::fitsSpellings)) {
-			// they count their rows for a sequence, or need different translations
+			// they take several steps each, or need different translations
 			return runInTurn(translated.original(), executions);
 		}
 		List<Parameters> values = new ArrayList<>(executions.size());
@@ -184,12 +186,7 @@ final class PreparedBatch {
 				Progress progress = run(values.subList(from, Math.min(from + window, counts.length)), counts, from,
 						deadline);
 				if (cause == null && progress.failure() != null) {
-					int failed = from;
-					while (counts[failed] != Statement.EXECUTE_FAILED) {
-						failed++;
-					}
-					cause = new NamedViolations(this.runner, deadline).ofWrite(progress.failure(), this.statement,
-							values.get(failed));
+					cause = explain(progress, values, counts, from, deadline);
 				}
 				from += progress.executions();
 			}
@@ -206,6 +203,39 @@ final class PreparedBatch {
 		}
 		this.executor.lookUpKeys(() -> this.keys.lookUp(this.executor));
 		return counts;
+	}
+
+	/**
+	 * Name the failure in a part of the batch. If RESTRICT has refused it too early, run
+	 * the failed executions again. After later ones, only a DELETE means the same.
+	 * @return {@code null} if all have now succeeded
+	 */
+	private @Nullable SQLException explain(Progress progress, List<Parameters> values, long[] counts, int from,
+			Deadline deadline) {
+		SQLException failure = Objects.requireNonNull(progress.failure());
+		NamedViolations names = new NamedViolations(this.runner, deadline);
+		boolean repeats = KeyChecks.isRestriction(failure) && this.statement.kind() == StatementKind.UPDATE
+				&& this.executor.transaction().isUsable()
+				&& (progress.executions() == 1 || this.statement.words().indexOf("DELETE") == 0);
+		for (int i = from; i < from + progress.executions(); i++) {
+			Parameters failed = values.get(i);
+			if (counts[i] != Statement.EXECUTE_FAILED) {
+				continue;
+			}
+			if (!repeats) {
+				return names.ofWrite(failure, this.statement, failed);
+			}
+			try {
+				counts[i] = this.runner.keyChecks()
+					.run(this.statement, deadline, () -> this.executor.execute(this.statement, failed, deadline),
+							(ex) -> names.ofWrite(ex, this.statement, failed))
+					.rowsAffected();
+			}
+			catch (SQLException ex) {
+				return ex;
+			}
+		}
+		return repeats ? null : failure;
 	}
 
 	/**

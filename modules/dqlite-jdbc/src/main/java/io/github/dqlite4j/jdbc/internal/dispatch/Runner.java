@@ -57,6 +57,8 @@ public final class Runner {
 
 	private final CaughtErrors errors;
 
+	private final KeyChecks keyChecks;
+
 	private final HistoryGuard history = new HistoryGuard(this);
 
 	private volatile SharedState shared;
@@ -75,6 +77,8 @@ public final class Runner {
 		this.executor = new StatementExecutor(this.sessions, connectionLock,
 				(failure) -> new NamedViolations(this, Deadline.NEVER).ofCommit(failure));
 		this.errors = new CaughtErrors(this.executor, cluster.options().abortOnError());
+		this.keyChecks = new KeyChecks(this);
+		this.executor.checkBeforeCommit(this.keyChecks::beforeCommit);
 		this.schemas = new SchemaScope(this, () -> this.shared);
 		this.translations = new Translations(this.executor, this.sessions, this.schemas, () -> this.shared);
 		this.sequences = new SequenceStatements(this.executor, this::options,
@@ -121,6 +125,10 @@ public final class Runner {
 
 	Translations translations() {
 		return this.translations;
+	}
+
+	KeyChecks keyChecks() {
+		return this.keyChecks;
 	}
 
 	SequenceValues sequenceValues() {
@@ -244,13 +252,13 @@ public final class Runner {
 		try {
 			SqlStatement all = (text.size() > 1 && text.get(0).kind() == StatementKind.DEFINITION) ? all(text) : null;
 			if (all != null && this.errors.run(all, call.hook() != null,
-					() -> this.slow.withLock(all, () -> defineTogether(text, call)))) {
+					() -> this.slow.withLock(all, () -> defineTogether(text, limited(all, text.size(), call))))) {
 				text.forEach((statement) -> results.add(Result.NO_CHANGES));
 				return;
 			}
 			for (SqlStatement statement : text) {
 				Result result = this.errors.run(statement, call.hook() != null,
-						this.slow.timed(statement, 1, () -> dispatch(statement, call)));
+						this.slow.timed(statement, 1, () -> dispatch(statement, limited(statement, 1, call))));
 				results.add(result);
 				if (mayHaveChanged(statement, result.updateCount())) {
 					this.errors.wrote();
@@ -265,6 +273,17 @@ public final class Runner {
 				textFailed(text.subList(0, results.size()));
 			}
 		}
+	}
+
+	/**
+	 * Apply {@code SET statement_timeout}. It spares a COMMIT, whose outcome would be in
+	 * doubt, a rollback and savepoints.
+	 */
+	private Call limited(SqlStatement statement, int executions, Call call) {
+		return switch (statement.kind()) {
+			case COMMIT, ROLLBACK, SAVEPOINT -> call;
+			default -> call.until(this.sessions.timeouts().ofStatements(call.deadline(), executions));
+		};
 	}
 
 	private static SqlStatement all(List<SqlStatement> text) {
@@ -447,19 +466,18 @@ public final class Runner {
 	private RowStream rows(Translated translated, Parameters parameters, Call call) throws SQLException {
 		this.sequences.values().inserted(translated.translation().generation(), null);
 		sending(translated.statement());
-		try {
-			return this.executor.query(translated.statement(), parameters, call.deadline());
-		}
-		catch (SQLException ex) {
-			throw withConstraintName(ex, translated.statement(), parameters, call);
-		}
+		return checked(translated.statement(), parameters, call,
+				() -> this.executor.query(translated.statement(), parameters, call.deadline()));
 	}
 
 	/**
-	 * The steps of a change of the schema explain their violations themselves.
+	 * Send a statement with the checks of its keys, and name a constraint that it
+	 * violates. The steps of a change of the schema check and explain their violations
+	 * themselves.
 	 */
-	private SQLException withConstraintName(SQLException ex, SqlStatement sent, Parameters parameters, Call call) {
-		return call.isStep() ? ex : new NamedViolations(this, call.deadline()).ofWrite(ex, sent, parameters);
+	private <T> T checked(SqlStatement sent, Parameters parameters, Call call, Action<T> sending) throws SQLException {
+		return call.isStep() ? sending.run() : this.keyChecks.run(sent, call.deadline(), sending,
+				(failure) -> new NamedViolations(this, call.deadline()).ofWrite(failure, sent, parameters));
 	}
 
 	private Result send(Translated translated, Parameters parameters, Call call) throws SQLException {
@@ -474,12 +492,7 @@ public final class Runner {
 			}
 			default -> {
 				if (!translated.startsLater()) {
-					try {
-						return sendToEngine(translated, parameters, call);
-					}
-					catch (SQLException ex) {
-						throw withConstraintName(ex, statement, parameters, call);
-					}
+					return checked(statement, parameters, call, () -> sendToEngine(translated, parameters, call));
 				}
 				this.sequences.createTable(statement, parameters, call.deadline());
 			}
@@ -537,8 +550,8 @@ public final class Runner {
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
 		try {
-			return this.errors.run(statement, call.hook() != null,
-					this.slow.timed(statement, executions.size(), () -> runPrepared(statement, executions, call)));
+			return this.errors.run(statement, call.hook() != null, this.slow.timed(statement, executions.size(),
+					() -> runPrepared(statement, executions, limited(statement, executions.size(), call))));
 		}
 		catch (BatchUpdateException ex) {
 			throw this.errors.isAborted() ? undone(executions.size(), ex) : ex;

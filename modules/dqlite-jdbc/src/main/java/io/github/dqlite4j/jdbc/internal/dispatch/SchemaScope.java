@@ -15,17 +15,15 @@ import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaCommands;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.SchemaPlacement;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
-import io.github.dqlite4j.jdbc.internal.session.TransactionEnds.Outcome;
+import io.github.dqlite4j.jdbc.internal.session.TransactionalSettings.Setting;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
@@ -41,22 +39,13 @@ public final class SchemaScope {
 
 	private static final Set<String> ALWAYS_SEARCHED = Set.of("", "$user", "pg_temp");
 
-	private static final SqlStatement READ = SqlParser.parse("SELECT 1").get(0);
-
 	private final Runner runner;
 
 	private final Supplier<SharedState> shared;
 
 	private final DateStyle dateStyle = new DateStyle();
 
-	private volatile List<String> path = List.of();
-
-	/**
-	 * The path after the next commit, which ends SET LOCAL.
-	 */
-	private List<String> lasting = List.of();
-
-	private boolean setInTransaction;
+	private final Setting<List<String>> path;
 
 	/**
 	 * Whether a checked definition is running. Its steps have lost their schemas.
@@ -70,13 +59,14 @@ public final class SchemaScope {
 	SchemaScope(Runner runner, Supplier<SharedState> shared) {
 		this.runner = runner;
 		this.shared = shared;
+		this.path = runner.sessions().settings().add(List.of());
 	}
 
 	/**
 	 * Return the schemas that the connection has chosen; none for the default.
 	 */
 	public List<String> names() {
-		return this.path;
+		return this.path.get();
 	}
 
 	DateStyle dateStyle() {
@@ -87,8 +77,7 @@ public final class SchemaScope {
 	 * Choose the path without a statement.
 	 */
 	public void choose(List<String> names) {
-		this.lasting = normalized(names);
-		this.path = this.lasting;
+		this.path.reset(normalized(names));
 	}
 
 	/**
@@ -135,12 +124,11 @@ public final class SchemaScope {
 	}
 
 	private SearchPath pathIn(Schemas schemas) {
-		return new SearchPath(schemas, this.path, this.shared.get().announcedSchemas(),
-				this.shared.get().mappedTables());
+		return new SearchPath(schemas, names(), this.shared.get().announcedSchemas(), this.shared.get().mappedTables());
 	}
 
 	private boolean namesSchemas(SqlStatement statement) {
-		return statement.qualified() != null || !this.path.isEmpty();
+		return statement.qualified() != null || !names().isEmpty();
 	}
 
 	/**
@@ -213,7 +201,7 @@ public final class SchemaScope {
 	}
 
 	private boolean isInPublic(SqlStatement statement) {
-		return !namesSchemas(statement) || this.path.isEmpty() && SchemaNames.in(statement)
+		return !namesSchemas(statement) || names().isEmpty() && SchemaNames.in(statement)
 			.stream()
 			.map(NameUse::schema)
 			.allMatch((name) -> name.isEmpty() || name.equals(Schemas.PUBLIC) || SearchPath.isOfEngine(name));
@@ -229,7 +217,7 @@ public final class SchemaScope {
 		if (this.dateStyle.follow(statement, parsed.tree())) {
 			this.runner.translations().forget();
 		}
-		if (LockTimeout.follow(this.runner, statement, parsed.tree(), call.deadline())) {
+		if (SetStatements.follow(this.runner, statement, parsed.tree(), call.deadline())) {
 			return true;
 		}
 		if (parsed.tree() instanceof Definition.SetPath set) {
@@ -301,19 +289,7 @@ public final class SchemaScope {
 	 * @param local whether a commit undoes it too
 	 */
 	void set(List<String> names, boolean local, Deadline deadline) throws SQLException {
-		StatementExecutor executor = this.runner.executor();
-		executor.prepareContext(READ, deadline);
-		if (executor.transaction().isActive() && !this.setInTransaction) {
-			List<String> before = this.lasting;
-			this.setInTransaction = true;
-			executor.transaction().ends().atNext((outcome) -> {
-				this.lasting = (outcome == Outcome.COMMITTED) ? this.lasting : before;
-				this.path = this.lasting;
-				this.setInTransaction = false;
-			});
-		}
-		this.lasting = local ? this.lasting : normalized(names);
-		this.path = this.setInTransaction ? normalized(names) : this.lasting;
+		SetStatements.set(this.runner, this.path, normalized(names), local, deadline);
 	}
 
 }

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
@@ -367,6 +368,16 @@ final class SchemaStatements implements SchemaSession {
 	@Override
 	public boolean isAlone() {
 		return this.alone;
+	}
+
+	@Override
+	public void setConstraints(Definition.SetConstraints command) throws SQLException {
+		this.runner.keyChecks().set(command, this);
+	}
+
+	@Override
+	public boolean checksKeys() {
+		return this.runner.keyChecks().standInForEngine();
 	}
 
 	@Override

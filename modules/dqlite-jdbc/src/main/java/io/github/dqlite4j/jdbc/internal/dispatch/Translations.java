@@ -187,6 +187,10 @@ final class Translations {
 		return this.tables.known(name);
 	}
 
+	boolean hasOldOrphans() {
+		return this.tables.hasOldOrphans();
+	}
+
 	long generation() {
 		return this.generation;
 	}

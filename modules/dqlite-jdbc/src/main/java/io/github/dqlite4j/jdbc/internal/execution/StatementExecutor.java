@@ -69,6 +69,9 @@ public final class StatementExecutor {
 
 	private final Isolation isolation;
 
+	private CommitCheck commitCheck = (deadline) -> {
+	};
+
 	private boolean autoCommit = true;
 
 	private boolean readOnly;
@@ -89,6 +92,13 @@ public final class StatementExecutor {
 
 	public Transaction transaction() {
 		return this.transaction;
+	}
+
+	/**
+	 * Set what may refuse each commit of a transaction that has written.
+	 */
+	public void checkBeforeCommit(CommitCheck check) {
+		this.commitCheck = check;
 	}
 
 	public boolean isAutoCommit() {
@@ -133,6 +143,9 @@ public final class StatementExecutor {
 	 * @throws SQLException if it fails
 	 */
 	public RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
+		if (statement.has(SqlStatement.Trait.CASCADES_TO_OWN_ROWS)) {
+			return new SelectedDelete(this, this.sessions.cluster(), statement, parameters, deadline).query();
+		}
 		Duration lockTimeout = statement.lockTimeout();
 		if (lockTimeout != null && !lockTimeout.equals(this.sessions.timeouts().lock())) {
 			return queryWithLockTimeout(lockTimeout, statement, parameters, deadline);
@@ -261,12 +274,16 @@ public final class StatementExecutor {
 	 */
 	public Response.Result execute(SqlStatement statement, Parameters parameters, Deadline deadline)
 			throws SQLException {
+		if (statement.has(SqlStatement.Trait.CASCADES_TO_OWN_ROWS)) {
+			return new SelectedDelete(this, this.sessions.cluster(), statement, parameters, deadline).execute();
+		}
 		prepareContext(statement, deadline);
 		if (statement.pragma() != null && statement.pragma().name().equals("BUSY_TIMEOUT")) {
 			this.sessions.timeouts().setBusy(statement.busyTimeout());
 		}
 		if (statement.pragma() != null && this.sessions.setting(statement.pragma()) != null
 				|| statement.kind() == StatementKind.SAVEPOINT && this.transaction.runEarlySavepoint(statement)) {
+			followSavepoint(statement);
 			return new Response.Result(0, 0);
 		}
 		String sql = text(statement);
@@ -319,7 +336,14 @@ public final class StatementExecutor {
 		return this.joined.write(statements, values, rows, deadline);
 	}
 
+	private void followSavepoint(SqlStatement statement) {
+		if (statement.kind() == StatementKind.SAVEPOINT) {
+			this.sessions.settings().follow(statement);
+		}
+	}
+
 	private void changed(SqlStatement statement) {
+		followSavepoint(statement);
 		this.sessions.state().ran(statement, this.transaction.isBegun());
 		if (statement.pragma() != null && this.transaction.isBegun()) {
 			this.recording.addPragma();
@@ -366,7 +390,8 @@ public final class StatementExecutor {
 		}
 		String sql = statement.has(SqlStatement.Trait.ASKS_CONNECTION)
 				? this.counters.answer(statement).statement().sql() : statement.sql();
-		return (statement.kind() == StatementKind.INSERT) ? this.transaction.nesting().avoidReservedKeys(sql) : sql;
+		return (statement.kind() == StatementKind.INSERT || statement.kind() == StatementKind.RETURNING)
+				? this.transaction.nesting().avoidReservedKeys(sql) : sql;
 	}
 
 	/**
@@ -586,20 +611,27 @@ public final class StatementExecutor {
 				resume(deadline);
 			}
 			if (this.transaction.hasPermit() && this.transaction.isBegun()) {
-				this.retry.run(true, deadline,
-						new CommitResolver(this.sessions, this.retry.fatalStatements()).commit(deadline));
+				this.commitCheck.run(deadline);
+				sendCommit(deadline);
 			}
 			committed = true;
 			this.transaction.ends().committed();
-		}
-		catch (SQLException ex) {
-			throw this.explainCommit.apply(ex);
 		}
 		finally {
 			if (write != null) {
 				write.end(committed);
 			}
 			rollback(deadline);
+		}
+	}
+
+	private void sendCommit(Deadline deadline) throws SQLException {
+		try {
+			this.retry.run(true, deadline,
+					new CommitResolver(this.sessions, this.retry.fatalStatements()).commit(deadline));
+		}
+		catch (SQLException ex) {
+			throw this.explainCommit.apply(ex);
 		}
 	}
 
@@ -629,6 +661,19 @@ public final class StatementExecutor {
 	 */
 	public SQLException failedInTransaction(Response.Failure failure, Deadline deadline) {
 		return this.transaction.failures().failed(new EngineException(failure), deadline);
+	}
+
+	/**
+	 * Looks at a transaction before its commit.
+	 */
+	@FunctionalInterface
+	public interface CommitCheck {
+
+		/**
+		 * Refuse the commit by an exception.
+		 */
+		void run(Deadline deadline) throws SQLException;
+
 	}
 
 }

@@ -50,6 +50,8 @@ public final class SessionHolder {
 	 */
 	private List<String> statements = List.of();
 
+	private final TransactionalSettings settings = new TransactionalSettings();
+
 	private final Timeouts timeouts;
 
 	private final LongWriteLog longWrites;
@@ -83,7 +85,7 @@ public final class SessionHolder {
 	public SessionHolder(Cluster cluster) {
 		this.cluster = cluster;
 		this.gaps = IdentityGaps.of(cluster);
-		this.timeouts = new Timeouts(cluster.options());
+		this.timeouts = new Timeouts(cluster.options(), this.settings);
 		this.longWrites = new LongWriteLog(cluster.options().busyTimeout());
 		this.applicationName = cluster.options().applicationName();
 	}
@@ -378,6 +380,13 @@ public final class SessionHolder {
 
 	public SessionState state() {
 		return this.state;
+	}
+
+	/**
+	 * Return what SET has changed.
+	 */
+	public TransactionalSettings settings() {
+		return this.settings;
 	}
 
 	/**

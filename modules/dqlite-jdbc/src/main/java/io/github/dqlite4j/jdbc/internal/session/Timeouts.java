@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.internal.session.TransactionalSettings.Setting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -26,17 +27,20 @@ public final class Timeouts {
 	private Duration keptBusy;
 
 	/**
-	 * The value of {@code SET lock_timeout}: now, and after the next commit or rollback.
+	 * The value of {@code SET lock_timeout}; zero for none.
 	 */
-	private @Nullable Duration lock;
+	private final Setting<Duration> lock;
 
-	private @Nullable Duration lockAfterCommit;
-
-	private @Nullable Duration lockAfterRollback;
+	private Duration keptLock = Duration.ZERO;
 
 	private @Nullable Duration lockOfStatement;
 
-	private @Nullable Duration keptLock;
+	/**
+	 * The value of {@code SET statement_timeout}; zero for none.
+	 */
+	private final Setting<Duration> statement;
+
+	private Duration keptStatement = Duration.ZERO;
 
 	/**
 	 * Whether a lock timeout has its own SQLState. That follows the option and not the
@@ -46,7 +50,9 @@ public final class Timeouts {
 
 	private Duration waited = Duration.ZERO;
 
-	Timeouts(ConnectionOptions options) {
+	Timeouts(ConnectionOptions options, TransactionalSettings settings) {
+		this.lock = settings.add(Duration.ZERO);
+		this.statement = settings.add(Duration.ZERO);
 		this.read = new ReadTimeout(options);
 		this.leaderTimeout = options.leaderTimeout();
 		this.busy = options.busyTimeout();
@@ -80,7 +86,8 @@ public final class Timeouts {
 	 * Return the lock timeout that replaces the busy timeout, if there is one.
 	 */
 	public @Nullable Duration lock() {
-		return (this.lockOfStatement != null) ? this.lockOfStatement : this.lock;
+		Duration set = this.lock.get();
+		return (this.lockOfStatement != null || set.isZero()) ? this.lockOfStatement : set;
 	}
 
 	/**
@@ -90,19 +97,23 @@ public final class Timeouts {
 		this.lockOfStatement = time;
 	}
 
-	/**
-	 * Set or remove the lock timeout. As in PostgreSQL, a rollback undoes that.
-	 * @param local whether a commit undoes it too
-	 */
-	public void setLock(@Nullable Duration time, boolean local) {
-		this.lock = time;
-		this.lockAfterCommit = local ? this.lockAfterCommit : time;
+	public Setting<Duration> lockSetting() {
+		return this.lock;
 	}
 
-	public void transactionEnded(boolean committed) {
-		this.lock = committed ? this.lockAfterCommit : this.lockAfterRollback;
-		this.lockAfterCommit = this.lock;
-		this.lockAfterRollback = this.lock;
+	public Setting<Duration> statementSetting() {
+		return this.statement;
+	}
+
+	/**
+	 * Return the deadline of statements that start now: that of the whole operation or of
+	 * {@code SET statement_timeout}, whichever is earlier.
+	 * @param count how many are sent together, so that their times can't be told apart
+	 */
+	public Deadline ofStatements(Deadline whole, int count) {
+		Duration each = this.statement.get();
+		return each.isZero() ? whole : whole
+			.earlier(Deadline.after(Duration.ofMillis(Math.min(each.toMillis() * count, Integer.MAX_VALUE))));
 	}
 
 	/**
@@ -178,15 +189,16 @@ public final class Timeouts {
 	 */
 	void keep() {
 		this.read.keep();
-		this.keptLock = this.lockAfterRollback;
+		this.keptLock = this.lock.lasting();
+		this.keptStatement = this.statement.lasting();
 		this.keptBusy = this.busy;
 	}
 
 	void reset() {
 		this.read.reset();
 		this.busy = this.keptBusy;
-		this.lockAfterCommit = this.keptLock;
-		transactionEnded(true);
+		this.lock.reset(this.keptLock);
+		this.statement.reset(this.keptStatement);
 	}
 
 }

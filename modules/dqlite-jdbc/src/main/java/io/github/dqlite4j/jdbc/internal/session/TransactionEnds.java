@@ -2,8 +2,6 @@ package io.github.dqlite4j.jdbc.internal.session;
 
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Tells listeners how the transactions of one connection have ended. Each hears of an end
  * once.
@@ -13,24 +11,15 @@ public final class TransactionEnds {
 	private Consumer<Outcome> atEach = (outcome) -> {
 	};
 
-	private @Nullable Consumer<Outcome> atNext;
-
 	private Outcome outcome = Outcome.ROLLED_BACK;
 
 	private long commits;
 
 	/**
-	 * Set the listener for all transactions.
+	 * Add a listener for all transactions.
 	 */
 	public void atEach(Consumer<Outcome> listener) {
-		this.atEach = listener;
-	}
-
-	/**
-	 * Set the listener for the open transaction.
-	 */
-	public void atNext(Consumer<Outcome> listener) {
-		this.atNext = listener;
+		this.atEach = this.atEach.andThen(listener);
 	}
 
 	/**
@@ -54,13 +43,8 @@ public final class TransactionEnds {
 	 */
 	public Outcome ended() {
 		Outcome told = this.outcome;
-		Consumer<Outcome> next = this.atNext;
 		this.outcome = Outcome.ROLLED_BACK;
-		this.atNext = null;
 		this.atEach.accept(told);
-		if (next != null) {
-			next.accept(told);
-		}
 		return told;
 	}
 

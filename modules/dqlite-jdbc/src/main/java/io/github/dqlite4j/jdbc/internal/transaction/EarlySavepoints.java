@@ -6,7 +6,6 @@ import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
@@ -22,7 +21,7 @@ public final class EarlySavepoints {
 	 * @throws SQLException if the savepoint does not exist
 	 */
 	void run(SqlStatement statement) throws SQLException {
-		String name = lastName(statement.sql());
+		String name = statement.savepointName();
 		String verb = statement.words().get(0);
 		if (verb.equals("SAVEPOINT")) {
 			this.savepoints.add(name);
@@ -36,16 +35,6 @@ public final class EarlySavepoints {
 			throw SqlExceptions.state("Unknown savepoint: " + name, SqlState.INVALID_SAVEPOINT_SPECIFICATION);
 		}
 		this.savepoints.subList(verb.equals("RELEASE") ? index : index + 1, this.savepoints.size()).clear();
-	}
-
-	private static String lastName(String sql) {
-		SqlTokens tokens = new SqlTokens(sql);
-		int last = 0;
-		while (!tokens.isAtEnd()) {
-			last = tokens.position();
-			tokens.skipOne();
-		}
-		return tokens.name(last);
 	}
 
 	/**

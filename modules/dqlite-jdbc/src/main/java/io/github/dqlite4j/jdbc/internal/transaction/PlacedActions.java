@@ -1,20 +1,16 @@
 package io.github.dqlite4j.jdbc.internal.transaction;
 
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
-import io.github.dqlite4j.jdbc.internal.replay.Exchanges;
 import io.github.dqlite4j.jdbc.internal.replay.RepeatableAction;
 import io.github.dqlite4j.jdbc.internal.replay.TrialWrite;
 import io.github.dqlite4j.jdbc.internal.replay.failover.FailoverReplay;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,17 +78,8 @@ public final class PlacedActions implements TransactionActions {
 		if (session == null || !session.isInTransaction() || !this.transaction.hasPermit()) {
 			return List.of();
 		}
-		try {
-			session.lockAs(this.transaction.rowLocks().mode().withoutWait(),
-					this.sessions.timeouts().ofExchange(deadline));
-			return trial.run(new Exchanges(session, () -> this.sessions.timeouts().ofExchange(deadline)));
-		}
-		catch (EngineException | IOException | RuntimeException ex) {
-			// the write must never be committed
-			this.sessions.discard();
-			throw this.transaction
-				.broken(SqlExceptions.restart("it ended in the search for a violated constraint", ex));
-		}
+		return new ViolationSearch(this.sessions, this.transaction, deadline)
+			.run(this.transaction.rowLocks().mode().withoutWait(), trial::run);
 	}
 
 	@Override

@@ -383,7 +383,7 @@ public final class Transaction {
 	 * Reset the state after a commit or rollback, or when the session was closed.
 	 */
 	public void ended() {
-		this.sessions.timeouts().transactionEnded(this.ends.ended() == TransactionEnds.Outcome.COMMITTED);
+		this.sessions.settings().transactionEnded(this.ends.ended() == TransactionEnds.Outcome.COMMITTED);
 		this.state = State.NONE;
 		this.failure = null;
 		this.untold = false;

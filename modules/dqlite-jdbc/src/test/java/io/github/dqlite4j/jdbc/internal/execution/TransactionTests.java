@@ -28,15 +28,12 @@ class TransactionTests {
 				UnaryOperator.identity());
 		Transaction transaction = executor.transaction();
 		List<Outcome> each = new ArrayList<>();
-		List<Outcome> first = new ArrayList<>();
 		transaction.ends().atEach(each::add);
 		transaction.open(false);
-		transaction.ends().atNext(first::add);
 		executor.commit(Deadline.NEVER);
 		transaction.open(false);
 		executor.rollback(Deadline.NEVER);
 		assertThat(each).containsExactly(Outcome.COMMITTED, Outcome.ROLLED_BACK);
-		assertThat(first).containsExactly(Outcome.COMMITTED);
 		assertThat(transaction.ends().commits()).isOne();
 	}
 

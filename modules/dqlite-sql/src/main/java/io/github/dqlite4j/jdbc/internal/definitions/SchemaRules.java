@@ -120,7 +120,7 @@ public final class SchemaRules {
 			return Settings.plan(settings);
 		}
 		if (tree instanceof Definition.SetConstraints constraints) {
-			return Settings.plan(constraints);
+			return (session) -> session.setConstraints(constraints);
 		}
 		if (tree instanceof Definition.CreateExtension extension) {
 			return Extensions.planCreate(extension.name());

@@ -123,11 +123,30 @@ public record Constraint(Place place, @Nullable Label label, Kind kind, Place ma
 	 * @param columns the columns, unless it is a part of one
 	 * @param parent the table that it refers to
 	 * @param parentColumns its columns, if they are listed
-	 * @param changesChildren whether its ON DELETE deletes or changes rows
+	 * @param onDelete what follows when the parent is deleted
+	 * @param onUpdate what follows when it gets another key
 	 * @param matchesFully whether it says MATCH FULL
 	 */
 	public record Reference(String index, int headEnd, List<Identifier> columns, Identifier parent,
-			List<Identifier> parentColumns, boolean changesChildren, boolean matchesFully) implements Detail {
+			List<Identifier> parentColumns, Action onDelete, Action onUpdate, boolean matchesFully) implements Detail {
+
+		/**
+		 * The name of the CHECK that stands for MATCH FULL, which SQLite ignores. It is
+		 * stored behind its key without a comma, and read as an option of that key.
+		 */
+		public static final String FULL_MATCH = "MATCH FULL";
+
+		/**
+		 * Follows REFERENCES in a key that was added as NOT VALID while rows violated it.
+		 */
+		public static final String NOT_VALID = " /* not valid */";
+
+		/**
+		 * Return whether its ON DELETE deletes or changes rows.
+		 */
+		public boolean changesChildren() {
+			return this.onDelete == Action.CASCADE || this.onDelete == Action.SET;
+		}
 
 		/**
 		 * Return the names of the parent's columns.
@@ -135,6 +154,15 @@ public record Constraint(Place place, @Nullable Label label, Kind kind, Place ma
 		public List<String> targets() {
 			return this.parentColumns.stream().map(Identifier::text).toList();
 		}
+
+	}
+
+	/**
+	 * An action of a foreign key, by its first word. SET is SET NULL or SET DEFAULT.
+	 */
+	public enum Action {
+
+		NO, RESTRICT, CASCADE, SET
 
 	}
 
@@ -177,6 +205,11 @@ public record Constraint(Place place, @Nullable Label label, Kind kind, Place ma
 			 * Says nothing about the data, such as COMMENT or USING BTREE.
 			 */
 			WITHOUT_EFFECT,
+
+			/**
+			 * The CHECK named {@link Reference#FULL_MATCH}.
+			 */
+			FULL_MATCH,
 
 			NOT_DEFERRABLE, DEFERRABLE,
 

@@ -240,19 +240,23 @@ final class ConstraintParser {
 		}
 		Identifier parent = this.cursor.identifier(Role.TABLE);
 		List<Identifier> parentColumns = columns();
-		boolean changesChildren = false;
+		Constraint.Action onDelete = Constraint.Action.NO;
+		Constraint.Action onUpdate = Constraint.Action.NO;
 		boolean matchesFully = false;
 		while (this.cursor.is(0, "MATCH")
 				|| this.cursor.is(0, "ON") && ACTIONS.stream().anyMatch((word) -> this.cursor.is(2, word))) {
 			matchesFully |= this.cursor.isAt("MATCH", "FULL");
-			boolean onDelete = this.cursor.is(1, "DELETE");
+			for (Constraint.Action action : Constraint.Action.values()) {
+				onDelete = this.cursor.isAt("ON", "DELETE", action.name()) ? action : onDelete;
+				onUpdate = this.cursor.isAt("ON", "UPDATE", action.name()) ? action : onUpdate;
+			}
 			this.cursor.skip("ON");
 			this.cursor.skipOne();
-			changesChildren = onDelete ? this.cursor.isAny(Set.of("CASCADE", "SET")) : changesChildren;
 			this.cursor.skipAny(Set.of("SET", "NO"));
 			this.cursor.skipOne();
 		}
-		return new Constraint.Reference(index, headEnd, columns, parent, parentColumns, changesChildren, matchesFully);
+		return new Constraint.Reference(index, headEnd, columns, parent, parentColumns, onDelete, onUpdate,
+				matchesFully);
 	}
 
 	private List<Identifier> columns() {
@@ -318,6 +322,17 @@ final class ConstraintParser {
 		return deferred ? Option.Kind.INITIALLY_DEFERRED : immediate ? Option.Kind.INITIALLY_IMMEDIATE : null;
 	}
 
+	private boolean skipFullMatch() {
+		Cursor.Mark start = this.cursor.mark();
+		Constraint.Label label = label();
+		if (label != null && label.name().text().equals(Constraint.Reference.FULL_MATCH) && this.cursor.skip("CHECK")) {
+			this.cursor.skipOne();
+			return true;
+		}
+		this.cursor.returnTo(start);
+		return false;
+	}
+
 	private Constraint.@Nullable Label label() {
 		int start = this.cursor.start();
 		if (!this.cursor.skip("CONSTRAINT")) {
@@ -358,6 +373,9 @@ final class ConstraintParser {
 			for (Option.Kind option = option(); option != null; option = option()) {
 				this.options.add(new Option(tokens.since(next), option));
 				next = tokens.start();
+			}
+			if (kind == Kind.FOREIGN_KEY && skipFullMatch()) {
+				this.options.add(new Option(tokens.since(next), Option.Kind.FULL_MATCH));
 			}
 			return new Constraint(tokens.since(this.start), this.label, kind, words, this.columns, expression, detail,
 					this.options);

@@ -196,8 +196,11 @@ public sealed interface Definition extends Statement {
 
 	/**
 	 * SET CONSTRAINTS.
+	 *
+	 * @param names the constraints; none for ALL
+	 * @param deferred whether it says DEFERRED, and not IMMEDIATE
 	 */
-	record SetConstraints(boolean deferred) implements Definition {
+	record SetConstraints(List<String> names, boolean deferred) implements Definition {
 	}
 
 	/**

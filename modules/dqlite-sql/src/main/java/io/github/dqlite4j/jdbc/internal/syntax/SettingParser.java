@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,10 +20,9 @@ final class SettingParser {
 	/**
 	 * Read from behind SET to the end.
 	 */
-	Definition settings() {
+	Definition settings() throws SQLException {
 		if (this.cursor.skip("CONSTRAINTS")) {
-			this.cursor.skipTo(Set.of("DEFERRED"));
-			return new Definition.SetConstraints(!this.cursor.rest().isEmpty());
+			return constraints();
 		}
 		List<Definition.Setting> settings = new ArrayList<>();
 		do {
@@ -38,6 +38,22 @@ final class SettingParser {
 		}
 		while (this.cursor.skip(','));
 		return new Definition.Settings(settings);
+	}
+
+	private Definition constraints() throws SQLException {
+		List<String> names = new ArrayList<>();
+		if (!this.cursor.skip("ALL")) {
+			do {
+				names.add(this.cursor.identifier().text());
+			}
+			while (this.cursor.skip(','));
+		}
+		boolean deferred = this.cursor.skip("DEFERRED");
+		if (!deferred && !this.cursor.skip("IMMEDIATE")) {
+			throw this.cursor.unexpected("SET CONSTRAINTS");
+		}
+		this.cursor.expectEnd("SET CONSTRAINTS");
+		return new Definition.SetConstraints(names, deferred);
 	}
 
 	private String name() {

@@ -162,6 +162,9 @@ public record Translator(Catalog catalog, Target target) {
 		if (context.locks().hasAdvisoryLock()) {
 			traits.add(SqlStatement.Trait.ADVISORY_LOCK);
 		}
+		if (translator.cascadesToOwnRows()) {
+			traits.add(SqlStatement.Trait.CASCADES_TO_OWN_ROWS);
+		}
 		Duration wait = statement.lockTimeout();
 		if (traits.contains(SqlStatement.Trait.LOCKS_ROWS)
 				&& namesLocks(statement.withSql(parsed.sql()), context.locks(), clauses)) {

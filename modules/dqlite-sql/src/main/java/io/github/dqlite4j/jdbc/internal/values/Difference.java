@@ -47,8 +47,6 @@ public enum Difference {
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 
-	COPY("A table from CREATE TABLE … AS does not limit lengths and precisions, keeps values that are not of its types, rounds a NUMERIC beyond 15 digits, and has TEXT for an enum or a CHAR(n). If you need those, use ALTER COLUMN … TYPE"),
-
 	LOCK_WAIT("The statement waits for the one write lock of the database, and then skips no rows. "
 			+ "Only row locks avoid that: they need rowLocks (spring.datasource.dqlite.row-locks), READ_COMMITTED and a plain query. "
 			+ "To limit the wait, write FOR UPDATE WAIT with a number of seconds, or give JPA a lock timeout above 0"),
@@ -56,15 +54,9 @@ public enum Difference {
 	WHOLE_LOCK("The rows or keys can't be told, so the statement waits for all other writers, and then keeps them out. "
 			+ "Lock the rows of a table by a plain query, and give an advisory lock a number or hashtext(text)"),
 
-	TIMEOUT_SETTING("This setting has no effect. Limit a statement with setQueryTimeout or @Transactional(timeout), "
-			+ "and the wait for the write lock with busyTimeout (spring.datasource.dqlite.busy-timeout)"),
-
 	DEFERRED_KEY(
 			"Only foreign keys can be deferred. A unique key is checked for each row, so swapping two values fails. "
 					+ "Give one of the rows an unused value first"),
-
-	OWN_CASCADE(
-			"DELETE neither counts nor returns the rows that a cascade to its own table has deleted first. Select them before"),
 
 	AS_WRITTEN(
 			"Values of this type are neither checked nor converted, and are compared and sorted as they are written. "
@@ -84,9 +76,6 @@ public enum Difference {
 
 	CASE_OF_KEY(
 			"A unique index on lower or upper compares the rows of one INSERT … SELECT with each other by their ASCII letters only. Select DISTINCT ON that expression"),
-
-	VIEW_COLUMNS(
-			"The columns of a view follow those of its table, where PostgreSQL keeps them. List them in the view, each with an alias"),
 
 	TEXT_AS_NUMBER(
 			"A String parameter beside a number is not checked: if it is no number, it equals none, and a calculation takes its first digits or 0. Bind a number"),
@@ -147,9 +136,6 @@ public enum Difference {
 
 	RANGE_BOUNDS("The bounds of this frame may be calculated as doubles, so a row exactly on a bound can be missed. "
 			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset"),
-
-	RENAMED_VIEW(
-			"Since a table or column of this view was renamed, it takes local times in UTC and decimals as doubles. Create it again"),
 
 	STORED_ZONE("What a schema stores takes local times in UTC, and the JVM has another zone. "
 			+ "Use TIMESTAMP WITH TIME ZONE, or calculate in the statement");

@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -104,6 +105,16 @@ public final class ConstraintActions {
 						? index : null;
 	}
 
+	/**
+	 * Find a unique index that is, or may be, a constraint.
+	 */
+	private static @Nullable SchemaObject constraintIndex(TableAlteration alteration, String name) throws SQLException {
+		SchemaObject index = IndexActions.find(alteration, name);
+		return (index != null
+				&& (index.isConstraint() || index.mark().isEmpty() && uniqueIndex(alteration, name) != null)) ? index
+						: null;
+	}
+
 	static void requireNoPrimaryKey(TableAlteration alteration) throws SQLException {
 		Clause key = alteration.draft().primaryKey();
 		if (key != null && !key.isProvisional()) {
@@ -168,10 +179,32 @@ public final class ConstraintActions {
 		alteration.draft().constraints().add(clause);
 		alteration.needsNewDefinition();
 		alteration.afterwards((session) -> {
-			if (checksRows && !alteration.isKnownEmpty()) {
+			if (alteration.isKnownEmpty()) {
+				return;
+			}
+			parents.requireFullMatch(key);
+			if (checksRows) {
 				parents.requireRows(key, 0);
 			}
+			else if (parents.hasOrphan(key)) {
+				markOldOrphans(alteration.catalog(), key);
+			}
 		});
+	}
+
+	/**
+	 * Tell later writes that the engine may miscount the violations of a key that has
+	 * just been added.
+	 */
+	private static void markOldOrphans(StoredSchema catalog, ForeignKey key) throws SQLException {
+		TableAlteration marking = new TableAlteration(catalog, catalog.get(key.childName()));
+		marking.draft()
+			.references()
+			.stream()
+			.filter((stored) -> stored.columns().equals(key.columns()) && stored.parent().equals(key.parent()))
+			.forEach((stored) -> stored.clause().setOldOrphans(true));
+		marking.needsNewDefinition();
+		marking.apply();
 	}
 
 	/**
@@ -234,13 +267,28 @@ public final class ConstraintActions {
 				names.add(each);
 			}
 		});
-		alteration.indexes().stream().filter(SchemaObject::isUniqueIndex).forEach((index) -> names.add(index.name()));
-		return SqlErrors.syntax("no such constraint: " + name + ". The table " + alteration.name() + " has "
-				+ (names.isEmpty() ? "none" : String.join(", ", names)), SqlState.UNDEFINED_OBJECT);
+		alteration.indexes().stream().filter(SchemaObject::isConstraint).forEach((index) -> names.add(index.name()));
+		return SqlErrors.syntax(
+				"no such constraint: " + name + ". The table " + alteration.name() + " has "
+						+ (names.isEmpty() ? "none" : String.join(", ", names))
+						+ ((IndexActions.find(alteration, name) != null)
+								? ". That is an index: write DROP INDEX " + name + ", or ALTER INDEX" : ""),
+				SqlState.UNDEFINED_OBJECT);
 	}
 
+	/**
+	 * Drop a constraint. An index without a mark is one if the statement would otherwise
+	 * fail. With IF EXISTS, dropping and keeping it could both be wrong.
+	 */
 	static void drop(TableAlteration alteration, String name, boolean ifExists) throws SQLException {
-		SchemaObject index = uniqueIndex(alteration, name);
+		SchemaObject index = constraintIndex(alteration, name);
+		if (index != null && ifExists && !index.isConstraint()) {
+			throw SqlErrors.state("It is not known whether " + name + " of " + alteration.name()
+					+ " was declared as a constraint or as a unique index, because an earlier release or verbatim SQL "
+					+ "has stored it. To drop it, write DROP INDEX IF EXISTS " + name
+					+ " before this statement. To keep it, remove the DROP CONSTRAINT",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+		}
 		Clause clause = (index == null) ? find(alteration, name) : null;
 		if (index != null) {
 			alteration.indexes().remove(index);
@@ -306,7 +354,7 @@ public final class ConstraintActions {
 	}
 
 	public static void rename(TableAlteration alteration, String name, String newName) throws SQLException {
-		SchemaObject index = uniqueIndex(alteration, name);
+		SchemaObject index = constraintIndex(alteration, name);
 		Clause clause = (index == null) ? find(alteration, name) : null;
 		if (index == null && clause == null) {
 			clause = underOtherName(alteration, name);
@@ -346,6 +394,10 @@ public final class ConstraintActions {
 		if (clause.is(Kind.FOREIGN_KEY)) {
 			ForeignKey key = ForeignKey.of(alteration.table().object(), clause);
 			alteration.afterwards((session) -> new ParentKeys(alteration.catalog()).requireRows(key, 0));
+			if (key.hasOldOrphans()) {
+				clause.setOldOrphans(false);
+				alteration.needsNewDefinition();
+			}
 		}
 	}
 

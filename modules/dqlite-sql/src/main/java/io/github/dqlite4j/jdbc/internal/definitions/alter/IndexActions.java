@@ -232,8 +232,7 @@ public final class IndexActions {
 		alteration.indexes()
 			.add(new SchemaObject(index.schema(), "index", stored, index.table(),
 					(index.isUniqueIndex() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + Quoting.name(stored)
-							+ (index.isConstraint() ? SchemaObject.CONSTRAINT : "") + " ON "
-							+ Quoting.name(index.table()) + " "
+							+ index.mark() + " ON " + Quoting.name(index.table()) + " "
 							+ StoredIndex.of(index).tree().written().body().text()));
 	}
 

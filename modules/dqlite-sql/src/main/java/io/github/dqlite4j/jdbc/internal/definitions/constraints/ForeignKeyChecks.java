@@ -15,20 +15,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param session the connection
  * @param enforced whether it checks them at all
- * @param deferred whether the application has deferred all of them to the commit
+ * @param deferred whether it defers all of them to the commit
  */
 public record ForeignKeyChecks(SchemaSession session, boolean enforced, boolean deferred) {
 
-	private static final String DEFER = "PRAGMA defer_foreign_keys = ON";
+	/**
+	 * Lets the engine check all keys at the commit, and none before.
+	 */
+	public static final String DEFER = "PRAGMA defer_foreign_keys = ON";
 
 	/**
 	 * Also forgets the violations that the engine has counted.
 	 */
-	private static final String RESET = "PRAGMA defer_foreign_keys = OFF";
+	public static final String RESET = "PRAGMA defer_foreign_keys = OFF";
 
 	public static ForeignKeyChecks of(SchemaSession session) throws SQLException {
 		List<String> row = session.rows("SELECT * FROM pragma_foreign_keys, pragma_defer_foreign_keys").get(0);
 		return new ForeignKeyChecks(session, row.get(0).equals("1"), row.get(1).equals("1"));
+	}
+
+	/**
+	 * Return whether the application has turned all keys off or deferred them, as a dump
+	 * does that drops and creates its tables in any order. SET CONSTRAINTS does not.
+	 */
+	public boolean areSuspended() {
+		return !this.enforced || this.deferred && !this.session.checksKeys();
 	}
 
 	/**

@@ -11,7 +11,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +64,6 @@ public record ParentKeys(StoredSchema catalog) {
 	 * @param indexes the indexes of that table
 	 */
 	public void require(ForeignKey key, TableDraft own, List<SchemaObject> indexes) throws SQLException {
-		warnOfFullMatch(key, own);
 		SQLException fault = key.parent().equalsIgnoreCase(own.table().name()) ? fault(key, own, indexes) : fault(key);
 		if (fault != null) {
 			throw fault;
@@ -76,7 +74,6 @@ public record ParentKeys(StoredSchema catalog) {
 	 * Check a key that was declared with its table or column.
 	 */
 	public void checkDeclared(ForeignKey key) throws SQLException {
-		warnOfFullMatch(key, new TableDraft(key.child()));
 		SQLException fault = fault(key);
 		if (fault != null) {
 			throw fault;
@@ -87,10 +84,22 @@ public record ParentKeys(StoredSchema catalog) {
 	 * Count the rows whose parent is missing.
 	 */
 	public long orphans(ForeignKey key) throws SQLException {
+		String rows = orphanedRows(key);
+		return (rows != null) ? Long.parseLong(this.catalog.session().texts("SELECT count(*)" + rows).get(0)) : 0;
+	}
+
+	/**
+	 * Return whether the parent of any row is missing.
+	 */
+	public boolean hasOrphan(ForeignKey key) throws SQLException {
+		String rows = orphanedRows(key);
+		return rows != null && !this.catalog.session().rows("SELECT 1" + rows + " LIMIT 1").isEmpty();
+	}
+
+	private @Nullable String orphanedRows(ForeignKey key) throws SQLException {
 		StoredTable table = this.catalog.find(key.parentName());
 		TableDraft parent = (table != null) ? new TableDraft(table.object()) : null;
-		return (parent != null && key.fits(parent))
-				? Long.parseLong(this.catalog.session().texts("SELECT count(*)" + key.rows(parent, false)).get(0)) : 0;
+		return (parent != null && key.fits(parent)) ? key.rows(parent, false) : null;
 	}
 
 	/**
@@ -114,14 +123,16 @@ public record ParentKeys(StoredSchema catalog) {
 		}
 	}
 
-	private static void warnOfFullMatch(ForeignKey key, TableDraft child) {
-		if (key.columns().size() > 1 && key.clause().node().reference().matchesFully()
-				&& !key.columns()
-					.stream()
-					.map(child::find)
-					.allMatch((column) -> column != null && column.has(Constraint.Kind.NOT_NULL))) {
-			Refusals.warn("MATCH FULL in the foreign key " + key,
-					"a key with one NULL is never checked: remove MATCH FULL, and add CHECK ((a IS NULL) = (b IS NULL))");
+	/**
+	 * Refuse rows that violate the MATCH FULL of a key.
+	 */
+	public void requireFullMatch(ForeignKey key) throws SQLException {
+		if (key.clause().node().has(Constraint.Option.Kind.FULL_MATCH) && !this.catalog.session()
+			.rows("SELECT 1 FROM " + key.child().qualified() + " WHERE NOT (" + ForeignKey.fullMatch(key.columns())
+					+ ") LIMIT 1")
+			.isEmpty()) {
+			throw ExistingRowErrors.ofForeignKey("The key " + key
+					+ " is partly NULL in some rows, which MATCH FULL forbids. Change or delete them first");
 		}
 	}
 

@@ -17,8 +17,10 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +72,8 @@ public final class ViolatedConstraints {
 		String subject = parts.group(2);
 		return switch (parts.group(1)) {
 			case "UNIQUE" -> ofKey(subject);
-			case "CHECK" -> ofCheck(subject, target);
+			case "CHECK" ->
+				subject.equals(Constraint.Reference.FULL_MATCH) ? ofFullMatch(target) : ofCheck(subject, target);
 			default -> ofNull(subject, target);
 		};
 	}
@@ -136,9 +139,22 @@ public final class ViolatedConstraints {
 			return name(index.name().substring(index.table().length() + 1));
 		}
 		boolean madeUp = HASHED.matcher(index.name()).matches() && index.sql().contains(" " + index.name() + " ");
-		return (index.isConstraint() || !madeUp) ? name(index.name()) : name(
+		return !madeUp ? name(index.name()) : name(
 				ConstraintNames.shortened(index.table(), String.join("_", StoredIndex.of(index).columns()), "key"),
 				index.name());
+	}
+
+	private @Nullable String ofFullMatch(String target) throws SQLException {
+		StoredTable table = this.catalog.find(new ObjectName("", target));
+		if (table == null || !table.object().isPlainTable()) {
+			return null;
+		}
+		Map<Clause, String> keys = names(this.catalog, new TableDraft(table.object()));
+		keys.keySet().removeIf((clause) -> !clause.node().has(Constraint.Option.Kind.FULL_MATCH));
+		List<String> found = List.copyOf(keys.values());
+		return (found.size() != 1) ? oneOf(found)
+				: "insert or update on table " + quoted(table.name()) + " violates foreign key constraint "
+						+ name(found.get(0)) + ", which must be NULL in all of its columns or in none";
 	}
 
 	/**

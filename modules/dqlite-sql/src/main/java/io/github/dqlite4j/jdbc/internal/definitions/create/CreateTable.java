@@ -89,7 +89,7 @@ public final class CreateTable {
 		}
 		ForeignKeyChecks checks = table.references().isEmpty() ? null : ForeignKeyChecks.of(catalog.session());
 		// a script that has suspended foreign keys creates its tables in any order
-		if (checks != null && checks.enforced() && !checks.deferred()) {
+		if (checks != null && !checks.areSuspended()) {
 			for (ForeignKey key : table.references()) {
 				new ParentKeys(catalog).checkDeclared(key);
 			}

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.IndexTerm;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -50,6 +52,7 @@ final class DialectConstraint {
 			else {
 				translate(constraint);
 				options(constraint, this.edits, constraint.kind() == Constraint.Kind.FOREIGN_KEY);
+				addFullMatch(constraint);
 			}
 		}
 		return this.edits.text();
@@ -72,6 +75,14 @@ final class DialectConstraint {
 		}
 		else {
 			label(constraint, this.edits);
+		}
+	}
+
+	private void addFullMatch(Constraint key) {
+		if (key.detail() instanceof Constraint.Reference reference && reference.matchesFully()
+				&& key.columns().size() > 1 && !key.has(Constraint.Option.Kind.FULL_MATCH)) {
+			this.edits.replace(key.place().behind(), "CONSTRAINT " + Quoting.name(Constraint.Reference.FULL_MATCH)
+					+ " CHECK (" + ForeignKey.fullMatch(key.columns()) + ")");
 		}
 	}
 
@@ -138,7 +149,7 @@ final class DialectConstraint {
 						: this.table.name() + "." + index;
 		this.table.after()
 			.add("CREATE " + (unique ? "UNIQUE " : key.search() ? "FULLTEXT " : "") + "INDEX " + Quoting.name(stored)
-					+ " ON " + Quoting.name(this.table.name())
+					+ (unique ? SchemaObject.CONSTRAINT : "") + " ON " + Quoting.name(this.table.name())
 					+ key.terms()
 						.stream()
 						.map((term) -> term.place().text())

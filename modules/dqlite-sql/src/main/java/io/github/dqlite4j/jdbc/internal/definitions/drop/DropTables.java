@@ -67,13 +67,13 @@ public record DropTables(List<ObjectName> names, boolean ifExists, boolean casca
 		}
 		List<ForeignKey> outside = this.cascade ? List.of() : family.outsideKeys();
 		ForeignKeyChecks checks = outside.isEmpty() ? null : ForeignKeyChecks.of(session);
-		if (checks != null && checks.enforced() && !checks.deferred()) {
+		if (checks != null && !checks.areSuspended()) {
 			for (ForeignKey key : outside) {
 				requireUnused(catalog, key);
 			}
 		}
 		// the commit checks that the children have a parent again, or are gone
-		boolean keepsChildren = checks != null && checks.enforced() && checks.deferred();
+		boolean keepsChildren = checks != null && checks.enforced() && checks.areSuspended();
 		family.remove((table) -> {
 			ChildRows children = new ChildRows(catalog, table,
 					keepsChildren ? outside.stream().filter((key) -> key.refersTo(table)).toList() : List.of());

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
@@ -124,13 +125,34 @@ public final class CreateIndex {
 	private void createAsWritten(SchemaSession session) throws SQLException {
 		String stored = this.name.isEmpty() ? new StoredSchema(session).freeName(generatedName()) : storedName(session);
 		if (!this.foreign && stored.equals(this.name)) {
-			session.executeWithoutRules(this.sql);
+			session.executeWithoutRules(markedSql());
 			return;
 		}
 		session.executeWithoutRules("CREATE " + (this.unique ? "UNIQUE " : "") + "INDEX "
-				+ (this.conditional ? "IF NOT EXISTS " : "") + Quoting.name(stored) + " ON " + Quoting.name(this.table)
-				+ ((this.unique || ORDERED_METHODS.contains(this.index.written().method())) ? orderedBody()
-						: emptyBody(session)));
+				+ (this.conditional ? "IF NOT EXISTS " : "") + Quoting.name(stored) + mark() + " ON "
+				+ Quoting.name(this.table) + ((this.unique || ORDERED_METHODS.contains(this.index.written().method()))
+						? orderedBody() : emptyBody(session)));
+	}
+
+	/**
+	 * Return the mark by which DROP CONSTRAINT tells this index from a constraint. One
+	 * with a condition or an expression needs none.
+	 */
+	private String mark() {
+		String written = SchemaObject.markIn(this.sql);
+		boolean isLikeKey = !new StoredIndex(this.index).keyColumns().isEmpty();
+		return (written.isEmpty() && isLikeKey) ? SchemaObject.NO_CONSTRAINT : written;
+	}
+
+	private String markedSql() {
+		if (mark().equals(SchemaObject.markIn(this.sql))) {
+			return this.sql;
+		}
+		SqlTokens tokens = new SqlTokens(this.sql);
+		tokens.skipTo(Set.of("ON"));
+		String head = this.sql.substring(0, tokens.previousEnd());
+		tokens.next();
+		return head + mark() + " ON" + this.sql.substring(tokens.previousEnd());
 	}
 
 	private String generatedName() {

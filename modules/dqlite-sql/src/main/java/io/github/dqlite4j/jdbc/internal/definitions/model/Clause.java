@@ -4,12 +4,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -151,9 +152,28 @@ public final class Clause {
 	 * @param timing the words, with a blank before them; empty for at once
 	 */
 	public void setTiming(String timing) {
-		Place main = this.node.main();
-		this.node = this.node.reference().columns().isEmpty() ? of(columns().get(0), main.text() + timing).node
-				: ofTable(main.text() + timing).node;
+		String check = this.node.options()
+			.stream()
+			.filter((option) -> option.kind() == Constraint.Option.Kind.FULL_MATCH)
+			.map((option) -> " " + option.place().text())
+			.collect(Collectors.joining());
+		setForeignKey(this.node.main().text() + timing + check);
+	}
+
+	/**
+	 * Say whether a foreign key {@linkplain ForeignKey#hasOldOrphans() has old orphans}.
+	 */
+	public void setOldOrphans(boolean exist) {
+		String text = body().replace(Constraint.Reference.NOT_VALID, "");
+		SqlTokens tokens = new SqlTokens(text);
+		tokens.skipTo(Set.of("REFERENCES"));
+		tokens.next();
+		setForeignKey(text.substring(0, tokens.previousEnd()) + (exist ? Constraint.Reference.NOT_VALID : "")
+				+ text.substring(tokens.previousEnd()));
+	}
+
+	private void setForeignKey(String text) {
+		this.node = (this.node.reference().columns().isEmpty() ? of(columns().get(0), text) : ofTable(text)).node;
 	}
 
 	public boolean isProvisional() {

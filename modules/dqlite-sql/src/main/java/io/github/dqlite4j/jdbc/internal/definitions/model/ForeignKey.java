@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.definitions.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -28,6 +29,20 @@ public record ForeignKey(SchemaObject child, Clause clause, String parent, List<
 
 	public List<String> columns() {
 		return this.clause.columns();
+	}
+
+	/**
+	 * Return whether SET CONSTRAINTS can change when it is checked.
+	 */
+	public boolean isDeferrable() {
+		return this.deferred || this.clause.node().has(Constraint.Option.Kind.DEFERRABLE);
+	}
+
+	/**
+	 * Return whether rows violated it when it was added, and it was not validated since.
+	 */
+	public boolean hasOldOrphans() {
+		return this.clause.body().contains(Constraint.Reference.NOT_VALID);
 	}
 
 	public ObjectName childName() {
@@ -71,6 +86,15 @@ public record ForeignKey(SchemaObject child, Clause clause, String parent, List<
 		return " FROM " + this.child.qualified() + " c WHERE " + String.join(" AND ", given)
 				+ (found ? " AND" : " AND NOT") + " EXISTS (SELECT 1 FROM " + parentTable.table().qualified()
 				+ " p WHERE " + String.join(" AND ", equal) + ")";
+	}
+
+	/**
+	 * Return the condition of MATCH FULL: all columns are NULL, or none.
+	 */
+	public static String fullMatch(List<String> columns) {
+		return columns.stream()
+			.map((column) -> "(" + Quoting.identifier(column) + " IS NULL)")
+			.collect(Collectors.joining(" + ", "", " IN (0, " + columns.size() + ")"));
 	}
 
 	/**

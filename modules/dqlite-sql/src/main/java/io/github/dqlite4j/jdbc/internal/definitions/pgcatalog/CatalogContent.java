@@ -347,7 +347,8 @@ final class CatalogContent {
 		String name = folded(stored.substring(stored.indexOf('.') + 1));
 		addIndex(table, name);
 		// earlier releases did not mark a constraint, but always quoted its name
-		if (index.isConstraint() || this.reading == 0 && index.sql().startsWith("CREATE UNIQUE INDEX \"")
+		if (index.isConstraint() || this.reading == 0 && index.mark().isEmpty()
+				&& index.sql().startsWith("CREATE UNIQUE INDEX \"")
 				&& (!StoredIndex.of(index).keyColumns().isEmpty() || StoredIndex.of(index).treatsNullsAsEqual())) {
 			List<String> columns = StoredIndex.of(index)
 				.tree()

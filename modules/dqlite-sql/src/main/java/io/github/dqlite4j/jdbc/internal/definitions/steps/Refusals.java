@@ -10,8 +10,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.InvisibleCharacters;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates the errors for definitions. Nothing has changed when one is thrown.
@@ -25,8 +23,6 @@ public final class Refusals {
 			+ "current time. Move the code into the application, or into a trigger: CREATE TRIGGER name AFTER UPDATE ON "
 			+ "table BEGIN statement; END";
 
-	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
-
 	private Refusals() {
 	}
 
@@ -38,14 +34,6 @@ public final class Refusals {
 	public static SQLException unsupported(String construct, String remedy) {
 		return SqlErrors.syntax(construct + " is not supported. " + DialectAdvice.sentence(remedy),
 				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
-	}
-
-	/**
-	 * Warn of a construct that has another effect than in PostgreSQL. It is not refused,
-	 * because a release has accepted it, and an applied script can't be edited.
-	 */
-	public static void warn(String construct, String remedy) {
-		logger.warn("{} has another effect than in PostgreSQL. {}", construct, DialectAdvice.sentence(remedy));
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 
@@ -61,6 +62,17 @@ public interface SchemaSession extends StoredStatements {
 	 * before it.
 	 */
 	boolean isAlone();
+
+	/**
+	 * Change when the transaction checks its deferrable keys.
+	 */
+	void setConstraints(Definition.SetConstraints command) throws SQLException;
+
+	/**
+	 * Return whether it is the driver that has made the engine defer all foreign keys. It
+	 * then checks those itself that the application has not deferred.
+	 */
+	boolean checksKeys();
 
 	/**
 	 * Run a statement that the application has written inside another one. Its hook sees

@@ -287,24 +287,6 @@ public record SemanticDifferences(Context context) {
 	}
 
 	/**
-	 * A row that is deleted by its key is counted before any cascade.
-	 */
-	public static void inDelete(Statement.Change delete, Table table) {
-		Expression where = delete.where();
-		while (where != null && where.bare() instanceof Expression.Binary both && both.operator().equals("AND")) {
-			where = both.left();
-		}
-		boolean byKey = where != null && where.bare() instanceof Expression.Binary test && test.operator().equals("=")
-				&& table.key(null).size() == 1 && test.left().uses(table.key(null).get(0));
-		if (!byKey && table.foreignKeys()
-			.stream()
-			.anyMatch((key) -> key.reference().changesChildren()
-					&& key.reference().parent().text().equalsIgnoreCase(table.name()))) {
-			Difference.OWN_CASCADE.appliesTo(table.name());
-		}
-	}
-
-	/**
 	 * A definition keeps {@code floor(qty) / 2} as it is, where the engine divides
 	 * integers.
 	 */

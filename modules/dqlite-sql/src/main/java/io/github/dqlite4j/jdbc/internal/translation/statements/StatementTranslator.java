@@ -44,6 +44,7 @@ import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.writes.Assignments;
 import io.github.dqlite4j.jdbc.internal.translation.writes.InsertRows;
+import io.github.dqlite4j.jdbc.internal.translation.writes.OwnCascades;
 import io.github.dqlite4j.jdbc.internal.translation.writes.OwnChanges;
 import io.github.dqlite4j.jdbc.internal.translation.writes.UpsertTargets;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,8 @@ public final class StatementTranslator {
 	private @Nullable CreateTableAs copy;
 
 	private @Nullable KeyLookups keyLookups;
+
+	private boolean cascadesToOwnRows;
 
 	/**
 	 * Create the translation.
@@ -116,6 +119,13 @@ public final class StatementTranslator {
 	 */
 	public @Nullable KeyLookups keyLookups() {
 		return this.keyLookups;
+	}
+
+	/**
+	 * Return whether it was a DELETE that {@link OwnCascades} affect.
+	 */
+	public boolean cascadesToOwnRows() {
+		return this.cascadesToOwnRows;
 	}
 
 	private List<ResultColumn> query(Query query) throws SQLException {
@@ -249,7 +259,7 @@ public final class StatementTranslator {
 		RowLimit.put(this.context, this.text, change, outer);
 		new SemanticDifferences(this.context).inReturning(change);
 		if (table != null && change.assignments().isEmpty()) {
-			SemanticDifferences.inDelete(change, table);
+			this.cascadesToOwnRows = OwnCascades.affect(this.context, change, table);
 		}
 		return returning(change.returning(), outer.enter(names.returning()), changes);
 	}
